@@ -55,7 +55,10 @@ def test_a_stored_checkpoint_comes_back_as_it_was(sample: Sample, lab: StoredLab
         opened = Lab.thaw(sample.genesis(lab), content)
         again = Lab.thaw(opened.genesis, opened.freeze())
 
-        assert differences(tree(content, sample.release.state), whole(again)) == []
+        stored = tree(content, sample.release.state)
+        # Since engine 8, a checkpoint links to repeated objects instead of copying them.
+        is_linked = stored["world"]["store"].get("is_linked")
+        assert differences(stored, tree(again.freeze()) if is_linked else whole(again)) == []
 
 
 @pytest.mark.parametrize(("sample", "lab"), LABS)
