@@ -1,4 +1,11 @@
-"""Bounds of the kernel, each with its reason."""
+"""Limits of the kernel, each with its reason."""
+
+WORK_MAX = 3_000_000
+"""Work that one line, manifest or container script may do. A unit is about a microsecond of CPU,
+so a line that goes over is stopped within five seconds even on a slow machine."""
+
+SLICE_WORK = 2_000
+"""Work between two chances for a host to serve its other labs."""
 
 EVENTS_PER_INSTANT_MAX = 200_000
 """A loop that schedules itself at the same instant is a bug of ours; it must stop somewhere."""
