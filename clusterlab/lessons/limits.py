@@ -6,13 +6,13 @@ LABS_SHOWN_MAX = 12
 LESSONS_IN_A_ROW_MAX = 7
 """More on home are too narrow for their titles."""
 
-TEXT_WORDS_MAX = 40
+TEXT_WORDS_MAX = 55
 """More is not read beside a picture in which something happens."""
 
-TEXT_LETTERS_MAX = 110
-"""What 40 English words come to in Korean, without spaces."""
+TEXT_LETTERS_MAX = 155
+"""The Korean equivalent of 55 English words, not counting spaces."""
 
-ANSWER_LETTERS_MAX = 70
+ANSWER_LETTERS_MAX = 90
 """Two lines on a phone."""
 
 RIGHT_ANSWER_LONGER_MAX = 1.5
