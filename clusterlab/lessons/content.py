@@ -59,12 +59,6 @@ def course() -> dict[str, Lesson]:
     return {name: each for name, each in lessons().items() if each.source == COURSE}
 
 
-def before(lesson: Lesson) -> list[Lesson]:
-    """Return the lessons whose terms one may use: a school's comes after the course, unless it has a number."""
-    place = lesson.structure.number
-    return [each for each in course().values() if not place or each.number < place]
-
-
 def of_school() -> dict[str, Lesson]:
     """Return the lessons of the school by name."""
     return {name: each for name, each in lessons().items() if each.source == SCHOOL}

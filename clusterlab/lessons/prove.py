@@ -30,10 +30,10 @@ def prove(folder: Path, say: Say) -> list[Problem]:
         return mistakes.problems
     titles = " · ".join(lesson.words[language].title for language in lesson.languages)
     say(f"\n{lesson.number or folder.name} {titles}")
-    problems = list(rules.problems_of(lesson, content.before(lesson)))
+    problems = list(rules.problems_of(lesson))
     if not problems:
         alike = "" if lesson.only_in else "both languages alike, "
-        say(f"  words        {alike}short, and with known terms only")
+        say(f"  words        {alike}within the length limits")
     for seed in playing.SEEDS:
         played = playing.Playing(lesson, seed)
         played.play()
@@ -48,9 +48,8 @@ def prove(folder: Path, say: Say) -> list[Problem]:
 
 def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
     """Prove what the first seeds make of an incident: each case once, in two labs."""
-    from clusterlab.lessons import content, incidents, playing, rules
+    from clusterlab.lessons import incidents, playing, rules
 
-    earlier = list(content.course().values())
     problems: list[Problem] = []
     cases: set[bytes] = set()
     say(f"\n{folder.name}")
@@ -63,7 +62,7 @@ def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
         if case in cases:
             continue
         cases.add(case)
-        problems += rules.problems_of(lesson, earlier)
+        problems += rules.problems_of(lesson)
         for number in playing.SEEDS:
             played = playing.Playing(lesson, number)
             played.play()

@@ -1,25 +1,21 @@
-"""What can be told of a lesson without playing it: whether its words are short, known and fair."""
+"""Static checks of a lesson: valid conditions, short texts, and answers that give nothing away."""
 
 import re
 from collections.abc import Iterable, Iterator
-from itertools import pairwise
 
-from clusterlab.labs.glossary import TERMS
 from clusterlab.labs.spellings import SPELLINGS
 from clusterlab.lessons import limits
 from clusterlab.lessons.problems import Problem
 from clusterlab.lessons.reading import Lesson
 from clusterlab.lessons.structure import Step
-from clusterlab.lessons.texts import Section, Text, plain, texts_of
+from clusterlab.lessons.texts import Section, Text, plain
 from simulation.lab import expressions
 
-PARTICLE = re.compile(r"\b(?:worker|cp)-\d+[가-힣]")
-HANGUL = re.compile(r"[가-힣]")
 QUESTIONS = ("recall", "predict", "see")
 
 
-def problems_of(lesson: Lesson, earlier: list[Lesson]) -> Iterator[Problem]:
-    """Tell what is wrong with a lesson that follows these ones."""
+def problems_of(lesson: Lesson) -> Iterator[Problem]:
+    """Yield the problems that can be found without playing the lesson."""
     for path, source in lesson.conditions.items():
         for wrong in expressions.check(source):
             text = f"{wrong.text}, at {source.splitlines()[wrong.line - 1][wrong.column - 1 :]!r}"
@@ -27,16 +23,12 @@ def problems_of(lesson: Lesson, earlier: list[Lesson]) -> Iterator[Problem]:
     for language in lesson.languages:
         words = lesson.words[language]
         file = f"{lesson.folder.name}/{language}.md"
-        known = earned(earlier, language) | set(lesson.structure.earned)
         for step in lesson.structure.steps:
             for phase, said in words.steps[step.id].parts.items():
                 place = f"{step.id}/{phase}"
                 yield from _lengths(file, language, place, said)
-                yield from _terms(file, language, phase, said, known)
                 if phase in QUESTIONS:
                     yield from _fairness(file, step, phase, said)
-                if language == "ko":
-                    yield from _particles(file, said)
 
 
 # --- short
@@ -61,7 +53,7 @@ def _lengths(file: str, language: str, place: str, said: Section) -> Iterator[Pr
         yield from _lengths(file, language, f"{place}/{name}", part)
 
 
-# --- known
+# --- glossary terms
 
 
 def earned(lessons: Iterable[Lesson], language: str) -> set[str]:
@@ -94,25 +86,6 @@ def _used(text: Text, language: str) -> Iterator[str]:
             yield term
 
 
-def _terms(
-    file: str, language: str, phase: str, said: Section, known: set[str]
-) -> Iterator[Problem]:
-    """Look for terms that no lesson has explained; those to look up are exempt, and what is simplified."""
-    if phase == "simplified":
-        return
-    for text in [*said.text, *said.answers.values(), *said.items]:
-        for term in _used(text, language):
-            if term not in known:
-                title = TERMS[term][0]
-                text_said = (
-                    f"{title!r} is not explained yet: say it plainly, or add {term} to earned"
-                )
-                yield Problem(file, said.line, text_said)
-    for name, part in said.parts.items():
-        if name != "terms":
-            yield from _terms(file, language, phase, part, known)
-
-
 # --- fair
 
 
@@ -129,14 +102,3 @@ def _fairness(file: str, step: Step, phase: str, said: Section) -> Iterator[Prob
     others = [size for letter, size in sizes.items() if letter != right]
     if right in sizes and sizes[right] > limits.RIGHT_ANSWER_LONGER_MAX * max(others):
         yield Problem(file, said.line, f"the right answer, {right}, is by far the longest")
-
-
-def _particles(file: str, said: Section) -> Iterator[Problem]:
-    """A particle never touches an identifier: `worker-3` 노드가, not worker-3이."""
-    for text in texts_of(said):
-        found = PARTICLE.findall(plain(text))
-        for (kind, name, *_), (_, after, *_) in pairwise(text):
-            if kind == "code" and HANGUL.match(after):
-                found.append(f"`{name}`{after[:2]}")
-        for each in found:
-            yield Problem(file, said.line, f"a particle touches a name: {each}…")

@@ -213,14 +213,13 @@ class Structure(Record):
     minutes: int
     steps: list[Step]
     number: int = 0
-    """Its place in the course. A school's lesson may have one, too: then it uses no terms that the course
-    explains only there or later."""
+    """The lesson's position in the course. Accepted but ignored in a school's lesson."""
     picture: str = ""
     lab: Setup = Setup()
     shows: list[str] = []
     scales: str = ""
     earned: list[str] = []
-    """Terms of the glossary that this lesson may use: it or an earlier one explains them."""
+    """Glossary terms that count as learned after this lesson, besides those under `#### terms`."""
     links: list[str] = []
     """Pages of the documentation: see documentation.py."""
 

@@ -37,7 +37,7 @@ def state_of(name: str) -> dict[str, Any]:
     structure = lesson.structure
     setups = [structure.lab, *(step.lab for step in structure.steps)]
     if not any(each.file.partition("/")[0] == lesson.folder.name for each in problems):
-        problems += rules.problems_of(lesson, content.before(lesson))
+        problems += rules.problems_of(lesson)
     return {
         LAB: _digest((setups, lesson.files)),
         STEPS: _digest(structure),

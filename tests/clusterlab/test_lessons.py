@@ -53,19 +53,12 @@ def test_every_lesson_is_proved(folder: Path) -> None:
         ("lesson.yaml", 'status == "NotReady"', 'status == "Lost"', "not-ready never comes"),
         ("lesson.yaml", ".cut'", ".cutt'", "nothing has a field cutt, at 'cutt'"),
         ("lesson.yaml", "limit: 10m", "limit: 5m", "does not end within its limit"),
-        ("en.md", "Ask the cluster:", "Ask the autoscaler:", "is not explained yet"),
-        ("en.md", "Ask the cluster:", "Ask the cluster, " + "and ask it again, " * 9, "at most 40"),
+        ("en.md", "Ask the cluster:", "Ask the cluster, " + "and ask it again, " * 15, "55"),
         (
             "en.md",
             "- b. Four: all except",
             "- b. Four of them, which are those of Deployments: all except",
             "by far the longest",
-        ),
-        (
-            "ko.md",
-            "worker-3 노드의 전원을 꺼 보세요.\n#### other",
-            "worker-3의 전원을 꺼 보세요.\n#### other",
-            "a particle touches",
         ),
     ],
 )

@@ -101,9 +101,9 @@ def test_mistakes_are_told_with_their_lines_and_so_is_what_the_proof_would_refus
 ) -> None:
     learner = author()
 
-    change(lesson / "en.md", "Delete a `web` pod.", "Ask the zone about a `web` pod.")
+    change(lesson / "en.md", "Delete a `web` pod.", "Delete it. " * 30)
     assert now(learner)["problems"] == [
-        "our-shop/en.md:21: 'Zone' is not explained yet: say it plainly, or add zone to earned"
+        "our-shop/en.md:21: delete/do has 60 words; at most 55 are read"
     ]
 
     change(lesson / "en.md", "### do", "### doo")
