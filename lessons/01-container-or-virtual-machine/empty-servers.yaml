@@ -1,4 +1,4 @@
-# The same two servers with nothing on them but an image.
+# The same two servers, empty except for one cached image.
 title: Empty servers
 servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}

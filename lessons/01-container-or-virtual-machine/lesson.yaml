@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 1
 minutes: 8
 picture: container-or-vm
@@ -46,7 +46,7 @@ steps:
       beliefs: {a: [1]}
     do:
       control: fill server-b shop.local/catalog
-      # Less than one more copy needs.
+      # Too little memory is left for another copy.
       goal: 'server("server-b").free < 256'
       near:
         other-server: '!server("server-b").on'
@@ -104,7 +104,7 @@ steps:
         - add-vm server-a shop.local/pay
         - add-vm server-a shop.local/pay
         - fill server-b shop.local/pay
-      # The picture is to show programs that run, not sixty that start.
+      # Wait until every app is serving, so the step doesn't end on sixty starting containers.
       until: >-
         server("server-b").full && server("server-a").serving_vms == 6
         && containers("server-b").all(c, c.serves)

@@ -1,4 +1,4 @@
-# Two equal servers: the same program five times in virtual machines, and five times in containers.
+# Two identical servers run five copies of one app: one in virtual machines, the other in containers.
 title: Containers and virtual machines
 servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}
