@@ -1,4 +1,4 @@
-# A program on a laptop, and a server that has never seen it.
+# An app on a laptop, and a server that doesn't have it yet.
 title: A laptop and a server
 servers: [{name: laptop}, {name: server}]
 server: {cpu: "4", memory: 8Gi}

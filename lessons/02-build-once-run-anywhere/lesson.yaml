@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 2
 minutes: 9
 picture: build-once
@@ -106,7 +106,7 @@ steps:
       speed: 12
       stops:
         - id: pushed
-          # Those of this step, not the ones before.
+          # Match this step's build and push, not the earlier ones.
           when: >-
             work("laptop/build").age <= seconds() && work("laptop/push").age <= work("laptop/build").age
             && work("laptop/push").done

@@ -1,4 +1,4 @@
-# Two programs built on the same layers. `web` runs on the server already; `cart` is in the registry.
+# Two apps built on the same layers. `web` is already running on the server; `cart` is in the registry.
 title: Two programs
 servers: [{name: laptop}, {name: server}]
 server: {cpu: "4", memory: 8Gi}
