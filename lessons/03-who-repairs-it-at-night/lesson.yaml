@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 3
 minutes: 8
 picture: who-repairs
@@ -31,7 +31,7 @@ steps:
         - [kill-container server-a/web]
       half:
         by-hand: [docker stop web]
-      # Or it would be over before it was seen.
+      # At full speed, the restart is too quick to see.
       speed: 0.25
     run:
       for: 2s
@@ -88,12 +88,12 @@ steps:
           .filter(c, c.running && !c.ports.exists(p, p == 8080))
           .map(c, "docker -c " + c.server + " rm -f " + c.name)
       solution:
-        # What was tried before may have the name.
+        # An earlier attempt may have taken the container name.
         - docker -c server-b rm -f web $(docker -c server-b ps -aq)
         - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
       also:
         - [docker -c server-c run -d -p 8080:8080 shop.local/web:1.4]
-        # The third hint, after a try that has taken the name.
+        # The third hint must work after an attempt that took the name.
         - - docker -c server-b run -d --name web shop.local/web:1.4
           - docker -c server-b rm -f web $(docker -c server-b ps -aq)
           - docker -c server-b run -d --name web -p 8080:8080 --restart always shop.local/web:1.4
@@ -114,7 +114,7 @@ steps:
       beliefs: {a: [29]}
     run:
       acts: [power-on server-a]
-      # Customers are sent there a moment after it answers.
+      # Traffic reaches the container shortly after it starts responding.
       until: 'container("server-a/web").requests > 0'
       limit: 2m
       speed: 8

@@ -1,4 +1,4 @@
-# Three small servers with docker. The shop runs on one of them, and nobody looks after them.
+# Three small Docker servers with no orchestrator. The shop runs on server-a.
 title: Three servers
 servers: [{name: server-a}, {name: server-b}, {name: server-c}]
 server: {cpu: "2", memory: 1Gi}
