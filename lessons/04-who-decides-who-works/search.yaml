@@ -1,5 +1,5 @@
-# The shop when it was smaller, on three workers. None of them has room for its new search, and films are
-# larger than any.
+# A smaller shop on three workers. No worker has enough free CPU for `search`, and `film` needs more
+# memory than any worker has.
 workers: [{zone: a}, {zone: b}, {zone: a}]
 worker: {cpu: "3"}
 placement:
