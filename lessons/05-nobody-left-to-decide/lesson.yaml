@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 5
 minutes: 9
 picture: nobody-decides
