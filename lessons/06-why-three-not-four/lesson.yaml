@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md; docs/lessons.md describes the format.
 number: 6
 minutes: 9
 picture: three-not-four
@@ -102,7 +102,7 @@ steps:
         worker: [add-worker]
         fewer: [remove-control-plane cp-1, wait 10s]
     run:
-      # Not at the very instant of its first vote: the others have to learn of it, too.
+      # Wait past the new member's promotion, so that the other members learn about it too.
       until: >-
         members().filter(m, m.voter && m.up).size() >= 5
         && machines("control-plane").all(m, m.stopped.size() == 0)
