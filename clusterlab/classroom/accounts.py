@@ -32,7 +32,7 @@ class LongEnough(MinimumLengthValidator):
     """A password's length, in one sentence for any number."""
 
     def get_error_message(self) -> str:
-        return gettext("The password needs at least %(least)s characters.") % {
+        return gettext("Your password must be at least %(least)s characters long.") % {
             "least": self.min_length
         }
 

@@ -140,12 +140,12 @@ def as_csv(room: Classroom, language: str) -> str:
     heads = [
         gettext("name"),
         gettext("seat"),
-        gettext("joined"),
-        gettext("last there"),
+        gettext("joined at"),
+        gettext("last seen"),
         gettext("minutes"),
         gettext("step"),
-        gettext("steps"),
-        gettext("task of this step"),
+        gettext("total steps"),
+        gettext("current task"),
     ]
     writer.writerow(
         [
@@ -153,7 +153,7 @@ def as_csv(room: Classroom, language: str) -> str:
             for each in [
                 *heads,
                 *map(_head, found["questions"]),
-                gettext("steps with a solved task"),
+                gettext("steps solved"),
             ]
         ]
     )

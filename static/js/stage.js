@@ -35,8 +35,8 @@ export function drawStage(store, now) {
     // Which keys there are is said at first, in the place of what is said of the pace later.
     h("p", { class: "pace", id: store.hint ? "stage-hint" : undefined }, store.hint || pace(store, now)),
     h("section", { class: `errors ${rate.errors > 0.5 ? "bad" : ""}` },
-      h("b", { class: "num" }, t("{n} /s", { n: number(rate.errors) })),
-      h("span", null, t("of {n} requests a second fail", { n: number(total) }))),
+      h("b", { class: "num" }, t("{n}/s", { n: number(rate.errors) })),
+      h("span", null, t("failing, out of {n} requests/s", { n: number(total) }))),
     clocks(store, now),
     others(store),
     stageChart(store, now),
@@ -44,7 +44,7 @@ export function drawStage(store, now) {
   const { event } = store.past;
   put("stage-sentence", event ? eventSentence(event.marks) : headline(store, now));
   const where = { at: clock(store.past.place ?? now), now: clock(store.liveNow()) };
-  put("stage-past", store.isPast ? t("You are looking at lab {at}; the lab is at {now}", where) : "");
+  put("stage-past", store.isPast ? t("Viewing the past at {at} · The lab is now at {now}", where) : "");
 }
 
 /** Write a text, if it is another one: a reader of the screen hears each of them. */
@@ -57,13 +57,13 @@ function put(id, text) {
 /** The pace is the lab's, and no one else's: what is shown of the past has none. */
 function pace(store, now) {
   if (!store.isPast) return paceSentence(store, now);
-  return store.pace?.paused ? t("This is the past. The lab itself is paused.") : t("This is the past. The lab itself goes on.");
+  return store.pace?.paused ? t("You’re viewing the past. The lab is paused.") : t("You’re viewing the past. The lab is still running.");
 }
 
 function clocks(store, now) {
   const over = store.clocks?.over_at ?? null;
   if (over === null || now - over < CLOCKS_STAY_MS) return clocksCard(store, now);
-  return h("p", { class: "over" }, t("The fault of {name} is over, for {span}", { name: store.clocks.machine, span: span(now - over) }));
+  return h("p", { class: "over" }, t("The outage on {name} ended {span} ago", { name: store.clocks.machine, span: span(now - over) }));
 }
 
 /** However many they are, they take one line: the chart needs the room. */
@@ -72,7 +72,7 @@ function others(store) {
   const off = rest.filter(([, machine]) => machine.power === "off").length;
   if (off) return h("p", { class: "others" }, many("{n} more machine is off", "{n} more machines are off", off));
   return rest.length > 0 && h("p", { class: "others" },
-    many("{n} more machine is not heard", "{n} more machines are not heard", rest.length));
+    many("{n} more machine is unreachable", "{n} more machines are unreachable", rest.length));
 }
 
 /** Listen to the remote. */
@@ -101,8 +101,8 @@ export function startRemote(store, actions) {
   });
   $("stage-blank").onclick = () => blank(false);
   store.hint = store.mayEver
-    ? t("← → previous or next event · B dark screen · P pause")
-    : t("← → previous or next event · B dark screen");
+    ? t("← → previous or next event · B blank screen · P pause")
+    : t("← → previous or next event · B blank screen");
 }
 
 /** Make the screen dark, for this screen alone: the lab goes on. */

@@ -106,7 +106,7 @@ export function between(from, to) {
 
 /** Return a lab instant as a reader says it; what is older than the lab's opening has no clock. */
 export function moment(instant) {
-  return instant < opened ? t("before the lab opened") : t("at lab {clock}", { clock: clock(instant) });
+  return instant < opened ? t("before the lab opened") : t("at lab time {clock}", { clock: clock(instant) });
 }
 
 /** Return the instant of which the sentence of a reason tells, null if the clock cannot say it. */

@@ -44,7 +44,7 @@ def test_a_cable_is_cut_made_slow_and_healed_by_keyboard(visit: Visit) -> None:
     machine(page, "worker-1").focus()
     page.keyboard.press("Enter")
     inspector = page.locator("#inspector")
-    inspector.get_by_text("다른 머신과 잇는 케이블").focus()
+    inspector.get_by_text("다른 머신과 연결된 케이블").focus()
     page.keyboard.press("Enter")
     inspector.locator(".cables button.name").filter(has_text="cp-1").focus()
     page.keyboard.press("Enter")
@@ -52,8 +52,8 @@ def test_a_cable_is_cut_made_slow_and_healed_by_keyboard(visit: Visit) -> None:
 
     for verb, said in (
         ("delay", "200ms 지연"),
-        ("hold", "보류됨"),
-        ("heal", "이상 없음"),
+        ("hold", "보류 중"),
+        ("heal", "정상"),
         ("cut", "끊김"),
     ):
         inspector.locator(f"button[data-do={verb}]").first.focus()
@@ -83,7 +83,7 @@ def test_an_entry_of_the_log_says_which_writes_it_holds(visit: Visit) -> None:
 
     while not wanted.search(entry.inner_text()):
         before = int(number.inner_text().removeprefix("#"))
-        inspector.get_by_role("button", name="Earlier entry").click()
+        inspector.get_by_role("button", name="Previous entry").click()
         expect(number).to_have_text(f"#{before - 1}")
         expect(entry).to_be_visible()
 

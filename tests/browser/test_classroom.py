@@ -98,26 +98,26 @@ def test_a_class_from_its_code_to_its_results(room: Class) -> None:
     expect(room.page.locator("#now .chips")).to_contain_text("회색 토끼")
 
     # A question: each in their own language, the same letters everywhere, and nothing given away.
-    room.next("Start the class")
-    tern.page.get_by_role("link", name="Look around in the lab").click()
+    room.next("Start class")
+    tern.page.get_by_role("link", name="Explore the lab").click()
     expect(tern.page.locator("#class-bar")).to_contain_text("gold tern")
     expect(tern.page.locator("body.lab:not(.loading)")).to_be_attached()
-    tern.page.get_by_role("link", name="To the class").click()
+    tern.page.get_by_role("link", name="Back to class").click()
     room.next("Ask")
     for learner, letter in ((tern, "a"), (hare, "b"), (newt, "?")):
         learner.page.locator(f'input[value="{letter}"]').check(force=True)
     expect(projector.locator(".count")).to_contain_text("3")
     expect(hare.page.locator("#column")).to_contain_text("모르겠어요")
     # Who has answered and raises a hand still comes first.
-    tern.page.get_by_role("button", name="Raise your hand").click()
-    expect(tern.page.get_by_label("What is it about?")).to_be_focused()
+    tern.page.get_by_role("button", name="Raise hand").click()
+    expect(tern.page.get_by_label("What’s your question?")).to_be_focused()
     expect(room.page.locator("#wall .who.hand")).to_contain_text("gold tern")
     assert violations(hare) == [] and violations(room.instructor) == []
-    room.next("Close it")
+    room.next("Close question")
     expect(room.page.locator(".said").first).to_contain_text("gold tern")
     expect(room.page.locator("#wall .who.hand")).to_contain_text("gold tern")
     expect(projector.locator(".choices b")).to_have_count(0)
-    room.next("Show the answers")
+    room.next("Show answers")
     expect(projector.locator(".choices b")).to_have_count(4)
 
     # The lab decides, for all of them.
@@ -129,42 +129,42 @@ def test_a_class_from_its_code_to_its_results(room: Class) -> None:
 def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     projector = room.project("en")
     tern, hare = room.join("gold tern", "en"), room.join("회색 토끼", "ko", width=390, height=844)
-    room.next("Start the class")
+    room.next("Start class")
 
     # A fault in the shared lab: everybody sees it, and no learner can undo it.
     room.press("Cause a fault one, some, all")
     room.page.get_by_label("What happens?").fill("power-off worker-2")
-    room.press("Let it happen")
+    room.press("Run it")
     for page in (projector, tern.page):
-        expect(page.locator("#scene")).to_contain_text("no power")
+        expect(page.locator("#scene")).to_contain_text("powered off")
 
     # On their own: a lab each, and the class above it.
-    room.press("On their own")
+    room.press("Self-paced")
     for learner in (tern, hare):
         learner.page.wait_for_url("**/lesson/a-node-dies")
-    tern.page.get_by_role("button", name="Raise your hand").click()
-    tern.page.get_by_label("What is it about?").fill("Why is <b>pay</b> still Running?")
+    tern.page.get_by_role("button", name="Raise hand").click()
+    tern.page.get_by_label("What’s your question?").fill("Why is <b>pay</b> still Running?")
     tern.page.get_by_role("button", name="Send").click()
     expect(room.page.locator("#wall .who.hand")).to_contain_text("Why is <b>pay</b> still Running?")
 
     bar = tern.page.locator("#class-bar")
     with room.page.expect_popup() as popup:
-        room.tile("gold tern").get_by_role("button", name="Look in").click()
+        room.tile("gold tern").get_by_role("button", name="View lab").click()
     expect(bar).to_contain_text("Your instructor is looking at your lab")
     popup.value.close()
     with room.page.expect_popup() as popup:
-        room.tile("gold tern").get_by_role("button", name="Take over").click()
+        room.tile("gold tern").get_by_role("button", name="Take control").click()
     expect(bar).to_contain_text("Your instructor is working in your lab")
     expect(popup.value.locator("body.lab:not(.loading)")).to_be_attached()
     popup.value.close()
-    room.tile("gold tern").get_by_role("button", name="Give back").click()
+    room.tile("gold tern").get_by_role("button", name="Return control").click()
     expect(bar).not_to_contain_text("Your instructor is working")
 
     room.press("Freeze all labs")
-    expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실을 잠시 멈췄어요")
+    expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실 일시 정지")
     expect(projector.locator(".under.held")).to_contain_text("All labs stand still")
     room.press("Let all go on all labs")
-    expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실을 잠시 멈췄어요")
+    expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실 일시 정지")
 
     # Who lost the page comes back as the same person; and together means where the class is.
     hare.page.goto("about:blank")
@@ -202,13 +202,13 @@ def test_a_remote_leads_the_class_and_nobody_is_lost_when_its_servers_die(
         expect(standing).to_contain_text("asked…")
     # The phone connects again and sends it: a class that is closed before takes no answer.
     expect(standing).to_contain_text("Your answer is in")
-    room.next("Close it")
+    room.next("Close question")
     expect(room.page.locator(".said.so")).to_contain_text("gold tern")
-    for label, stage in (("Show the answers", "closed"), ("Run it", "shown")):
+    for label, stage in (("Show answers", "closed"), ("Run it", "shown")):
         expect(room.page.locator("#next")).to_have_text(label)
         expect(projector.locator(f".choices.{stage}")).to_be_visible()
         projector.keyboard.press("PageDown")
-    expect(projector.locator("#scene")).to_contain_text("nothing can be decided")
+    expect(projector.locator("#scene")).to_contain_text("can’t make changes")
     site.kill("host@")
 
     # Another host goes on with the shared lab, which decides; and one key leads back.
@@ -274,7 +274,7 @@ def test_who_is_ahead_of_the_class_waits_for_it_and_is_taken_along(
     """
     room = Class(visit, site, sheet="\n".join(map(str.strip, sheet.strip().splitlines())))
     tern = room.join("gold tern", "en", width=390, height=844)
-    room.next("Start the class")
+    room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies")
 
     tern.page.locator("#column .main").click()
@@ -289,20 +289,20 @@ def test_who_is_early_repairs_something_until_the_class_goes_on(visit: Visit, si
     sheet = "# lesson: a-node-dies\ncue\nown friday until friday/say\ncue\nown plug"
     room = Class(visit, site, sheet=sheet)
     tern = room.join("gold tern", "en")
-    room.next("Start the class")
+    room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies")
     tern.page.locator("#column .main").click()
 
-    tern.page.get_by_role("link", name="Find out what").click()
+    tern.page.get_by_role("link", name="Investigate").click()
     tern.page.locator(".primary").click()
     expect(tern.page.locator("#class-bar")).to_contain_text("gold tern")
     expect(tern.page.locator("#class-bar")).not_to_contain_text("has gone on")
     room.page.locator("#next").click()
 
-    expect(tern.page.locator("#class-bar")).to_contain_text("Your class has gone on.")
+    expect(tern.page.locator("#class-bar")).to_contain_text("Your class has moved on.")
     tern.page.reload()
-    expect(tern.page.locator("#class-bar")).to_contain_text("Your class has gone on.")
-    tern.page.get_by_role("link", name="To the class").click()
+    expect(tern.page.locator("#class-bar")).to_contain_text("Your class has moved on.")
+    tern.page.get_by_role("link", name="Back to class").click()
     tern.page.wait_for_url("**/lesson/a-node-dies")
     expect(tern.page.locator("#column")).not_to_contain_text("as far as your class")
 
@@ -311,7 +311,7 @@ def test_a_terminals_answer_stands_where_the_picture_was(visit: Visit, site: Sit
     sheet = "# lesson: a-node-dies\ncue\nshow Which line is about pay?\ndo ask\n"
     room = Class(visit, site, sheet=sheet)
     projector = room.project("en")
-    room.next("Start the class")
+    room.next("Start class")
 
     expect(projector.locator(".board-terminal pre")).to_be_visible()
 
@@ -326,11 +326,11 @@ def test_who_was_still_on_the_way_to_their_lab_is_taken_along(visit: Visit, site
     tern = room.join("gold tern", "en")
     held: list[Route] = []
     tern.page.route("**/js/classroom/strip*", lambda route: held.append(route))
-    room.next("Start the class")
+    room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies", wait_until="commit")
     tern.until(lambda: bool(held), lambda: "the page never asked for its script")
 
-    room.next("Go on")
+    room.next("Continue")
     expect(room.page.get_by_role("button", name="Together")).to_have_attribute(
         "aria-pressed", "true"
     )
@@ -348,14 +348,14 @@ def test_the_projector_is_as_dark_as_its_system_and_a_fault_that_cannot_be_says_
     wall.keyboard.press("t")
     expect(wall.locator("html")).to_have_attribute("data-theme", "light")
 
-    room.next("Start the class")
+    room.next("Start class")
     room.press("Cause a fault one, some, all")
     for machine, refused in (("worker-9", 1), ("worker-2", 0)):
         room.page.locator("#sheet [name=line]").fill(f"power-off {machine}")
         room.page.locator("#sheet .main").click()
         expect(room.page.locator("#sheet .refusal")).to_have_count(refused)
     expect(room.page.locator("#sheet")).to_be_hidden()
-    expect(wall.locator("#scene")).to_contain_text("no power")
+    expect(wall.locator("#scene")).to_contain_text("powered off")
 
 
 def test_what_can_be_done_to_a_thing_covers_nothing_of_the_picture_on_a_phone(
@@ -364,7 +364,7 @@ def test_what_can_be_done_to_a_thing_covers_nothing_of_the_picture_on_a_phone(
     room = Class(visit, site, sheet="# lesson: a-node-dies\ncue\nown again until again/after\n")
     phone = {"width": 390, "height": 800, "has_touch": True, "is_mobile": True}
     page = room.join("gold tern", "en", **phone).page
-    room.next("Start the class")
+    room.next("Start class")
     page.wait_for_url("**/lesson/a-node-dies")
     expect(page.locator("body.player:not(.loading)")).to_be_attached()
 
@@ -385,16 +385,16 @@ def test_what_can_be_done_to_a_thing_covers_nothing_of_the_picture_on_a_phone(
 def test_a_class_that_went_back_by_mistake_goes_on_where_it_was(visit: Visit, site: Site) -> None:
     sheet = "# scenario: default\ncue 0\nnote One\ncue 5\nnote Two\npower-off worker-3\ncue 9\nnote Three\n"
     room = Class(visit, site, sheet=sheet)
-    room.next("Start the class")
-    room.next("Pull the plug")
-    room.next("Go on")
-    expect(room.page.locator("#next")).to_have_text("End the class")
+    room.next("Start class")
+    room.next("Power off")
+    room.next("Continue")
+    expect(room.page.locator("#next")).to_have_text("End class")
 
-    room.page.get_by_text("Go back, or let this happen again").click()
-    room.press("Back to here")
+    room.page.get_by_text("Go back or replay").click()
+    room.press("Go back here")
     expect(room.page.locator(".left")).to_contain_text("Three")
-    room.press("Go on there")
+    room.press("Resume here")
 
     expect(room.page.locator(".left")).to_have_count(0)
-    expect(room.page.locator("#next")).to_have_text("End the class")
+    expect(room.page.locator("#next")).to_have_text("End class")
     assert not room.instructor.problems

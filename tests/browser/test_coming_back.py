@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, expect
 from tests.browser.conftest import FLAGS, Site, Visit, Visitor
 from tools.machine import chromium
 
-GONE = {"en": "This lab does not exist any more", "ko": "이 실험실은 이제 없어요"}
+GONE = {"en": "This lab no longer exists", "ko": "이 실험실은 이제 없어요"}
 
 
 def read_only_link(teacher: Visitor) -> str:

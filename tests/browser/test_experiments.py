@@ -6,12 +6,12 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Visit, Visitor
 
 TITLES = {
-    "en": ["Lose the quorum", "Pull a cable", "Break a rollout", "Let pods wait", "Kill a kubelet"],
+    "en": ["Lose quorum", "Pull a cable", "Break a rollout", "Run out of room", "Kill a kubelet"],
     "ko": [
-        "정족수 없애기",
+        "정족수 깨기",
         "케이블 뽑기",
-        "고장 난 버전 배포",
-        "파드 기다리게 하기",
+        "롤아웃 망가뜨리기",
+        "노드 꽉 채우기",
         "kubelet 종료하기",
     ],
 }
@@ -46,7 +46,7 @@ def test_no_experiment_runs_before_an_answer_was_chosen(visit: Visit, lang: str)
 def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(visit: Visit) -> None:
     learner = visit(beside="machines")
     page = at_experiments(learner)
-    page.get_by_role("button", name="Let pods wait").click()
+    page.get_by_role("button", name="Run out of room").click()
     page.locator("#experiment .opt").first.focus()
     page.keyboard.press("ArrowUp")
     expect(page.locator("#experiment .opt[aria-checked=true]")).to_contain_text(
@@ -58,7 +58,7 @@ def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(vis
     expect(page.locator("#experiment .act")).to_contain_text("Scale cart back to 4")
     came = page.locator("#experiment .came")
     expect(came).to_contain_text("Now watch the picture")
-    expect(came).to_contain_text("It came otherwise.")
+    expect(came).to_contain_text("That’s not what you predicted.")
     expect(came).to_contain_text("5 wait")
     page.reload()
     learner.arrived()
@@ -67,8 +67,8 @@ def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(vis
     expect(way).to_contain_text("Scale cart back to 4")
     way.click()
     expect(way).to_have_count(0)
-    page.get_by_role("button", name="Let pods wait").click()
-    expect(came).to_contain_text("It came otherwise.")
+    page.get_by_role("button", name="Run out of room").click()
+    expect(came).to_contain_text("That’s not what you predicted.")
 
 
 def test_a_double_click_does_not_take_back_what_it_began(visit: Visit) -> None:
@@ -81,6 +81,6 @@ def test_a_double_click_does_not_take_back_what_it_began(visit: Visit) -> None:
     back = page.locator("#experiment .act")
     expect(back.locator("code")).to_have_text("start-process worker-3 kubelet")
     expect(page.locator("#lesson .clocks")).to_contain_text("kubelet stopped")
-    expect(page.locator("#experiment .came")).to_contain_text("As you said.")
+    expect(page.locator("#experiment .came")).to_contain_text("You predicted it.")
     back.click()
     expect(page.locator("#lesson .clocks.calm")).to_be_visible()

@@ -28,7 +28,7 @@ def test_without_a_connection_nothing_moves_and_a_press_says_that_it_waits(
         press.click()
 
         expect(banner).to_contain_text("1 command is sent when it is back")
-        expect(press).to_contain_text("waits for the connection")
+        expect(press).to_contain_text("waiting to reconnect")
     expect(banner).to_be_hidden()
     expect(page.locator("#inspector button[data-do=power-on]")).to_be_visible()
 

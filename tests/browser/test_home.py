@@ -60,7 +60,7 @@ def test_a_lesson_is_begun_and_gone_on_with_by_keyboard_alone(visit: Visit) -> N
     lesson = page.url
     at_home(visitor)
 
-    expect(page.locator(".kicker")).to_have_text("Where you were")
+    expect(page.locator(".kicker")).to_have_text("Pick up where you left off")
     reach("Continue")
     page.keyboard.press("Enter")
     page.wait_for_url(lesson, wait_until="commit")
@@ -84,13 +84,13 @@ def test_progress_is_taken_to_another_device_and_a_wrong_code_stays_to_be_mended
 ) -> None:
     here = begun(visit()).page
     here.locator("#me > summary").click()
-    here.get_by_role("button", name="Take it to another device").click()
+    here.get_by_role("button", name="Continue on another device").click()
     code = here.locator("#given").inner_text()
 
     other = at_home(visit(width=390, height=844))
-    field = other.page.get_by_label("Begun on another device?")
+    field = other.page.get_by_label("Started on another device?")
     field.fill("WRONG 234")
-    other.page.get_by_role("button", name="Go on").click()
+    other.page.get_by_role("button", name="Continue").click()
     expect(other.page.get_by_role("alert")).to_contain_text("Nobody has this code")
     expect(field).to_have_value("WRONG 234")
     expect(field).to_be_focused()
@@ -98,7 +98,7 @@ def test_progress_is_taken_to_another_device_and_a_wrong_code_stays_to_be_mended
     field.fill(code.lower())
     field.press("Enter")
 
-    expect(other.page.locator(".kicker")).to_have_text("Where you were")
+    expect(other.page.locator(".kicker")).to_have_text("Pick up where you left off")
 
 
 def test_who_asks_to_be_forgotten_reads_what_happens_first_and_is_a_newcomer_then(
@@ -106,7 +106,7 @@ def test_who_asks_to_be_forgotten_reads_what_happens_first_and_is_a_newcomer_the
 ) -> None:
     page = begun(visit()).page
     page.locator("#me > summary").click()
-    page.get_by_text("Forget me").click()
+    page.get_by_text("Delete my data").click()
     expect(page.get_by_text("This cannot be undone.")).to_be_visible()
 
     page.get_by_role("button", name="Delete everything").click()

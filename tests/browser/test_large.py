@@ -39,7 +39,7 @@ def test_the_one_broken_worker_among_many_is_found_and_looked_into(
     looks.click()
 
     node = page.locator(f'#scene [data-kind=Node][data-key="{BROKEN}"]')
-    expect(node).to_contain_text("no power")
+    expect(node).to_contain_text("powered off")
     expect(page.locator("#scene .pod.ghost")).to_have_count(10)
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
     page.locator("#scene .pod").first.click()
@@ -87,7 +87,7 @@ def test_a_worker_is_found_by_its_name_and_nothing_covers_it(
     page = open_large(site, visit(width=width))
     find = page.get_by_role("searchbox")
     find.fill("worker-777")
-    expect(page.get_by_text("No such worker")).to_be_visible()
+    expect(page.get_by_text("No matching worker")).to_be_visible()
     find.fill("57")
     expect(page.locator(".tiles-said")).to_contain_text(f"{BROKEN}, zone c, Ready, 10 pods")
     find.press("Enter")
@@ -174,5 +174,5 @@ def test_a_pool_is_seen_by_itself_and_drained_where_its_name_stands(
 
     inspector.get_by_role("button", name="Drain").click()
 
-    expect(inspector.get_by_role("button", name="Let it take pods again")).to_be_visible()
+    expect(inspector.get_by_role("button", name="Uncordon")).to_be_visible()
     expect(inspector.locator(".kv")).to_contain_text("cordoned 33")

@@ -179,7 +179,7 @@ def test_a_lesson_can_be_played_whole_by_keyboard(visit: Visit) -> None:
     learner.go_on()
     learner.at("simplified")
     learner.go_on()
-    expect(learner.words).to_contain_text("끝났어요")
+    expect(learner.words).to_contain_text("완료")
 
 
 def test_a_lesson_can_be_played_whole_with_a_finger(visit: Visit) -> None:

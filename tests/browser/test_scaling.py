@@ -115,4 +115,4 @@ def test_a_learner_takes_the_lesson_about_scaling_whole(visit: Visit):
         predicts(answer)
         reads("after")
     reads("simplified")
-    expect(words).to_contain_text("끝났어요")
+    expect(words).to_contain_text("완료")

@@ -106,7 +106,7 @@ def test_docker_typed_into_a_free_lab_is_seen_in_the_picture(visit: Visit) -> No
     visitor = visit("ko")
     page = visitor.page
     page.goto(visitor.site.url)
-    page.get_by_role("button", name="도커를 쓰는 서버").click()
+    page.get_by_role("button", name="도커 서버").click()
     web = page.locator('#scene [data-kind=Container][data-key="server-a/web"]')
     expect(web).to_be_visible()
 

@@ -61,7 +61,7 @@ def test_a_lab_that_does_not_exist_says_so_and_offers_a_new_one(visit: Visit, la
     stranger.problems.clear()
 
     assert answer is not None and answer.status == 404
-    said = {"ko": "실험실이 없어요", "en": "There is no lab here"}[lang]
+    said = {"ko": "실험실이 없어요", "en": "Lab not found"}[lang]
     expect(stranger.page.locator("h1")).to_contain_text(said)
     stranger.page.locator("form button.open").click()
     stranger.page.wait_for_url("**/lab/**", wait_until="commit")

@@ -16,7 +16,7 @@ def power(visitor: Visitor) -> Locator:
 def test_the_owner_starts_over_and_everybody_comes_along(visit: Visit) -> None:
     owner, viewer, late = visit().open_lab(), visit(), visit()
     owner.page.locator("#share summary").click()
-    address = owner.page.get_by_label("Read only").input_value()
+    address = owner.page.get_by_label("View only").input_value()
     owner.page.keyboard.press("Escape")
     viewer.page.goto(address)
     viewer.arrived()
@@ -43,4 +43,4 @@ def test_the_owner_starts_over_and_everybody_comes_along(visit: Visit) -> None:
         expect(power(each)).to_have_text("on")
     for each in (viewer, late):
         expect(each.page.locator("#anew")).to_have_count(0)
-        expect(each.page.locator(".role")).to_have_text("Looking on")
+        expect(each.page.locator(".role")).to_have_text("View only")

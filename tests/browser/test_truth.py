@@ -149,7 +149,7 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
     learner.machine("cp-1", "power-off")
     learner.machine("cp-2", "power-off")
     expect(page.locator("#pace")).to_contain_text("2 of 3 control plane nodes are off")
-    worker = page.locator("#scene").get_by_text("not heard").first
+    worker = page.locator("#scene").get_by_text("no heartbeat").first
     expect(worker).to_be_visible()
 
     web = page.locator("#inspector .line").filter(has_text="web").first
@@ -159,7 +159,7 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
     expect(web.locator(".refusal")).to_contain_text("timed out")
     ending = page.locator("#lesson .ending")
     expect(ending).to_contain_text("Running needs no vote")
-    page.locator("#lesson .ways").get_by_role("button", name="Switch them on again").click()
+    page.locator("#lesson .ways").get_by_role("button", name="Power them back on").click()
     expect(page.locator("#scene")).to_contain_text("3/3 members up")
     expect(ending).to_contain_text("Was anything lost while cp-2 was away?")
 

@@ -24,8 +24,8 @@ def test_a_saved_file_renews_the_page_at_the_same_step(browser: Browser, tmp_pat
     page.set_default_timeout(PATIENCE_S * 1000)
     try:
         page.goto(f"{site.url}/lesson/our-shop")
-        page.get_by_role("button", name="Begin").click()
-        page.get_by_role("button", name="Go on").click()
+        page.get_by_role("button", name="Get started").click()
+        page.get_by_role("button", name="Continue").click()
         question = page.locator("#column .sentence")
         expect(question).to_contain_text("You delete one of the six")
 

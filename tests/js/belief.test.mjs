@@ -65,5 +65,5 @@ test("without a quorum nobody decides anything", () => {
   assert.equal(belief(a_state({ up: 1 }), 0).said, "1 of 3 answer: nothing can be decided");
   assert.equal(belief(a_state({ up: 0 }), 0).said, "none of 3 answers: nothing can be decided");
   // Where there is little room, its dots show how many answer.
-  assert.equal(belief(a_state({ up: 0 }), 0, true).said, "nothing can be decided");
+  assert.equal(belief(a_state({ up: 0 }), 0, true).said, "can’t make changes");
 });

@@ -40,10 +40,10 @@ test("the blue button says what it does next", () => {
   const at = (next, more = {}) => nextOf({ ...state, next, question, ...more });
 
   assert.equal(at({ do: "go", kind: "ask", ...cue }).label, "Ask");
-  assert.equal(at({ do: "go", kind: "act", ...cue }).label, "Pull the plug");
-  assert.equal(at({ do: "show" }).label, "Show the answers");
-  assert.equal(at({ do: "talk" }).label, "Discuss, and ask again");
-  assert.equal(at({ do: "go", kind: "recall", ...cue }).label, "Show it again");
+  assert.equal(at({ do: "go", kind: "act", ...cue }).label, "Power off");
+  assert.equal(at({ do: "show" }).label, "Show answers");
+  assert.equal(at({ do: "talk" }).label, "Discuss and revote");
+  assert.equal(at({ do: "go", kind: "recall", ...cue }).label, "Show again");
   assert.deepEqual([at({ do: "ask-again" }).label, at({ do: "ask-again" }).act], ["Ask again", "next"]);
   assert.equal(at({ do: "wait" }).label, "");
   assert.equal(at({ do: "end" }).act, "end");
@@ -52,7 +52,7 @@ test("the blue button says what it does next", () => {
 test("a cue that has no words is listed by what happens in it", () => {
   const brief = (cue) => briefOf({ about: {}, lines: [], ...cue })[0][1];
 
-  assert.equal(brief({ kind: "own" }), "On their own");
+  assert.equal(brief({ kind: "own" }), "Self-paced");
   assert.equal(brief({ kind: "act", lines: ["power-off worker-3"] }), "power-off worker-3");
   assert.equal(brief({ kind: "own", about: words("Now you") }), "Now you");
 });

@@ -30,9 +30,9 @@ const broken = { workload: rolling, pod: { a: pod("ImagePullBackOff") } };
 const unfit = { pod: { a: pod("Pending", { node: "", unfit: true }), b: pod("Pending", { node: "", unfit: true }) } };
 
 test("calm is said of a calm state, and of no other", () => {
-  assert.equal(say(), "Everything is calm.");
+  assert.equal(say(), "Everything is running normally.");
   for (const each of [noQuorum, failing, silent, notReady, broken, unfit, { workload: rolling }]) {
-    assert.notEqual(say(each), "Everything is calm.");
+    assert.notEqual(say(each), "Everything is running normally.");
   }
 });
 
@@ -59,7 +59,7 @@ test("a rollout that is stuck says why, and one that runs how far it is", () => 
   assert.match(say({ workload: rolling, pod: { a: pod("CrashLoopBackOff") } }), /keep failing \(CrashLoopBackOff\)/);
   assert.equal(say({ workload: rolling }), "web is being rolled out: 3 of 6 pods are new");
   const done = { story: news("rollout-begins", NOW - 60_000, { deployment: "web" }) };
-  assert.equal(say(done), "Everything is calm.");
+  assert.equal(say(done), "Everything is running normally.");
 });
 
 test("pods that wait say what is short", () => {
@@ -69,7 +69,7 @@ test("pods that wait say what is short", () => {
 test("what has happened is news for a while, and never again", () => {
   const evicted = (at) => ({ story: news("pod-evicted", at, { pod: "default/web-1", node: "worker-3", seconds: 300 }) });
   assert.match(say(evicted(NOW - 1000)), /pod evicted: web-1/);
-  assert.equal(say(evicted(NOW - 3_600_000)), "Everything is calm.");
+  assert.equal(say(evicted(NOW - 3_600_000)), "Everything is running normally.");
 });
 
 test("of several marks of one instant the gravest is told", () => {

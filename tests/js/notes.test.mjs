@@ -13,7 +13,7 @@ test("spans are those between the clocks that stand beside them, so they add up"
   assert.deepEqual([fault, now].map(clock), ["00:00:03", "00:00:06"]);
   assert.equal(between(heard, fault) + between(fault, now), between(heard, now));
   assert.equal(silence({ heartbeat: heard, noticed: 125_000 }, now), `silent for ${span(between(heard, now))}`);
-  assert.equal(silence({ heartbeat: heard, noticed: null }, now), "not heard");
+  assert.equal(silence({ heartbeat: heard, noticed: null }, now), "no heartbeat");
 });
 
 test("an eviction is announced for as long as the controller waits for it, of a node that is not ready", () => {

@@ -16,8 +16,8 @@ test("sizes are written as Kubernetes writes them", () => {
 });
 
 test("a sentence goes on after because without a capital, and names stay as they are", () => {
-  assert.equal(within("The kubelet of {node} registered the node"), "the kubelet of {node} registered the node");
-  assert.equal(within("A container of {pod} was killed"), "a container of {pod} was killed");
+  assert.equal(within("The kubelet on {node} registered the node"), "the kubelet of {node} registered the node");
+  assert.equal(within("A container in {pod} was killed"), "a container of {pod} was killed");
   assert.equal(within("{Node} was switched off"), "{Node} was switched off");
   assert.equal(within("API servers end"), "API servers end");
 });
@@ -53,5 +53,5 @@ test("names are pieces of a sentence, and those that fit on no line may break", 
   assert.deepEqual(pieces, ["pay-8458c99d9c-m8w7r", " was assigned to ", "worker-1", "."]);
   assert.deepEqual(pieces.map(isName), [true, false, true, false]);
   assert.equal(isName("ingress-nginx-controller-6c687dcf9b-sx9s2"), false);
-  assert.deepEqual(withNames("Everything is calm."), ["Everything is calm."]);
+  assert.deepEqual(withNames("Everything is running normally."), ["Everything is running normally."]);
 });

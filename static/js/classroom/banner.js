@@ -8,8 +8,8 @@ import { t } from "../words.js";
  * @param {import("./picture.js").Picture} picture
  */
 export function wrong({ connection }, { store }) {
-  if (connection === "lost" || (store?.loaded && store.connection === "lost")) return t("The connection was lost. Trying again…");
-  if (store?.isUnheard) return t("Nothing is heard of the lab. If its host died, another one goes on with it; nothing that was accepted is lost.");
+  if (connection === "lost" || (store?.loaded && store.connection === "lost")) return t("Connection lost. Reconnecting…");
+  if (store?.isUnheard) return t("The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.");
   return "";
 }
 

@@ -4,7 +4,7 @@
 import { h, render } from "preact";
 import { paragraphs } from "../lesson/parts.js";
 import { pressed } from "../lesson/texts.js";
-import { clock, lasting, many, number, t } from "../words.js";
+import { language, clock, lasting, many, number, t } from "../words.js";
 import { Picture } from "./picture.js";
 import { answersOf, said, shownOf, signOf, spaced, typed } from "./shown.js";
 import { Typed, sizeOf } from "./typed.js";
@@ -70,17 +70,17 @@ const isFast = (store) => Boolean(store?.loaded) && store.pace?.running_at > FAS
 export function poster({ code, locked, people }, join) {
   return [
     h("div", { class: "way-in" },
-      locked ? h("p", { class: "addr" }, t("The door is locked")) : [
-        join ? [h("p", null, t("Scan, or open")), h("p", { class: "addr" }, typed(join)), h("p", null, t("and type"))] : h("p", null, t("Class code")),
+      locked ? h("p", { class: "addr" }, t("This class is locked")) : [
+        join ? [h("p", null, t("Scan the QR code, or go to")), h("p", { class: "addr" }, typed(join)), h("p", null, t("and enter"))] : h("p", null, t("Class code")),
         h("p", { class: "code", "aria-label": spaced(code) }, h("span", null, code.slice(0, 3)), " ", h("span", null, code.slice(3))),
       ],
-      h("p", { class: "come" }, h("b", { class: "num" }, number(people)), " ", t("have come"))),
-    join && !locked && h("div", { class: "code-picture", role: "img", "aria-label": t("The address as a QR code"), dangerouslySetInnerHTML: { __html: document.getElementById("qr").innerHTML } }),
+      h("p", { class: "come" }, h("b", { class: "num" }, number(people)), language === "ko" ? "" : " ", t("joined"))),
+    join && !locked && h("div", { class: "code-picture", role: "img", "aria-label": t("QR code for joining the class"), dangerouslySetInnerHTML: { __html: document.getElementById("qr").innerHTML } }),
   ];
 }
 
 function beside(state) {
-  if (state.ended) return [h("h2", { class: "sentence" }, t("The class has ended")), h("p", { class: "more" }, t("Your lab and your progress stay yours."))];
+  if (state.ended) return [h("h2", { class: "sentence" }, t("The class has ended")), h("p", { class: "more" }, t("Your lab and progress are saved."))];
   const shown = shownOf(state);
   if (shown === "stop") return spoken(state, state.stop);
   if (shown === "question") return question(state);
@@ -94,8 +94,8 @@ export const besides = ({ cue }) => cue.beside && said(cue.show)?.map((text) => 
 
 /** While they are on their own the task stays in sight: who looks up has lost it. */
 function own(state) {
-  const hand = h("p", { class: "more" }, t("Raise your hand on your screen if you are stuck."));
-  if (!state.task) return [h("h2", { class: "sentence" }, t("You go on by yourselves now.")), hand];
+  const hand = h("p", { class: "more" }, t("Stuck? Raise your hand on your screen."));
+  if (!state.task) return [h("h2", { class: "sentence" }, t("Continue at your own pace.")), hand];
   return [h("p", { class: "call" }, t("On your own")), spoken(state, state.task), hand];
 }
 
@@ -106,7 +106,7 @@ function question(state) {
   // The instructor knows more than the wall shows: their copy of it must not.
   const shown = isOpen ? { ...asked, spread: undefined } : asked;
   return [
-    isTalk && h("p", { class: "call" }, t("Talk to your neighbour.")),
+    isTalk && h("p", { class: "call" }, t("Talk to your neighbor.")),
     asked.stage === "decided" && asked.took !== null
       ? h("h2", { class: "sentence" }, t("It took {span}.", { span: lasting(asked.took * 1000) }))
       : spoken(state, asked.text, "last"),
@@ -121,7 +121,7 @@ function question(state) {
 
 /** Say how many have answered, the number large. */
 export function answered({ answered: count, of }) {
-  const [before, after] = t("{n} of {of} have answered", { n: "\n", of: number(of) }).split("\n");
+  const [before, after] = t("{n} of {of} answered", { n: "\n", of: number(of) }).split("\n");
   return [before, h("b", { class: "num" }, number(count)), after];
 }
 
@@ -129,16 +129,16 @@ export function answered({ answered: count, of }) {
 function under(state, join, store) {
   const { question: asked, code } = state;
   return [
-    code && !state.locked && !state.poster && h("p", null, join ? [t("join at"), " ", h("b", null, typed(join)), " "] : null, h("span", { class: "code" }, spaced(code))),
+    code && !state.locked && !state.poster && h("p", null, join ? [t("Join at"), " ", h("b", null, typed(join)), " "] : null, h("span", { class: "code" }, spaced(code))),
     h("p", { class: "right" }, underRight(state, asked, store)),
   ];
 }
 
 function underRight(state, asked, store) {
-  if (state.frozen) return t("All labs stand still for a moment");
-  if (isFast(store)) return [t("Time is sped up"), " ", h("b", { class: "num" }, clock(store.now()))];
-  if (state.lead) return t("{name} has the shared lab", { name: state.lead.name });
+  if (state.frozen) return t("All labs are paused");
+  if (isFast(store)) return [t("Fast-forwarding"), " ", h("b", { class: "num" }, clock(store.now()))];
+  if (state.lead) return t("{name} is controlling the shared lab", { name: state.lead.name });
   if (asked?.stage === "asking") return t("Answer on your own screen");
   if (!store?.loaded) return null;
-  return [many("{n} learner", "{n} learners", state.people), " · ", t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
+  return [many("{n} student", "{n} students", state.people), " · ", t("lab"), " ", h("b", { class: "num" }, clock(store.now()))];
 }

@@ -92,10 +92,10 @@ function draw() {
 /** The code stays in sight: somebody always comes late. */
 function head(state) {
   return [
-    state.started && h("p", { class: "joining" }, data.join && h("span", null, t("join at"), " ", h("b", null, typed(data.join))), h("b", { class: "code" }, spaced(state.code)),
-      h("button", { type: "button", class: "small", "aria-pressed": String(state.poster), onclick: () => room.act("poster", { on: !state.poster }) }, state.poster ? t("Hide the code") : t("Show the code large"))),
+    state.started && h("p", { class: "joining" }, data.join && h("span", null, t("Join at"), " ", h("b", null, typed(data.join))), h("b", { class: "code" }, spaced(state.code)),
+      h("button", { type: "button", class: "small", "aria-pressed": String(state.poster), onclick: () => room.act("poster", { on: !state.poster }) }, state.poster ? t("Hide code") : t("Enlarge code"))),
     h("a", { class: "pill", href: state.projector, target: "_blank", rel: "noopener" }, t("Projector")),
-    h("button", { type: "button", class: "pill", "aria-pressed": String(state.locked), onclick: () => room.act("lock", { on: !state.locked }) }, state.locked ? t("Unlock the door") : t("Lock the door")),
+    h("button", { type: "button", class: "pill", "aria-pressed": String(state.locked), onclick: () => room.act("lock", { on: !state.locked }) }, state.locked ? t("Unlock class") : t("Lock class")),
     h("button", { type: "button", class: "pill", onclick: () => page.ask("end") }, t("End class")),
   ];
 }
@@ -105,26 +105,26 @@ function door(state) {
   const rows = [...room.rows.values()];
   render([
     h("p", { class: "title", "aria-hidden": true }, data.title),
-    h("h2", null, t("The class works")),
+    h("h2", null, t("Class pacing")),
     modes(page),
-    h("p", { class: "more" }, state.mode === "together" ? t("All are at the same step, and you open each question.") : t("Each goes at their own pace, and you see who is stuck.")),
-    h("h2", null, t("Address for phones")),
+    h("p", { class: "more" }, state.mode === "together" ? t("Everyone stays on the same step, and you open each question.") : t("Students work at their own pace, and you see who’s stuck.")),
+    h("h2", null, t("Join link")),
     data.join ? h("p", { class: "more" }, h("b", null, typed(data.join))) : [
-      h("p", { class: "more" }, t("This server listens to this machine alone, so that no phone can reach it. End it, and start it for the room:")),
+      h("p", { class: "more" }, t("This server only accepts connections from this computer, so students can’t join. Stop it and restart it with this command:")),
       h("p", null, h("code", { class: "how" }, data.how)),
     ],
-    h("h2", null, t("The screen at the front")),
-    h("p", { class: "more" }, t("Open the projector’s page and move it there. A presenter’s remote works on it.")),
+    h("h2", null, t("Projector setup")),
+    h("p", { class: "more" }, t("Open the projector view and drag it to the classroom screen. It works with a presentation remote.")),
     h("p", { class: "links" },
-      h("a", { class: "small", href: state.projector, target: "_blank", rel: "noopener" }, t("Open the projector")),
-      h("a", { class: "small", href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All notes of this class"))),
-    toSay(t("To say before you press"), state.next.note),
-    h("p", { class: "go" }, h("button", { type: "button", class: "main", id: "next", onclick: () => room.next() }, room.isAsked("next") ? t("asked…") : t("Start the class")), h("span", null, t("Who comes later can still join."))),
+      h("a", { class: "small", href: state.projector, target: "_blank", rel: "noopener" }, t("Open projector")),
+      h("a", { class: "small", href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All speaker notes"))),
+    toSay(t("Say before you continue"), state.next.note),
+    h("p", { class: "go" }, h("button", { type: "button", class: "main", id: "next", onclick: () => room.next() }, room.isAsked("next") ? t("Sending…") : t("Start class")), h("span", null, t("Students can still join after you start."))),
   ], $("wall"));
   render([
     h("div", { class: "poster" }, poster(state, data.join)),
     h("ul", { class: "chips" }, rows.map((row) => h("li", { key: row.id }, h("b", null, row.name), h("span", null, row.seat)))),
-    rows.length > 0 && h("p", { class: "aside" }, many("{n} learner", "{n} learners", rows.length), rows.some((row) => row.seat) && [". ", t("Numbers are seats.")]),
+    rows.length > 0 && h("p", { class: "aside" }, many("{n} student", "{n} students", rows.length), rows.some((row) => row.seat) && [". ", t("The numbers are seat numbers.")]),
   ], $("now"));
 }
 

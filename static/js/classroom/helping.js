@@ -26,10 +26,10 @@ function draw() {
     h("b", { class: "who" }, t("{name}’s lab", { name })),
     h("div", { class: "told" },
       row.screen.lab === document.body.dataset.lab ? onTheirScreen(row)
-        : [notice("is-held", t("{name} has begun another lab.", { name })), way(isTaken, t("Go there"))]),
+        : [notice("is-held", t("{name} started a different lab.", { name })), way(isTaken, t("Go to that lab"))]),
     room.refused && notice("is-bad", whyNot(room.refused)),
-    !isTaken && way(true, t("Take over")),
-    h("button", { type: "button", class: "small to-class", onclick: () => room.act("give-back", { member: Number(member) }) }, isTaken ? t("Give back") : t("Stop looking")),
+    !isTaken && way(true, t("Take control")),
+    h("button", { type: "button", class: "small to-class", onclick: () => room.act("give-back", { member: Number(member) }) }, isTaken ? t("Return control") : t("Stop watching")),
   ], place);
 }
 
@@ -38,7 +38,7 @@ const notice = (look, text) => h("p", { class: `notice ${look}`, role: "status" 
 /** What the learner reads: their task, and what went wrong with it. */
 function onTheirScreen({ screen, near, need }) {
   const words = (text, values, step) => paragraphs({ run: { told: { values, step } } }, text ?? []);
-  const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("From here it cannot come true any more.");
+  const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("This goal is now out of reach. Try the step again.");
   const task = said(screen.text) ?? said(room.state.task);
   return [
     task?.length > 0 && h("div", { class: "notice theirs" }, h("b", null, t("On their screen:")), words(task, screen.values, screen.step)),

@@ -16,7 +16,7 @@ export function now(page) {
   return [
     h("div", { class: "when" }, minute(room), minutes(state, passedOf(room)), modes(page)),
     toSay(t("Say now"), state.note),
-    toSay(t("To say before you press"), state.next.note),
+    toSay(t("Say before you continue"), state.next.note),
     next(page),
   ];
 }
@@ -30,7 +30,7 @@ const passedOf = (room) => Math.max(0, room.now() - room.state.begun) / 60;
 
 function minute(room) {
   const { minutes: all } = room.state;
-  return h("p", { class: "minute" }, h("b", { class: "num" }, number(Math.floor(passedOf(room)))), " ", all ? t("min of {n}", { n: all }) : t("min"));
+  return h("p", { class: "minute" }, h("b", { class: "num" }, number(Math.floor(passedOf(room)))), " ", all ? t("of {n} min", { n: all }) : t("min"));
 }
 
 /** The cues as a bar: as long as they take, with the present minute. */
@@ -46,7 +46,7 @@ function minutes({ cues, minutes: all, cue: { n: at } }, passed) {
 export function modes({ room }) {
   const { mode } = room.state;
   const one = (name, text) => h("button", { type: "button", "aria-pressed": String(mode === name), onclick: () => mode === name || room.act("mode", { mode: name }) }, text);
-  return h("div", { class: "modes", role: "group", "aria-label": t("The class works") }, one("together", t("Together")), one("own", t("On their own")));
+  return h("div", { class: "modes", role: "group", "aria-label": t("Class pacing") }, one("together", t("Together")), one("own", t("Self-paced")));
 }
 
 function next(page) {
@@ -56,7 +56,7 @@ function next(page) {
   const press = () => (act === "end" ? page.ask("end") : room.next());
   return h("div", { class: "next" },
     h("p", null, h("small", null, when), h("span", null, typeof about === "string" ? about : pressed(about))),
-    label ? h("button", { type: "button", class: "main", id: "next", "aria-disabled": isAsked ? "true" : undefined, onclick: () => isAsked || press() }, isAsked ? t("asked…") : label)
+    label ? h("button", { type: "button", class: "main", id: "next", "aria-disabled": isAsked ? "true" : undefined, onclick: () => isAsked || press() }, isAsked ? t("Sending…") : label)
       : h("button", { type: "button", class: "small", onclick: () => room.state.cue.n + 1 < room.state.cue.of && room.go(room.state.cue.n + 1) }, t("Skip")));
 }
 
@@ -77,24 +77,24 @@ function open({ room }, asked) {
     h("h3", null, t("The question is open")),
     h("p", { class: "tally" }, answered(asked)),
     h("div", { class: "bar", "aria-hidden": true }, h("u", { style: `width:${share * 100}%` })),
-    h("p", null, t("Answers can be changed until you close.")),
-    h("button", { type: "button", class: "small", onclick: () => room.act("withdraw") }, t("Take the question back")));
+    h("p", null, t("Students can change their answers until you close the question.")),
+    h("button", { type: "button", class: "small", onclick: () => room.act("withdraw") }, t("Cancel question")));
 }
 
 function spread({ room }, asked) {
   const { right, next: { do: coming } } = room.state;
   return h("section", { class: "spread" },
-    h("h3", null, asked.round > 1 ? t("Second vote, only for you") : t("First vote, only for you")),
+    h("h3", null, asked.round > 1 ? t("Second vote (only you see this)") : t("First vote (only you see this)")),
     h("ol", null, answersOf(asked).map(({ letter, text, count, share }) => h("li", { class: letter === right ? "so" : "" },
       h("i", null, signOf(letter)), h("span", null, pressed(text)), h("div", { "aria-hidden": true }, h("u", { style: `width:${share * 100}%` })), h("b", { class: "num" }, number(count ?? 0))))),
-    coming === "talk" && h("p", null, t("Between 35 and 70% are right: talking helps most now.")),
-    coming === "talk" && h("button", { type: "button", class: "small", onclick: () => room.act("show") }, t("Show the answers without talking")));
+    coming === "talk" && h("p", null, t("Between 35% and 70% got it right, so this is a good time to discuss.")),
+    coming === "talk" && h("button", { type: "button", class: "small", onclick: () => room.act("show") }, t("Skip discussion and show answers")));
 }
 
 /** What was asked on the spot no condition can decide: the instructor says what came. */
 function outcome({ room }, asked) {
   return h("section", { class: "outcome" },
-    h("h3", null, t("What came of it?")),
+    h("h3", null, t("What happened?")),
     answersOf(asked).filter(({ letter }) => letter !== "?").map(({ letter, text }) =>
       h("button", { type: "button", class: "small", onclick: () => room.act("decide", { choice: letter }) }, signOf(letter), " ", pressed(text))));
 }
@@ -105,15 +105,15 @@ function tools(page) {
   const isPaused = board.picture.store?.pace?.paused;
   const tool = (text, more, press, isOn) => h("button", { type: "button", class: "tool-button", "aria-pressed": isOn === undefined ? undefined : String(isOn), onclick: press }, h("b", null, text), h("small", null, more));
   return h("div", { class: "tools" },
-    tool(frozen ? t("Let all go on") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
-    tool(t("Cause a fault"), t("one, some, all"), () => page.ask("fault")),
-    tool(t("Send a hint"), t("to one, some, all"), () => page.ask("hint")),
-    tool(t("Ask something else"), t("from the present state"), () => page.ask("question")),
-    tool(isPaused ? t("Let time pass") : t("Stop the clock"), t("of the shared lab"), () => room.act("run", { on: Boolean(isPaused) })),
+    tool(frozen ? t("Resume") : t("Freeze"), t("all labs"), () => room.act("freeze", { on: !frozen }), frozen),
+    tool(t("Inject a fault"), t("in one, some, or all labs"), () => page.ask("fault")),
+    tool(t("Send a hint"), t("to one, some, or all"), () => page.ask("hint")),
+    tool(t("Ask a question"), t("about what happens next"), () => page.ask("question")),
+    tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: Boolean(isPaused) })),
     lead
-      ? tool(t("Take the shared lab back"), t("{name} has it", { name: lead.name }), () => room.act("lead", { member: null }), true)
-      : h("a", { class: "tool-button", href: lab?.page, target: "_blank", rel: "noopener" }, h("b", null, t("Open the shared lab")), h("small", null, t("hand it over at a learner’s name"))),
-    mode === "own" && until && tool(t("Let them finish"), t("now they wait where the class goes on"), () => room.act("until", { place: "" })));
+      ? tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true)
+      : h("a", { class: "tool-button", href: lab?.page, target: "_blank", rel: "noopener" }, h("b", null, t("Open the shared lab")), h("small", null, t("select a student to hand it over"))),
+    mode === "own" && until && tool(t("Let students finish"), t("they now stop at the next group step"), () => room.act("until", { place: "" })));
 }
 
 /** Draw what comes later, and the ways back: each cue begins as it did. */
@@ -124,17 +124,17 @@ export function later(page) {
   // What the blue button does next stands above it.
   const after = at + (press === "go" ? 2 : 1);
   const coming = cues.slice(after, after + AHEAD);
-  const line = (cue, more) => h("li", { key: cue.cue }, h("time", { class: "num" }, cue.minute === null ? "" : t("min {n}", { n: cue.minute })), h("span", null, pressed(briefOf(cue))), more);
+  const line = (cue, more) => h("li", { key: cue.cue }, h("time", { class: "num" }, cue.minute === null ? "" : t("{n} min", { n: cue.minute })), h("span", null, pressed(briefOf(cue))), more);
   return [
-    left && h("section", { class: "cues left" }, h("h3", null, t("You were at")), h("ol", null,
-      line(left, h("button", { type: "button", class: "small", onclick: () => room.goOn() }, room.isAsked("return") ? t("asked…") : t("Go on there"))))),
-    coming.length > 0 && h("section", { class: "cues" }, h("h3", null, t("After that")), h("ol", null, coming.map((cue) => line(cue)))),
-    visited.length > 0 && h("details", { class: "cues back" }, h("summary", null, t("Go back, or let this happen again")),
+    left && h("section", { class: "cues left" }, h("h3", null, t("Where you left off")), h("ol", null,
+      line(left, h("button", { type: "button", class: "small", onclick: () => room.goOn() }, room.isAsked("return") ? t("Sending…") : t("Resume here"))))),
+    coming.length > 0 && h("section", { class: "cues" }, h("h3", null, t("Coming up")), h("ol", null, coming.map((cue) => line(cue)))),
+    visited.length > 0 && h("details", { class: "cues back" }, h("summary", null, t("Go back or replay")),
       h("ol", null, cues.filter((cue) => cue.cue <= at && visited.includes(cue.cue)).reverse().map((cue) =>
-        line(cue, h("button", { type: "button", class: "small", onclick: () => room.go(cue.cue) }, cue.cue === at ? t("Once more") : t("Back to here")))))),
-    told.length > 0 && !isOpen && h("details", { class: "cues back" }, h("summary", null, t("Show again what they answered")),
+        line(cue, h("button", { type: "button", class: "small", onclick: () => room.go(cue.cue) }, cue.cue === at ? t("Try again") : t("Go back here")))))),
+    told.length > 0 && !isOpen && h("details", { class: "cues back" }, h("summary", null, t("Review earlier answers")),
       h("ol", null, told.map(({ key, text }) => h("li", { key }, h("span", null, pressed(firstOf({ about: text }))),
-        h("button", { type: "button", class: "small", "aria-pressed": String(recalled === key), onclick: () => room.act("recall", { question: recalled === key ? null : key }) }, recalled === key ? t("Hide it") : t("Show it")))))),
-    h("p", { class: "aside" }, h("a", { href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All notes of this class"))),
+        h("button", { type: "button", class: "small", "aria-pressed": String(recalled === key), onclick: () => room.act("recall", { question: recalled === key ? null : key }) }, recalled === key ? t("Hide") : t("Show")))))),
+    h("p", { class: "aside" }, h("a", { href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All speaker notes"))),
   ];
 }

@@ -5,7 +5,7 @@ import { sentence } from "../lesson/parts.js";
 import { pressed } from "../lesson/texts.js";
 import { startTooltips } from "../panels/tooltip.js";
 import { storage } from "../storage.js";
-import { lasting, many, number, t } from "../words.js";
+import { language, lasting, many, number, t } from "../words.js";
 import { banner, wrong } from "./banner.js";
 import { answered, besides, spoken } from "./board.js";
 import { keepDrawn } from "./drawing.js";
@@ -42,13 +42,13 @@ function draw() {
     picture.follow(state.lab);
     picture.draw(state.picture, { isTall: phone.matches });
   }
-  banner(room.connection === "gone" ? t("You are no longer in this class.") : wrong(room, picture));
+  banner(room.connection === "gone" ? t("You’re no longer in this class.") : wrong(room, picture));
   tell(momentOf(state, at));
   if (isOnTheirOwn(state) && !isLeaving && room.connection === "open") goOn();
 }
 
 /** The words lie over the picture on a phone: they can be put aside to look at it, and come back with the next ones. */
-const grip = () => h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!isAside), "aria-label": isAside ? t("Show the words") : t("Show the picture"), onclick: () => {
+const grip = () => h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!isAside), "aria-label": isAside ? t("Show text") : t("Show diagram"), onclick: () => {
   isAside = !isAside;
   changed();
 } });
@@ -67,23 +67,23 @@ const SCREENS = {
   door, question,
   ended: () => [
     sentence(t("The class has ended")),
-    h("p", { class: "more" }, t("Your lab and your progress stay yours.")),
-    h("a", { class: "main", href: "/" }, t("To the course")),
+    h("p", { class: "more" }, t("Your lab and progress are saved.")),
+    h("a", { class: "main", href: "/" }, t("Go to the course")),
   ],
   stop: (state) => spoken(state, state.stop),
   words: (state) => spoken(state, state.cue.show),
-  own: () => [sentence(t("You go on by yourselves now.")), h("p", { class: "more" }, t("Your lab is being opened…"))],
-  lab: () => [sentence(t("Look to the front.")), h("p", { class: "more" }, t("This is the lab that everybody sees."))],
+  own: () => [sentence(t("Continue at your own pace.")), h("p", { class: "more" }, t("Opening your lab…"))],
+  lab: () => [sentence(t("Watch the projector.")), h("p", { class: "more" }, t("This is the lab that the whole class sees."))],
 };
 
 function door({ people }, you) {
   const others = Math.min(people, SQUARES_MAX) - 1;
   return [
-    sentence(you ? t("You are in, {name}.", { name: you.name }) : t("You are in.")),
-    h("p", { class: "more" }, t("Look to the front. The class begins here by itself.")),
-    h("p", { class: "so-far" }, h("b", { class: "num" }, number(people)), " ", many("is here so far", "are here so far", people)),
+    sentence(you ? t("You’re in, {name}.", { name: you.name }) : t("You’re in.")),
+    h("p", { class: "more" }, t("Watch the projector. This page will update when the class starts.")),
+    h("p", { class: "so-far" }, h("b", { class: "num" }, number(people)), language === "ko" ? "" : " ", many("student has joined", "students have joined", people)),
     h("p", { class: "squares", "aria-hidden": true }, Array.from({ length: Math.max(0, others) }, () => h("i")), h("i", { class: "me" })),
-    h("p", { class: "more" }, t("You can lock your phone: you stay in the class.")),
+    h("p", { class: "more" }, t("You’ll stay in the class even if you lock your phone.")),
   ];
 }
 
@@ -92,7 +92,7 @@ function question(state, you) {
   const isOpen = asked.stage === "asking";
   const mine = chosen.at === roundOf(asked) ? chosen.letter : (you?.choice ?? "");
   return [
-    asked.stage === "talking" && [sentence(t("Talk to your neighbour.")), h("p", { class: "more" }, t("Say why you answered as you did. Then the same question is asked again."))],
+    asked.stage === "talking" && [sentence(t("Talk to your neighbor.")), h("p", { class: "more" }, t("Explain why you chose your answer. Then you’ll get the same question again."))],
     spoken(state, asked.text, "last"),
     h("div", { class: `answers ${isOpen ? "" : "closed"}`, role: "radiogroup", "aria-label": t("Answers") },
       answersOf(asked).map(({ letter, text, count, share, look }) => h("label", { class: `answer ${letter === "?" ? "unknown" : ""} ${mine === letter ? "on" : ""} ${look}` },
@@ -110,12 +110,12 @@ function question(state, you) {
 function standing(asked, mine) {
   if (asked.stage === "decided" && asked.came) {
     const took = asked.took === null ? "" : `${t("It took {span}.", { span: lasting(asked.took * 1000) })} `;
-    return took + (mine === asked.came ? t("You saw it coming.") : mine && mine !== "?" ? t("It turned out differently from what you said.") : "");
+    return took + (mine === asked.came ? t("Correct.") : mine && mine !== "?" ? t("Not quite.") : "");
   }
   if (asked.stage === "talking") return "";
-  if (asked.stage !== "asking") return asked.stage === "shown" ? t("The answers are closed. Let us see what happens.") : t("The answers are closed.");
-  if (room.isAsked("vote")) return t("asked…");
-  return mine ? [t("Your answer is in. You can change it until the question is closed."), " ", answered(asked)] : t("Choose alone. “I don’t know” is an answer, too.");
+  if (asked.stage !== "asking") return asked.stage === "shown" ? t("Voting is closed. Let’s see what happens.") : t("Voting is closed.");
+  if (room.isAsked("vote")) return t("Sending…");
+  return mine ? [t("Answer submitted. You can change it until the question closes."), " ", answered(asked)] : t("Answer on your own. It’s fine to choose “I don’t know.”");
 }
 
 const roundOf = ({ id, round }) => `${id}/${round}`;
@@ -128,7 +128,7 @@ async function vote(asked, letter) {
 }
 
 /** The lab that is on the wall can be looked at closely; a bar on its page leads back. */
-const lookAround = ({ lab }) => lab && h("a", { class: "quiet", href: lab.page }, t("Look around in the lab"));
+const lookAround = ({ lab }) => lab && h("a", { class: "quiet", href: lab.page }, t("Explore the lab"));
 
 const momentOf = ({ cue, question: asked, stop }, at) => [at, cue.n, at === "question" ? roundOf(asked) + (asked.stage === "talking" ? " talk" : "") : "", stop ? "stop" : ""].join(" ");
 

@@ -15,11 +15,11 @@ export function notices(room) {
   const isNew = hint && hint.n > Number(storage.getItem(`${READ}.${you.id}`) ?? 0);
   return [
     refused && notice("is-bad", whyNot(refused)),
-    state.frozen && notice("is-held", t("Your instructor has stopped all labs for a moment. What you did is kept.")),
-    you.help === "looking" && notice("is-seen", t("Your instructor is looking at your lab.")),
-    you.help === "taken" && notice("is-held", t("Your instructor is working in your lab. You can watch, and it comes back to you.")),
-    you.lead && notice("is-seen", t("You have the shared lab: everybody sees what you do there."), h("a", { class: "small", href: you.lab.page, target: "_blank", rel: "noopener" }, t("Open it"))),
-    isNew && notice("is-hint", [h("b", null, t("A hint from your instructor")), " ", hint.text], h("button", { type: "button", class: "small", onclick: () => {
+    state.frozen && notice("is-held", t("Your instructor paused all labs. Your work is saved.")),
+    you.help === "looking" && notice("is-seen", t("Your instructor is viewing your lab.")),
+    you.help === "taken" && notice("is-held", t("Your instructor is controlling your lab. You can watch until you get control back.")),
+    you.lead && notice("is-seen", t("You’re controlling the shared lab. Everyone can see what you do there."), h("a", { class: "small", href: you.lab.page, target: "_blank", rel: "noopener" }, t("Open lab"))),
+    isNew && notice("is-hint", [h("b", null, t("Hint from your instructor")), " ", hint.text], h("button", { type: "button", class: "small", onclick: () => {
       storage.setItem(`${READ}.${you.id}`, String(hint.n));
       room.changed();
     } }, t("Got it"))),
@@ -45,15 +45,15 @@ export function hand(room) {
     isRaising = up && !you.hand;
     return room.act("hand", { up, text });
   };
-  if (!you.hand) return h("button", { type: "button", class: "small hand", onclick: () => say(true) }, palm(), t("Raise your hand"));
+  if (!you.hand) return h("button", { type: "button", class: "small hand", onclick: () => say(true) }, palm(), t("Raise hand"));
   return h("form", { class: "raised", onsubmit: (event) => {
     event.preventDefault();
     say(true, event.target.elements.asks.value);
     event.target.elements.asks.blur();
   } },
-    h("button", { type: "button", class: "small hand on", "aria-pressed": "true", onclick: () => say(false) }, palm(), t("Hand down")),
-    h("input", { ref: lead, name: "asks", maxlength: 200, autocomplete: "off", defaultValue: you.asks, "aria-label": t("What is it about?"), placeholder: t("What is it about?") }),
-    h("button", { class: "small" }, room.isAsked("hand") ? t("asked…") : you.asks ? t("Sent") : t("Send")));
+    h("button", { type: "button", class: "small hand on", "aria-pressed": "true", onclick: () => say(false) }, palm(), t("Lower hand")),
+    h("input", { ref: lead, name: "asks", maxlength: 200, autocomplete: "off", defaultValue: you.asks, "aria-label": t("What’s your question?"), placeholder: t("What’s your question?") }),
+    h("button", { class: "small" }, room.isAsked("hand") ? t("Sending…") : you.asks ? t("Sent") : t("Send")));
 }
 
 export const palm = () => h("svg", { width: 15, height: 15, viewBox: "0 0 16 16", fill: "none", stroke: "currentColor", "stroke-width": 1.5, "stroke-linecap": "round", "stroke-linejoin": "round", "aria-hidden": true },

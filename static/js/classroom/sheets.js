@@ -24,10 +24,10 @@ const field = (label, name, props = {}) => h("label", { class: "field" }, h("spa
 
 const SHEETS = {
   fault: (page, to) => ({
-    title: t("Cause a fault"),
-    label: t("Let it happen"),
+    title: t("Inject a fault"),
+    label: t("Run it"),
     body: [
-      field(t("What happens? A fault or a command"), "line", { required: true, maxlength: 200, list: "faults", placeholder: "power-off worker-3", class: "mono" }),
+      field(t("Fault or command to run"), "line", { required: true, maxlength: 200, list: "faults", placeholder: "power-off worker-3", class: "mono" }),
       h("datalist", { id: "faults" }, faults(page).map(([line, text]) => h("option", { value: line, label: text }))),
       whom(page, to, true),
     ],
@@ -37,7 +37,7 @@ const SHEETS = {
     title: t("Send a hint"),
     label: t("Send"),
     body: [
-      h("label", { class: "field" }, h("span", null, t("It stands on their screen until they have read it")), h("textarea", { name: "text", required: true, maxlength: 300, rows: 3 })),
+      h("label", { class: "field" }, h("span", null, t("Hint (stays on screen until the student dismisses it)")), h("textarea", { name: "text", required: true, maxlength: 300, rows: 3 })),
       whom(page, to, false),
     ],
     go: (said) => page.room.act("hint", { text: said.get("text"), to: chosen(said) }),
@@ -46,7 +46,7 @@ const SHEETS = {
     title: t("What will happen next?"),
     label: t("Ask"),
     body: [
-      h("p", { class: "more" }, t("The shared lab stands still while they decide. “I don’t know” is always among the answers.")),
+      h("p", { class: "more" }, t("The shared lab pauses while students answer. “I don’t know” is added automatically.")),
       field(t("Question"), "text", { required: true, maxlength: 200 }),
       ["a", "b", "c", "d"].map((letter, index) => field(letter.toUpperCase(), "answer", { required: index < 2, maxlength: 200 })),
     ],
@@ -54,15 +54,15 @@ const SHEETS = {
   }),
   remove: (page, [id]) => ({
     title: t("Remove {name} from the class?", { name: page.room.rows.get(id)?.name ?? "" }),
-    label: t("Remove"),
+    label: t("Remove student"),
     look: "bad",
-    body: h("p", { class: "more" }, t("They cannot come back with this code. Their lab stays theirs.")),
+    body: h("p", { class: "more" }, t("They won’t be able to rejoin with this code, but they’ll keep their lab.")),
     go: () => page.room.act("remove", { member: id }),
   }),
   end: (page) => ({
     title: t("End the class?"),
-    label: t("End the class"),
-    body: h("p", { class: "more" }, t("The code stops working, and you see what was answered. Their labs stay theirs.")),
+    label: t("End class"),
+    body: h("p", { class: "more" }, t("The class code will stop working, and you’ll see the results. Students keep their labs.")),
     go: () => page.room.act("end"),
   }),
 };
@@ -70,8 +70,8 @@ const SHEETS = {
 /** What can go wrong with each machine, as lines of a script. */
 function faults({ board }) {
   return Object.entries(board.picture.store?.live.machine ?? {}).flatMap(([name, machine]) => [
-    machine.power === "off" ? [`power-on ${name}`, t("Switch {name} on", { name })] : [`power-off ${name}`, t("Switch {name} off", { name })],
-    machine.cut ? [`heal ${name}`, t("Connect {name} again", { name })] : [`cut ${name}`, t("Cut {name} off", { name })],
+    machine.power === "off" ? [`power-on ${name}`, t("Power on {name}", { name })] : [`power-off ${name}`, t("Power off {name}", { name })],
+    machine.cut ? [`heal ${name}`, t("Reconnect {name}", { name })] : [`cut ${name}`, t("Disconnect {name}", { name })],
   ]);
 }
 
@@ -79,10 +79,10 @@ function faults({ board }) {
 function whom({ room, order }, to, hasShared) {
   const rows = order.map((id) => room.rows.get(id)).filter((row) => row && (!hasShared || row.lab));
   const one = (value, text, isOn) => h("label", null, h("input", { type: "radio", name: "to", value, defaultChecked: isOn }), " ", text);
-  return h("fieldset", { class: "whom" }, h("legend", null, t("For whom?")),
-    hasShared && one("shared", t("The shared lab"), !to.length),
-    (!hasShared || rows.length > 0) && one("all", t("Everybody"), !hasShared && !to.length),
-    rows.length > 0 && one("some", t("Some of them"), to.length > 0),
+  return h("fieldset", { class: "whom" }, h("legend", null, t("Send to")),
+    hasShared && one("shared", t("Shared lab"), !to.length),
+    (!hasShared || rows.length > 0) && one("all", t("Everyone"), !hasShared && !to.length),
+    rows.length > 0 && one("some", t("Selected students"), to.length > 0),
     rows.length > 0 && h("div", { class: "some" }, rows.map((row) => h("label", { key: row.id },
       h("input", { type: "checkbox", name: "member", value: row.id, defaultChecked: to.includes(row.id), onchange: (event) => {
         event.target.form.elements.to.value = "some";

@@ -39,18 +39,18 @@ function draw() {
     h("b", { class: "who" }, you.name),
     h("span", { class: "told" }, notices(room), calls(state, you)),
     hand(room),
-    h("a", { class: "small to-class", href: place.dataset.url }, t("To the class")),
+    h("a", { class: "small to-class", href: place.dataset.url }, t("Back to class")),
   ], place);
 }
 
 /** Say what the class does now, if it is something else than what is done here. */
 function calls(state, you) {
-  if (leavesAt !== null) return h("p", { class: "notice is-seen", role: "status" }, t("The class goes on together. You are taken there…"));
+  if (leavesAt !== null) return h("p", { class: "notice is-seen", role: "status" }, t("The class is regrouping. Taking you there…"));
   if (state.question?.stage === "asking" && !you.choice) {
-    return h("p", { class: "notice is-hint", role: "status" }, h("span", null, t("A question to the whole class")), h("a", { class: "small", href: place.dataset.url }, t("Answer")));
+    return h("p", { class: "notice is-hint", role: "status" }, h("span", null, t("There’s a question for the class")), h("a", { class: "small", href: place.dataset.url }, t("Answer")));
   }
-  if (hasGoneOn) return h("p", { class: "notice is-hint", role: "status" }, t("Your class has gone on."));
-  return state.mode === "together" && h("p", { class: "notice" }, t("The class is together at present."));
+  if (hasGoneOn) return h("p", { class: "notice is-hint", role: "status" }, t("Your class has moved on."));
+  return state.mode === "together" && h("p", { class: "notice" }, t("The class is working together right now."));
 }
 
 /** The page of a lesson hears of it, for it may have waited. */

@@ -15,7 +15,7 @@ const NEEDY_MAX = 9;
 export function wall(page) {
   const rows = inOrder(page);
   const { question: asked } = page.room.state;
-  if (!rows.length) return h("p", { class: "aside" }, t("Nobody is here yet. The code stands above."));
+  if (!rows.length) return h("p", { class: "aside" }, t("No one has joined yet. Share the code above."));
   if (asked?.stage === "asking") return [hands(page, rows), asking(page, rows)];
   if (asked?.stage === "closed" || asked?.stage === "talking") return [hands(page, rows), whoSaidWhat(page, rows, asked)];
   return needs(page, rows);
@@ -40,21 +40,21 @@ function needs(page, rows) {
   const shown = page.isAllShown ? needy : needy.slice(0, NEEDY_MAX);
   const hasShape = rows.length > TILES_MAX && rows.some((row) => row.of);
   return [
-    title(t("Need you"), needy.length),
+    title(t("Need help"), needy.length),
     needy.length ? h("div", { class: "needs" }, shown.map((row) => tile(page, row)))
-      : h("p", { class: "aside" }, t("Nobody has raised a hand, and nobody is stuck.")),
+      : h("p", { class: "aside" }, t("No raised hands, and no one is stuck.")),
     needy.length > NEEDY_MAX && h("button", { type: "button", class: "quiet", onclick: () => page.turn("isAllShown") }, page.isAllShown ? t("Show fewer") : t("Show all {n}", { n: number(needy.length) })),
     hasShape
-      ? [title(t("Everybody"), rows.length, t("one square each, amber is stuck")), shape(rows), h("details", { class: "by-name" }, h("summary", null, t("All by name")), chips(page, rest))]
-      : [title(t("Everybody else"), rest.length), chips(page, rest)],
-    h("p", { class: "aside" }, state.mode === "together" ? t("Together: the blue button takes all of them on.") : t("On their own: each at their own pace."), rows.some(hasSeat) && [" ", t("Numbers are seats.")]),
+      ? [title(t("Everyone"), rows.length, t("one square per student; amber means stuck")), shape(rows), h("details", { class: "by-name" }, h("summary", null, t("List by name")), chips(page, rest))]
+      : [title(t("Everyone else"), rest.length), chips(page, rest)],
+    h("p", { class: "aside" }, state.mode === "together" ? t("Together: the blue button moves everyone forward.") : t("Self-paced: students move forward on their own."), rows.some(hasSeat) && [" ", t("The numbers are seat numbers.")]),
   ];
 }
 
 /** Raised hands come first, whatever else the wall shows. */
 function hands(page, rows) {
   const up = rows.filter(isUp);
-  return up.length > 0 && [title(t("Need you"), up.length), h("div", { class: "needs" }, up.map((row) => tile(page, row)))];
+  return up.length > 0 && [title(t("Need help"), up.length), h("div", { class: "needs" }, up.map((row) => tile(page, row)))];
 }
 
 const isUp = (row) => row.need === "hand";
@@ -64,10 +64,10 @@ const hasSeat = (row) => Boolean(row.seat);
 function asking(page, rows) {
   const [open, done] = [rows.filter((row) => !row.answered), rows.filter((row) => row.answered)];
   return [
-    title(t("Have not answered"), open.length),
-    h("div", { class: "needs" }, open.filter((row) => !isUp(row)).slice(0, TILES_MAX).map((row) => tile(page, row, row.need ? "" : t("is reading")))),
+    title(t("Not answered yet"), open.length),
+    h("div", { class: "needs" }, open.filter((row) => !isUp(row)).slice(0, TILES_MAX).map((row) => tile(page, row, row.need ? "" : t("reading")))),
     chips(page, open.filter(isUp)),
-    title(t("Have answered"), done.length, t("what they said stays hidden until you close")),
+    title(t("Responded"), done.length, t("answers stay hidden until you close the question")),
     chips(page, done),
   ];
 }
@@ -75,13 +75,13 @@ function asking(page, rows) {
 function whoSaidWhat(page, rows, asked) {
   const right = page.room.state.right;
   return [
-    h("h2", null, t("Who said what"), " ", h("small", null, t("only you see this"))),
+    h("h2", null, t("Answers by student"), " ", h("small", null, t("only you see this"))),
     answersOf(asked).map(({ letter, text }) => {
       const mine = rows.filter((row) => row.choice === letter);
       return h("section", { class: `said ${letter === right ? "so" : ""}`, key: letter },
         h("h3", null, h("i", null, signOf(letter)), h("span", null, pressed(text)), h("small", { class: "num" }, number(mine.length))), mine.length > 0 && chips(page, mine));
     }),
-    rows.some(hasSeat) && h("p", { class: "aside" }, t("Numbers are seats: bring neighbours together who disagree.")),
+    rows.some(hasSeat) && h("p", { class: "aside" }, t("Use the seat numbers to pair up neighbors who disagree.")),
   ];
 }
 
@@ -92,16 +92,16 @@ function tile(page, row, otherwise = "") {
     h("button", { type: "button", class: "name", "aria-expanded": String(isOpen), onclick: () => page.open(row.id) },
       h("b", null, row.name), row.seat && h("span", null, t("seat {n}", { n: row.seat }))),
     row.need && h("em", null, row.need === "hand" ? palm() : null, needOf(row, now)),
-    h("p", null, row.need === "hand" ? row.asks || t("no question written") : otherwise || trouble(row)),
+    h("p", null, row.need === "hand" ? row.asks || t("no question entered") : otherwise || trouble(row)),
     isOpen && acts(page, row));
 }
 
 function needOf(row, now) {
   const since = (at) => passed(now - at);
-  if (row.need === "hand") return t("hand up for {span}", { span: since(row.hand) });
+  if (row.need === "hand") return t("hand raised for {span}", { span: since(row.hand) });
   if (row.need === "offline") return t("offline for {span}", { span: since(row.left) });
-  if (row.need === "failed") return t("has to try again");
-  return t("{span} at step {n}", { span: since(row.since), n: row.step });
+  if (row.need === "failed") return t("needs to retry");
+  return t("{span} on step {n}", { span: since(row.since), n: row.step });
 }
 
 /** Whole minutes, once there is one. */
@@ -110,10 +110,10 @@ const passed = (seconds) => (seconds < 60 ? span(Math.max(0, seconds) * 1000) : 
 /** Say in one line what went wrong, or what somebody did last. */
 function trouble({ near, last, failing, of }) {
   if (near) return near.text[Object.keys(near.text)[0]] && written((near.text[document.documentElement.lang] ?? near.text.en)[0] ?? [], near.values, near.step);
-  if (last?.line) return last.n > 1 ? t("typed {line} {n} times", { line: last.line, n: last.n }) : t("typed {line}", { line: last.line });
+  if (last?.line) return last.n > 1 ? t("ran {line} {n} times", { line: last.line, n: last.n }) : t("ran {line}", { line: last.line });
   if (last?.act) return Object.values(last.act).join(" ");
-  if (failing) return many("{n} request a second fails", "{n} requests a second fail", failing);
-  return of ? t("has done nothing yet") : "";
+  if (failing) return many("{n} request failing per second", "{n} requests failing per second", failing);
+  return of ? t("no activity yet") : "";
 }
 
 /** What can be done for a learner; they see all of it. */
@@ -123,13 +123,13 @@ function acts(page, row) {
   const way = (takes, text) => lookIn({ room: page.data.id, token: page.token, member: row.id, takes, text, target: "_blank" });
   const button = (text, press, look = "") => h("button", { type: "button", class: `small ${look}`, onclick: press }, text);
   return h("div", { class: "quick" },
-    row.lab && way(false, t("Look in")),
-    row.lab && row.help !== "taken" && way(true, t("Take over")),
-    row.help && button(row.help === "taken" ? t("Give back") : t("Stop looking"), () => room.act("give-back", { member: row.id })),
-    row.hand !== null && button(t("Answered"), () => room.act("lower", { member: row.id })),
+    row.lab && way(false, t("View lab")),
+    row.lab && row.help !== "taken" && way(true, t("Take control")),
+    row.help && button(row.help === "taken" ? t("Return control") : t("Stop watching"), () => room.act("give-back", { member: row.id })),
+    row.hand !== null && button(t("Mark answered"), () => room.act("lower", { member: row.id })),
     button(t("Hint"), () => page.ask("hint", [row.id])),
-    lead?.id === row.id ? button(t("Take the shared lab back"), () => room.act("lead", { member: null })) : button(t("Hand over the shared lab"), () => room.act("lead", { member: row.id })),
-    button(t("Remove"), () => page.ask("remove", [row.id]), "bad"));
+    lead?.id === row.id ? button(t("Take back the shared lab"), () => room.act("lead", { member: null })) : button(t("Hand over the shared lab"), () => room.act("lead", { member: row.id })),
+    button(t("Remove student"), () => page.ask("remove", [row.id]), "bad"));
 }
 
 function chips(page, rows) {

@@ -119,7 +119,7 @@ function worker(draws, name, place) {
 /** Say of a worker what is not as it should be: what the cluster believes, or else what is so. */
 function statusOf(node, machine, look) {
   if (look.isBad) return { word: "NotReady", ink: "bad", term: "notready" };
-  if (look.isOff) return { word: t("no power"), ink: "text" };
+  if (look.isOff) return { word: t("powered off"), ink: "text" };
   if (look.booting) return { word: t("starting"), ink: "muted" };
   if (machine.cut) return { word: t("network cut"), ink: "bad", term: "cut" };
   if (node?.unschedulable) return { word: t("cordoned"), ink: "warn-text", term: "cordon" };

@@ -80,7 +80,7 @@ function machine(draws, name, place) {
   const look = lookOf(node, reality);
   // Of what is left, processors alone: there is no room for more.
   const left = view.shows.includes("resources") && node ? roomOf(node)[0].left : "";
-  const word = look.isOff ? t("no power") : look.booting ? t("starting") : left;
+  const word = look.isOff ? t("powered off") : look.booting ? t("starting") : left;
   const pods = Object.entries(state.table("pod")).filter(([key]) => slots[key]?.node === name && slots[key].place < place.slots);
   const hasLit = pods.some(([, pod]) => lights.isPod(pod));
   const leads = view.shows.includes("leader") && state.table("member")[name]?.role === "leader";

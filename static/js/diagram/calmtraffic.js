@@ -117,8 +117,8 @@ export function users({ places, rates, lights }) {
     path(`M${x} ${y - 17}a17 17 0 1 0 .01 0M${x - 17} ${y}h34M${x} ${y - 17}c-10 10-10 24 0 34M${x} ${y - 17}c10 10 10 24 0 34`,
       { stroke: colour("muted"), "stroke-width": 1.6 }),
     line(23, t("Customers"), { size: 15, weight: 650, fill: colour("text") }),
-    line(43, t("{n} /s", { n: number(asked) })),
-    failed >= FAILS && line(63, t("{n} /s fail", { n: number(failed) }), { weight: 700, fill: colour("bad"), term: "failed" }),
+    line(43, t("{n}/s", { n: number(asked) })),
+    failed >= FAILS && line(63, t("{n}/s failing", { n: number(failed) }), { weight: 700, fill: colour("bad"), term: "failed" }),
     lights.isLit("users") && circle(x, y, r + 6, { fill: "none", stroke: colour("accent"), "stroke-width": 2.4 }));
 }
 
@@ -145,9 +145,9 @@ function ingress({ places, state, view, lights }) {
 /** What a service's users notice, in two or three words. */
 function felt(rate, count) {
   if (!rate && count) return { said: many("{n} pod", "{n} pods", count), ink: "text2" };
-  if (rate?.errors >= FAILS) return { said: t("{n} /s fail", { n: number(rate.errors) }), ink: "bad" };
-  if (!count) return { said: t("no ready pod"), ink: "bad" };
-  return { said: t("{n} /s", { n: number(rate?.rps ?? 0) }), ink: "text2" };
+  if (rate?.errors >= FAILS) return { said: t("{n}/s failing", { n: number(rate.errors) }), ink: "bad" };
+  if (!count) return { said: t("no ready pods"), ink: "bad" };
+  return { said: t("{n}/s", { n: number(rate?.rps ?? 0) }), ink: "text2" };
 }
 
 function service({ state, rates, view }, key, box) {
@@ -171,7 +171,7 @@ function chip({ state, rates, view }, key, box) {
   const row = state.table("service")[key];
   const { ink } = felt(rates[key], row.endpoints.length);
   const isBad = ink === "bad";
-  const said = isBad ? t("fails") : t("works");
+  const said = isBad ? t("failing") : t("healthy");
   const middle = box.y + box.h / 2;
   return h("g", chosen(view.actions, "Service", key, `${row.name}, ${said}`),
     rect(box, { rx: 11, fill: colour("surface"), stroke: colour(isBad ? "bad" : "line2"), "stroke-width": isBad ? 1.8 : 1 }),

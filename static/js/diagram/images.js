@@ -171,7 +171,7 @@ function server({ state, view, places, found, ink }) {
       rect(box, { rx: box.radius, fill: colour("surface"), stroke: colour("line2"), "stroke-dasharray": isOff ? "7 5" : null }),
       circle(inner.x + 5, box.y + 26, small ? 4 : 5, isOff ? dotted() : { fill: colour("ok") }),
       text(inner.x + 17, box.y + 31, found.target, { size: small ? 13 : 16, weight: 650 }),
-      text(inner.x + inner.w, box.y + 31, t("{n} MB on its disk", { n: disk }), { size: small ? 11 : 13.5, anchor: "end", fill: colour("text2") }),
+      text(inner.x + inner.w, box.y + 31, t("{n} MB on disk", { n: disk }), { size: small ? 11 : 13.5, anchor: "end", fill: colour("text2") }),
       rect({ x: inner.x, y: bottom + 5, w: inner.w, h: box.system - 5 }, { rx: 8, fill: colour("gone-soft"), stroke: colour("line2") }),
       text(inner.x + 12, bottom + 5 + (box.system - 5) / 2 + 4.5, t("the server’s operating system"), { size: small ? 11 : 13, weight: 600, fill: colour("text2") })),
     rows.map((row, height) => row.map(({ layer, from, to }) =>

@@ -24,19 +24,19 @@ export function cutBetween(state, a, b) {
 
 /** Return in words what is wrong with a cable. */
 export function linkWords(link) {
-  if (!link) return t("whole");
+  if (!link) return t("healthy");
   const [from, to] = link.one_way ? link.one_way.split(">") : [];
   return [
     link.one_way
-      ? t("nothing gets from {from} to {to}", { from: ofEnd(from), to: ofEnd(to) })
+      ? t("blocked from {from} to {to}", { from: ofEnd(from), to: ofEnd(to) })
       : link.cut && t("cut"),
-    link.delay_ms > 0 && t("{n} ms later", { n: link.delay_ms }),
-    link.loss > 0 && t("{n}% lost", { n: link.loss }),
-    link.held && t("held"),
+    link.delay_ms > 0 && t("{n} ms delay", { n: link.delay_ms }),
+    link.loss > 0 && t("{n}% loss", { n: link.loss }),
+    link.held && t("on hold"),
   ].filter(Boolean).join(" · ");
 }
 
-const ofEnd = (name) => (name === EVERYTHING ? t("the others") : name);
+const ofEnd = (name) => (name === EVERYTHING ? t("other machines") : name);
 
 /** Say on a small sign what is wrong with a cable: the words would not fit. */
 function sign(link) {

@@ -20,7 +20,7 @@ const ELECTED = () => [
 
 export function roleWord(role) {
   return {
-    learner: t("Learner: no vote yet"),
+    learner: t("Learner (non-voting)"),
     leader: t("Leader"),
     follower: t("Follower"),
     candidate: t("Candidate"),
@@ -33,10 +33,10 @@ export function quorumSentence(state) {
   const q = quorumOf(state);
   const params = { up: q.up, all: q.all, quorum: q.quorum, spare: q.spare };
   if (!q.has && q.up >= q.quorum) {
-    return t("{up}/{all} members up, but no {quorum} hear each other · nothing can be written", params);
+    return t("{up}/{all} members up, but no {quorum} connected · writes blocked", params);
   }
-  if (!q.has) return t("{up}/{all} members up · quorum {quorum} · nothing can be written", params);
-  return t("{up}/{all} members up · quorum {quorum} · may lose {spare}", params);
+  if (!q.has) return t("{up}/{all} members up · quorum {quorum} · writes blocked", params);
+  return t("{up}/{all} members up · quorum {quorum} · can lose {spare}", params);
 }
 
 /** Draw the whole control plane. */
@@ -193,8 +193,8 @@ function api(places, state, q) {
   const up = machines.filter(([, machine]) => machine.power === "on" && !machine.cut).length;
   const params = { up, all: machines.length };
   const content = q.has
-    ? t("Kubernetes API · {up} of {all} answer", params)
-    : t("Kubernetes API · cannot write");
+    ? t("Kubernetes API · {up} of {all} up", params)
+    : t("Kubernetes API · can’t write");
   return pill("api", places.api.x, places.api.y, content, {
     stroke: q.has ? colour("raft") : colour("bad"),
     fill: q.has ? colour("raft") : colour("bad"), term: "api",

@@ -4,7 +4,7 @@ import { between, span, t } from "../words.js";
 
 /** Say of a node how long ago its last heartbeat came; without a quorum none could be written. */
 export function silence(node, now) {
-  return node.noticed === null ? t("not heard") : t("silent for {span}", { span: span(between(node.heartbeat, now)) });
+  return node.noticed === null ? t("no heartbeat") : t("silent for {span}", { span: span(between(node.heartbeat, now)) });
 }
 
 /** Return what is to be said of a worker, part by part; nothing if all is well. */

@@ -30,7 +30,7 @@ export function phaseWord(phase) {
     bad: t("Failing"),
     gone: t("Terminating"),
     ghost: t("Ghost"),
-    orphan: t("Unheard"),
+    orphan: t("Unreachable"),
     done: t("Completed"),
   }[phase];
 }

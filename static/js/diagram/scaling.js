@@ -135,28 +135,28 @@ function sum(box, frame, live, isNarrow) {
   const sign = (part, content) => text(at(part), y, content, { size: frame.number * 0.76, anchor: "middle", fill: colour("muted") });
   return [
     value("pods", live.pods, t("pods")), sign("times", "×"),
-    value("used", amount(live, live.used), t("CPU use"), "warn-text"), sign("over", "÷"),
+    value("used", amount(live, live.used), t("CPU usage"), "warn-text"), sign("over", "÷"),
     value("target", amount(live, live.target), t("target"), "accent"), sign("is", "="),
     value("exact", exact(live.exact), ""), sign("up", "→"),
-    !isNarrow && isRounded(live) && text(at("up"), y + frame.label * 2.1, live.kept ? t("about the same") : t("rounded up"), { size: frame.label, weight: 550, anchor: "middle", fill: colour("text2") }),
+    !isNarrow && isRounded(live) && text(at("up"), y + frame.label * 2.1, live.kept ? t("close enough") : t("rounded up"), { size: frame.label, weight: 550, anchor: "middle", fill: colour("text2") }),
     value("needed", live.replicas, t("needed"), "ok"),
   ];
 }
 
 /** What comes of the sum, in one or two sentences. */
 function sentences(autoscaler, live, pods, now) {
-  if (!autoscaler) return [many("{n} pod, as its Deployment says.", "{n} pods, as their Deployment says.", pods.length)];
-  const next = autoscaler.next_at === null ? "" : t("Next sum in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });
+  if (!autoscaler) return [many("The Deployment asks for {n} pod.", "The Deployment asks for {n} pods.", pods.length)];
+  const next = autoscaler.next_at === null ? "" : t("Next check in {n} s.", { n: Math.max(0, Math.ceil((autoscaler.next_at - now) / 1000)) });
   return [verdict(autoscaler, live, pods), next].filter(Boolean);
 }
 
 function verdict(autoscaler, live, pods) {
   if (!live || live.trouble) {
-    return pods.some(([, pod]) => !pod.cpu) ? t("No CPU is reserved for these pods: there is nothing to compare with.") : t("Nothing has been measured yet.");
+    return pods.some(([, pod]) => !pod.cpu) ? t("These pods have no CPU request to compare usage against.") : t("No metrics yet.");
   }
-  if (autoscaler.held_until) return t("Fewer would do, but it waits until {time}: the rush may come back.", { time: clock(autoscaler.held_until) });
-  if (live.replicas > autoscaler.max) return t("It may have {n} pods at most.", { n: autoscaler.max });
-  if (live.unready) return many("{n} new pod counts as idle until it is ready.", "{n} new pods count as idle until they are ready.", live.unready);
-  if (live.kept) return t("Within 10% of the target nothing changes.");
-  return live.replicas > 2 * pods.length ? t("At most twice as many pods come at once.") : t("The cluster does this sum every 15 s.");
+  if (autoscaler.held_until) return t("It waits until {time} to scale down, in case the load returns.", { time: clock(autoscaler.held_until) });
+  if (live.replicas > autoscaler.max) return t("The maximum is {n} pods.", { n: autoscaler.max });
+  if (live.unready) return many("{n} new pod counts as idle until it’s ready.", "{n} new pods count as idle until they’re ready.", live.unready);
+  if (live.kept) return t("Usage is within 10% of the target, so nothing changes.");
+  return live.replicas > 2 * pods.length ? t("The pod count can at most double in one step.") : t("The autoscaler recalculates every 15 s.");
 }

@@ -31,7 +31,7 @@ export function lookOfContainer({ state, alive, serves, exit_code: code }) {
 
 /** Return the word for a look, as docker and people say it. */
 export function stateWord({ state, alive, exit_code: code }) {
-  if (state === "running" && !alive) return t("its server is off");
+  if (state === "running" && !alive) return t("server is off");
   return state === "exited" ? `${state} (${code})` : state;
 }
 
@@ -93,7 +93,7 @@ const gibibytes = (bytes) => (Math.round((bytes / GIB) * 10) / 10).toLocaleStrin
 
 /** Say of a server what is not as it should be, or else how much of its memory is taken. */
 function statusOf(row, machine, isNarrow) {
-  if (machine.power === "off") return { said: t("no power"), ink: "text" };
+  if (machine.power === "off") return { said: t("powered off"), ink: "text" };
   if (machine.power === "booting") return { said: t("starting"), ink: "muted" };
   if (machine.cut) return { said: t("network cut"), ink: "bad" };
   const used = row.memory - row.free;
@@ -157,7 +157,7 @@ function virtual({ state, now, view, isLit }, each, box) {
   const isOn = power === "on";
   const program = packedProgram(box, each);
   const words = isOn
-    ? [t("own operating system"), t("own system"), t("system")]
+    ? [t("own operating system"), t("own OS"), t("OS")]
     : [now - since >= 1_000 && t("starting for {span}", { span: span(now - since) }), t("starting")].filter(Boolean);
   const size = Math.min(13, Math.max(11, box.w / 14));
   const word = words.find((one) => widthOf(one, size) <= box.w - 32);
@@ -265,7 +265,7 @@ function requests({ state, places, lit }) {
   const sum = Object.values(rates).reduce((all, each) => ({ rps: all.rps + each.rps, errors: all.errors + each.errors }), { rps: 0, errors: 0 });
   const isFailing = sum.errors >= FAILS;
   if (!places.users) {
-    const said = isFailing ? t("{n} /s fail", { n: number(sum.errors) }) : t("{n} /s", { n: number(sum.rps) });
+    const said = isFailing ? t("{n}/s failing", { n: number(sum.errors) }) : t("{n}/s", { n: number(sum.rps) });
     return [
       rect({ x: 8, y: 8, w: places.width - 16, h: 34 }, { rx: 11, fill: colour("surface"), stroke: colour(isFailing ? "bad" : "line2"), "stroke-width": isFailing ? 1.8 : 1 }),
       text(20, 30, t("Customers"), { size: 13, weight: 650 }),

@@ -144,8 +144,8 @@ function internetBox(actions, { x, y, r }, rates) {
     path(`M${x} ${y - 15}a15 15 0 1 0 .01 0M${x - 15} ${y}h30M${x} ${y - 15}c-9 9-9 21 0 30M${x} ${y - 15}c9 9 9 21 0 30`,
       { stroke: colour("text2"), "stroke-width": 1.5 }),
     text(x, y + 46, t("Internet"), { size: 11.5, weight: 600, anchor: "middle" }),
-    text(x, y + 61, t("{n} /s", { n: number(rps) }), { size: 11, fill: colour("muted"), anchor: "middle" }),
-    errors >= 0.5 && text(x, y + 76, t("{n} /s fail", { n: number(errors) }), {
+    text(x, y + 61, t("{n}/s", { n: number(rps) }), { size: 11, fill: colour("muted"), anchor: "middle" }),
+    errors >= 0.5 && text(x, y + 76, t("{n}/s failing", { n: number(errors) }), {
       size: 11, weight: 650, fill: colour("bad"), anchor: "middle", term: "failed" }));
 }
 
@@ -181,11 +181,11 @@ function serviceBox(actions, key, box, state, rate) {
   const small = box.h < 36;
   const flat = box.h < 44;
   const style = { size: 11, fill: count ? colour("muted") : colour("bad"), weight: count ? 500 : 650 };
-  const said = count ? [many("{n} pod", "{n} pods", count), t("{n} /s", { n: number(rate?.rps ?? 0) })] : [t("no ready pod")];
+  const said = count ? [many("{n} pod", "{n} pods", count), t("{n}/s", { n: number(rate?.rps ?? 0) })] : [t("no ready pods")];
   // What does not fit side by side stands below where the box is high enough.
   const lines = wrapped(said, box.w - 26, style.size, style).slice(0, small ? 0 : flat ? 1 : 2);
   const top = small ? 17 : flat ? 16 : lines.length > 1 ? 15 : 19;
-  const listed = count ? many("{n} ready pod", "{n} ready pods", count) : t("no ready pod");
+  const listed = count ? many("{n} ready pod", "{n} ready pods", count) : t("no ready pods");
   const label = `${t("Service")} ${service.name}, ${listed}`;
   return h("g", { key: `service ${key}`, "data-term": "service", ...chosen(actions, "Service", key, label) },
     path(`M${box.x + 14} ${box.y + box.h}V${box.line}M${box.x + box.w - 14} ${box.y + box.h}V${box.line}`, {

@@ -76,8 +76,8 @@ function power(store, node) {
   const isOff = store.table("machine")[node]?.power === "off";
   return {
     sign: "power", body: { do: isOff ? "power-on" : "power-off", node },
-    label: isOff ? t("Switch on") : t("Switch off"),
-    long: isOff ? t("Switch {name} on", { name: node }) : t("Switch {name} off", { name: node }),
+    label: isOff ? t("Power on") : t("Power off"),
+    long: isOff ? t("Power on {name}", { name: node }) : t("Power off {name}", { name: node }),
   };
 }
 
@@ -85,8 +85,8 @@ function cable(store, node) {
   const isCut = store.table("machine")[node]?.cut;
   return {
     sign: "cable", body: { do: isCut ? "heal" : "cut", a: node, b: "" },
-    label: isCut ? t("Plug the network in") : t("Cut the network"),
-    long: isCut ? t("Connect {name} again", { name: node }) : t("Cut {name} off", { name: node }),
+    label: isCut ? t("Reconnect") : t("Cut the network"),
+    long: isCut ? t("Reconnect {name}", { name: node }) : t("Disconnect {name}", { name: node }),
   };
 }
 
@@ -108,17 +108,17 @@ function fill(node, image) {
 
 function crash(store, key) {
   const { name } = store.table("container")[key];
-  return { body: { do: "kill-container", pod: key }, label: t("Let it crash"), long: t("Let {name} crash", { name }) };
+  return { body: { do: "kill-container", pod: key }, label: t("Crash it"), long: t("Crash {name}", { name }) };
 }
 
 function remove(store, pod) {
   const { name } = store.table("pod")[pod];
-  return { body: { do: "delete-pod", pod }, label: t("Delete the pod"), long: t("Delete {name}", { name }) };
+  return { body: { do: "delete-pod", pod }, label: t("Delete pod"), long: t("Delete {name}", { name }) };
 }
 
 function kill(store, pod, container = "") {
   const { name } = store.table("pod")[pod];
-  return { body: { do: "kill-container", pod, container }, label: container ? t("Kill {name}", { name: container }) : t("Kill its container"), long: t("Kill the container of {name}", { name }) };
+  return { body: { do: "kill-container", pod, container }, label: container ? t("Kill {name}", { name: container }) : t("Kill container"), long: t("Kill the container in {name}", { name }) };
 }
 
 /** One pod less, one more: the Deployment behind a service. The one that a step is about is lit. */
@@ -128,9 +128,9 @@ function scale(store, key, isDown = false) {
   const one = (replicas, label, long) => ({
     body: { do: "scale", kind: "Deployment", key, replicas }, label, long, isDisabled: replicas < 0, isLess: (label === LESS) !== isDown });
   return [
-    one(row.wanted - 1, LESS, t("One {name} less", { name: row.name })),
+    one(row.wanted - 1, LESS, t("Remove one {name} pod", { name: row.name })),
     { label: many("{n} pod", "{n} pods", row.wanted), body: null, long: "" },
-    one(row.wanted + 1, "+", t("One {name} more", { name: row.name })),
+    one(row.wanted + 1, "+", t("Add one {name} pod", { name: row.name })),
   ];
 }
 
@@ -143,7 +143,7 @@ function load(store, route) {
   const one = (rps, label, long) => ({ body: { do: "load", route, rps }, label, long, isDisabled: now === 0 && rps === 0, isLess: label === LESS });
   return [
     one(Math.max(0, now - RPS_STEP), LESS, t("Fewer customers")),
-    { label: t("{n} /s", { n: number(now) }), body: null, long: "" },
+    { label: t("{n}/s", { n: number(now) }), body: null, long: "" },
     one(now + RPS_STEP, "+", t("More customers")),
   ];
 }

@@ -14,7 +14,7 @@ export function column(page) {
   const { run } = page;
   const draw = run.told.done ? ending : run.told.waits ? ahead : PHASES[run.told.phase];
   return [
-    h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show the words") : t("Show the picture"), onclick: () => page.turn("isAside") }),
+    h("button", { type: "button", class: "grip", key: "grip", "aria-expanded": String(!page.isAside), "aria-label": page.isAside ? t("Show text") : t("Show diagram"), onclick: () => page.turn("isAside") }),
     h("div", { class: `phase ${run.told.phase}`, key: page.moment }, draw(page)),
   ];
 }
@@ -27,9 +27,9 @@ const PHASES = {
 /** Who is as far as their class waits for it, and may repair something meanwhile. */
 function ahead() {
   return [
-    sentence(t("You are as far as your class.")),
-    h("p", { class: "more" }, t("From here you go on together. Until then another cluster needs you: something in it is broken.")),
-    h("a", { class: "main", href: "/incident" }, t("Find out what")),
+    sentence(t("You’ve caught up with the class.")),
+    h("p", { class: "more" }, t("The class will continue together from here. While you wait, there’s a broken cluster to fix.")),
+    h("a", { class: "main", href: "/incident" }, t("Investigate")),
   ];
 }
 
@@ -45,7 +45,7 @@ function rule(page) {
     h("blockquote", { class: "quote sentence", tabindex: -1 }, phase.text.map((text) => h("p", null, written(text)))),
     goOn(page),
     phase.terms?.length > 0 && h("section", { class: "lookup" },
-      h("h3", null, t("Names to look up")),
+      h("h3", null, t("Related terms")),
       h("ul", null, phase.terms.map((text) => h("li", null, written(text)))),
       h("p", null, lesson.links.map(({ title, href }) => h("a", { href, target: "_blank", rel: "noopener" }, title)))),
   ];
@@ -53,7 +53,7 @@ function rule(page) {
 
 function simplified(page) {
   return [
-    sentence(t("What is simpler here than in reality")),
+    sentence(t("How a real cluster differs")),
     h("ul", { class: "simpler" }, page.run.phase.text.map((each) => h("li", null, written(each)))),
     goOn(page),
   ];
@@ -62,9 +62,9 @@ function simplified(page) {
 /** The lesson is over: on to the next one. */
 function ending(page) {
   const { next, source } = page.run.lesson;
-  if (source === "incident") return [sentence(t("Repaired, and understood.")), h("a", { class: "main", href: next.href }, t("Another incident"))];
+  if (source === "incident") return [sentence(t("You found the cause and fixed it.")), h("a", { class: "main", href: next.href }, t("Try another incident"))];
   return [
     sentence(t("Done")),
-    next ? h("a", { class: "main", href: next.href }, t("Next: {title}", { title: next.title })) : h("a", { class: "main", href: "/" }, t("To the course")),
+    next ? h("a", { class: "main", href: next.href }, t("Next: {title}", { title: next.title })) : h("a", { class: "main", href: "/" }, t("Go to the course")),
   ];
 }

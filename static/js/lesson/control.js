@@ -100,7 +100,7 @@ function button({ lab }, act, look, isLong = false) {
     type: "button", class: act.isLess ? "less" : look, "aria-label": act.long || undefined, "data-do": act.body.do, disabled: act.isDisabled,
     "aria-disabled": isAsked ? "true" : undefined,
     onclick: () => isAsked || lab.press(act.body, PLACE),
-  }, act.sign && sign(act.sign), isAsked ? t("asked…") : said);
+  }, act.sign && sign(act.sign), isAsked ? t("Sending…") : said);
 }
 
 const sign = (name) => h("svg", { width: 17, height: 17, viewBox: "0 0 16 16", fill: "none", stroke: "currentColor", "stroke-width": 1.8, "stroke-linecap": "round", "aria-hidden": true }, h("path", { d: SIGNS[name] }));

@@ -10,7 +10,7 @@ import { written } from "./texts.js";
 export function debrief(page) {
   const { run } = page;
   return [
-    sentence(t("What you said, and what happened")),
+    sentence(t("Your predictions and what happened")),
     h("ol", { class: "verdicts" }, run.told.debrief.map((each) => verdict(page, each))),
     goOn(page),
   ];
@@ -19,7 +19,7 @@ export function debrief(page) {
 function verdict({ run }, { step, sure, said }) {
   const mine = run.said(`${step}/predict`);
   return h("li", { key: step },
-    h("p", { class: "yours" }, sure ? t("You were sure") : t("You said"),
+    h("p", { class: "yours" }, sure ? t("You were sure") : t("You predicted"),
       h("b", null, mine?.text ? written(mine.text) : t("I don’t know"))),
     h("p", { class: "it" }, said.map((text) => written(text, run.told.values, step))),
     timeBar(run, step));

@@ -97,7 +97,7 @@ export class Dock {
       await terminal.load();
       this.opened = terminal;
       return terminal;
-    }).catch(() => this.failed("terminal", t("The terminal could not be loaded. Reload the page.")));
+    }).catch(() => this.failed("terminal", t("The terminal didn’t load. Reload the page.")));
     return this.terminal;
   }
 
@@ -105,7 +105,7 @@ export class Dock {
     this.editor ??= import("../panels/editor.js").then(({ Editor }) => {
       this.sheet = new Editor(document.getElementById("editor"), this.lab());
       return this.sheet;
-    }).catch(() => this.failed("editor", t("The editor could not be loaded. Reload the page.")));
+    }).catch(() => this.failed("editor", t("The editor didn’t load. Reload the page.")));
     return this.editor;
   }
 

@@ -312,14 +312,14 @@ function banner() {
   const sentence = wrong(store);
   const restart = store.trouble?.key === "lab-stopped" && store.connection !== "gone";
   $("banner").hidden = !sentence;
-  render([sentence, restart && h("button", { type: "button", class: "tool", onclick: () => page.lab.order({ restart: true }).catch(changed) }, t("Go on from the last checkpoint"))], $("banner"));
+  render([sentence, restart && h("button", { type: "button", class: "tool", onclick: () => page.lab.order({ restart: true }).catch(changed) }, t("Resume from the last checkpoint"))], $("banner"));
 }
 
 function wrong(store) {
   if (store.connection === "gone") return because({ key: "lab-gone" });
   if (store.trouble) return because(store.trouble);
-  if (run.isOut || (store.loaded && store.connection === "lost")) return t("The connection was lost. Trying again…");
-  if (store.isUnheard) return t("Nothing is heard of the lab. If its host died, another one goes on with it; nothing that was accepted is lost.");
+  if (run.isOut || (store.loaded && store.connection === "lost")) return t("Connection lost. Reconnecting…");
+  if (store.isUnheard) return t("The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.");
   const reason = store.heldFor ?? run.refused;
   return reason ? because(reason) : "";
 }
@@ -371,7 +371,7 @@ document.addEventListener("class-went-on", () => run.told.waits && page.act("nex
 startDiagramKeys(svg);
 // Words in another language than the page's are read aloud, and broken into lines, as what they are.
 if (run.lesson.only) for (const id of ["head", "column"]) $(id).lang = run.lesson.only;
-const only = { ko: t("in Korean only"), en: t("in English only") }[run.lesson.only];
+const only = { ko: t("Korean only"), en: t("English only") }[run.lesson.only];
 // An incident is no lesson of the course, nor is one of the school.
 $("which").textContent = !run.lesson.number
   ? [run.lesson.title, run.lesson.only !== document.documentElement.lang && only].filter(Boolean).join(" · ")

@@ -10,7 +10,7 @@ export function onward(page, label, press, props = {}) {
   return h("button", { type: "button", class: "main", onclick: press, ...props }, label);
 }
 
-export const goOn = (page) => onward(page, t("Go on"), () => page.act("next"));
+export const goOn = (page) => onward(page, t("Continue"), () => page.act("next"));
 
 /** The sentence that takes the focus when a new place begins: it is read out, and Tab leads on from it. */
 export const sentence = (content, props = {}) => h("h2", { class: "sentence", tabindex: -1, ...props }, content);

@@ -15,7 +15,7 @@ export function question(page) {
   const { told } = run;
   const asked = told.phase === "recall" && told.recall ? told.recall : run.phase;
   const kicker = told.phase === "recall" && h("p", { class: "kicker" }, asked.from?.number ? t("From lesson {n}", { n: asked.from.number }) : t("From an earlier lesson"));
-  if (kicker && asked.after) return [kicker, paragraphs(page, asked.after, "first", asked), onward(page, t("Go on"), () => page.act("next"))];
+  if (kicker && asked.after) return [kicker, paragraphs(page, asked.after, "first", asked), onward(page, t("Continue"), () => page.act("next"))];
   const answers = [...asked.answers, [UNKNOWN, [["text", t("I don’t know")]]]];
   const isShort = asked.answers.every(([, text]) => text.reduce((sum, [, said]) => sum + said.length, 0) <= SHORT);
   return [
@@ -32,7 +32,7 @@ export function question(page) {
 function again(page) {
   const { phase, told } = page.run;
   return [
-    phase.wrong?.length ? h("p", { class: "near", role: "status" }, phase.wrong.flatMap((text) => written(text, told.values, told.step))) : h("p", { class: "near", role: "status" }, t("Look at that moment once more.")),
+    phase.wrong?.length ? h("p", { class: "near", role: "status" }, phase.wrong.flatMap((text) => written(text, told.values, told.step))) : h("p", { class: "near", role: "status" }, t("Not quite. Take another look.")),
     paragraphs(page, phase.text, "last"),
   ];
 }
@@ -49,8 +49,8 @@ function decide(page) {
   const { chosen, run } = page;
   if (!chosen) return h("button", { type: "button", class: "main off", "aria-disabled": "true" }, t("Choose an answer"));
   const give = (sure) => () => page.act("answer", { choice: chosen, sure });
-  if (run.told.phase !== "predict" || chosen === UNKNOWN) return onward(page, run.told.phase === "predict" ? t("Go on") : t("Answer"), give(null));
+  if (run.told.phase !== "predict" || chosen === UNKNOWN) return onward(page, run.told.phase === "predict" ? t("Continue") : t("Submit"), give(null));
   return h("div", { class: "main two", role: "group", "aria-label": t("How sure are you?") },
-    h("button", { type: "button", onclick: give(true) }, t("Sure")),
-    h("button", { type: "button", onclick: give(false) }, t("A guess")));
+    h("button", { type: "button", onclick: give(true) }, t("I’m sure")),
+    h("button", { type: "button", onclick: give(false) }, t("Just guessing")));
 }

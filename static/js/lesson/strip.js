@@ -37,8 +37,8 @@ function button(page) {
 function paceWords({ run, lab }) {
   const { pace } = lab.store;
   if (!pace) return "";
-  if (run.isQuestion && !run.told.recall?.after) return t("stands still until you answer");
-  if (pace.paused) return run.told.stop ? t("the clock has stopped") : t("stands still");
+  if (run.isQuestion && !run.told.recall?.after) return t("Paused until you answer");
+  if (pace.paused) return run.told.stop ? t("Paused at this moment") : t("Paused");
   return speedWord(pace.running_at || 1);
 }
 

@@ -16,7 +16,7 @@ export function task(page) {
   return [
     paragraphs(page, run.phase.text),
     meanwhile(page),
-    page.free && h("p", { class: "more" }, t("Choose anything in the picture to see what you can do with it.")),
+    page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
     h("div", { class: "thumb" }, underThumb(page) || runButton(page)),
     hints(page),
@@ -42,8 +42,8 @@ function near(page) {
 
 /** The goal is out of reach: the step can begin anew. */
 function retry(page) {
-  const said = near(page) ?? h("p", { class: "near" }, t("From here it cannot come true any more."));
-  return [said, onward(page, t("Once more"), () => page.back(page.run.told.step))];
+  const said = near(page) ?? h("p", { class: "near" }, t("This goal is now out of reach. Try the step again."));
+  return [said, onward(page, t("Try again"), () => page.back(page.run.told.step))];
 }
 
 /** Three hints: where to look, what to think of, and the third does it. */
@@ -52,7 +52,7 @@ function hints(page) {
   const all = run.phase.hints ?? [];
   if (!all.length || run.told.retry) return null;
   if (!hint) {
-    return page.isHintOffered && h("button", { type: "button", class: "offer", onclick: () => page.showHint(1) }, t("Would a hint help?"));
+    return page.isHintOffered && h("button", { type: "button", class: "offer", onclick: () => page.showHint(1) }, t("Need a hint?"));
   }
   const isLast = hint >= all.length - 1;
   return h("div", { class: "clues" },

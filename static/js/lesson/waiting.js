@@ -17,7 +17,7 @@ export function waiting(page) {
   if (run.told.stop === "late") return late(page);
   if (run.told.stop) return [yourWords(page), stopped(page), goOn(page)];
   if (run.phase.asks && !run.told.asked && !run.asking) {
-    return [yourWords(page), onward(page, t("Let it happen"), () => page.act("next"))];
+    return [yourWords(page), onward(page, t("Run it"), () => page.act("next"))];
   }
   return [yourWords(page), wait(page), past(page)];
 }
@@ -25,7 +25,7 @@ export function waiting(page) {
 /** What the learner said stays in sight until it is answered by what happens. */
 export function yourWords({ run }) {
   const said = run.said();
-  return said?.text && h("p", { class: "yours" }, t("You said"), h("b", null, written(said.text)));
+  return said?.text && h("p", { class: "yours" }, t("You predicted"), h("b", null, written(said.text)));
 }
 
 /** The clock stopped here: how long after the beginning, and why this moment matters. */
@@ -46,19 +46,19 @@ export function stopwatch(ms) {
 /** What the cluster waits for, in a sentence; null for what has none: how long such a thing takes says nothing. */
 function reasonOf({ key, params }) {
   return {
-    "waiting-for-lease": t("The cluster waits for a sign of life from {node}.", params),
-    "waiting-for-toleration": t("The cluster still waits for {node} to come back.", params),
-    "waiting-for-ready": t("A new pod is getting ready on {node}.", params),
-    "waiting-for-image": t("{node} is fetching an image.", params),
-    "waiting-for-boot": t("{node} is starting.", params),
-    "waiting-for-scale-down": t("The autoscaler waits: the customers may come back."),
-    "waiting-for-office": t("The others wait for a lease to run out.", params),
+    "waiting-for-lease": t("The cluster is waiting for a heartbeat from {node}.", params),
+    "waiting-for-toleration": t("The cluster is still waiting for {node} to come back.", params),
+    "waiting-for-ready": t("A new pod is starting on {node}.", params),
+    "waiting-for-image": t("{node} is pulling an image.", params),
+    "waiting-for-boot": t("{node} is booting.", params),
+    "waiting-for-scale-down": t("The autoscaler is waiting in case traffic picks up again."),
+    "waiting-for-office": t("The standby instances are waiting for the lease to expire.", params),
   }[key] ?? null;
 }
 
 /** What to look for where the lesson says nothing of its own: what was predicted, or what changes. */
 function toWatch({ run }) {
-  return run.said()?.text ? t("Watch the picture: does it happen?") : t("Watch the picture: what changes?");
+  return run.said()?.text ? t("Watch the diagram to see if you were right.") : t("Watch what changes in the diagram.");
 }
 
 function wait(page) {
@@ -71,7 +71,7 @@ function wait(page) {
   // A number is shown for what the run ends with, not for one of several things that happen meanwhile.
   const due = end ? { due: end, since: end - page.run.phase.for } : page.run.phase.from && reason && awaited;
   const [own] = page.run.phase.waiting ?? [];
-  const goesOn = t("The lab goes on, and stops by itself.");
+  const goesOn = t("The lab is running and will pause automatically.");
   if (!due || due.due <= now) return sentence(own ? written(own) : reason || (end ? goesOn : toWatch(page)), { class: "sentence watching" });
   const left = between(now, due.due);
   const share = Math.max(0, Math.min(1, (now - due.since) / (due.due - due.since)));
@@ -81,8 +81,8 @@ function wait(page) {
     h("h2", { class: "sentence small", tabindex: -1 }, own ? written(own) : due.reason ? reason : goesOn),
     h("p", { class: "big num", role: "timer" }, span(isShown ? left / speed : left), " ", h("small", null, t("left"))),
     h("i", { class: "meter", "aria-hidden": true }, h("u", { style: `width:${(share * 100).toFixed(1)}%` })),
-    due.reason && h("p", { class: "more" }, speed > FAST ? t("In reality it takes as long. The lab only shows it faster.") : t("In reality it takes as long.")),
-    isShown && h("p", { class: "more" }, t("In the lab {span} more: its time runs faster now.", { span: span(left) })));
+    due.reason && h("p", { class: "more" }, speed > FAST ? t("A real cluster takes this long too. The lab is just fast-forwarding.") : t("A real cluster takes this long too.")),
+    isShown && h("p", { class: "more" }, t("Fast-forwarding through the remaining {span} of lab time.", { span: span(left) })));
 }
 
 /** The moments that were stopped at, in their first sentences. */
@@ -97,5 +97,5 @@ function past(page) {
 
 /** It took longer than the lesson thought: no learner has to wait for ever. */
 function late(page) {
-  return [paragraphs(page, page.run.phase.late), onward(page, t("Go on without it"), () => page.act("skip"))];
+  return [paragraphs(page, page.run.phase.late), onward(page, t("Skip"), () => page.act("skip"))];
 }

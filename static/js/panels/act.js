@@ -41,14 +41,14 @@ export function act(store, actions, act) {
 
 /** Say why buttons cannot be pressed; nothing if they can. */
 export function whyNot(store) {
-  if (!store.mayEver) return t("This link only lets you look");
-  return store.isPast ? t("This is the past: go back to now to change something") : undefined;
+  if (!store.mayEver) return t("This link is view-only");
+  return store.isPast ? t("You’re viewing the past. Go back to now to make changes.") : undefined;
 }
 
 /** Without a connection it waits, and is sent under its name when there is one again. */
 function askedWord(store, asked) {
-  if (store.connection !== "open") return t("waits for the connection");
-  return asked.isHeld ? t("waits to be stored") : t("asked…");
+  if (store.connection !== "open") return t("waiting to reconnect");
+  return asked.isHeld ? t("waiting to save") : t("Sending…");
 }
 
 /** Show what became of what was asked at a place, over what follows it; a click puts it away. */
@@ -63,7 +63,7 @@ export function outcome(store, place) {
 /** Say what holds a command up, or why it failed, in the terminal's words. */
 function said({ state, reason, waiting, isUnanswered, said: told }) {
   if (state === "refused") return because(reason);
-  const silent = t("no answer: the control plane has no quorum");
+  const silent = t("No response: the control plane has no quorum");
   if (state === "waiting") return waiting?.key === "waiting-for-quorum" && silent;
   if (state === "failed") return isUnanswered ? [silent, told].filter(Boolean).join(" · ") : told;
   return "";

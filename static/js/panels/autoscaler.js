@@ -11,7 +11,7 @@ export function autoscaler(store, workload, now) {
   return h("div", { class: "sums", key: `autoscaler ${workload}` },
     h("h2", { "data-term": "autoscaler" }, t("Autoscaler {name}: {min} to {max} pods", { name: found.name, min: found.min, max: found.max })),
     found.sums.filter((each) => !each.trouble).map((each) => h("p", { class: "sum num", key: each.metric }, sum(each))),
-    h("p", { class: "explain" }, verdict(found), next !== null && ` ${t("It looks every 15 s, next in {n} s.", { n: next })}`));
+    h("p", { class: "explain" }, verdict(found), next !== null && ` ${t("It checks every 15 s. The next check is in {n} s.", { n: next })}`));
 }
 
 const exact = (milli) => String(Math.round(milli / 10) / 100);
@@ -21,17 +21,17 @@ const amount = (each, value) => (each.percent ? `${value}%` : exact(value));
 function sum(each) {
   return t("{pods} pods × {used} {metric} ÷ {target} = {exact} → {replicas}", {
     pods: each.pods, used: amount(each, each.used), metric: each.metric, target: amount(each, each.target),
-    exact: exact(each.exact), replicas: each.kept ? `${each.replicas} (${t("as before")})` : each.replicas,
+    exact: exact(each.exact), replicas: each.kept ? `${each.replicas} (${t("no change")})` : each.replicas,
   });
 }
 
 function verdict(found) {
-  if (found.looked_at === null) return t("It has not looked yet.");
+  if (found.looked_at === null) return t("The autoscaler hasn’t checked the metrics yet.");
   if (found.trouble) return found.trouble;
-  if (found.held_until) return t("It would shrink, but takes the highest number of the last 5 minutes, until {time}.", { time: clock(found.held_until) });
-  if (found.limited_by === "ScaleUpLimit") return t("It at most doubles the pods at once.");
-  if (found.limited_by === "TooManyReplicas") return t("More than {n} pods it may not have.", { n: found.max });
-  if (found.limited_by === "TooFewReplicas") return t("Fewer than {n} pods it may not have.", { n: found.min });
-  if (found.sums.some((each) => each.kept === "tolerated")) return t("That is within 10% of the target, so nothing changes.");
-  return t("It wants {n} pods.", { n: found.wanted });
+  if (found.held_until) return t("The autoscaler uses its highest recommendation from the last 5 minutes, so it won’t scale down until {time}.", { time: clock(found.held_until) });
+  if (found.limited_by === "ScaleUpLimit") return t("The autoscaler can at most double the pod count in one step.");
+  if (found.limited_by === "TooManyReplicas") return t("The autoscaler can’t go above its maximum of {n}.", { n: found.max });
+  if (found.limited_by === "TooFewReplicas") return t("The autoscaler can’t go below its minimum of {n}.", { n: found.min });
+  if (found.sums.some((each) => each.kept === "tolerated")) return t("Usage is within 10% of the target, so the autoscaler changes nothing.");
+  return t("The autoscaler recommends a replica count of {n}.", { n: found.wanted });
 }

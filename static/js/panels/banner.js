@@ -11,7 +11,7 @@ export function drawBanner(lab) {
   const place = document.getElementById("banner");
   const said = place.dataset.said ?? "";
   if (said === sentence) return;
-  if (!sentence && said && store.connection === "open") say(t("Connected again."));
+  if (!sentence && said && store.connection === "open") say(t("Reconnected."));
   place.dataset.said = place.textContent = sentence;
   place.hidden = !sentence;
   if (isGone) place.append(" ", anotherButton());
@@ -24,19 +24,19 @@ function sentenceOf({ store, socket }) {
   if (store.trouble) return because(store.trouble);
   if (store.connection === "lost") return lostSentence(socket.held());
   if (store.connection !== "open") return "";
-  if (store.isUnheard) return t("Nothing is heard of the lab. If its host died, another one goes on with it; nothing that was accepted is lost.");
+  if (store.isUnheard) return t("The lab isn’t responding. If its host went down, another host will take over, and no accepted changes will be lost.");
   return store.heldFor ? because(store.heldFor) : "";
 }
 
 /** Who presses something meanwhile is told at once what becomes of it. */
 function lostSentence(held) {
-  const lost = t("The connection was lost. Trying again…");
-  return held ? `${lost} ${many("{n} command is sent when it is back.", "{n} commands are sent when it is back.", held)}` : lost;
+  const lost = t("Connection lost. Reconnecting…");
+  return held ? `${lost} ${many("{n} command will be sent when you reconnect.", "{n} commands will be sent when you reconnect.", held)}` : lost;
 }
 
 /** The way on where there is no lab any more. */
 function anotherButton() {
-  const button = bannerButton(t("Open a running lab"));
+  const button = bannerButton(t("Open a new lab"));
   button.type = "submit";
   button.setAttribute("form", "another");
   return button;
@@ -44,7 +44,7 @@ function anotherButton() {
 
 /** What its owner presses when a lab stands still. */
 function restartButton(lab) {
-  const button = bannerButton(t("Go on from the last checkpoint"));
+  const button = bannerButton(t("Resume from the last checkpoint"));
   button.onclick = () => lab.order({ restart: true }).catch(({ reason }) => say(because(reason)));
   return button;
 }

@@ -26,17 +26,17 @@ export function cable(store, actions, key) {
     h("p", { class: link ? "explain bad" : "quiet" }, linkWords(link)),
     h("div", { class: "acts" },
       link
-        ? one("heal", t("Heal the cable"), `heal ${a} ${b}`, { a, b }, false)
+        ? one("heal", t("Repair the cable"), `heal ${a} ${b}`, { a, b }, false)
         : one("cut", t("Cut the cable"), `cut ${a} ${b}`, { a, b }),
       !link && [[a, b], [b, a]].map(([from, to]) =>
         one("cut", t("Cut only {from} → {to}", { from, to }), `cut --one-way ${from} ${to}`, { a: from, b: to, one_way: true })),
-      !link?.cut && !link?.delay_ms && one("delay", t("{n} ms later", { n: DELAY_MS }), `delay ${a} ${b} ${DELAY_MS}ms`, { a, b, ms: DELAY_MS }),
-      !link?.cut && !link?.loss && one("loss", t("Lose {n}%", { n: LOSS_PERCENT }), `loss ${a} ${b} ${LOSS_PERCENT}%`, { a, b, percent: LOSS_PERCENT }),
+      !link?.cut && !link?.delay_ms && one("delay", t("{n} ms delay", { n: DELAY_MS }), `delay ${a} ${b} ${DELAY_MS}ms`, { a, b, ms: DELAY_MS }),
+      !link?.cut && !link?.loss && one("loss", t("Drop {n}% of packets", { n: LOSS_PERCENT }), `loss ${a} ${b} ${LOSS_PERCENT}%`, { a, b, percent: LOSS_PERCENT }),
       !link?.cut && (link?.held
-        ? one("release", t("Release what is held"), `release ${a} ${b}`, { a, b }, false)
-        : one("hold", t("Hold everything"), `hold ${a} ${b}`, { a, b }))),
+        ? one("release", t("Release held messages"), `release ${a} ${b}`, { a, b }, false)
+        : one("hold", t("Hold all messages"), `hold ${a} ${b}`, { a, b }))),
     outcome(store, place),
-    h("p", { class: "quiet" }, t("Drag from one machine to another in the picture to cut or heal the cable between them.")),
+    h("p", { class: "quiet" }, t("In the diagram, drag from one machine to another to cut or repair the cable between them.")),
   ];
 }
 
@@ -44,7 +44,7 @@ export function cable(store, actions, key) {
 export function cables(store, actions, name) {
   const others = Object.keys(store.table("machine")).filter((other) => other !== name);
   return h("details", { class: "pairs", key: `pairs ${name}` },
-    h("summary", { "data-term": "cable" }, t("Its cables to single machines")),
+    h("summary", { "data-term": "cable" }, t("Cables to other machines")),
     h("ul", { class: "cables" }, others.map((other) => {
       const link = linkOf(store, name, other);
       const verb = link ? "heal" : "cut";
@@ -53,8 +53,8 @@ export function cables(store, actions, name) {
         h("span", { class: `state ${link ? "bad" : ""}`, title: linkWords(link) }, linkWords(link)),
         act(store, actions, {
           place: `cable ${cableKey(name, other)}`, bare: true, danger: verb === "cut", term: TERMS[verb] ?? verb,
-          label: link ? t("Heal") : t("Cut"),
-          aria: link ? t("{other}: heal the way to {name}", { name, other }) : t("{other}: cut it off from {name}", { name, other }),
+          label: link ? t("Repair") : t("Cut"),
+          aria: link ? t("Repair the cable between {name} and {other}", { name, other }) : t("Cut the cable between {name} and {other}", { name, other }),
           command: `${verb} ${name} ${other}`, body: { do: verb, a: name, b: other },
         }),
         outcome(store, `cable ${cableKey(name, other)}`));

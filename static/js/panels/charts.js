@@ -75,13 +75,13 @@ function requests(store, { samples, view, marks }, font = FONT_PX) {
   return h("figure", { class: "chart", "data-term": "requests" },
     h("figcaption", null, h("span", null, t("Requests per second")),
       h("b", { class: "num" }, number(total), " ",
-        h("small", { class: share >= 0.05 ? "bad" : "" }, t("{n}% fail", { n: share.toFixed(1) })))),
+        h("small", { class: share >= 0.05 ? "bad" : "" }, t("{n}% failing", { n: share.toFixed(1) })))),
     h(Plot, {
-      ...FATES, view, top, marks, font, dot: 1, label: t("Requests per second: answered, slow and failed"),
+      ...FATES, view, top, marks, font, dot: 1, label: t("Requests per second: successful, slow, and failed"),
       data: [samples.map((s) => s.at), samples.map((s) => s.ok), samples.map((s) => s.ok + s.slow), samples.map(all)],
     }),
     h("p", { class: "keys" },
-      h("span", { class: "k ok" }, t("answered")), h("span", { class: "k slow" }, t("slow")),
+      h("span", { class: "k ok" }, t("successful")), h("span", { class: "k slow" }, t("slow")),
       h("span", { class: "k failed", "data-term": "failed", "data-more": causes.join(", ") || null },
         causes.length ? t("failed: {causes}", { causes: causes.join(", ") }) : t("failed"))));
 }
@@ -89,7 +89,7 @@ function requests(store, { samples, view, marks }, font = FONT_PX) {
 /** Say from when on there is a record, if a window begins before that; else nothing. */
 export function unrecorded(store, view) {
   const { from, isTold } = store.history;
-  return isTold && from > view.from ? t("no record before {clock}", { clock: clock(from) }) : "";
+  return isTold && from > view.from ? t("no data before {clock}", { clock: clock(from) }) : "";
 }
 
 /** Return all requests of a sample: answered, slow or failed. */
@@ -101,9 +101,9 @@ function replicas(store, { samples, view, marks }, now) {
   const { key, workload } = focus;
   const { name } = workload;
   const title = {
-    chosen: t("{name} (chosen): ready / wanted", { name }),
-    lacks: t("{name} lacks most: ready / wanted", { name }),
-  }[focus.why] ?? t("{name}: replicas, ready / wanted", { name });
+    chosen: t("{name} (selected): ready / desired", { name }),
+    lacks: t("{name} (largest gap): ready / desired", { name }),
+  }[focus.why] ?? t("{name} replicas: ready / desired", { name });
   const ready = samples.map((s) => s.replicas[key]?.[0] ?? 0);
   const wanted = samples.map((s) => s.replicas[key]?.[1] ?? 0);
   const top = Math.max(4, Math.ceil((Math.max(...wanted, ...ready, 1) + 1) / 2) * 2);

@@ -48,8 +48,8 @@ export function whyThen(fault) {
   if (!isCounted || last === null) return null;
   const before = span(between(last, fault.fault_at));
   return between(last, fault.not_ready_at ?? fault.judged_at) / 1000 > limit + 2 * looks + 1
-    ? t("The last heartbeat came {before} before the fault. Another controller manager took over since, and counts to {limit} s anew.", { before, limit })
-    : t("The last heartbeat came {before} before the fault. The controller, which looks every {looks} s, sees it up to {looks} s late, counts to {limit} s from there, and judges at its first look after that.", { before, limit, looks });
+    ? t("The last heartbeat arrived {before} before the failure. Another controller manager then took over and restarted the {limit} s timeout.", { before, limit })
+    : t("The last heartbeat arrived {before} before the failure. The node controller checks every {looks} s, so its {limit} s timeout can start up to {looks} s late. It marks the node NotReady at the first check after the timeout.", { before, limit, looks });
 }
 
 /** Draw the card: it is about one fault, the latest. Where room is short it folds to a line when all is calm. */
@@ -58,11 +58,11 @@ export function clocksCard(store, now, folds = false) {
   if (!fault) return null;
   const name = fault.machine;
   const stage = stageOf(store);
-  const tag = { healed: t("recovered"), replaced: t("recovered without it") }[stage];
+  const tag = { healed: t("recovered"), replaced: t("recovered without this node") }[stage];
   // Folded, it says all in one line below its title.
   const isFolded = tag && folds;
-  const title = h("h2", { "data-term": "three-clocks" }, t("Three clocks of {name}", { name }),
-    !isFolded && h("span", { class: "tag" }, tag ?? t("not over yet")));
+  const title = h("h2", { "data-term": "three-clocks" }, t("Three clocks for {name}", { name }),
+    !isFolded && h("span", { class: "tag" }, tag ?? t("ongoing")));
   const content = [
     h("dl", null, machineClock(store, fault, now), beliefClock(store, fault, now), usersClock(store, fault, now)),
     others(store, name).map((sentence) => h("p", { class: "quiet", key: sentence }, sentence)),
@@ -81,19 +81,19 @@ function cost(store, now) {
 
 function paid(failed, slow) {
   if (failed >= 1) return many("{n} request failed", "{n} requests failed", Math.round(failed));
-  return slow >= 1 ? many("{n} request was slow", "{n} requests were slow", Math.round(slow)) : t("nothing noticed");
+  return slow >= 1 ? many("{n} request was slow", "{n} requests were slow", Math.round(slow)) : t("no impact");
 }
 
 /** Say of the machines that this card is not about which of them are not as they should be. */
 function others(store, name) {
   const found = Object.entries(store.table("machine")).filter(([each, machine]) => each !== name && !isWell(machine));
-  if (found.length > NAMED_MAX) return [many("{n} more machine is not heard", "{n} more machines are not heard", found.length)];
+  if (found.length > NAMED_MAX) return [many("{n} more machine is unreachable", "{n} more machines are unreachable", found.length)];
   return found
     .map(([each, machine]) => {
       if (machine.power === "off") return t("{name} is still off", { name: each });
       if (machine.power === "booting") return t("{name} is starting", { name: each });
       if (machine.cut) return t("{name} is still cut off", { name: each });
-      return t("{process} of {name} is still stopped", { process: silencedBy(machine), name: each });
+      return t("{process} on {name} is still stopped", { process: silencedBy(machine), name: each });
     });
 }
 
@@ -108,23 +108,23 @@ function one(term, name, value, detail, tone, share, more) {
 
 function machineClock(store, fault, now) {
   const machine = store.table("machine")[fault.machine];
-  if (!machine) return one("machine-clock", t("Machine"), t("gone"), "", "bad");
+  if (!machine) return one("machine-clock", t("Machine"), t("removed"), "", "bad");
   const since = span(between(Math.max(machine.since, 0), now));
   if (machine.power === "off") return one("machine-clock", t("Machine"), t("off for {span}", { span: span(between(fault.fault_at, now)) }), "", "bad");
-  if (machine.cut) return one("machine-clock", t("Machine"), t("cut off for {span}", { span: span(between(fault.fault_at, now)) }), t("It runs, but nothing is heard from it."), "bad");
+  if (machine.cut) return one("machine-clock", t("Machine"), t("cut off for {span}", { span: span(between(fault.fault_at, now)) }), t("It’s running, but the cluster can’t reach it."), "bad");
   const process = silencedBy(machine);
-  if (process) return one("machine-clock", t("Machine"), t("{process} stopped for {span}", { process, span: span(between(fault.fault_at, now)) }), t("The machine runs, and so do its pods; nobody looks after them."), "bad");
+  if (process) return one("machine-clock", t("Machine"), t("{process} stopped for {span}", { process, span: span(between(fault.fault_at, now)) }), t("The machine and its pods are still running, but nothing is managing the pods."), "bad");
   if (machine.power === "booting") return one("machine-clock", t("Machine"), t("starting for {span}", { span: since }), "", "warn");
   const back = { span: span(between(fault.back_at ?? machine.since, now)) };
   const word = {
-    "machine-off": t("on again for {span}", back),
-    "network-cut": t("connected again for {span}", back),
-  }[fault.fault] ?? t("{process} runs again for {span}", { ...back, process: fault.process });
+    "machine-off": t("back on for {span}", back),
+    "network-cut": t("reconnected {span} ago", back),
+  }[fault.fault] ?? t("{process} restarted {span} ago", { ...back, process: fault.process });
   return one("machine-clock", t("Machine"), word, "", "good");
 }
 
 function beliefClock(store, fault, now) {
-  const name = t("Cluster believes");
+  const name = t("Cluster’s view");
   const clock = (...rest) => one("belief-clock", name, ...rest);
   if (fault.believed === "True" && fault.judged_at !== null) {
     const last = fault.heartbeat_at ?? fault.noticed;
@@ -132,20 +132,20 @@ function beliefClock(store, fault, now) {
   }
   if (fault.believed === "True" && fault.silent) {
     return clock("Ready", quorumOf(store).has
-      ? t("No heartbeat arrives, and no controller is running that would count.")
-      : t("Without a quorum no heartbeat can be written, and no node can be marked NotReady."), "warn");
+      ? t("Heartbeats have stopped, but no controller is running to notice.")
+      : t("Without a quorum, the cluster can’t record heartbeats or mark a node NotReady."), "warn");
   }
-  if (fault.believed === "True") return clock("Ready", t("heartbeats arrive"), "good");
+  if (fault.believed === "True") return clock("Ready", t("Heartbeats are arriving."), "good");
   if (fault.believed === null) return clock(t("not registered"), "", "bad");
   const passed = span(between(fault.believed_since, now));
   if (fault.evicts_at !== null && fault.evicted_at === null) {
     const left = span(between(now, fault.evicts_at));
-    return clock("NotReady", t("for {span}; its pods will be evicted in {left}", { span: passed, left }), "bad",
+    return clock("NotReady", t("for {span}. Its pods will be evicted in {left}.", { span: passed, left }), "bad",
       (now - fault.believed_since) / (fault.evicts_at - fault.believed_since), whyThen(fault));
   }
   const detail = fault.evicted_at !== null
-    ? t("for {span}; its pods were evicted", { span: passed })
-    : fault.well ? t("for {span}; heartbeats arrive again", { span: passed }) : t("for {span}", { span: passed });
+    ? t("for {span}. Its pods were evicted.", { span: passed })
+    : fault.well ? t("for {span}. Heartbeats have resumed.", { span: passed }) : t("for {span}", { span: passed });
   return clock("NotReady", detail, "bad", undefined, whyThen(fault));
 }
 
@@ -154,11 +154,11 @@ function counting(fault, last, now) {
   const { limit_s: limit, looks_s: looks } = fault;
   const words = { silence: span(between(last, now)), left: span(between(now, fault.judged_at)), limit, looks };
   if (between(fault.noticed, now) / 1000 >= limit) {
-    return t("Silent for {silence}. The controller has counted to its limit of {limit} s and judges at its next look, in {left}.", words);
+    return t("No heartbeat for {silence}. The {limit} s timeout has expired, so the node controller will mark it NotReady at the next check, in {left}.", words);
   }
   return between(last, fault.noticed) / 1000 > looks + 1
-    ? t("Silent for {silence}. Another controller manager has taken over: it counts to {limit} s anew and judges at its first look after that, in {left}.", words)
-    : t("Silent for {silence}. The controller saw the last heartbeat up to {looks} s late; it counts to {limit} s and judges at its first look after that, in {left}.", words);
+    ? t("No heartbeat for {silence}. Another controller manager took over and restarted the {limit} s timeout. It will mark the node NotReady in {left}.", words)
+    : t("No heartbeat for {silence}. The node controller checks every {looks} s and allows {limit} s. It will mark the node NotReady in {left}.", words);
 }
 
 function usersClock(store, fault, now) {
@@ -170,8 +170,8 @@ function usersClock(store, fault, now) {
   if (fault.endpoints_gone_at !== null) {
     const params = { span: span(between(fault.fault_at, fault.endpoints_gone_at)) };
     details.push(bare.length
-      ? t("{span} after the fault its pods left the lists of their Services: no more requests are sent to them.", params)
-      : t("{span} after the fault its pods left the lists of their Services: no more requests are sent to them, long before replacements exist.", params));
+      ? t("Services stopped sending requests to this node’s pods {span} after the failure.", params)
+      : t("Services stopped sending requests to this node’s pods {span} after the failure, long before any replacements start.", params));
   }
   details.push(...bare.map(bareSentence));
   const tone = failing ? "bad" : slowing ? "warn" : failed + slow >= 1 ? "stopped" : "good";
@@ -181,6 +181,6 @@ function usersClock(store, fault, now) {
 /** Say of a service that the fault left without an endpoint how long its requests failed. */
 function bareSentence([key, [had, until]]) {
   const params = { name: key.split("/")[1], clock: until && labClock(until) };
-  if (had > 1) return until ? t("{name} had no endpoint left and failed until lab {clock}.", params) : t("{name} still fails: it has no endpoint left.", params);
-  return until ? t("{name} had a single replica and failed until lab {clock}.", params) : t("{name} still fails: it had a single replica.", params);
+  if (had > 1) return until ? t("{name} had no endpoints left and was down until {clock}.", params) : t("{name} is still down because it has no endpoints left.", params);
+  return until ? t("{name} had only one replica and was down until {clock}.", params) : t("{name} is still down because it had only one replica.", params);
 }

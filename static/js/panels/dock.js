@@ -90,7 +90,7 @@ export class Dock {
       await terminal.load();
       return terminal;
     } catch {
-      $("terminal").textContent = t("The terminal could not be loaded. Reload the page.");
+      $("terminal").textContent = t("The terminal didn’t load. Reload the page.");
     }
   }
 
@@ -99,7 +99,7 @@ export class Dock {
       const { Editor } = await import("./editor.js");
       this.editor ??= new Editor($("editor"), this.tools);
     } catch {
-      $("editor").textContent = t("The editor could not be loaded. Reload the page.");
+      $("editor").textContent = t("The editor didn’t load. Reload the page.");
     }
   }
 

@@ -46,7 +46,7 @@ export class Editor {
     this.wrong = [];
     place.innerHTML = "";
     this.sheet = make("div", { class: "sheet" });
-    const leave = make("span", { class: "leave", id: LEAVE }, t("Esc, then Tab, leaves the editor"));
+    const leave = make("span", { class: "leave", id: LEAVE }, t("Press Esc, then Tab to leave the editor"));
     this.list = make("ul", { class: "problems", "aria-live": "assertive" });
     /** Whether it holds a file of the terminal, which is saved, and no manifest. */
     this.isFile = false;
@@ -74,7 +74,7 @@ export class Editor {
       this.view = sheet;
       this.view.write(this.text);
     }).catch(() => {
-      this.note(t("The editor could not be loaded. Reload the page."), "bad");
+      this.note(t("The editor didn’t load. Reload the page."), "bad");
       this.loading = null;
     });
     return this.loading;
@@ -124,7 +124,7 @@ export class Editor {
 
   async send() {
     this.clear();
-    this.note(t("asked…"));
+    this.note(t("Sending…"));
     const text = this.read();
     try {
       const id = await this.lab.order(this.order());
@@ -133,7 +133,7 @@ export class Editor {
       if (this.saved !== null && outcome.status === 0) this.saved = text;
       if (this.isFile && outcome.status === 0) this.note(t("saved"), "good");
     } catch (problem) {
-      this.note(t("refused"), "bad");
+      this.note(t("rejected"), "bad");
       this.problems(problem.reason ? because(problem.reason) : String(problem.message ?? problem), problem.reason?.params);
     }
   }
@@ -170,7 +170,7 @@ export class Editor {
   tell({ lines, problems, status }) {
     const text = (stream) => lines.filter((each) => (each.stream === "stderr") === stream).map((each) => each.text);
     const bad = status !== 0;
-    this.note(bad ? t("refused") : text(false).slice(-3).join(" · ") || t("applied"), bad ? "bad" : "good");
+    this.note(bad ? t("rejected") : text(false).slice(-3).join(" · ") || t("applied"), bad ? "bad" : "good");
     const placed = problems.filter((each) => each.line);
     for (const each of placed) this.problem(each.text, each.line, each.column || 1);
     if (bad && !placed.length) this.problems(text(true).join("\n"));

@@ -28,9 +28,9 @@ const isFresh = (store) => performance.now() - store.tried < DOUBLE_CLICK_MS;
 /** Draw the experiments. */
 export function experiments(store, actions) {
   if (!store.loaded || !store.mayEver) return null;
-  const title = t("Worth trying");
+  const title = t("Experiments");
   return h("section", { key: "experiments", class: "card experiments", "aria-label": title },
-    h("button", { class: "close", "aria-label": t("Put this card away"), onclick: () => store.beside.turn("experiments", false) }, "×"),
+    h("button", { class: "close", "aria-label": t("Close experiments"), onclick: () => store.beside.turn("experiments", false) }, "×"),
     h("h2", null, title),
     chips(store, actions));
 }
@@ -49,7 +49,7 @@ function chips(store, actions) {
     }, title))),
     h("div", { class: "tried", key: "tried", id: "experiment" }, chosen
       ? trialOf(store, chosen)
-      : h("p", { class: "quiet" }, t("Choose one. It asks you what will happen, and then you see."))),
+      : h("p", { class: "quiet" }, t("Pick an experiment, predict what will happen, then run it."))),
   ];
 }
 
@@ -67,8 +67,8 @@ function trialOf(store, { key, text, asks, options, says, act: begin, back, plac
     choice(options, said, choose, { label: t("What will happen?"), isClosed: isRunning || Boolean(came && back) }),
     back || begin, places.map((each) => outcome(store, each)),
     h("p", { key: "came", class: "came", role: "status" }, at !== undefined && (came
-      ? [h("b", null, came.answer === said ? t("As you said.") : t("It came otherwise.")), " ", explained(says(came))]
-      : t("Now watch the picture…"))),
+      ? [h("b", null, came.answer === said ? t("You predicted it.") : t("That’s not what you predicted.")), " ", explained(says(came))]
+      : t("Watch the diagram…"))),
   ];
 }
 
@@ -86,7 +86,7 @@ export function waysBack(store, actions) {
   if (!store.loaded || !store.mayEver) return null;
   const open = store.beside.has("experiments") ? store.experiment : "";
   const ways = listed(store, actions).filter(({ key, back }) => back && key !== open);
-  return ways.length > 0 && h("section", { key: "ways", class: "card ways", "aria-label": t("Undo what you tried") },
+  return ways.length > 0 && h("section", { key: "ways", class: "card ways", "aria-label": t("Undo your experiments") },
     ways.map(({ key, back, undo }) => [h("div", { key }, back), outcome(store, undo)]));
 }
 
@@ -112,19 +112,19 @@ function quorum(store, actions) {
   const doomed = names("on").slice(0, Math.max(0, spare + 1 - off.length));
   const params = { n: doomed.length || spare + 1, all: all.length };
   return {
-    key: "quorum", title: t("Lose the quorum"),
-    text: t("{n} of {all} control plane nodes go dark, one more than the cluster can spare.", params),
-    asks: t("How many requests of the customers fail?"),
+    key: "quorum", title: t("Lose quorum"),
+    text: t("Power off {n} of {all} control plane nodes. That’s one more than the cluster can afford to lose.", params),
+    asks: t("How many customer requests will fail?"),
     options: [["a", t("None")], ["b", t("Some")], ["c", t("All")]],
     look() {
       const { ok, slow, errors } = rates(store.live);
       return errors < FAILS ? { answer: "a", n: ok + slow } : { answer: ok + slow < FAILS ? "c" : "b", n: errors };
     },
     says: ({ answer, n }) => (answer === "a"
-      ? t("{n} requests a second are answered, and none fails. Now scale something: that has to wait.", { n: number(n) })
-      : t("{n} requests a second fail.", { n: number(n) })),
-    act: powerAll(store, actions, "power-off", doomed, t("Switch {n} of {all} control plane nodes off", params), tried(store, "quorum")),
-    back: off.length > 0 && powerAll(store, actions, "power-on", off, off.length > 1 ? t("Switch them on again") : t("Switch {name} on again", { name: off[0] }), undone(store)),
+      ? t("The shop is serving {n} requests per second, and none are failing. Now try scaling a Deployment. That change will have to wait.", { n: number(n) })
+      : t("{n} requests per second are failing.", { n: number(n) })),
+    act: powerAll(store, actions, "power-off", doomed, t("Power off {n} of {all} control plane nodes", params), tried(store, "quorum")),
+    back: off.length > 0 && powerAll(store, actions, "power-on", off, off.length > 1 ? t("Power them back on") : t("Power {name} back on", { name: off[0] }), undone(store)),
     places: all.map(([name]) => `power ${name}`), undo: `power ${off[0]}`,
   };
 }
@@ -169,20 +169,20 @@ function network(store, actions) {
   const place = `try cut ${name}`;
   return {
     key: "network", title: t("Pull a cable"),
-    text: t("{name} is cut off from all others. It and its pods go on. (A single cable is cut by dragging between two machines of the picture.)", { name }),
-    asks: t("What does the cluster take it for, a minute later?"),
-    options: [["a", t("For a machine whose cable is out")], ["b", t("For lost, as if it were off")], ["c", t("For well: its pods run")]],
+    text: t("Disconnect {name} from the network while it and its pods keep running. (To cut just one cable, drag between two machines in the diagram.)", { name }),
+    asks: t("How will the cluster see this node a minute later?"),
+    options: [["a", t("Running, but disconnected")], ["b", t("Down, as if it had lost power")], ["c", t("Healthy, because its pods are running")]],
     look(at) {
       const { ready } = store.live.node?.[name] ?? {};
       if (ready !== "True") return { answer: "b", after: between(at, store.liveNow()) };
       return treated ? null : { answer: "c" };
     },
     says: ({ after }) => (after === undefined
-      ? t("It was connected again before the cluster had noticed.")
-      : t("NotReady after {span}. Silence looks the same, whatever is behind it.", { span: span(after) })),
-    act: act(store, actions, { place, danger: true, ...tried(store, "network", !isFree), label: t("Cut the network of {name}", { name }),
+      ? t("The node reconnected before the cluster noticed.")
+      : t("The node became NotReady after {span}. The cluster only sees that heartbeats have stopped. It can’t tell why.", { span: span(after) })),
+    act: act(store, actions, { place, danger: true, ...tried(store, "network", !isFree), label: t("Disconnect {name}", { name }),
       command: `cut ${name}`, body: { do: "cut", a: name, b: "" } }),
-    back: treated && act(store, actions, { place, ...undone(store), label: t("Connect {name} again", { name }),
+    back: treated && act(store, actions, { place, ...undone(store), label: t("Reconnect {name}", { name }),
       command: `heal ${name}`, body: { do: "heal", a: name, b: "" } }),
     places: [place], undo: place,
   };
@@ -195,14 +195,14 @@ function broken(store, actions) {
   const undo = `undo ${w.ns}/${w.name}`;
   return {
     key: "broken", title: t("Break a rollout"),
-    text: t("{name} gets a new version, and its image is in no registry.", { name: w.name }),
-    asks: t("How many of the {n} old pods go?", { n: w.wanted }),
+    text: t("Roll out a new version of {name} with an image that doesn’t exist.", { name: w.name }),
+    asks: t("How many of the {n} old pods will be removed?", { n: w.wanted }),
     options: [["a", t("None")], ["b", t("A few")], ["c", t("All")]],
     look() {
       const { ready, wanted } = store.live.workload[ROLLED_OUT];
       return { answer: ready >= wanted ? "a" : ready ? "b" : "c", ready, n: wanted };
     },
-    says: (came) => t("{ready} of {n} serve on. A rollout waits until new pods are ready, and never goes back by itself.", came),
+    says: (came) => t("{ready} of {n} pods are still serving. A rollout waits for new pods to become ready, and it never rolls back on its own.", came),
     act: breaking(store, actions, w, tried(store, "broken")), back: isBroken(w) && undoing(store, actions, w, undone(store)),
     places: [`break ${w.ns}/${w.name}`, undo], undo,
   };
@@ -220,16 +220,16 @@ function crowd(store, actions) {
     body: { do: "scale", kind: "Deployment", key: CROWDED, replicas } });
   const isCrowded = w.wanted >= CROWD;
   return {
-    key: "crowd", title: t("Let pods wait"),
-    text: t("{name} is to have {n} pods, and the nodes have no room for so many.", { name, n: CROWD }),
-    asks: t("How many of them get a node?"),
-    options: [["a", t("All: they move closer together")], ["b", t("As many as there is room for")], ["c", t("None, until there is room for all")]],
+    key: "crowd", title: t("Run out of room"),
+    text: t("Scale {name} to {n} pods, which is more than the nodes can fit.", { name, n: CROWD }),
+    asks: t("How many pods will be scheduled?"),
+    options: [["a", t("All of them, with fewer resources each")], ["b", t("As many as will fit")], ["c", t("None, until they all fit")]],
     look() {
       const pods = Object.values(store.live.pod).filter((pod) => pod.workload === key && pod.deleting === null);
       const placed = pods.filter((pod) => pod.node).length;
       return { answer: placed === pods.length ? "a" : placed > USUAL ? "b" : "c", placed, n: pods.length - placed };
     },
-    says: (came) => t("{placed} have a node, and {n} wait. Choose one that waits: it says what is missing on each node.", came),
+    says: (came) => t("Scheduled: {placed}. Pending: {n}. Select a Pending pod to see why it doesn’t fit on each node.", came),
     act: scale(CROWD, { ...tried(store, "crowd", isCrowded), label: t("Scale {name} to {n}", { name, n: CROWD }) }),
     back: isCrowded && scale(USUAL, { ...undone(store), label: t("Scale {name} back to {n}", { name, n: USUAL }) }),
     places: [place], undo: place,
@@ -244,18 +244,18 @@ function kubelet(store, actions) {
     command: `${verb} ${name} kubelet`, body: { do: verb, node: name, process: "kubelet" } });
   return {
     key: "kubelet", title: t("Kill a kubelet"),
-    text: t("The kubelet starts the containers of a node and reports on them. That of {name} dies, and its machine goes on.", { name }),
-    asks: t("What becomes of the pods there?"),
-    options: [["a", t("They stop with it")], ["b", t("They go on")], ["c", t("They are moved to other nodes")]],
+    text: t("The kubelet starts a node’s containers and reports their status. Kill the kubelet on {name}, but leave the machine running.", { name }),
+    asks: t("What will happen to the pods on that node?"),
+    options: [["a", t("They stop too")], ["b", t("They keep running")], ["c", t("They move to other nodes")]],
     look() {
       const running = Object.values(store.live.pod).filter((pod) => pod.node === name && !pod.system && pod.reality === "running").length;
       return { answer: running ? "b" : "a", n: running, name };
     },
     says: (came) => (came.n
-      ? t("{n} of them run on. But nobody reports on them: within a minute {name} counts as lost.", came)
-      : t("None of them runs.")),
-    act: does("kill-process", { danger: true, ...tried(store, "kubelet", !isFree), label: t("Kill the kubelet of {name}", { name }) }),
-    back: treated && does("start-process", { ...undone(store), label: t("Start the kubelet of {name} again", { name }) }),
+      ? t("The pods keep running ({n} of them), but nothing reports their status. {name} becomes NotReady within a minute.", came)
+      : t("None of the pods are running.")),
+    act: does("kill-process", { danger: true, ...tried(store, "kubelet", !isFree), label: t("Kill the kubelet on {name}", { name }) }),
+    back: treated && does("start-process", { ...undone(store), label: t("Restart the kubelet on {name}", { name }) }),
     places: [place], undo: place,
   };
 }

@@ -61,7 +61,7 @@ function overview(store, actions, now, missing) {
     }))),
     outcome(store, "add"),
     h("div", { class: "acts" }, act(store, actions, {
-      place: "split", term: "split-vote", label: t("Provoke a split vote"),
+      place: "split", term: "split-vote", label: t("Force a split vote"),
       command: "provoke-split-vote", body: { do: "provoke-split-vote" },
     })),
     outcome(store, "split"));
@@ -70,10 +70,10 @@ function overview(store, actions, now, missing) {
 /** Two lines that are always there: what to do here, or what is wrong and where that is explained. */
 function standing(store, actions, missing) {
   const said = missing
-    ? h("p", { class: "refusal" }, store.detailRefused ? because(store.detailRefused) : t("{name} does not exist any more.", { name: missing }))
+    ? h("p", { class: "refusal" }, store.detailRefused ? because(store.detailRefused) : t("{name} no longer exists.", { name: missing }))
     : whyNotScheduled(store)
       ? h("button", { class: "link bad", onclick: () => actions.select("Queue", "pods", true) }, t("Why is nothing being scheduled?"))
-      : h("p", { class: "quiet" }, t("Choose anything in the picture to look into it."));
+      : h("p", { class: "quiet" }, t("Select anything in the diagram to inspect it."));
   return h("div", { class: "standing" }, said);
 }
 
@@ -142,12 +142,12 @@ function node(store, actions, name, now) {
   return [
     h("header", null, h("b", { class: "mono" }, name),
       h("small", { "data-term": cp ? "control-plane" : "worker" },
-        cp ? t("Control plane node (once called master)") : t("Worker node"), machine && [" · ", h("span", { "data-term": "zone" }, t("zone {zone}", { zone: machine.zone }))])),
+        cp ? t("Control plane node (formerly “master”)") : t("Worker node"), machine && [" · ", h("span", { "data-term": "zone" }, t("zone {zone}", { zone: machine.zone }))])),
     machine && h("div", { class: "acts" },
       power(store, actions, name, machine, false),
       act(store, actions, {
         place, danger: !cut, term: cut ? "heal" : "cut", disabled: machine.power !== "on" && !cut,
-        label: cut ? t("Heal the network") : t("Cut the network"),
+        label: cut ? t("Restore the network") : t("Cut the network"),
         command: `${cut ? "heal" : "cut"} ${name}`, body: { do: cut ? "heal" : "cut", a: name, b: "" },
       })),
     outcome(store, `power ${name}`), outcome(store, place),
@@ -156,14 +156,14 @@ function node(store, actions, name, now) {
     machine && processes(store, actions, name, machine, cp),
     kv(
       machine && [t("Machine"), `${powerWord(machine)}${machine.power === "on" ? "" : ` · ${span(between(machine.since, now))}`}`, "machine-clock"],
-      row && [t("Cluster believes"), h("span", { class: look.isBad ? "bad" : "" }, look.word, row.heartbeat != null && ` · ${silence(row, now)}`), "belief-clock"],
+      row && [t("Cluster’s view"), h("span", { class: look.isBad ? "bad" : "" }, look.word, row.heartbeat != null && ` · ${silence(row, now)}`), "belief-clock"],
       member && [t("etcd"), `${roleWord(member.role)} · ${t("term")} ${member.term}`, "etcd"],
-      member && [t("Log"), t("up to {n}, committed up to {commit}", { n: member.last, commit: member.commit }), "log"],
-      member && [t("Its vote"), member.vote ? t("{name} in term {term}", { name: member.vote, term: member.term }) : t("none in term {term}", { term: member.term }), "vote"],
-      member && [t("Its leader"), member.leader || t("it knows of none"), "role-leader"],
-      member?.timer && [t("Election in"), !member.leader
-        ? t("{n} ms, unless a leader is heard", { n: Math.max(0, Math.round(member.timer.from + member.timer.timeout - now)) })
-        : t("{n} ms of silence", { n: member.timer.timeout }), "election-timer"],
+      member && [t("Log"), t("last index {n}, committed through {commit}", { n: member.last, commit: member.commit }), "log"],
+      member && [t("Voted for"), member.vote ? t("{name} in term {term}", { name: member.vote, term: member.term }) : t("no one in term {term}", { term: member.term }), "vote"],
+      member && [t("Current leader"), member.leader || t("none known"), "role-leader"],
+      member?.timer && [t("Election after"), !member.leader
+        ? t("{n} ms, unless it hears from a leader", { n: Math.max(0, Math.round(member.timer.from + member.timer.timeout - now)) })
+        : t("{n} ms without a heartbeat", { n: member.timer.timeout }), "election-timer"],
       member && [t("Quorum"), quorumSentence(store), "quorum"],
       row && [t("Requested"), `${row.requested_cpu}m / ${row.allocatable_cpu}m CPU · ${quantity(row.requested_memory)}`, "requested"],
       // A large lab tells it of the machine that is looked into, a moment later.
@@ -173,7 +173,7 @@ function node(store, actions, name, now) {
     ),
     pods.length > 0 && h("div", { class: "tiles" }, tiles(store, actions, pods)),
     !cp && machine && returned(machine, row, pods) && h("p", { class: "explain" },
-      explained(t("It stays empty: Kubernetes moves no running pod. Only new pods may be placed here."))),
+      explained(t("This node is empty. Kubernetes never moves running pods, so only new pods can be scheduled here."))),
     events(store),
   ];
 }
@@ -187,7 +187,7 @@ function memberActs(store, actions, name, member) {
     log(actions, member),
     h("div", { class: "acts" }, act(store, actions, {
       place, danger: !isSlow, term: "slow-disk",
-      label: isSlow ? t("Make its disk fast again") : t("Slow its disk down"),
+      label: isSlow ? t("Restore disk speed") : t("Slow down the disk"),
       command: `slow-disk ${name} ${ms}ms`, body: { do: "slow-disk", node: name, ms },
     })),
     outcome(store, place),
@@ -199,11 +199,11 @@ function queue(store, actions) {
   const why = whyNotScheduled(store);
   const pods = Object.entries(store.table("pod")).filter(([, p]) => !p.node && p.deleting === null && p.phase === "Pending");
   return [
-    h("header", null, h("b", null, t("Scheduling queue")), h("small", { "data-term": "queue" }, many("{n} pod waits", "{n} pods wait", waitingPods(store)))),
+    h("header", null, h("b", null, t("Scheduling queue")), h("small", { "data-term": "queue" }, many("{n} pod waiting", "{n} pods waiting", waitingPods(store)))),
     why && notScheduled(why),
     !why && h("p", { class: "explain" }, pods.length
-      ? explained(whatIsFull(store)?.sentence ?? t("The scheduler works. These pods fit on no node; choose one to read why."))
-      : t("The scheduler works, and every pod has a node.")),
+      ? explained(whatIsFull(store)?.sentence ?? t("The scheduler is running, but these pods don’t fit on any node. Select a pod to see why."))
+      : t("Every pod has been scheduled to a node.")),
     h("ul", { class: "mono" }, pods.map(([key, p]) => h("li", { key }, h("button", { class: "link mono", onclick: () => actions.select("Pod", key) }, p.name)))),
   ];
 }
@@ -220,21 +220,21 @@ function processes(store, actions, name, machine, cp) {
   const stopped = machine.stopped ?? [];
   const verb = cp ? "remove-control-plane" : "remove-worker";
   return h("details", { class: "pairs", key: `processes ${name}`, open: stopped.length > 0 },
-    h("summary", { "data-term": "process" }, t("Kill a single process")),
+    h("summary", { "data-term": "process" }, t("Kill a process")),
     h("div", { class: "acts" }, all.map((process) => {
       const isDown = stopped.includes(process);
       const returns = isDown && CONTROL_PLANE.includes(process);
       const act_ = isDown ? "start-process" : "kill-process";
       return act(store, actions, {
         place: `process ${name} ${process}`, danger: !isDown, disabled: returns || machine.power !== "on",
-        label: returns ? t("{process} is being restarted", { process }) : isDown ? t("Start {process}", { process }) : t("Kill {process}", { process }),
+        label: returns ? t("{process} is restarting", { process }) : isDown ? t("Start {process}", { process }) : t("Kill {process}", { process }),
         command: `${act_} ${name} ${process}`, body: { do: act_, node: name, process },
       });
     })),
     all.map((process) => outcome(store, `process ${name} ${process}`)),
     h("div", { class: "acts" }, act(store, actions, {
       place: `remove ${name}`, danger: true, term: verb,
-      label: t("Take {name} out of the cluster", { name }), command: `${verb} ${name}`, body: { do: verb, node: name },
+      label: t("Remove {name} from the cluster", { name }), command: `${verb} ${name}`, body: { do: verb, node: name },
     })),
     outcome(store, `remove ${name}`));
 }
@@ -263,7 +263,7 @@ function pod(store, actions, key, now) {
   const place = `pod ${key}`;
   const flag = row.ns === "default" ? "" : ` -n ${row.ns}`;
   const step = lifeOf(row);
-  const words = [t("Created"), t("Bound"), t("Started"), t("Ready")];
+  const words = [t("Created"), t("Scheduled"), t("Started"), t("Ready")];
   const [, kind, workload] = row.workload.split("/");
   const isolated = store.detail?.isolated ?? {};
   return [
@@ -277,7 +277,7 @@ function pod(store, actions, key, now) {
       act(store, actions, { place, danger: true, term: "kill-container", label: t("Kill a container"),
         disabled: row.reality !== "running",
         command: `kill-container ${row.name}`, body: { do: "kill-container", pod: key, container: "" } }),
-      act(store, actions, { place, danger: true, term: "delete-pod", label: t("Delete the pod"),
+      act(store, actions, { place, danger: true, term: "delete-pod", label: t("Delete pod"),
         command: `kubectl delete pod ${row.name}${flag}`, body: { do: "delete-pod", pod: key } })),
     outcome(store, place),
     explainPod(store, row),
@@ -286,14 +286,14 @@ function pod(store, actions, key, now) {
       [t("Owner"), row.owner
         ? [h("div", { class: "mono" }, row.owner), kind === "Deployment"
           && h("button", { class: "link mono", onclick: () => actions.select(kind, `${row.ns}/${workload}`) }, `${kind}/${workload}`)]
-        : t("nobody: nothing will replace it"), "owner"],
+        : t("none, so nothing will replace this pod"), "owner"],
       [t("Node"), row.node ? h("button", { class: "link mono", onclick: () => actions.select("Node", row.node) }, row.node) : t("none yet"), "node"],
       [t("Requests"), `${row.cpu}m CPU · ${quantity(row.memory)}`, "requested"],
       [t("Used"), `${row.used_cpu}m CPU`, "used"],
-      [t("Listed by"), row.services.length ? row.services.map((each) => each.split("/")[1]).join(", ") : t("no service"), "endpoint"],
-      row.ip && [t("Address"), h("span", { class: "mono" }, row.ip)],
-      isolated.Ingress && [t("Reached by"), allowed(isolated.Ingress)],
-      isolated.Egress && [t("Reaches"), allowed(isolated.Egress)],
+      [t("Endpoint of"), row.services.length ? row.services.map((each) => each.split("/")[1]).join(", ") : t("no Service"), "endpoint"],
+      row.ip && [t("IP address"), h("span", { class: "mono" }, row.ip)],
+      isolated.Ingress && [t("Inbound"), allowed(isolated.Ingress)],
+      isolated.Egress && [t("Outbound"), allowed(isolated.Egress)],
       [t("Restarts"), String(row.restarts), "restarts"],
       [t("Created"), `${moment(row.created)} · ${t("{span} ago", { span: span(between(row.created, now)) })}`],
     ),
@@ -311,17 +311,17 @@ function judged(store, key, row) {
     h("summary", null, t("Why on {node}?", { node: row.node })), store.isAskedWhere === key && verdicts(store, key));
 }
 
-const allowed = (policies) => t("only whom NetworkPolicy {names} allows", { names: policies.join(", ") });
+const allowed = (policies) => t("only traffic allowed by NetworkPolicy {names}", { names: policies.join(", ") });
 
 function explainPod(store, row) {
   const phase = phaseOf(row);
   const words = {
-    ghost: t("A ghost: the API still says that it runs, but its machine is not running it."),
-    orphan: t("It runs, but nobody hears of it: its node is cut off."),
+    ghost: t("This pod is a ghost. The API still lists it as running, but it’s no longer running on its node."),
+    orphan: t("This pod is running, but its node is cut off and can’t report its status."),
     gone: row.ghost || row.reality === "stopped" || row.reality === "none"
-      ? t("It stays Terminating: only the kubelet of {node} can confirm that it has stopped.", { node: row.node })
-      : t("It was asked to stop and has {n} s for that.", { n: row.grace ?? 30 }),
-    pend: t("It waits in the scheduling queue until a node fits."),
+      ? t("This pod stays Terminating until the kubelet on {node} confirms that it has stopped.", { node: row.node })
+      : t("This pod was told to stop. It has a grace period of {n} s to shut down.", { n: row.grace ?? 30 }),
+    pend: t("This pod waits in the scheduling queue until a suitable node is available."),
   };
   const why = phase === "pend" && whyNotScheduled(store);
   return why ? notScheduled(why) : words[phase] && h("p", { class: "explain" }, explained(words[phase]));
@@ -334,18 +334,18 @@ function deployment(store, actions, key, now) {
   const pods = Object.entries(store.table("pod")).filter(([, p]) => p.workload === `${ns}/Deployment/${name}`);
   return [
     h("header", null, h("b", { class: "mono" }, name), h("small", { "data-term": "deployment" }, `${t("Deployment")} · ${t("revision {n}", { n: w.revision })}`)),
-    h("div", { class: "line big" }, h("span", { "data-term": "replicas" }, t("Replicas, ready / wanted")), scaler(store, actions, w)),
+    h("div", { class: "line big" }, h("span", { "data-term": "replicas" }, t("Replicas (ready / desired)")), scaler(store, actions, w)),
     h("code", { class: "command" }, `kubectl scale deployment/${name} --replicas=${w.wanted + 1}`),
     outcome(store, `scale ${key}`),
     kv([t("Image"), h("span", { class: "mono" }, w.images.join(", ")), "image"],
-      [t("Updated"), `${number(w.updated)} / ${number(w.wanted)}`], [t("Available"), `${number(w.available)} / ${number(w.wanted)}`]),
+      [t("Up to date"), `${number(w.updated)} / ${number(w.wanted)}`], [t("Available"), `${number(w.available)} / ${number(w.wanted)}`]),
     autoscaler(store, `${ns}/Deployment/${name}`, now),
     // Of a large lab only some pods are known here, and they would be taken for all.
     !store.live.tile && h("div", { class: "tiles" }, tiles(store, actions, pods.slice(0, 20))),
     h("div", { class: "acts" },
       undoing(store, actions, w),
       breaking(store, actions, w),
-      h("button", { class: "act", onclick: () => actions.edit("Deployment", key) }, t("Edit the YAML"), h("code", null, `kubectl edit deployment/${name}`))),
+      h("button", { class: "act", onclick: () => actions.edit("Deployment", key) }, t("Edit YAML"), h("code", null, `kubectl edit deployment/${name}`))),
     outcome(store, `undo ${key}`), outcome(store, `break ${key}`),
     events(store),
   ];
@@ -358,11 +358,11 @@ function service(store, actions, key) {
   const followed = store.follow === key;
   return [
     h("header", null, h("b", { class: "mono" }, row.name), h("small", { "data-term": "service" }, `${t("Service")} · ${row.type}`)),
-    h("p", { class: "explain" }, explained(t("A name and a list of ready pods. Requests do not pass through it: whoever sends them reads the list."))),
-    h("div", { class: "acts" }, h("button", { class: `act ${followed ? "on" : ""}`, "aria-pressed": String(followed), onclick: () => actions.follow(followed ? "" : key) }, followed ? t("Stop following") : t("Follow its requests"))),
+    h("p", { class: "explain" }, explained(t("A Service is a stable name for a list of ready pods. It isn’t a server that requests pass through: each request goes straight to a pod on the list."))),
+    h("div", { class: "acts" }, h("button", { class: `act ${followed ? "on" : ""}`, "aria-pressed": String(followed), onclick: () => actions.follow(followed ? "" : key) }, followed ? t("Stop tracing") : t("Trace requests"))),
     kv([t("Cluster IP"), h("span", { class: "mono" }, `${row.cluster_ip}:${row.ports.join(",")}`), "cluster-ip"],
       [t("Selector"), h("span", { class: "mono" }, Object.entries(row.selector).map(([k, v]) => `${k}=${v}`).join(",") || "–"), "selector"],
-      [t("Endpoints"), row.listed ? number(row.listed) : row.endpoints?.length ? h("ul", { class: "mono" }, row.endpoints.map((each) => h("li", null, h("button", { class: "link mono", onclick: () => actions.select("Pod", each) }, each.split("/")[1])))) : t("none: requests fail at once"), "endpoint"]),
+      [t("Endpoints"), row.listed ? number(row.listed) : row.endpoints?.length ? h("ul", { class: "mono" }, row.endpoints.map((each) => h("li", null, h("button", { class: "link mono", onclick: () => actions.select("Pod", each) }, each.split("/")[1])))) : t("none, so requests fail immediately"), "endpoint"]),
     routes.map(([name, route]) => [load(store, actions, name, route), courses(store, actions, name, route)]),
     events(store),
   ];
@@ -383,11 +383,11 @@ function ingress(store, actions, key) {
     h("header", null, h("b", { class: "mono" }, key.split("/")[1]), h("small", { "data-term": "ingress" }, `${t("Ingress")} · ${row.class}`)),
     h("table", { class: "rules" }, h("tbody", null, row.rules.map((rule) => h("tr", null,
       h("td", { class: "mono" }, `${rule.host || "*"}${rule.path}`), h("td", null, rule.path_type), h("td", { class: "mono" }, `→ ${rule.service}`))))),
-    !row.served && h("p", { class: "explain" }, t("No ingress controller of this lab serves its class: users get 404.")),
-    row.canary !== null && h("p", { class: "explain" }, t("A canary: it gets {n}% of the requests of another Ingress.", { n: number(row.canary) })),
+    !row.served && h("p", { class: "explain" }, t("No ingress controller in this lab handles this Ingress class, so users get a 404.")),
+    row.canary !== null && h("p", { class: "explain" }, t("This is a canary. It receives {n}% of another Ingress’s requests.", { n: number(row.canary) })),
     Object.entries(row.tls).map(([host, secret]) => h("p", { class: "explain", key: `tls ${host}` }, secret
-      ? t("https://{host} shows the certificate of Secret {secret}.", { host, secret })
-      : t("https://{host} shows the ingress controller’s fake certificate: browsers warn of it.", { host }))),
+      ? t("https://{host} uses the certificate in the {secret} Secret.", { host, secret })
+      : t("https://{host} uses the ingress controller’s fake certificate, so browsers show a warning.", { host }))),
     Object.entries(store.table("route")).map(([name, route]) => load(store, actions, name, route)),
     events(store),
   ];

@@ -18,7 +18,7 @@ export function load(store, actions, name, route) {
   });
   return [h("div", { class: "line", key: place }, h("span", { class: "mono name" }, name),
     h("span", { class: "scaler rate" }, one(Math.max(0, rps - STEP), "−", t("Fewer requests to {name}", { name })),
-      h("b", { class: "num" }, t("{n} /s", { n: number(rps) })), one(rps + STEP, "+", t("More requests to {name}", { name }))),
+      h("b", { class: "num" }, t("{n}/s", { n: number(rps) })), one(rps + STEP, "+", t("More requests to {name}", { name }))),
     outcome(store, place)),
   drag(store, actions, name, route, place)];
 }
@@ -30,7 +30,7 @@ function drag(store, actions, name, route, place) {
   const rps = route.rps / 1000;
   const send = (value) => actions.command({ do: "load", route: name, rps: value, ...kept(route) }, place, label);
   return slider(place, rps, send, {
-    min: 0, max: Math.max(MOST, rps), step: 10, "aria-label": label, "aria-valuetext": t("{n} /s", { n: number(shownAt(place, rps)) }), disabled: !store.mayCommand });
+    min: 0, max: Math.max(MOST, rps), step: 10, "aria-label": label, "aria-valuetext": t("{n}/s", { n: number(shownAt(place, rps)) }), disabled: !store.mayCommand });
 }
 
 /** Draw the courses that users can take by themselves, and whether they keep their connections. */
@@ -43,15 +43,15 @@ export function courses(store, actions, name, route) {
   });
   const present = route.rps / 1000;
   return h("details", { class: "pairs", key: `courses ${name}` },
-    h("summary", null, t("Let the load change by itself")),
+    h("summary", null, t("Load patterns")),
     h("div", { class: "acts" },
-      one("ramp", 300, "5m", t("Double it within 5 minutes")),
-      one("wave", 600, "10m", t("Double it and back, every 10 minutes")),
-      one("spike", 60, "1m", t("Double it for a minute")),
+      one("ramp", 300, "5m", t("Double over 5 minutes")),
+      one("wave", 600, "10m", t("Double and drop back every 10 minutes")),
+      one("spike", 60, "1m", t("Double for 1 minute")),
       act(store, actions, {
-        place, label: route.keeps ? t("Connect anew for each request") : t("Keep the connections"),
+        place, label: route.keeps ? t("Use a new connection per request") : t("Keep connections open"),
         command: `load ${present}/s ${name}${route.keeps ? "" : " --keep"}`,
         body: { do: "load", route: name, rps: present, ...(route.keeps ? {} : { keeps: true }) },
       })),
-    route.keeps && h("p", { class: "explain" }, t("Users keep their connections: a new pod gets no requests until one breaks.")));
+    route.keeps && h("p", { class: "explain" }, t("Users keep their connections open, so a new pod gets no requests until a connection closes.")));
 }

@@ -5,15 +5,15 @@ import { clock, t } from "../words.js";
 
 /** Draw the row under the timeline: which moment is shown, its neighbours, and the way back. */
 export function looking(store, actions) {
-  const earlier = h("button", { class: "tool", "data-term": "timeline", onclick: () => actions.lookBeside(-1) }, t("◂ Earlier event"));
+  const earlier = h("button", { class: "tool", "data-term": "timeline", onclick: () => actions.lookBeside(-1) }, t("◂ Previous event"));
   if (!store.isPast) return h("p", { class: "looking" }, earlier);
   const words = { at: clock(store.past.place), now: clock(store.liveNow()) };
   const where = store.past.isNearest
-    ? t("The nearest moment from before the update: lab {at}. The lab itself is at {now}.", words)
-    : t("You are looking at lab {at}; the lab itself is at {now}.", words);
+    ? t("Viewing {at}, the closest moment saved before the update. The lab is now at {now}.", words)
+    : t("Viewing {at}. The lab is now at {now}.", words);
   return h("p", { class: "looking on", role: "status" },
     earlier,
-    h("button", { class: "tool", onclick: () => actions.lookBeside(1) }, t("Later event ▸")),
+    h("button", { class: "tool", onclick: () => actions.lookBeside(1) }, t("Next event ▸")),
     h("span", { class: "where" }, where),
     h("button", { class: "tool primary", onclick: () => actions.look(null) }, t("Back to now")));
 }

@@ -28,9 +28,9 @@ function zone(store, trial) {
   const does = (key, verb, more) => trial(key, { place, ...more, command: `${verb} zone/${name}`, body: { do: verb, node: `zone/${name}` } });
   return {
     key: "zone", title: t("Lose a zone"),
-    text: t("All machines of zone {name} lose their power at once.", { name }),
-    asks: t("What do the customers notice?"),
-    options: [["a", t("Nothing")], ["b", t("Trouble for about a minute")], ["c", t("Trouble until the zone is back")]],
+    text: t("Every machine in zone {name} loses power at the same time.", { name }),
+    asks: t("What will customers notice?"),
+    options: [["a", t("Nothing")], ["b", t("Problems for about a minute")], ["c", t("Problems until the zone is back")]],
     look(at) {
       const now = store.liveNow();
       const isFailing = rates(store.live).errors >= FAILS;
@@ -39,12 +39,12 @@ function zone(store, trial) {
       return { answer: isFailing ? "c" : hurt.length ? "b" : "a", after: hurt.length ? between(at, hurt.at(-1).at) : 0 };
     },
     says: ({ answer, after }) => ({
-      a: t("No request failed, and none was slow."),
-      b: t("For {span} some were slow or failed. Then the Services no longer listed the pods of that zone.", { span: span(after) }),
-      c: t("Some still fail: what they ask for ran in that zone only."),
+      a: t("No requests failed or slowed down."),
+      b: t("Some requests were slow or failed for {span}. Then the Services stopped sending requests to that zone’s pods.", { span: span(after) }),
+      c: t("Some requests are still failing, because all of the pods that served them were in that zone."),
     })[answer],
-    act: does("zone", "power-off", { danger: true, disabled: Boolean(dark), label: t("Switch zone {name} off", { name }) }),
-    back: dark && does("", "power-on", { label: t("Switch zone {name} on again", { name }) }),
+    act: does("zone", "power-off", { danger: true, disabled: Boolean(dark), label: t("Power off zone {name}", { name }) }),
+    back: dark && does("", "power-on", { label: t("Power zone {name} back on", { name }) }),
     places: [place], undo: place,
   };
 }
@@ -61,17 +61,17 @@ function grow(store, trial) {
     body: { do: "scale", kind: "Deployment", key, replicas } });
   const more = 2 * store.usualSize;
   return {
-    key: "grow", title: t("Scale by thousands"),
-    text: t("It is one number in one object, and {n} new pods.", { n: number(more - store.usualSize) }),
-    asks: t("How long until all of them are ready?"),
-    options: [["a", t("Less than a minute")], ["b", t("Some minutes")], ["c", t("They never all are")]],
+    key: "grow", title: t("Add thousands of pods"),
+    text: t("Change one number in one Deployment to ask for {n} new pods.", { n: number(more - store.usualSize) }),
+    asks: t("How long will it take for all of them to be ready?"),
+    options: [["a", t("Less than a minute")], ["b", t("A few minutes")], ["c", t("Some will never be ready")]],
     look(at) {
       const { ready, wanted } = store.live.workload[GROWN];
       const after = between(at, store.liveNow());
       if (ready >= wanted) return { answer: after < SHOCK_MS ? "a" : "b", after, ready, n: wanted };
       return after < LATE_MS ? null : { answer: "c", after, ready, n: wanted };
     },
-    says: ({ after, ready, n }) => t("{ready} of {n} are ready after {span}. The API takes only so many new pods a second.", { ready: number(ready), n: number(n), span: span(after) }),
+    says: ({ after, ready, n }) => t("After {span}, {ready} of {n} pods are ready. API rate limits cap how many pods can be created per second.", { ready: number(ready), n: number(n), span: span(after) }),
     act: scale("grow", more, { disabled: isGrown, label: t("Scale {name} to {n}", { name: w.name, n: number(more) }) }),
     back: isGrown && scale("", store.usualSize, { label: t("Scale {name} back to {n}", { name: w.name, n: number(store.usualSize) }) }),
     places: [place], undo: place,
@@ -88,17 +88,17 @@ function drain(store, trial) {
   const kubectl = (key, line, more) => trial(key, { place, ...more, command: line, body: { do: "kubectl", argv: line.split(" ") } });
   return {
     key: "pool", title: t("Drain a pool"),
-    text: t("The machines of the pool {name} are to go: they take no new pods, and those that they have are evicted one after the other.", { name: POOL }),
-    asks: t("How many requests of the customers fail?"),
+    text: t("Drain the nodes in the {name} pool. They stop accepting new pods, and their existing pods are evicted one by one.", { name: POOL }),
+    asks: t("How many customer requests will fail?"),
     options: [["a", t("None")], ["b", t("Some")], ["c", t("All")]],
     look(at) {
       if (store.liveNow() - at < SHOCK_MS) return null;
       const { ok, slow, errors } = rates(store.live);
       return { answer: errors < FAILS ? "a" : ok + slow < FAILS ? "c" : "b", n: errors };
     },
-    says: ({ answer, n }) => (answer === "a" ? t("None fails: as old pods go, new ones are made elsewhere.") : t("{n} requests a second fail.", { n: number(n) })),
-    act: kubectl("pool", `kubectl drain -l pool=${POOL} --ignore-daemonsets`, { danger: true, disabled: isDrained, label: t("Drain the pool {name}", { name: POOL }) }),
-    back: isDrained && kubectl("", `kubectl uncordon -l pool=${POOL}`, { label: t("Let the pool {name} take pods again", { name: POOL }) }),
+    says: ({ answer, n }) => (answer === "a" ? t("No requests are failing. As pods are evicted, replacements start on other nodes.") : t("{n} requests per second are failing.", { n: number(n) })),
+    act: kubectl("pool", `kubectl drain -l pool=${POOL} --ignore-daemonsets`, { danger: true, disabled: isDrained, label: t("Drain the {name} pool", { name: POOL }) }),
+    back: isDrained && kubectl("", `kubectl uncordon -l pool=${POOL}`, { label: t("Uncordon the {name} pool", { name: POOL }) }),
     places: [place], undo: place,
   };
 }

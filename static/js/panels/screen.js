@@ -42,7 +42,7 @@ export async function openScreen(place, learner) {
   adopt(hangul());
   const [{ FitAddon, Terminal, css }] = await Promise.all([import("xterm"), font()]);
   adopt(css);
-  Terminal.strings.tooMuchOutput = t("Too much output to read aloud. It stands above the command line.");
+  Terminal.strings.tooMuchOutput = t("The output is too long to read aloud. You can find it above the command line.");
   const term = new Terminal({
     fontFamily: getComputedStyle(place).fontFamily, fontSize: 12, lineHeight: 1.18, fontWeightBold: 600,
     theme: theme(), scrollback: LINES_MAX, convertEol: true, screenReaderMode: true, cursorInactiveStyle: "outline",
@@ -54,7 +54,7 @@ export async function openScreen(place, learner) {
   // There and back from its other screen: else xterm shows no cursor before the first click, and a line that
   // stands ready looks as if it had been run.
   term.write("\x1b[?47h\x1b[?47l");
-  term.textarea.setAttribute("aria-label", t("Command line. Tab completes a word; on an empty line, or after Escape, it leaves the terminal."));
+  term.textarea.setAttribute("aria-label", t("Command line. Press Tab to autocomplete. To leave the terminal, press Tab on an empty line, or press Escape and then Tab."));
   term.attachCustomKeyEventHandler(keys(term, learner));
   term.onData(learner.data);
   letterInputs(term.textarea, learner.data);

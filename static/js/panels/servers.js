@@ -18,7 +18,7 @@ export function serversInspector(store, actions) {
 
 function overview(store, actions) {
   return [
-    h("p", { class: "quiet" }, t("Choose anything in the picture to look into it.")),
+    h("p", { class: "quiet" }, t("Select anything in the diagram to inspect it.")),
     h("h2", null, t("Machines")),
     h("div", { class: "machines" }, h("div", { class: "column" }, Object.entries(store.table("machine")).map(([name, row]) =>
       h("div", { class: "line", key: name },
@@ -40,17 +40,17 @@ function machine(store, actions, name) {
     h("div", { class: "acts" },
       power(store, actions, name, row, false),
       server && act(store, actions, {
-        place, danger: !row.cut, disabled: row.power !== "on" && !row.cut, label: row.cut ? t("Heal the network") : t("Cut the network"),
+        place, danger: !row.cut, disabled: row.power !== "on" && !row.cut, label: row.cut ? t("Restore the network") : t("Cut the network"),
         command: `${row.cut ? "heal" : "cut"} ${name}`, body: { do: row.cut ? "heal" : "cut", a: name, b: "" },
       }),
-      virtual && act(store, actions, { place, danger: true, label: t("Remove it"), command: `remove-vm ${name}`, body: { do: "remove-vm", node: name } })),
+      virtual && act(store, actions, { place, danger: true, label: t("Remove VM"), command: `remove-vm ${name}`, body: { do: "remove-vm", node: name } })),
     outcome(store, `power ${name}`), outcome(store, place),
     kv(
       [t("Machine"), powerWord(row)],
       [t("Memory"), quantity(row.memory)],
-      server && [t("Free"), quantity(server.free)],
-      virtual && [t("Its own system"), quantity(virtual.system)],
-      virtual && [t("Program"), virtual.image],
+      server && [t("Free memory"), quantity(server.free)],
+      virtual && [t("Guest OS"), quantity(virtual.system)],
+      virtual && [t("App"), virtual.image],
     ),
   ];
 }
@@ -74,8 +74,8 @@ function container(store, actions, key) {
       [t("Memory"), row.limit ? `${quantity(row.memory)} / ${quantity(row.limit)}` : quantity(row.memory)],
       row.ports.length > 0 && [t("Ports"), row.ports.map(([outer, inner]) => `${outer} → ${inner}`).join(", ")],
       row.started > 0 && [t("Started"), clock(row.started)],
-      row.oom && [t("Ended by"), t("the kernel: no memory was left")],
-      row.own.length > 0 && [t("Own files"), row.own.join(", ")],
+      row.oom && [t("Killed by"), t("the kernel (out of memory)")],
+      row.own.length > 0 && [t("Files written"), row.own.join(", ")],
     ),
   ];
 }

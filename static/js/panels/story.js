@@ -26,8 +26,8 @@ export function story(store, actions) {
   return h("section", { class: `card story ${store.isStoryWhole ? "all" : ""}`, id: "story", "aria-label": t("Story") },
     h("h2", null, t("Story"), h("span", { class: "tag" }, t("newest first"))),
     lines.length === 0 && h("p", { class: "quiet" }, store.mayEver
-      ? t("Nothing has happened yet. Choose a machine in the picture, and switch it off.")
-      : t("Nothing has happened yet. What the instructor does, and what follows from it, will appear here.")),
+      ? t("Nothing has happened yet. Select a machine in the diagram and power it off.")
+      : t("Nothing has happened yet. Your instructor’s actions and their effects will appear here.")),
     h("ol", null, lines.map((each) => (each.rows ? many(store, actions, each) : line(store, actions, each.id, each.row)))),
     lines.length > PHONE_MAX && !store.isStoryWhole && h("button", {
       class: "tool more",
@@ -45,7 +45,7 @@ function line(store, actions, id, row) {
       h("button", {
         class: "why", "aria-expanded": String(store.why?.id === id),
         onclick: () => actions.why(id),
-      }, t("why?"))),
+      }, t("Why?"))),
     store.why?.id === id && [row.reason.key === "pod-unschedulable" && verdicts(store, row.reason.params.pod), chain(store.why.chain)]);
 }
 
@@ -69,39 +69,39 @@ function isCut(store, rows) {
 
 function manyWord(key, params) {
   const one = params.service ?? params.replicaset ? {
-    "endpoints-listed": t("The Service {service} gained ready endpoints in {n} steps", params),
-    "endpoints-lost": t("The Service {service} lost ready endpoints in {n} steps", params),
-    "replicaset-creates": t("The ReplicaSet {replicaset} created {n} missing pods", params),
-    "replicaset-deletes": t("The ReplicaSet {replicaset} deleted {n} surplus pods", params),
+    "endpoints-listed": t("The {service} Service gained ready endpoints {n} times", params),
+    "endpoints-lost": t("The {service} Service lost ready endpoints {n} times", params),
+    "replicaset-creates": t("The {replicaset} ReplicaSet created {n} pods", params),
+    "replicaset-deletes": t("The {replicaset} ReplicaSet deleted {n} extra pods", params),
   } : {};
   return one[key] ?? {
-    "endpoints-listed": t("Services gained ready endpoints in {n} steps", params),
-    "endpoints-lost": t("Services lost ready endpoints in {n} steps", params),
-    "image-pull-failed": t("The image {image} of {n} pods cannot be pulled", params),
-    "kubelet-removes": t("The kubelet of {node} removed {n} pods that had ended", params),
+    "endpoints-listed": t("Services gained ready endpoints {n} times", params),
+    "endpoints-lost": t("Services lost ready endpoints {n} times", params),
+    "image-pull-failed": t("{n} pods can’t pull the image {image}", params),
+    "kubelet-removes": t("The kubelet on {node} removed {n} terminated pods", params),
     "pod-evicted": t("{n} pods were evicted from {node}", params),
-    "node-not-ready": t("Nothing was heard from {n} nodes for more than {limit} s: they are marked NotReady", params),
-    "node-ready-again": t("{n} nodes are ready again", params),
-    "node-tainted-no-execute": t("{n} nodes got the NoExecute taint: their pods are evicted when their tolerationSeconds are over", params),
-    "pod-not-ready-with-node": params.node ? t("{n} pods of {node} are marked not ready", params) : t("{n} pods of silent nodes are marked not ready", params),
-    "pod-scheduled": t("{n} pods were assigned to nodes", params),
-    "pod-unschedulable": t("No node fits {n} pods", params),
-    "quota-refused": t("The quota refused a pod {n} times", params),
-    "replicaset-creates": t("ReplicaSets created {n} missing pods", params),
-    "replicaset-deletes": t("ReplicaSets deleted {n} surplus pods", params),
+    "node-not-ready": t("{n} nodes sent no heartbeat for more than {limit} s and were marked NotReady", params),
+    "node-ready-again": t("{n} nodes are Ready again", params),
+    "node-tainted-no-execute": t("{n} nodes got the NoExecute taint, so their pods will be evicted when tolerationSeconds runs out", params),
+    "pod-not-ready-with-node": params.node ? t("{n} pods on {node} were marked not ready", params) : t("{n} pods on unreachable nodes were marked not ready", params),
+    "pod-scheduled": t("{n} pods were scheduled to nodes", params),
+    "pod-unschedulable": t("{n} pods couldn’t be scheduled on any node", params),
+    "quota-refused": t("A resource quota rejected a new pod {n} times", params),
+    "replicaset-creates": t("ReplicaSets created {n} pods", params),
+    "replicaset-deletes": t("ReplicaSets deleted {n} extra pods", params),
   }[key];
 }
 
 function chain(entries) {
-  if (!entries) return h("p", { class: "chain quiet" }, t("asking…"));
+  if (!entries) return h("p", { class: "chain quiet" }, t("Loading…"));
   // The log of causes is shorter than the story of a busy lab.
-  if (!entries.length) return h("p", { class: "chain quiet" }, t("Too much has happened since: its causes are forgotten."));
+  if (!entries.length) return h("p", { class: "chain quiet" }, t("This event is too old. Its causes are no longer in the lab’s history."));
   const who = by(entries.at(-1));
-  if (entries.length < 2) return h("p", { class: "chain quiet" }, who && [who, " "], t("This is the first cause: nothing in the cluster came before it."));
+  if (entries.length < 2) return h("p", { class: "chain quiet" }, who && [who, " "], t("This is the root cause. Nothing in the cluster triggered it."));
   return h("ol", { class: "chain" },
     entries.slice(1).map((entry, i) => h("li", { key: `why ${entry.id}` },
       toldAt(entry) !== null && [h("time", { class: "num" }, clock(toldAt(entry))), " "],
-      h("em", null, i === entries.length - 2 ? t("first cause:") : t("because")),
+      h("em", null, i === entries.length - 2 ? t("root cause:") : t("because")),
       " ", explained(because(entry.reason, true)), i === entries.length - 2 && who && [" ", h("b", { class: "who" }, who)])));
 }
 
@@ -109,9 +109,9 @@ function chain(entries) {
 function by(entry) {
   return {
     you: t("You did this."),
-    "your-link": t("You did this, or somebody with the same link."),
-    owner: t("The owner of this lab did this."),
-    other: t("Somebody with a link to this lab did this."),
+    "your-link": t("You or someone using the same link did this."),
+    owner: t("The lab’s owner did this."),
+    other: t("Someone with a link to this lab did this."),
     class: t("Your instructor did this."),
   }[entry?.who];
 }

@@ -261,7 +261,7 @@ export class Terminal {
       }
       if (body.waiting?.key === "forwarding") {
         this.forwards.push(session);
-        say(t("The ports stay open beside this terminal. Ctrl-C on an empty line closes them."), "m");
+        say(t("Port forwarding continues in the background. To stop it, press Ctrl-C on an empty line."), "m");
         return;
       }
       this.wait(body, running);
@@ -274,7 +274,7 @@ export class Terminal {
     const seconds = Math.max(0, Math.round((this.lab.now() - started) / 1000));
     const isWatch = waiting?.key === "watching";
     const lasted = isWatch ? "" : `, ${t("{n} s", { n: seconds })}`;
-    const said = [waiting && `${because(waiting)}${lasted}`, t("Ctrl-C ends it")];
+    const said = [waiting && `${because(waiting)}${lasted}`, t("Ctrl-C to stop")];
     this.stop.textContent = said.filter(Boolean).join(" · ");
     this.stop.hidden = !waiting && performance.now() - since < SHORT_MS;
   }

@@ -53,7 +53,7 @@ export function timeline(store, actions, W) {
   const shown = store.past.place ?? now;
   return h("svg", {
     viewBox: `0 0 ${W} 82`, preserveAspectRatio: "none", role: "slider", tabindex: 0,
-    "aria-label": t("Timeline: requests and events up to now. Red diamonds are trouble, green triangles recovery, purple squares other events."),
+    "aria-label": t("Timeline of requests and events. Red diamonds mark problems, green triangles mark recoveries, and purple squares mark other events."),
     "aria-valuemin": Math.round(view.from), "aria-valuemax": Math.round(now), "aria-valuenow": Math.round(shown),
     "aria-valuetext": store.isPast ? clock(shown) : t("now"),
     onpointerdown: (event) => {

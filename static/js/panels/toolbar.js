@@ -13,9 +13,9 @@ export function waitingSentence(waiting, now) {
   const { key, params } = waiting.reason;
   const what = {
     "waiting-for-lease": t("waiting for a heartbeat from {node}", params),
-    "waiting-for-toleration": t("waiting to evict the pods of {node}", params),
+    "waiting-for-toleration": t("waiting to evict the pods on {node}", params),
     "waiting-for-boot": t("waiting for {node} to start", params),
-    "waiting-for-office": t("waiting for the lease of {office} to run out", params),
+    "waiting-for-office": t("waiting for the {office} lease to expire", params),
   }[key] ?? because(waiting.reason);
   return t("{what}, {left} left", { what, left: span(between(now, waiting.due)) });
 }
@@ -31,12 +31,12 @@ export function stuckSentence(store) {
     const members = machines.filter((machine) => machine.role === "control-plane");
     const off = members.filter((machine) => machine.power === "off").length;
     return off
-      ? t("nothing will happen by itself: {off} of {all} control plane nodes are off", { off, all: members.length })
-      : t("nothing will be written by itself: {up} of {all} members are up, and no {quorum} of them hear each other", quorum);
+      ? t("waiting won’t help: {off} of {all} control plane nodes are off", { off, all: members.length })
+      : t("waiting won’t help: {up} of {all} members are up, but fewer than {quorum} can reach each other", quorum);
   }
   const unfit = Object.values(store.table("pod")).filter((pod) => pod.unfit && pod.deleting === null).length;
   if (!unfit || isSomeoneStarting) return "";
-  return unfit === 1 ? t("1 pod fits on no node") : t("{n} pods fit on no node", { n: unfit });
+  return unfit === 1 ? t("1 pod doesn’t fit on any node") : t("{n} pods don’t fit on any node", { n: unfit });
 }
 
 export function speedWord(speed) {
@@ -82,12 +82,12 @@ export function playButton(store, actions) {
 /** One sentence on how the lab is played and why. */
 export function paceSentence(store, now) {
   const pace = store.pace;
-  if (!pace) return t("The lab is being woken…");
+  if (!pace) return t("Waking up the lab…");
   const parts = [];
   if (pace.paused) parts.push(t("Paused"));
   else if (pace.mode === "auto") parts.push(t("Auto {speed}", { speed: speedWord(pace.running_at) }));
   else parts.push(t("Lab speed {speed}", { speed: speedWord(pace.speed) }));
-  if (pace.behind) parts.push(t("as fast as this server can"));
+  if (pace.behind) parts.push(t("running at this server’s top speed"));
   parts.push(waitingSentence(pace.waiting, now), stuckSentence(store));
   return parts.filter(Boolean).join(" · ");
 }

@@ -11,7 +11,7 @@ export function verdicts(store, key) {
   store.judged = key;
   const { told, refused } = store.verdicts?.key === key ? store.verdicts : {};
   if (refused) return h("p", { class: "quiet", key: "verdicts" }, because(refused));
-  if (!told) return h("p", { class: "quiet", key: "verdicts" }, t("asking…"));
+  if (!told) return h("p", { class: "quiet", key: "verdicts" }, t("Loading…"));
   return h("div", { class: "verdicts", key: "verdicts" },
     h("p", null, explained(lead(told))),
     h("ul", null, [...told.nodes].sort((a, b) => isKeptAway(a) - isKeptAway(b)).map((each) => h("li", { key: each.node }, h("details", null,
@@ -23,14 +23,14 @@ export function verdicts(store, key) {
 const isKeptAway = ({ verdicts: all }) => Number(all.TaintToleration.length > 0);
 
 function lead(told) {
-  if (!told.placed) return told.nodes.some((each) => each.fits) ? t("By now a node has room. The scheduler tries again by itself.") : t("What is missing on each node:");
-  const now = t("It has its node: {node}. If it were placed now, the best one would stand first.", { node: told.placed });
-  return told.then ? `${t("When it had none, the scheduler said: {text}", { text: told.then })} ${now}` : now;
+  if (!told.placed) return told.nodes.some((each) => each.fits) ? t("A node has room now. The scheduler will retry automatically.") : t("Why this pod doesn’t fit on each node:");
+  const now = t("This pod is on {node}. Here’s how the nodes would rank if it were scheduled now, best first.", { node: told.placed });
+  return told.then ? `${t("While the pod was Pending, the scheduler reported: {text}", { text: told.then })} ${now}` : now;
 }
 
 /** Say in one line why a node is out, or how many points it has. */
 function said(store, { node, fits, lacks, total, verdicts: all }) {
-  if (fits) return t("fits, {n} points", { n: number(total) });
+  if (fits) return t("fits, score {n}", { n: number(total) });
   const found = Object.entries(all).filter(([, reasons]) => reasons.length);
   return found.map(([filter, reasons]) => missing(store, node, filter, lacks) ?? reasons.join(", ")).join(" · ");
 }
@@ -39,26 +39,26 @@ function missing(store, node, filter, lacks) {
   if (filter === "NodeResourcesFit") return lacks.map(short).join(" · ");
   const taints = store.table("node")[node]?.taints.map((taint) => taint.split(/[=:]/)[0]).join(", ");
   return {
-    InterPodAffinity: t("other pods there speak against it"),
-    NodeAffinity: t("lacks the labels that the pod asks for"),
-    NodeName: t("is not the node that the pod names"),
-    NodePorts: t("its port is taken"),
-    NodeUnschedulable: t("takes no new pods: it is cordoned"),
-    PodTopologySpread: t("has too many pods of its kind already"),
-    TaintToleration: taints && t("keeps it away with the taint {taints}", { taints }),
+    InterPodAffinity: t("doesn’t meet pod affinity or anti-affinity rules"),
+    NodeAffinity: t("doesn’t have the labels that the pod requires"),
+    NodeName: t("isn’t the node that the pod specifies"),
+    NodePorts: t("already has the requested host port in use"),
+    NodeUnschedulable: t("is cordoned and accepts no new pods"),
+    PodTopologySpread: t("would break the pod’s topology spread constraints"),
+    TaintToleration: taints && t("has a taint that the pod doesn’t tolerate: {taints}", { taints }),
   }[filter];
 }
 
 function short({ resource, asked, free }) {
-  if (resource === "pods") return t("has as many pods as it may have");
+  if (resource === "pods") return t("has reached its pod limit");
   const [needed, left] = [asked, free].map((amount) => (resource === "cpu" ? `${number(amount)}m` : resource === "memory" ? quantity(amount) : number(amount)));
   const what = { cpu: "CPU", memory: t("memory") }[resource] ?? resource;
-  return t("{what}: needs {needed}, {left} left", { what, needed, left });
+  return t("{what}: {needed} needed, {left} free", { what, needed, left });
 }
 
 /** What each plugin says, by its name in the scheduler. */
 function plugins({ verdicts: filters, scores }) {
   return h("dl", { class: "kv" },
-    Object.entries(filters).map(([name, reasons]) => [h("dt", { key: name }, name), h("dd", { class: reasons.length ? "bad" : "" }, reasons.join(", ") || t("nothing against it"))]),
+    Object.entries(filters).map(([name, reasons]) => [h("dt", { key: name }, name), h("dd", { class: reasons.length ? "bad" : "" }, reasons.join(", ") || t("passed"))]),
     Object.entries(scores).map(([name, points]) => [h("dt", { key: `score ${name}` }, name), h("dd", { class: "num" }, t("{n} points", { n: number(points) }))]));
 }

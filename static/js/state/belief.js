@@ -20,12 +20,12 @@ export function belief(state, now, isBrief = false) {
   const starting = Object.keys(machines).find((name) => machines[name].role === "control-plane" && machines[name].power === "booting");
   if (!quorum.has && starting) return { said: t("waiting for {node} to start", { node: starting }), tone: "bad", still: "" };
   if (!quorum.has && quorum.up >= quorum.quorum) {
-    return { said: t("cut apart: nothing can be decided"), tone: "bad", still: "" };
+    return { said: t("network split: can’t make changes"), tone: "bad", still: "" };
   }
-  if (!quorum.has && isBrief) return { said: t("nothing can be decided"), tone: "bad", still: "" };
-  if (!quorum.up) return { said: t("none of {all} answers: nothing can be decided", { all: quorum.all }), tone: "bad", still: "" };
+  if (!quorum.has && isBrief) return { said: t("can’t make changes"), tone: "bad", still: "" };
+  if (!quorum.up) return { said: t("0 of {all} up: can’t make changes", { all: quorum.all }), tone: "bad", still: "" };
   if (!quorum.has) {
-    return { said: t("{up} of {all} answer: nothing can be decided", { up: quorum.up, all: quorum.all }), tone: "bad", still: "" };
+    return { said: t("{up} of {all} up: can’t make changes", { up: quorum.up, all: quorum.all }), tone: "bad", still: "" };
   }
   const workers = Object.entries(state.table("node")).filter(([name]) => machines[name]?.role !== "control-plane");
   const unheard = workers.filter(([, node]) => node.heartbeat !== null || node.ready === "Unknown");
@@ -35,11 +35,11 @@ export function belief(state, now, isBrief = false) {
   // Who says so itself is heard: most often it has just joined.
   const unready = workers.filter(([, node]) => node.ready === "False").map(([name]) => name);
   if (!silent.length && unready.length) {
-    return { said: unready.length > 1 ? t("{n} workers are not ready", { n: unready.length }) : t("{name} is not ready", { name: unready[0] }), tone: "", still: "" };
+    return { said: unready.length > 1 ? t("{n} workers aren’t ready", { n: unready.length }) : t("{name} isn’t ready", { name: unready[0] }), tone: "", still: "" };
   }
-  if (!silent.length) return { said: t("hears from all {n} workers", { n: workers.length }), tone: "", still: "" };
+  if (!silent.length) return { said: t("all {n} workers responding", { n: workers.length }), tone: "", still: "" };
   if (silent.length > 1) {
-    return { said: t("{n} workers are silent", { n: silent.length }), tone: "bad", still: "" };
+    return { said: t("{n} workers not responding", { n: silent.length }), tone: "bad", still: "" };
   }
   return ofOne(state, now, isBrief, ...silent[0]);
 }
@@ -48,7 +48,7 @@ export function belief(state, now, isBrief = false) {
 export function membersSentence(state) {
   const { up, all, has } = quorumOf(state);
   const params = { up, all };
-  return has ? t("{up} of {all} are up: changes are taken", params) : t("{up} of {all} are up: no change is taken", params);
+  return has ? t("{up} of {all} up: accepting changes", params) : t("{up} of {all} up: rejecting changes", params);
 }
 
 function ofOne(state, now, isBrief, name, node) {
@@ -60,9 +60,9 @@ function ofOne(state, now, isBrief, name, node) {
   const silence = !since ? t("{name} is NotReady", params)
     : isBrief ? t("{name} silent {span}", params) : t("{name} silent for {span}", params);
   if (node.ready === "True") return { said: silence, tone: "bad", still: isBrief ? t("still Ready") : t("still listed as Ready") };
-  if (isGivenUp(state, name)) return { said: t("gave {name} up", { name }), tone: "", still: "" };
+  if (isGivenUp(state, name)) return { said: t("evicted pods on {name}", { name }), tone: "", still: "" };
   const isNews = machine === name && at !== null && now - at < NEWS_MS;
-  return { said: isNews ? t("{name} is NotReady now", { name }) : silence, tone: "bad", still: "" };
+  return { said: isNews ? t("{name} is now NotReady", { name }) : silence, tone: "bad", still: "" };
 }
 
 /** Tell whether the pods of a node were given up: those that daemons keep there stay. */

@@ -5,13 +5,13 @@ import { t } from "../words.js";
 /** Return the words for a cause. */
 export function causeWord(cause) {
   return {
-    "connect-timeout": t("connect timeout"),
+    "connect-timeout": t("connection timeout"),
     certificate: t("fake certificate"),
-    denied: t("not let in by the Ingress"),
-    "gave-up": t("gave up after 3 s"),
-    limited: t("over a limit of the Ingress"),
-    "no-endpoints": t("no ready pod"),
-    "not-found": t("no Ingress rule"),
+    denied: t("denied by the Ingress"),
+    "gave-up": t("timed out after 3 s"),
+    limited: t("Ingress limit exceeded"),
+    "no-endpoints": t("no ready pods"),
+    "not-found": t("no matching Ingress rule"),
     "read-timeout": t("read timeout"),
     policy: t("dropped by a NetworkPolicy"),
     redirects: t("too many redirects"),

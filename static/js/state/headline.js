@@ -26,15 +26,15 @@ export function headline(state, now) {
     const sentence = find(state, now);
     if (sentence) return sentence;
   }
-  return t("Everything is calm.");
+  return t("Everything is running normally.");
 }
 
 function quorum(state) {
   const q = quorumOf(state);
   if (q.has || !q.all) return "";
   return q.up < q.quorum
-    ? t("{up} of {all} members are up, {quorum} are needed: nothing can be written", q)
-    : t("{up} of {all} members are up, but no {quorum} of them hear each other: nothing can be written", q);
+    ? t("Writes are blocked: {up} of {all} members are up, and a quorum needs {quorum}", q)
+    : t("Writes are blocked: {up} of {all} members are up, but fewer than {quorum} can reach each other", q);
 }
 
 /** Whom it hurts, and behind that what hurts them, as far as it is a machine or a rollout. */
@@ -52,7 +52,7 @@ function suffering(state) {
     .map(([name, route]) => (route.service ? route.service.split("/")[1] : name));
   const services = [...new Set(routes)].sort().join(", ");
   const total = number(rate.ok + rate.slow + rate.errors);
-  return t("{n} of {total} requests a second fail: {services} ({cause})", { n: number(rate.errors), total, services, cause: causeWord(cause) });
+  return t("{n} of {total} requests per second are failing: {services} ({cause})", { n: number(rate.errors), total, services, cause: causeWord(cause) });
 }
 
 function nodes(state, now) {
@@ -65,8 +65,8 @@ function nodes(state, now) {
   if (machine?.power === "booting") return t("{name} is starting, {left} left", { name, left: left(machine.ready_at, now) });
   if (node.ready === "True") {
     return node.judged_at !== null && node.judged_at !== undefined
-      ? t("Nothing is heard from {name}, which still counts as Ready: it is judged in {left}", { name, left: left(node.judged_at, now) })
-      : t("Nothing is heard from {name}, which still counts as Ready", { name });
+      ? t("{name} isn’t responding but is still listed as Ready. It becomes NotReady in {left}", { name, left: left(node.judged_at, now) })
+      : t("{name} isn’t responding but is still listed as Ready", { name });
   }
   if (lost.length > NAMED_MAX) return t("{n} nodes are NotReady", { n: number(lost.length) });
   if (lost.length > 1) return t("{n} nodes are NotReady: {names}", { n: lost.length, names: lost.map(([each]) => each).join(", ") });
@@ -76,15 +76,15 @@ function nodes(state, now) {
   }
   if (fault && fault.evicted_at !== null) {
     return fault.over_at === null
-      ? t("{name} is NotReady: its pods are evicted, and their controllers make new ones", { name })
-      : t("{name} is NotReady: its pods were evicted, and their controllers made new ones elsewhere", { name });
+      ? t("{name} is NotReady: its pods were evicted, and replacements are on the way", { name })
+      : t("{name} is NotReady: its pods were evicted and replaced on other nodes", { name });
   }
   return t("{name} is NotReady", { name });
 }
 
 function leases(state) {
   const [name] = Object.entries(state.table("office")).find(([each, row]) => each !== "etcd" && row.lost) ?? [];
-  return name ? t("Nobody does the work of {office} until its lease has run out", { office: name }) : "";
+  return name ? t("No {office} is active until the old leader’s lease expires", { office: name }) : "";
 }
 
 const deployments = (state) => Object.entries(state.table("workload")).filter(([, w]) => !w.system && w.kind === "Deployment");
@@ -95,16 +95,16 @@ const isRolling = (workload) => workload.replicas > workload.updated;
 function stuck(state) {
   const failing = living(state).find((pod) => NEVER_PULLED.test(pod.status) || KEEPS_ENDING.test(pod.status));
   const late = deployments(state).find(([, w]) => w.stuck);
-  if (!failing) return late ? t("The rollout of {name} is stuck: ProgressDeadlineExceeded", { name: late[1].name }) : "";
+  if (!failing) return late ? t("The {name} rollout is stuck: ProgressDeadlineExceeded", { name: late[1].name }) : "";
   const workload = state.table("workload")[failing.workload];
   const words = { name: workload?.name ?? failing.name, image: failing.image, status: failing.status, n: workload?.available ?? 0 };
   const isPull = NEVER_PULLED.test(failing.status);
   if (workload && (isRolling(workload) || workload.stuck)) {
     return isPull
-      ? t("The rollout of {name} is stuck: {image} cannot be pulled ({status}). {n} pods still serve", words)
-      : t("The rollout of {name} is stuck: its new pods keep failing ({status}). {n} pods still serve", words);
+      ? t("The {name} rollout is stuck: can’t pull {image} ({status}). Pods still serving: {n}", words)
+      : t("The {name} rollout is stuck: the new pods keep failing ({status}). Pods still serving: {n}", words);
   }
-  return isPull ? t("{name}: {image} cannot be pulled ({status})", words) : t("{name} keeps failing ({status})", words);
+  return isPull ? t("{name} can’t pull {image} ({status})", words) : t("{name} keeps failing ({status})", words);
 }
 
 const SHORT = { CPU: "Insufficient cpu", MEM: "Insufficient memory" };
@@ -118,18 +118,18 @@ function pending(state) {
   const full = whatIsFull(state);
   return full
     ? many("{n} pod is Pending: no node has room ({why})", "{n} pods are Pending: no node has room ({why})", unfit, { why: SHORT[full.what] })
-    : many("{n} pod is Pending: it fits on no node", "{n} pods are Pending: they fit on no node", unfit);
+    : many("{n} pod is Pending: it doesn’t fit on any node", "{n} pods are Pending: they don’t fit on any node", unfit);
 }
 
 function slow(state) {
   const rate = rates(state.tables ?? { route: state.table("route") });
   const total = number(rate.ok + rate.slow + rate.errors);
-  return rate.slow < FELT ? "" : t("{n} of {total} requests a second are slow", { n: number(rate.slow), total });
+  return rate.slow < FELT ? "" : t("{n} of {total} requests per second are slow", { n: number(rate.slow), total });
 }
 
 function rollout(state) {
   const [, w] = deployments(state).find(([, each]) => isRolling(each)) ?? [];
-  return w ? t("{name} is being rolled out: {n} of {all} pods are new", { name: w.name, n: w.updated, all: w.wanted }) : "";
+  return w ? t("Rolling out {name}: {n} of {all} pods updated", { name: w.name, n: w.updated, all: w.wanted }) : "";
 }
 
 function missing(state) {
@@ -146,8 +146,8 @@ function news(state, now) {
 /** Nothing is missing, and still not all is as it was. */
 function unwhole(state) {
   const q = quorumOf(state);
-  if (q.up < q.all) return t("{up} of {all} members are up: {spare} more may fail", q);
-  return Object.keys(state.table("link")).length ? t("Nobody notices, but a cable is not as it should be") : "";
+  if (q.up < q.all) return t("{up} of {all} members are up: the cluster can afford to lose {spare} more", q);
+  return Object.keys(state.table("link")).length ? t("A cable is faulty, but users aren’t affected") : "";
 }
 
 /** The same seconds as those of the clocks beside it. */

@@ -16,15 +16,15 @@ export function whyNotScheduled(state) {
     return {
       word: t("no quorum"),
       sentence: q.up >= q.quorum
-        ? t("etcd has no quorum: {up} of {all} members are up, but no {quorum} of them hear each other. Without it no pod can be bound to a node, for that is a write.", params)
-        : t("etcd has no quorum: {up} of {all} members are up, and {quorum} are needed. Without it no pod can be bound to a node, for that is a write.", params),
+        ? t("etcd has no quorum: {up} of {all} members are up, but fewer than {quorum} can reach each other. Binding a pod to a node is a write, so no pods can be scheduled.", params)
+        : t("etcd has no quorum: {up} of {all} members are up, and it needs {quorum}. Binding a pod to a node is a write, so no pods can be scheduled.", params),
     };
   }
   const lease = state.table("office")["kube-scheduler"];
   if (lease && (!lease.holder || lease.lost)) {
     return {
       word: t("no scheduler"),
-      sentence: t("No scheduler holds the lease. When it has run out, 15 s after it was last renewed, another one takes it and goes on with the queue."),
+      sentence: t("No scheduler is active. The lease expires 15 s after its last renewal. Then another scheduler takes over and works through the queue."),
     };
   }
   return null;
@@ -52,7 +52,7 @@ export function whatIsFull(state) {
     return {
       what,
       word,
-      sentence: t("No node has room: {shortage}. Requests count, not what is used, and not empty squares.", { shortage: word }),
+      sentence: t("No node has room: {shortage}. The scheduler goes by resource requests, not by actual usage or empty space in the diagram.", { shortage: word }),
     };
   }
   return null;

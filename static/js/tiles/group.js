@@ -25,7 +25,7 @@ export function group(store, actions, key) {
     outcome(store, `power ${key}`),
     moves(store, actions, key, `${LABELS[kind]}=${name}`, all),
     outcome(store, `nodes ${key}`),
-    h("p", { class: "explain" }, t("Draining lets the pods go first, one after the other. Without power all are gone at once, and the cluster learns of it from the silence.")),
+    h("p", { class: "explain" }, t("Draining evicts the pods gracefully, one by one. Powering off kills them all at once, and the cluster only finds out when heartbeats stop arriving.")),
     h("dl", { class: "kv" },
       h("dt", null, t("Workers")), h("dd", null, [...STANDINGS].reverse().map((standing) => [standing, all.filter((each) => each.standing === standing).length])
         .filter(([, count]) => count).map(([standing, count]) => `${standingWord(standing)} ${number(count)}`).join(", ")),
@@ -54,6 +54,6 @@ function moves(store, actions, key, label, all) {
     return act(store, actions, { place: `nodes ${key}`, term: verb === "cordon" ? verb : undefined, label: word, command: line.join(" "), body: { do: "kubectl", argv: line }, ...more });
   };
   return h("div", { class: "acts long" },
-    isCordoned ? kubectl("uncordon", t("Let it take pods again")) : kubectl("cordon", t("Take no new pods")),
+    isCordoned ? kubectl("uncordon", t("Uncordon")) : kubectl("cordon", t("Cordon")),
     kubectl("drain", t("Drain"), { danger: true, flags: ["--ignore-daemonsets"], disabled: all.every(({ letters }) => !/[^.]/.test(letters)) }));
 }

@@ -16,7 +16,7 @@ const TILE = { x: 0.5, y: 0.5, w: 17, h: 11 };
 export function legend(state, all) {
   const pods = state.table("census").pods ?? countOf(all.flatMap(({ letters }) => [...letters]));
   const workers = countOf(all.map(({ standing }) => standing));
-  return h("div", { class: "tiles-legend", key: "legend", role: "group", "aria-label": t("How many there are of each") },
+  return h("div", { class: "tiles-legend", key: "legend", role: "group", "aria-label": t("Counts by status") },
     list("pods", t("Pods"), PODS.map((letter) => entry(letter, phaseWord(PHASES[letter]), pods[letter], (context) => pod(context, letter, 4, 1, 10)))),
     list("workers", t("Workers"), WORKERS.map((standing) => entry(standing, standingWord(standing), workers[standing],
       (context) => paintTile(context, { name: "", standing, letters: "", at: TILE }, 1)))));

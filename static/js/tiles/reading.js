@@ -61,7 +61,7 @@ export const groupsOf = (state, kind) => (kind === "pool" ? poolsOf(state) : zon
 /** Return what a group is called. */
 export function groupWord(kind, name) {
   if (kind === "zone") return t("Zone {zone}", { zone: name });
-  return name ? t("Pool {pool}", { pool: name }) : t("In no pool");
+  return name ? t("Pool {pool}", { pool: name }) : t("No pool");
 }
 
 /** Return where the worker is whose name or number is typed, else the first whose name holds it, or null. */
@@ -100,7 +100,7 @@ export function standingOf(machine, node, letters = "", now = Infinity) {
 /** Return the word for how a worker stands. */
 export function standingWord(standing) {
   return {
-    lost: "NotReady", silent: t("silent"), failing: t("pods fail"), starting: t("starting"), cordoned: t("cordoned"), well: "Ready",
+    lost: "NotReady", silent: t("silent"), failing: t("pods failing"), starting: t("starting"), cordoned: t("cordoned"), well: "Ready",
   }[standing];
 }
 
@@ -160,7 +160,7 @@ export function problems(state, all = standings(state)) {
     }
   }
   const waiting = waitingPods(state);
-  if (waiting) looks.push({ key: "queue", kind: "Queue", name: "pods", tone: "waiting", title: many("{n} pod waits", "{n} pods wait", waiting), detail: t("for a node") });
+  if (waiting) looks.push({ key: "queue", kind: "Queue", name: "pods", tone: "waiting", title: many("{n} pod waiting", "{n} pods waiting", waiting), detail: t("not scheduled yet") });
   return looks.slice(0, SHOWN_MAX);
 }
 

@@ -76,7 +76,7 @@ export class Tiles {
       h("div", { class: "tiles-head", key: "head" }, this.members(), this.grouping(), this.search(), this.queue()),
       h("div", {
         class: "tiles-field", key: "field", ref: (field) => this.watch(field),
-        role: "group", "aria-label": t("Workers; the arrow keys go from one to the next"),
+        role: "group", "aria-label": t("Workers. Use the arrow keys to move between them."),
         onpointermove: (event) => this.point(event), onpointerleave: () => this.leave(), onclick: (event) => this.open(event),
       },
         h("canvas", { key: "canvas", "aria-hidden": true, ref: (canvas) => this.hold(canvas) }),
@@ -102,7 +102,7 @@ export class Tiles {
   /** Zones fail together, pools are replaced together: either can be seen side by side. */
   grouping() {
     if (poolsOf(this.store).length < 2) return null;
-    return h("div", { class: "by", key: "by", role: "group", "aria-label": t("What workers stand together by") }, KINDS.map((kind) => h("button", {
+    return h("div", { class: "by", key: "by", role: "group", "aria-label": t("Group workers by") }, KINDS.map((kind) => h("button", {
       key: kind, "aria-pressed": String(kind === this.by), onclick: () => this.group(kind),
     }, kind === "zone" ? t("Zones") : t("Pools"))));
   }
@@ -121,10 +121,10 @@ export class Tiles {
       if (this.sought && this.isPointed) this.enter(true);
     } },
       h("input", {
-        type: "search", "aria-label": t("Find a worker by its name"), placeholder: t("Find a worker"), spellcheck: false, autocomplete: "off",
+        type: "search", "aria-label": t("Find a worker by name"), placeholder: t("Find a worker"), spellcheck: false, autocomplete: "off",
         "aria-invalid": isUnknown || undefined, oninput: (event) => this.seek(event.target.value),
       }),
-      h("small", { role: "status" }, isUnknown ? t("No such worker") : ""));
+      h("small", { role: "status" }, isUnknown ? t("No matching worker") : ""));
   }
 
   seek(text) {
@@ -137,7 +137,7 @@ export class Tiles {
   queue() {
     const waiting = waitingPods(this.store);
     return h("button", { class: `tool queue ${waiting ? "warn" : ""}`, key: "queue", onclick: () => this.actions.select("Queue", "pods") },
-      waiting ? many("{n} pod waits", "{n} pods wait", waiting) : t("No pod waits"));
+      waiting ? many("{n} pod waiting", "{n} pods waiting", waiting) : t("No pods waiting"));
   }
 
   /** Where workers are silent the heading leads to the first of them: a finger hits no tile of a few pixels. */
