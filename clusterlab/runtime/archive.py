@@ -8,7 +8,6 @@ from the last of them by today's rules.
 
 import logging
 import math
-import time
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
@@ -16,7 +15,7 @@ import msgspec
 from django.db import DataError, IntegrityError, transaction
 from django.db.models import F, QuerySet
 
-from clusterlab.runtime import keys, limits, models, sparse
+from clusterlab.runtime import jobs, keys, limits, models, sparse
 from clusterlab.runtime.new_labs import new_lab
 from simulation.lab import commands, migrations
 from simulation.lab.genesis import ENGINE, STATE, Genesis
@@ -280,15 +279,15 @@ def restore(lab: models.Lab, reached: int = 0, stored: Stored | None = None) -> 
     checkpoint, rows = stored or read(lab)
     if checkpoint is None:
         universe, has_copy = new_lab(genesis)
-        begun = time.thread_time() if has_copy else -math.inf
+        begun = jobs.cpu_time() if has_copy else -math.inf
     else:
         universe = thaw(genesis, checkpoint)
-        begun = time.thread_time()
+        begun = jobs.cpu_time()
     if universe.update_engine():
         begun = -math.inf
     _submit(universe, rows)
     universe.advance(max(universe.now, reached, lab.reached, int(told or 0)))
-    return Restored(universe, time.thread_time() - begun)
+    return Restored(universe, jobs.cpu_time() - begun)
 
 
 def replay(universe: Lab, lab: str, after: int) -> int:

@@ -6,6 +6,9 @@ command is in the journal before it is acknowledged, and from the journal it goe
 anything else can fail. Redis and the database may go away at any time: labs go on
 without the database, and a command that it does not take waits, which its sender is told (storage.py).
 What goes wrong with one lab, whatever it is, keeps no other from being served.
+
+Each lab's share of a turn runs as a job (jobs.py). A job that takes too long is suspended and resumed
+in later turns.
 """
 
 import gc
@@ -22,6 +25,7 @@ from django.db import DatabaseError
 
 from clusterlab.runtime import (
     archive,
+    jobs,
     keeping,
     keys,
     limits,
@@ -31,7 +35,7 @@ from clusterlab.runtime import (
     reporting,
 )
 from clusterlab.runtime.hosted import Hosted
-from clusterlab.runtime.keeper import OUTAGE, STORE_RETRY_S, Keeper, described
+from clusterlab.runtime.keeper import OUTAGE, STORE_RETRY_S, Keeper, LabJob, described
 from clusterlab.runtime.models import Lab as LabRow
 from clusterlab.runtime.new_labs import new_lab
 from simulation.kernel.reasons import Reason
@@ -59,7 +63,11 @@ class Host(Keeper):
 
     def __init__(self, name: str) -> None:
         super().__init__(name)
-        self.next_look = 0.0
+        self.next_look = self.say_busy_at = 0.0
+        self.out: list[publishing.Encoded] = []
+        self.reached: dict[str, int] = {}
+        self.troubles: list[tuple[str, int, str]] = []
+        """What finished jobs left for `_finish`: messages, the time that they show, and labs to stop."""
 
     def run(self) -> None:
         """Serve until `stopping` is set; outages of Redis and of the database are waited out."""
@@ -72,11 +80,11 @@ class Host(Keeper):
                 try:
                     self._turn()
                 except (redis.RedisError, OSError) as problem:
-                    log.warning("redis: %s", problem)
+                    log.warning("Redis is unavailable, retrying: %s", problem)
                     time.sleep(REDIS_RETRY_S)
                 except Exception:
                     # Ending here would count as a crash of every lab that is hosted.
-                    log.exception("a turn failed")
+                    log.exception("Unexpected error in the host loop")
                     time.sleep(REDIS_RETRY_S)
         finally:
             self._drain()
@@ -87,6 +95,7 @@ class Host(Keeper):
 
     def _turn(self) -> None:
         clock = time.monotonic()
+        self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
         if clock >= self.next_look:
             # Set first: after a look that failed, labs are served before the next one.
             self.next_look = clock + LOOK_PERIOD_S
@@ -95,7 +104,9 @@ class Host(Keeper):
         due = [lab for lab in self.labs.values() if lab.due <= clock]
         if due:
             self._serve(due)
-        elif not self.labs and not self.is_tidy:
+        if self.suspended:
+            self._resume()
+        elif not due and not self.labs and not self.is_tidy:
             self._tidy_up()
         self._end_work()
         self.turn_s += (time.monotonic() - clock - self.turn_s) / TURNS_AVERAGED
@@ -115,15 +126,23 @@ class Host(Keeper):
     def _sleep(self) -> None:
         wake = min([self.next_look, *(lab.due for lab in self.labs.values())])
         left = wake - time.monotonic()
+        if self.suspended:
+            # No time to sleep, but a click in another lab shouldn't wait for that lab's next frame.
+            if keys.connection().delete(keys.wake_ups(self.name)):
+                self._wake_labs()
+            return
         if left <= 0.001:
             return
         wake_ups = [keys.wake_ups(self.name), keys.ANY_HOST]
         woken = keys.connection().blpop(wake_ups, timeout=max(left, 0.005))
         if woken is None:
             return
-        now = time.monotonic()
         if woken[0].decode() == keys.ANY_HOST:
-            self.next_look = now
+            self.next_look = time.monotonic()
+        self._wake_labs()
+
+    def _wake_labs(self) -> None:
+        now = time.monotonic()
         for lab in self._with_messages():
             self.labs[lab].due = now
 
@@ -144,32 +163,65 @@ class Host(Keeper):
         time; nothing in between may fail for reasons outside the lab. 5. Frames are published. 6. What
         can wait is stored.
         """
-        due = [hosted for hosted in due if not hosted.is_stale or self._replay(hosted)]
+        for hosted in due:
+            if hosted.is_stale:
+                replay = partial(self._replay, hosted)
+                self._run(LabJob(hosted.id, hosted.epoch, replay, is_restore=True))
+        due = [hosted for hosted in due if hosted.id in self.labs and not hosted.is_stale]
         self._collect(due)
         rows = [row for hosted in due for row in hosted.commands()]
         numbers = self._journal(rows) if rows else {}
-        out: list[publishing.Encoded] = []
-        reached: dict[str, int] = {}
-        troubles: list[tuple[Hosted, str]] = []
         for hosted in due:
-            self._begin_work(hosted.id)
+            play = partial(self._play, hosted, rows, numbers)
+            self._run(LabJob(hosted.id, hosted.epoch, play, is_restore=False))
+        self._finish([hosted.id for hosted in due])
+
+    def _resume(self) -> None:
+        """Resume suspended jobs round-robin while the turn has time left, and always at least one."""
+        waiting = jobs.waiting_for_room(self.suspended.values())
+        resumed, ends = [], time.monotonic() + self.slices_left_s
+        for job in [job for job in self.suspended.values() if job not in waiting]:
+            resumed.append(job.lab)
             try:
-                told = self._serve_one(hosted, rows, numbers)
-                out += (publishing.encoded(*each) for each in told)
-                if told:
-                    reached[hosted.id] = hosted.universe.now
-            except Exception as problem:
-                # Out at once: it may have taken half of its commands.
-                self.labs.pop(hosted.id, None)
-                troubles.append((hosted, described(hosted.id, problem)))
+                self._run(job)
+            except OUTAGE as problem:
+                log.warning("Could not take over lab %s: %s", job.lab, problem)
+            if time.monotonic() >= ends:
+                break
+        clock = time.monotonic()
+        if clock >= self.say_busy_at:
+            self.say_busy_at = clock + limits.BUSY_EVERY_S
+            self.out += (publishing.encoded(lab, {"t": "busy"}) for lab in self.suspended)
+        self._finish(resumed)
+
+    def _play(
+        self, hosted: Hosted, rows: list[archive.Row], numbers: dict[str, int] | None
+    ) -> None:
+        """Run a lab's share of a turn, and leave the results for `_finish`."""
+        try:
+            told = self._serve_one(hosted, rows, numbers)
+            self.out += [publishing.encoded(*each) for each in told]
+            if told:
+                self.reached[hosted.id] = hosted.universe.now
+        except Exception as problem:
+            # Out at once: it may have taken half of its commands.
+            self.labs.pop(hosted.id, None)
+            self.troubles.append((hosted.id, hosted.epoch, described(hosted.id, problem)))
+
+    def _finish(self, labs: list[str]) -> None:
+        """Publish what jobs produced, then report on and store the labs that aren't suspended."""
+        self._end_work()
+        out, reached, troubles = self.out, self.reached, self.troubles
+        self.out, self.reached, self.troubles = [], {}, []
         try:
             publishing.publish(out, reached)
         finally:
-            for hosted, trouble in troubles:
-                self._stop(hosted.id, hosted.epoch, trouble)
+            for trouble in troubles:
+                self._stop(*trouble)
+        served = [self.labs[lab] for lab in labs if lab in self.labs]
         clock = time.monotonic()
-        reporting.keep([each.reporter for each in due if each.has_to_report(clock)])
-        self._store(due)
+        reporting.keep([each.reporter for each in served if each.has_to_report(clock)])
+        self._store(served)
 
     def _journal(self, rows: list[archive.Row]) -> dict[str, int] | None:
         """Write commands down and return their numbers; None if that has to wait."""
@@ -189,28 +241,27 @@ class Host(Keeper):
                 try:
                     hosted.messages.append(mailbox.decode(each))
                 except msgspec.MsgspecError as problem:
-                    log.warning("a message to %s cannot be read: %s", hosted.id, problem)
+                    log.warning("Ignoring a malformed message for lab %s: %s", hosted.id, problem)
 
-    def _replay(self, hosted: Hosted) -> bool:
-        """Restore a lab from its journal, under the same lease and epoch; False if it is not there now."""
+    def _replay(self, hosted: Hosted) -> None:
+        """Restore a lab from its journal, under the same lease and epoch. It stays stale if that fails."""
         hosted.due = time.monotonic() + STORE_RETRY_S
         mine = LabRow.objects.filter(id=hosted.id, epoch=hosted.epoch)
         try:
             row = self.storage.do(mine.first)
             if row is None:
                 self.labs.pop(hosted.id, None)
-                return False
-            self._begin_work(hosted.id, is_replaying=True)
+                return
             stored = self.storage.do(partial(archive.read, row))
             restored = archive.restore(row, hosted.universe.now, stored)
         except OUTAGE as problem:
-            log.warning("%s waits to be replayed: %s", hosted.id, problem)
-            return False
+            log.warning("Could not replay lab %s, will retry: %s", hosted.id, problem)
+            return
         except Exception as problem:
             self._trouble(hosted.id, hosted.epoch, problem)
-            return False
+            return
         hosted.become(restored, row.head)
-        return True
+        hosted.due = time.monotonic()
 
     def _serve_one(
         self, hosted: Hosted, rows: list[archive.Row], numbers: dict[str, int] | None
@@ -243,6 +294,7 @@ class Host(Keeper):
                 out.append((lab, {**told, "socket": asker}))
         out += [(lab, told) for told in hosted.deal_with(messages)]
         hosted.advance()
+        hosted.type_lines()
         if hosted.watching.has_news and time.monotonic() >= hosted.store_at:
             self._by_itself(hosted, partial(keeping.keep_watch, self.storage))
             if lab not in self.labs:

@@ -2,13 +2,14 @@
 
 import logging
 import time
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 import redis
 from kombu.exceptions import OperationalError
+from msgspec.structs import replace
 
-from clusterlab.runtime import actors, limits, lookback, pacer
+from clusterlab.runtime import actors, jobs, limits, lookback, pacer
 from clusterlab.runtime.archive import Restored, Row
 from clusterlab.runtime.frames import Frames
 from clusterlab.runtime.mailbox import Message, refusal, refusal_of
@@ -17,6 +18,7 @@ from clusterlab.runtime.played import Played
 from clusterlab.runtime.reporting import Reporter
 from clusterlab.runtime.typed import Typed
 from simulation.kernel.reasons import Reason, Refused
+from simulation.kube.objects.kinds import KINDS
 from simulation.lab import commands, queries
 from simulation.lab.lab import RefusedCommand
 from simulation.scenarios.examples import with_bundled
@@ -30,6 +32,19 @@ WATCHED_PERIOD_S = 0.1
 UNWATCHED_PERIOD_S = 1.0
 HELD_TOLD_EVERY_S = 2.0
 """Seconds between two messages that a command waits: a page that hears nothing asks again after three."""
+
+
+class SlowAnswer(NamedTuple):
+    """The answer to a slow query, kept for the copies that its sender resent in the meantime."""
+
+    query: Message
+    answer: dict[str, Any]
+    sockets: set[str]
+    """The sockets that already have it."""
+
+    def is_for(self, query: Message) -> bool:
+        """Return whether a query is a copy of the one that was answered."""
+        return bool(query.id) and replace(query, socket=self.query.socket) == self.query
 
 
 class Hosted(Played):
@@ -58,6 +73,7 @@ class Hosted(Played):
         """Refusals of messages that are no commands after all."""
         self.is_stale = False
         """The journal holds a row that this lab has not taken: it must be replayed."""
+        self.slow_answer: SlowAnswer | None = None
         self.typed, self.reporter = Typed(), Reporter(row.id)
 
     def is_slow(self) -> bool:
@@ -86,7 +102,6 @@ class Hosted(Played):
         # Who takes hold of the lab knows its kinds, and a button may be about one that was defined in it.
         now = self.universe.now
         self.messages, self.held = [*self.held, *self.messages], []
-        self.messages += self.typed.next_commands(self.universe, self.messages)
         for message in self.messages:
             if message.kind != "command" or message.id in rows:
                 continue
@@ -96,7 +111,7 @@ class Hosted(Played):
             except Refused as refused:
                 self.refusals.append(refusal(message, refused.reason))
             except Exception:
-                log.exception("lab %s cannot read a command", self.id)
+                log.exception("Lab %s could not parse a command", self.id)
                 self.refusals.append(refusal(message, Reason("message-malformed")))
             else:
                 rows[message.id] = Row(
@@ -131,9 +146,11 @@ class Hosted(Played):
 
     def apply(self, row: Row) -> dict[str, Any]:
         """Let a journaled command take effect; return the answer to its sender."""
-        begun = time.thread_time()
+        begun = jobs.cpu_time()
+        # Parsing needs the lab's custom kinds, which each job has to load into its own context.
+        KINDS.are_also(self.universe.world.kinds)
         outcome = self.universe.submit(commands.parse(row.command), row.id, row.actor)
-        self.replay_s += time.thread_time() - begun
+        self.replay_s += jobs.cpu_time() - begun
         self.pace.seen_at = time.monotonic()
         self.pace.current = 1.0
         self.reporter.acted(row.command, isinstance(outcome, RefusedCommand))
@@ -164,7 +181,7 @@ class Hosted(Played):
             return refusal(message, refused.reason)
         except Exception:
             # Questions change nothing: the lab is as well as before.
-            log.exception("lab %s cannot answer", self.id)
+            log.exception("Lab %s failed to answer a query", self.id)
             return refusal(message, Reason("message-malformed"))
         return {"t": "answer", "id": message.id, "body": body}
 
@@ -176,12 +193,20 @@ class Hosted(Played):
         ends = time.monotonic() + limits.QUERY_MS_PER_TURN / 1000
         told: list[dict[str, Any]] = []
         is_spent = False
+        slow, self.slow_answer = self.slow_answer, None
         for message in messages:
-            if message.kind == "query" and is_spent:
+            if message.kind == "query" and slow and slow.is_for(message):
+                if message.socket not in slow.sockets:
+                    slow.sockets.add(message.socket)
+                    told.append({**slow.answer, "socket": message.socket})
+            elif message.kind == "query" and is_spent:
                 self.messages.append(message)
             elif message.kind == "query":
-                told.append({**self.answer(message), "socket": message.socket})
+                answer = self.answer(message)
+                told.append({**answer, "socket": message.socket})
                 is_spent = time.monotonic() >= ends
+                if is_spent and answer["t"] != "looking":
+                    self.slow_answer = SlowAnswer(message, answer, {message.socket})
             elif message.kind == "pace":
                 told.append({**self.change_pace(message), "socket": message.socket})
             elif message.kind == "snapshot":
@@ -190,22 +215,26 @@ class Hosted(Played):
                 self._begin_scene(message)
         return told
 
+    def type_lines(self) -> None:
+        """Queue the commands of the next lines that the server types into this lab."""
+        self.messages += self.typed.next_commands(self.universe, [*self.held, *self.messages])
+
     def _begin_scene(self, message: Message) -> None:
         """Do what the server asks for in the name of a lesson."""
         try:
             self.watching.begin(message.body, self.universe, self.seq)
         except msgspec.ValidationError:
-            log.exception("lab %s cannot read a scene", self.id)
+            log.exception("Lab %s received an invalid lesson scene", self.id)
             return
         self.typed.take(message)
-        self.messages += self.typed.next_commands(self.universe, [])
+        self.type_lines()
         if "hold" in message.body:
             pacer.hold(self.pace, message.body["hold"])
             self.pace_changed = True
         if message.body.get("pace"):
             wrong = pacer.asked(self.pace, message.body["pace"])
             if wrong:
-                log.error("lab %s was given a scene with a wrong pace: %s", self.id, wrong)
+                log.error("Lab %s received a scene with an invalid pace field: %s", self.id, wrong)
             else:
                 self.pace_changed = True
 
@@ -224,7 +253,8 @@ class Hosted(Played):
 
     def period(self, clock: float) -> float:
         """Return how long the next turn can wait."""
-        if (self.pace.stepping and not self.pace.frozen) or self.behind or self.messages:
+        is_stepping = self.pace.stepping and not self.pace.frozen
+        if is_stepping or self.behind or self.messages or self.slow_answer:
             return 0.0
         return WATCHED_PERIOD_S if self.is_watched(clock) else UNWATCHED_PERIOD_S
 

@@ -25,6 +25,7 @@ from clusterlab.runtime import (
     publishing,
 )
 from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.jobs import Job
 from clusterlab.runtime.models import Lab as LabRow
 from clusterlab.runtime.pulse import Pulse
 from clusterlab.runtime.storage import Storage
@@ -39,12 +40,30 @@ OUTAGE = (redis.RedisError, DatabaseError, OSError)
 """What the world around a lab may do; no lab is stopped for it."""
 
 
+class LabJob(Job):
+    """A job on one lab. While it's suspended, the lab is here instead of in `Keeper.labs`."""
+
+    def __init__(self, lab: str, epoch: int, work: Callable[[], None], is_restore: bool) -> None:
+        super().__init__(work)
+        self.lab, self.epoch, self.is_restore = lab, epoch, is_restore
+        self.hosted: Hosted | None = None
+        """None until the lab has been restored for the first time."""
+
+    def is_slow(self) -> bool:
+        """Return whether the lab needs the longer lease."""
+        hosted = self.hosted
+        return self.is_restore or (hosted is not None and hosted.is_slow())
+
+
 class Keeper:
     """Labs by id, as long as they are this host's."""
 
     def __init__(self, name: str) -> None:
         self.name = name
         self.labs: dict[str, Hosted] = {}
+        self.suspended: dict[str, LabJob] = {}
+        """Jobs in the order in which they resume. Their labs keep their leases and are otherwise left alone."""
+        self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
         self.stopping = False
         self.announcer = ownership.Announcer(name)
         self.renewed_at = time.monotonic()
@@ -85,7 +104,7 @@ class Keeper:
                 self._keep_if_due(lab)
             except OUTAGE as problem:
                 # It may be this lab's alone: the next one is tried.
-                log.warning("%s cannot be taken: %s", lab, problem)
+                log.warning("Could not take over lab %s: %s", lab, problem)
         return True
 
     def _say_away(self, labs: list[str]) -> None:
@@ -117,9 +136,11 @@ class Keeper:
     def _leased(self) -> tuple[list[str], list[str]]:
         """Return the labs that this host has leases of, the slow ones by themselves."""
         slow = {name for name, hosted in list(self.labs.items()) if hosted.is_slow()}
+        jobs = list(self.suspended.values())
+        slow |= {job.lab for job in jobs if job.is_slow()}
         if self.is_restoring:
             slow.add(self.working_on)
-        quick = {*list(self.labs), self.working_on} - slow - {""}
+        quick = {*list(self.labs), *(job.lab for job in jobs), self.working_on} - slow - {""}
         return sorted(quick), sorted(slow - {""})
 
     def _end_work(self) -> None:
@@ -140,9 +161,28 @@ class Keeper:
         takes_long = is_replaying or (lab in self.labs and self.labs[lab].is_slow())
         self.pulse.begin_work(limits.LONG_TURN_CPU_S if takes_long else limits.TURN_CPU_S)
 
+    def _run(self, job: LabJob) -> None:
+        """Give a job one slice. If it doesn't finish, put its lab out of reach until the next one."""
+        self.suspended.pop(job.lab, None)
+        if job.hosted is not None:
+            self.labs[job.lab], job.hosted = job.hosted, None
+        self._begin_work(job.lab, job.is_restore)
+        begun = time.monotonic()
+        if not job.resume(begun + min(limits.JOB_SLICE_S, self.slices_left_s)):
+            self.suspended[job.lab] = job
+            job.hosted = self.labs.pop(job.lab, None)
+            self.slices_left_s -= time.monotonic() - begun
+
+    def _drop(self, lab: str) -> None:
+        """Forget a lab without storing it. Its journal has every command that was acknowledged."""
+        if lab in self.suspended:
+            self.suspended.pop(lab).cancel()
+        self.labs.pop(lab, None)
+
     def _check_leases(self) -> None:
         """Drop labs that another host took or had; take back leases that Redis lost."""
-        names = sorted(self.labs)
+        epochs = {lab: each.epoch for lab, each in (self.labs | self.suspended).items()}
+        names = sorted(epochs)
         pipe = keys.connection().pipeline(transaction=False)
         for lab in names:
             pipe.get(keys.lease(lab))
@@ -150,21 +190,19 @@ class Keeper:
             pipe.get(keys.audience(lab))
         answers = pipe.execute()
         holders = dict(zip(names, answers[::3], strict=True))
-        watched = dict(zip(names, answers[1::3], strict=True))
-        for lab, audience in zip(names, answers[2::3], strict=True):
-            self.labs[lab].reporter.audience = audience.decode() if audience else ""
-        lost = {lab: self.labs[lab].epoch for lab in names if holders[lab] is None}
+        lost = {lab: epochs[lab] for lab in names if holders[lab] is None}
         mine = self._take_back(lost) if lost else set()
         mine |= {lab for lab in names if holders[lab] == self.name.encode()}
         clock = time.monotonic()
-        for lab in names:
-            hosted = self.labs[lab]
+        for lab, is_watched, audience in zip(names, answers[1::3], answers[2::3], strict=True):
             if lab not in mine:
-                del self.labs[lab]
-            elif watched[lab]:
-                hosted.see_viewers(clock)
-            elif hosted.is_idle(clock):
-                self._by_itself(hosted, self._retire)
+                self._drop(lab)
+            elif hosted := self.labs.get(lab):
+                hosted.reporter.audience = audience.decode() if audience else ""
+                if is_watched:
+                    hosted.see_viewers(clock)
+                elif hosted.is_idle(clock):
+                    self._by_itself(hosted, self._retire)
 
     def _take_back(self, lost: dict[str, int]) -> set[str]:
         """Take back leases that Redis lost; without the database all are kept until it can be asked."""
@@ -177,7 +215,11 @@ class Keeper:
         row = self.storage.do(partial(ownership.claim, lab, self.name))
         if row is None:
             return
-        self._begin_work(lab, is_replaying=True)
+        self._drop(lab)
+        self._run(LabJob(lab, row.epoch, partial(self._restore, row), is_restore=True))
+
+    def _restore(self, row: LabRow) -> None:
+        lab = row.id
         try:
             restored = archive.restore(row, 0, self.storage.do(partial(archive.read, row)))
             hosted = Hosted(row, restored, pacer.read(row.pace))
@@ -239,13 +281,18 @@ class Keeper:
             archive.Leaving(lab.id, lab.epoch, lab.universe.now, pacer.kept(lab.pace))
             for lab in self.labs.values()
         ]
+        suspended = {lab: job.epoch for lab, job in self.suspended.items()}
+        for lab in suspended:
+            self._drop(lab)
         try:
             if leaving:
                 self.storage.do(partial(archive.leave, leaving), limits.LEAVING_S)
             ownership.release_all(sorted(self.labs), self.name)
+            for lab, epoch in suspended.items():
+                self.storage.do(partial(ownership.let_go, lab, self.name, epoch), limits.LEAVING_S)
             mailbox.wake("")
         except OUTAGE as problem:
-            log.warning("%s labs were not stored at the end: %s", len(leaving), problem)
+            log.warning("Could not save %s labs during shutdown: %s", len(leaving), problem)
         self.labs.clear()
 
     def _by_itself(self, hosted: Hosted, act: Callable[[Hosted], None]) -> None:
@@ -290,11 +337,11 @@ def described(lab: str, problem: Exception) -> str:
 
     The error itself is not kept: it holds the frames that it came through, and they the lab.
     """
-    log.exception("lab %s stopped", lab, exc_info=problem)
+    log.exception("Lab %s was stopped by an unexpected error", lab, exc_info=problem)
     return f"{type(problem).__name__}: {problem}".replace("\0", "")[:500]
 
 
 def _log_outage(lab: str, problem: Exception) -> None:
     # What the database fails at is logged once for all labs.
     if not isinstance(problem, DatabaseError):
-        log.warning("%s waits: %s", lab, problem)
+        log.warning("Could not save lab %s, will retry: %s", lab, problem)

@@ -120,6 +120,22 @@ SLICE_STEP_EVENTS = 50
 QUERY_MS_PER_TURN = 50
 """Time for one lab's questions in one turn; the rest of them wait, and neighbours are served."""
 
+JOB_SLICE_S = 0.020
+"""How long a lab runs a line, script or replay before the host suspends it and serves the other labs."""
+
+JOB_SLICES_PER_TURN_S = 0.060
+"""Total time for such slices in one turn. After that, new jobs are suspended at their first chance and
+suspended jobs wait for the next turn, so a turn stays short however many labs are busy."""
+
+LONG_JOB_S = 0.25
+LONG_JOBS_MAX = 4
+"""Only this many jobs per host run on past a quarter of a second of CPU, oldest first, because each may
+grow to 100 MB. The others wait. Ordinary lines finish sooner and never wait for a long job."""
+
+BUSY_EVERY_S = 1.0
+"""How often viewers of a suspended lab are told that it's busy. A page that hears nothing resends its
+requests after three seconds."""
+
 REPLAY_S = 0.010
 """A checkpoint is due when replaying what came after the last one would take longer than this."""
 

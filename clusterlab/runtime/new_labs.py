@@ -17,6 +17,7 @@ from typing import NamedTuple
 import msgspec
 
 from clusterlab.runtime import copies, keys, limits
+from simulation.kernel import budget
 from simulation.lab.genesis import ENGINE, STATE, Genesis
 from simulation.lab.lab import Lab
 
@@ -78,7 +79,9 @@ def _filed(name: str) -> bytes | None:
 
 def _created(name: str, genesis: Genesis) -> NewLab:
     try:
-        universe = Lab.create(genesis)
+        # Never suspended: the host's next lab could block while it waits for this very copy.
+        with budget.slicing(lambda: None):
+            universe = Lab.create(genesis)
         copy = copy_of(universe)
         _share(name, copy)
         copies.write(name, copy)

@@ -4,7 +4,7 @@ import time
 from collections import deque
 from typing import Any, NamedTuple
 
-from clusterlab.runtime import limits, pacer
+from clusterlab.runtime import jobs, limits, pacer
 from clusterlab.runtime.archive import Restored
 from clusterlab.runtime.mailbox import Message, refusal
 from clusterlab.runtime.models import Lab as LabRow
@@ -62,7 +62,7 @@ class Played:
         The share is of events and of time. The latter is looked at every few events, and how a lab
         is cut into slices never changes what happens in it.
         """
-        ends, begun = time.monotonic() + limits.SLICE_MS / 1000, time.thread_time()
+        ends, begun = time.monotonic() + limits.SLICE_MS / 1000, jobs.cpu_time()
         events, notable = 0, False
         while True:
             step = min(limits.SLICE_STEP_EVENTS, limits.SLICE_EVENTS_MAX - events)
@@ -74,7 +74,7 @@ class Played:
             notable = notable or has_to_pause or bool(progress.notable)
             is_spent = events >= limits.SLICE_EVENTS_MAX or time.monotonic() >= ends
             if progress.done or has_to_pause or is_spent or (stop_at and notable):
-                self.replay_s += time.thread_time() - begun
+                self.replay_s += jobs.cpu_time() - begun
                 return Progress(progress.done, notable)
 
     def _step(self) -> None:

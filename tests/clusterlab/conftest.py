@@ -16,6 +16,9 @@ def by_hand(monkeypatch: pytest.MonkeyPatch) -> None:
     look ends when all was looked at, and labs of other tests are wanted by nobody."""
     monkeypatch.setattr(limits, "LEASE_MS", 60_000)
     monkeypatch.setattr(limits, "TAKE_S", 60.0)
+    # Nor is a job suspended just because the machine is busy.
+    monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
+    monkeypatch.setattr(limits, "JOB_SLICES_PER_TURN_S", 60.0)
     keys.connection().delete(keys.WANTED)
 
 

@@ -153,3 +153,20 @@ test("a command that the lab has and cannot store yet is neither given up nor se
   assert.equal(socket.sent.filter((message) => message.do).length, 1);
   assert.deepEqual([...new Set(told.messages.map(({ t }) => t))], ["held", "applied"]);
 });
+
+test("a request to a busy lab is rarely resent and never given up", (context) => {
+  const told = watched(context.mock);
+  const socket = sockets.at(-1);
+  const copies = () => socket.sent.filter(({ id }) => id === "q").length;
+  told.lab.send({ ask: "line", line: "slow", id: "q" });
+
+  for (told.now = 1_000; told.now <= 600_000; told.now += 1_000) {
+    socket.onmessage({ data: '{"t":"busy"}' });
+    told.lab.pulse();
+  }
+
+  assert.deepEqual([copies(), told.messages, told.states], [21, [], ["connecting"]]);
+  told.now += 3_000;
+  told.lab.pulse();
+  assert.equal(copies(), 22);
+});

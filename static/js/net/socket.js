@@ -16,6 +16,8 @@ const CONNECTING_MS_MAX = 10_000;
 /** What is not confirmed is sent again under its id, and applied once: its host may have died. */
 const AGAIN_MS = 3_000;
 const TRIES_MAX = 10;
+/** A busy lab almost certainly has the request already, so it's resent only rarely. */
+const AGAIN_WHILE_BUSY_MS = 30_000;
 
 /**
  * @typedef {object} Handlers
@@ -42,6 +44,7 @@ export class LabSocket {
     this.unconfirmed = new Map();
     this.acked = 0;
     this.heardAt = 0;
+    this.busyUntil = 0;
     this.connect();
     setInterval(() => this.pulse(), ACK_EVERY_MS);
     addEventListener("online", () => this.retry());
@@ -185,6 +188,11 @@ export class LabSocket {
       this.handlers.moved(message.to);
       return;
     }
+    if (message.t === "busy") {
+      this.busyUntil = performance.now() + AGAIN_MS;
+      for (const each of this.unconfirmed.values()) each.tries = 1;
+      return;
+    }
     if (message.t === "held") this.wait(message.ids);
     if (["applied", "refused", "answer", "looking", "moment"].includes(message.t)) {
       this.unconfirmed.delete(message.id);
@@ -242,7 +250,7 @@ export class LabSocket {
 
   pulse() {
     if (this.known && this.seq !== this.acked) this.acknowledge();
-    this.again(performance.now(), AGAIN_MS);
+    this.again(performance.now(), performance.now() < this.busyUntil ? AGAIN_WHILE_BUSY_MS : AGAIN_MS);
     const isConnecting = this.socket.readyState === WebSocket.CONNECTING;
     const silence = performance.now() - this.heardAt;
     const isWaiting = this.timer || this.isOver;

@@ -1,0 +1,69 @@
+"""Jobs: work on one lab that can be suspended.
+
+A job runs in a greenlet. The engine reports its work through `budget.charge`, and once the job's
+slice is over, the next report switches back to the caller. A suspended job has left its lab in the
+middle of a change, so nothing else may touch that lab until the job ends.
+"""
+
+import time
+from collections.abc import Callable, Iterable
+
+from greenlet import GreenletExit, getcurrent, greenlet
+
+from clusterlab.runtime import limits
+from simulation.kernel import budget
+
+
+class Job(greenlet):
+    """A function that runs one slice at a time. It starts with an empty set of context variables."""
+
+    def __init__(self, work: Callable[[], None]) -> None:
+        super().__init__()
+        self.started_at = time.monotonic()
+        self._work = [work]
+        self._slice_end = self._cpu_s = self._resumed_cpu_s = 0.0
+        self._is_canceled = False
+
+    def run(self) -> None:
+        """Do the work. Only greenlet calls this."""
+        with budget.slicing(self._pause_if_due):
+            # Hosts run without the garbage collector, so a finished job must not hold on to its lab.
+            self._work.pop()()
+
+    def resume(self, until: float) -> bool:
+        """Run until the work ends or the monotonic clock passes `until`. Return whether it ended."""
+        self._slice_end, self._resumed_cpu_s = until, time.thread_time()
+        self.switch()
+        self._cpu_s += time.thread_time() - self._resumed_cpu_s
+        return bool(self.dead)
+
+    def cancel(self) -> None:
+        """Unwind a suspended job. Its lab is unusable afterward."""
+        self._is_canceled = True
+        self.throw()
+
+    @property
+    def cpu_s(self) -> float:
+        """CPU time that this job has used, not counting what ran between its slices."""
+        running_s = time.thread_time() - self._resumed_cpu_s if getcurrent() is self else 0.0
+        return self._cpu_s + running_s
+
+    def _pause_if_due(self) -> None:
+        if self._is_canceled:
+            # Cleanup code may charge work too, and nobody would resume it.
+            raise GreenletExit
+        if time.monotonic() >= self._slice_end:
+            assert self.parent is not None
+            self.parent.switch()
+
+
+def cpu_time() -> float:
+    """Return a CPU clock in seconds that stops while the calling job is suspended."""
+    job = getcurrent()
+    return job.cpu_s if isinstance(job, Job) else time.thread_time()
+
+
+def waiting_for_room(jobs: Iterable[Job]) -> list[Job]:
+    """Return the long jobs that must wait for older ones to end. A job's memory grows with its work."""
+    long = [job for job in jobs if job.cpu_s >= limits.LONG_JOB_S]
+    return sorted(long, key=lambda job: job.started_at)[limits.LONG_JOBS_MAX :]
