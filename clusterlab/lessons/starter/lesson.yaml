@@ -1,28 +1,28 @@
-# What happens in this lesson. What is said stands in en.md and ko.md, below the same names.
-# Save a file, and the page that `lesson try` has opened shows it.
+# This file defines what happens. The text is in en.md and ko.md, under headings with the same names.
+# While `lesson try` is running, the page updates whenever you save a file.
 minutes: 3
-picture: how-many            # a drawing of the course; leave it out, and there is a plain one
-shows: [users, services]     # what the picture has beside workers and their pods
+picture: how-many            # a drawing from the course; omit it to get the default drawing
+shows: [users, services]     # what the diagram shows besides the workers and their pods
 
 steps:
-  - id: open                 # the names of steps are yours; the words of this one stand below "## open"
-    names: [web]             # these pods show how each of them is called
+  - id: open                 # choose any step ID; the text for this step goes under "## open"
+    names: [web]             # show the names of these pods
     say: {light: [service/web]}
 
   - id: delete
     names: [web]
-    predict:                 # First they say what will happen …
+    predict:                 # First, the learner predicts what will happen.
       right: b
-      outcomes:              # … and in the end the lab decides: exactly one of these is true then.
+      outcomes:              # The lab decides the answer: exactly one of these must be true at the end.
         a: 'pods("web").size() == 5'
         b: 'pods("web").size() == 6'
-    do:                      # Then they do it, in whatever way they like: the goal is what counts.
+    do:                      # Then the learner acts. Any method that reaches the goal counts.
       control: delete-pod web
       goal: 'pods("web").exists(p, p.age < 60)'
-      near:                  # Who did something else is told what, in words of its own.
+      near:                  # Near misses. Each one gets a message in en.md and ko.md.
         other: 'pods("cart").exists(p, p.age < 60)'
       solution: [kubectl delete pod -l app=web --field-selector spec.nodeName=worker-1]
-      also:                  # other ways that count, and below half what must not: `lesson prove` tries them all
+      also:                  # `lesson prove` checks that `also` reaches the goal and that `half` doesn't
         - [kubectl delete pod -l app=web]
       half:
         other: [kubectl delete pod -l app=cart]
@@ -30,5 +30,5 @@ steps:
     after: {light: [service/web]}
 
   - id: told
-    debrief: [delete]        # what they said beside what happened
+    debrief: [delete]        # compare the prediction with what happened
     rule: {}
