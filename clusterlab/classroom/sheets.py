@@ -52,7 +52,9 @@ class Line(NamedTuple):
 def read(text: str) -> Sheet:
     """Return the class that a text means; raise Mistake with the line and what is wrong there."""
     if len(text) > limits.SHEET_LETTERS_MAX:
-        raise Mistake(1, f"a cue sheet has at most {limits.SHEET_LETTERS_MAX} letters")
+        raise Mistake(
+            1, f"The cue sheet is too long. Use at most {limits.SHEET_LETTERS_MAX:,} characters."
+        )
     name = _headers(text).get("lesson", (0, ""))[1]
     return _read(text, lessons().get(name))
 
@@ -103,16 +105,18 @@ class Reader:
     def _lesson(self, line: int, name: str) -> Lesson | None:
         known = lessons()
         if name and name not in known:
-            raise Mistake(line, f"there is no lesson {name}; {meant(name, list(known))}")
+            raise Mistake(line, f'Unknown lesson "{name}". {meant(name, list(known))}')
         return known.get(name)
 
     def _begun(self, headers: dict[str, tuple[int, str]]) -> Sheet:
         line, scenario = headers.get("scenario", (0, ""))
         if scenario and scenario not in catalogue.names():
-            raise Mistake(line, f"there is no scenario called {scenario}")
+            raise Mistake(
+                line, f'Unknown scenario "{scenario}". {meant(scenario, catalogue.names())}'
+            )
         line, minutes = headers.get("minutes", (0, "0"))
         if not re.fullmatch("[0-9]{1,3}", minutes):
-            raise Mistake(line, f"minutes are a whole number, not {minutes}")
+            raise Mistake(line, f'Set minutes to a whole number up to 999, not "{minutes}".')
         title = {
             language: headers[name][1]
             for language in LANGUAGES
@@ -128,16 +132,20 @@ class Reader:
         cues = self.sheet.cues
         if line.word == "cue":
             if not re.fullmatch("[0-9]{0,3}", line.rest):
-                raise Mistake(line.number, f"behind cue stands its minute, not {line.rest}")
+                raise Mistake(
+                    line.number, f'Expected a minute, as in "cue 15", but found "{line.rest}".'
+                )
             cues.append(Cue(line.number, int(line.rest) if line.rest else None))
             if len(cues) > limits.CUES_MAX:
-                raise Mistake(line.number, f"a class has at most {limits.CUES_MAX} cues")
+                raise Mistake(line.number, f"Too many cues. Use at most {limits.CUES_MAX}.")
             return
         if not cues:
-            raise Mistake(line.number, "the first line that is no comment begins a cue: cue 0")
+            raise Mistake(line.number, 'This line is not part of a cue. Add "cue 0" above it.')
         if line.word in _WORDS:
             if line.word not in _NEEDS_NOTHING and not line.rest:
-                raise Mistake(line.number, f"something has to stand behind {line.word}")
+                raise Mistake(
+                    line.number, f'The line is incomplete. Add something after "{line.word}".'
+                )
             _WORDS[line.word](self, cues[-1], line)
         else:
             self._act(cues[-1], line)
@@ -149,9 +157,13 @@ class Reader:
         for language in asked.answers:
             letters = "".join(asked.answers[language])
             if letters not in ("ab", "abc", "abcd"):
-                raise Mistake(cue.line, "a question has answers a and b, and may have c and d")
+                raise Mistake(
+                    cue.line, "A question needs two to four answers. Letter them a to d, in order."
+                )
         if not asked.answers:
-            raise Mistake(cue.line, "a question needs answers: answer a It stays")
+            raise Mistake(
+                cue.line, 'This question has no answers. Add lines such as "answer a Yes".'
+            )
 
     # --- words
 
@@ -177,16 +189,21 @@ class Reader:
         step = self._step(line, id)
         if phase not in step.phases():
             phases = step.phases()
-            raise Mistake(line.number, f"{id} has no part {phase}; {meant(phase, phases)}")
+            raise Mistake(
+                line.number, f'Step "{id}" has no phase "{phase}". {meant(phase, phases)}'
+            )
         return step, phase
 
     def _step(self, line: Line, id: str) -> Step:
         if self.lesson is None:
-            raise Mistake(line.number, "the sheet has no lesson: # lesson: a-node-dies")
+            raise Mistake(
+                line.number,
+                'This line needs a lesson. Name one at the top, as in "# lesson: a-node-dies".',
+            )
         step = self.lesson.structure.step(id)
         if step is None:
             ids = [each.id for each in self.lesson.structure.steps]
-            raise Mistake(line.number, f"the lesson has no step {id}; {meant(id, ids)}")
+            raise Mistake(line.number, f'The lesson has no step "{id}". {meant(id, ids)}')
         return step
 
     # --- questions
@@ -208,7 +225,10 @@ class Reader:
         elif phase == "see" and step.see is not None and step.see.right:
             asked = Asked(f"{id}/see", right=step.see.right, is_of_run=bool(step.see.outcomes))
         else:
-            raise Mistake(line.number, f"{id}/{phase} is no question for a class")
+            raise Mistake(
+                line.number,
+                f'Cannot ask "{id}/{phase}". Use a predict phase, or a see phase that sets right.',
+            )
         for language in LANGUAGES:
             section = self._section(step, phase, language)
             asked.text[language], asked.answers[language] = section.text, section.answers
@@ -235,11 +255,11 @@ class Reader:
         letter, _, text = line.rest.partition(" ")
         if cue.question is None:
             raise Mistake(
-                line.number, f"{line.word} belongs below a question: ask What comes next?"
+                line.number, f'"{line.word}" needs a question. Add an "ask" line above it.'
             )
         if letter not in ("a", "b", "c", "d") or (has_text and not text.strip()):
-            more = ", and then what it is" if has_text else ""
-            raise Mistake(line.number, f"write {line.word} a, b, c or d{more}")
+            more = ", then its text or condition" if has_text else ""
+            raise Mistake(line.number, f'After "{line.word}", write a letter from a to d{more}.')
         return letter, text.strip()
 
     def _recall(self, cue: Cue, line: Line) -> None:
@@ -250,7 +270,7 @@ class Reader:
         if line.rest not in names:
             raise Mistake(
                 line.number,
-                f"no question {line.rest} was asked before; {meant(line.rest, list(names))}",
+                f'No earlier question is named "{line.rest}". {meant(line.rest, list(names))}',
             )
         cue.recall = names[line.rest]
 
@@ -259,14 +279,14 @@ class Reader:
     def _act(self, cue: Cue, line: Line) -> None:
         text = f"{line.word} {line.rest}".strip()
         if line.word not in {*VERBS, *script.TERMINAL, *script.OWN}:
-            raise Mistake(line.number, f'"{line.word}" is not known here; {_first_word(line.word)}')
+            raise Mistake(line.number, f'Unknown command "{line.word}". {_first_word(line.word)}')
         try:
             script.read(text)
         except Mistake as mistake:
             raise Mistake(line.number, mistake.text) from None
         if line.word in ("settle", "request"):
             raise Mistake(
-                line.number, f"{line.word} is for scripts alone; a class has wait and until"
+                line.number, f'"{line.word}" only works in scripts. Use "wait" or "until" instead.'
             )
         last = cue.parts[-1] if cue.parts else None
         if last is None or last.scene.watch is not None:
@@ -277,7 +297,7 @@ class Reader:
     def _wait(self, cue: Cue, line: Line) -> None:
         lasts, _, speed = line.rest.partition(" at ")
         if speed and speed not in SPEEDS:
-            raise Mistake(line.number, f"behind at stands a speed, one of {', '.join(SPEEDS)}")
+            raise Mistake(line.number, f"Invalid speed. Choose from: {', '.join(SPEEDS)}.")
         try:
             stops: dict[str, dict[str, object]] = {END: {"after": span(lasts)}}
         except CommandError as problem:
@@ -338,7 +358,9 @@ class Reader:
             r"()until (\S+)", line.rest
         )
         if found is None:
-            raise Mistake(line.number, "write own STEP until STEP/PART; both may be left out")
+            raise Mistake(
+                line.number, 'Write "own STEP until STEP/PHASE". Both parts are optional.'
+            )
         step, until = found[1], found[2] or ""
         if step and self._step(line, step).start in (FIRST, NEW):
             # Their labs begin anew there, and so does the one on the wall.
@@ -389,7 +411,7 @@ def _lines(text: str) -> Iterator[Line]:
         if dot and name in _SHOWN:
             if language not in LANGUAGES:
                 raise Mistake(
-                    number, f"there is no language {language}; {meant(language, LANGUAGES)}"
+                    number, f'Unknown language "{language}". {meant(language, LANGUAGES)}'
                 )
             yield Line(number, name, language, rest.strip())
         else:
@@ -397,13 +419,11 @@ def _lines(text: str) -> Iterator[Line]:
 
 
 def _first_word(word: str) -> str:
-    """Return which word a line was probably meant to begin with, else those that can; a sentence's end."""
+    """Return a sentence that suggests the closest command, or lists all commands."""
     own, acts = ["cue", *_WORDS], sorted({*VERBS, "kubectl", "curl", "etcdctl"} - _WORDS.keys())
-    if close := get_close_matches(word, [*own, *acts], n=1):
-        return f"did you mean {close[0]}?"
-    return (
-        f"a line begins with {', '.join(own)}, or with what happens in the lab: {', '.join(acts)}"
-    )
+    if close := get_close_matches(word.lower(), [*own, *acts], n=1):
+        return f'Did you mean "{close[0]}"?'
+    return f"Cue commands: {', '.join(own)}. Lab commands: {', '.join(acts)}."
 
 
 def _typed(step: Step) -> list[str]:
@@ -422,5 +442,5 @@ def _condition(line: Line, source: str) -> str:
     try:
         compiled(source)
     except ValueError as problem:
-        raise Mistake(line.number, f"{source} is no condition: {problem}") from None
+        raise Mistake(line.number, f"Invalid condition {source!r}: {problem}") from None
     return source

@@ -38,7 +38,7 @@ def post(link: Link | None, body: dict[str, Any]) -> None:
         try:
             mailbox.post(lab_id, message)
         except (mailbox.Overfull, redis.RedisError, OSError) as problem:
-            log.warning("a lab of a class was not told: %s", problem)
+            log.warning("Could not send a message to a class lab: %s", problem)
 
     transaction.on_commit(send)
 

@@ -44,7 +44,7 @@ def problems_of(files: dict[str, str], setup: Setup) -> Iterator[tuple[str, int,
             yield name, *no_yaml(problem)
             return
         if not isinstance(found, dict):
-            yield name, 1, "names with values belong here, such as load: {shop.local/: 120}"
+            yield name, 1, 'Expected a mapping, such as "load: {shop.local/: 120}".'
             return
     if not own:
         return
@@ -52,9 +52,10 @@ def problems_of(files: dict[str, str], setup: Setup) -> Iterator[tuple[str, int,
         content = scenario_of(files, setup)
         workers = yaml.safe_load(content).get("workers", [])
         if sum(int(each.get("count", 1)) for each in workers) > WORKERS_MAX:
-            yield own[-1], 1, f"a lab has at most {WORKERS_MAX} workers"
+            yield own[-1], 1, f"Too many workers. Use at most {WORKERS_MAX}."
             return
         create_world(SEED, content, Calendar(BORN_AT))
     except Exception as problem:
         # The engine takes its scenarios for right, and says in many ways that one is not.
-        yield own[-1], 1, f"no lab can begin with this: {type(problem).__name__}: {problem}"
+        cause = f"{type(problem).__name__}: {problem}"
+        yield own[-1], 1, f"Cannot start a lab from this file ({cause}). Check its keys and values."

@@ -44,9 +44,9 @@ PARTS = ("lesson", "parts", "tile")
 def check(written: Written, structure: Structure, files: dict[str, str]) -> None:
     """Note everything in a lesson.yaml that names what is not there. files: those beside it."""
     if structure.minutes < 1:
-        written.wrong("a lesson takes at least one minute", "minutes")
+        written.wrong("Set minutes to 1 or more.", "minutes")
     if structure.picture and structure.picture not in _drawings():
-        text = f"there is no drawing {structure.picture}; {meant(structure.picture, _drawings())}"
+        text = f'Unknown picture "{structure.picture}". {meant(structure.picture, _drawings())}'
         written.wrong(text, "picture")
     _known(written, structure.earned, list(TERMS), "earned")
     _known(written, structure.links, PAGES, "links")
@@ -66,7 +66,13 @@ def _known(written: Written, names: Iterable[str], known: Iterable[str], *path: 
     known = tuple(known)
     for place, name in enumerate(names):
         if name not in known:
-            written.wrong(f"{name} is not known here; {meant(name, known)}", *path, place)
+            written.wrong(
+                f'"{name}" is not a valid value for {path[-1]}. {meant(name, known)}', *path, place
+            )
+
+
+def _missing_file(name: str) -> str:
+    return f'Cannot find "{name}". Put the file in the same folder as lesson.yaml.'
 
 
 def _drawings() -> list[str]:
@@ -78,17 +84,17 @@ def _scene(written: Written, scene: Setup, files: dict[str, str], *path: str | i
     for key, name in (("scenario", scene.scenario), ("adds", scene.adds)):
         is_own = name.startswith(BESIDE) or (key == "adds" and name)
         if is_own and name.removeprefix(BESIDE) not in files:
-            written.wrong(f"there is no file {name} beside the lesson", *path, key)
+            written.wrong(_missing_file(name), *path, key)
             is_there = False
     if not scene.scenario.startswith(BESIDE) and scene.scenario not in catalogue.names():
-        text = f"there is no scenario {scene.scenario}; {meant(scene.scenario, catalogue.names())}"
+        text = f'Unknown scenario "{scene.scenario}". {meant(scene.scenario, catalogue.names())}'
         written.wrong(text, *path, "scenario")
         is_there = False
     if not 0 <= scene.control_plane <= MEMBERS_MAX:
-        text = f"a control plane has 1 to {MEMBERS_MAX} nodes"
+        text = f"Set control_plane to a number from 1 to {MEMBERS_MAX}."
         written.wrong(text, *path, "control_plane")
     elif not 0 <= scene.workers <= WORKERS_MAX:
-        written.wrong(f"a lab has at most {WORKERS_MAX} workers", *path, "workers")
+        written.wrong(f"Set workers to a number from 1 to {WORKERS_MAX}.", *path, "workers")
     elif is_there:
         for file, line, text in beginnings.problems_of(files, scene):
             folder = written.file.partition("/")[0]
@@ -98,17 +104,23 @@ def _scene(written: Written, scene: Setup, files: dict[str, str], *path: str | i
 def _ids(written: Written, structure: Structure) -> None:
     """Ids of steps and of stops are marks in the lab's time, and marks have one name each."""
     if not structure.steps:
-        written.wrong("a lesson has steps", "steps")
+        written.wrong("The lesson has no steps. Add at least one.", "steps")
     seen: set[str] = set()
     for id, path in _places(structure):
         if not ID.fullmatch(id):
-            written.wrong(f"{id}: an id is made of small letters, digits and hyphens", *path)
+            text = (
+                f'Invalid ID "{id}". Start with a letter, and use only lowercase letters, '
+                "digits and hyphens."
+            )
+            written.wrong(text, *path)
         if len(id) > limits.ID_LETTERS_MAX:
-            written.wrong(f"an id has at most {limits.ID_LETTERS_MAX} letters", *path)
+            written.wrong(
+                f"This ID is too long. Use at most {limits.ID_LETTERS_MAX} characters.", *path
+            )
         if id in OWN:
-            written.wrong(f"{id} is the name of a stop that every lesson has", *path)
+            written.wrong(f'The ID "{id}" is reserved for a built-in stop. Choose another.', *path)
         if id in seen:
-            written.wrong(f"{id} is the id of another step or stop, too", *path)
+            written.wrong(f'Another step or stop already has the ID "{id}". Rename one.', *path)
         seen.add(id)
 
 
@@ -122,15 +134,16 @@ def _places(structure: Structure) -> Iterator[tuple[str, Place]]:
 def _step(written: Written, structure: Structure, place: int, files: dict[str, str]) -> None:
     step, path = structure.steps[place], ("steps", place)
     if not step.phases():
-        written.wrong(f"nothing happens in {step.id}", *path)
+        written.wrong(f'Step "{step.id}" is empty. Add a phase, such as say or do.', *path)
     before = [each.id for each in structure.steps[:place]]
     if step.start and step.start not in (FIRST, NEW, *before):
-        text = f"{step.start} is no earlier step; {meant(step.start, [FIRST, NEW, *before])}"
+        hint = meant(step.start, [FIRST, NEW, *before])
+        text = f'start must be first, new or an earlier step, not "{step.start}". {hint}'
         written.wrong(text, *path, "start")
     if step.lab is not None:
         _scene(written, step.lab, files, *path, "lab")
         if step.start != NEW:
-            written.wrong("a lab of its own needs start: new", *path, "lab")
+            written.wrong('This step has its own lab, so it needs "start: new".', *path, "lab")
     _known(written, step.shows or (), SHOWS, *path, "shows")
     asked = [each.id for each in structure.steps if each.predict]
     _known(written, step.debrief or (), asked, *path, "debrief")
@@ -140,33 +153,38 @@ def _question(written: Written, structure: Structure, place: int) -> None:
     """Check what a step asks, and which answers are right."""
     step, path = structure.steps[place], ("steps", place)
     if step.recall is not None and step.recall.right not in ("", *"abcd"):
-        written.wrong("right is the letter of an answer: a, b, c or d", *path, "recall", "right")
+        written.wrong("Set right to a, b, c or d.", *path, "recall", "right")
     if step.predict is not None:
         _letters(written, step.predict.outcomes, step.predict.right, *path, "predict")
         later = [each.id for each in structure.steps[place:] if each.do or each.run]
         if not later:
-            written.wrong("the lab must do something after it that decides it", *path, "predict")
+            text = "Nothing decides this prediction. Add do or run to this step or a later one."
+            written.wrong(text, *path, "predict")
         decided = step.predict.decided or step.id
         if decided not in later:
-            text = f"at the end of {decided} nothing can be told; {meant(decided, later)}"
+            text = (
+                f'"{decided}" cannot decide this prediction. Set decided to this step or a later '
+                f"one that has do or run. {meant(decided, later)}"
+            )
             written.wrong(text, *path, "predict", "decided")
     if step.see is not None:
         if bool(step.see.right) == bool(step.see.outcomes):
-            written.wrong("see needs right or outcomes, not both", *path, "see")
+            written.wrong("see needs either right or outcomes. Set exactly one.", *path, "see")
         if step.see.outcomes:
             _letters(written, step.see.outcomes, "", *path, "see")
         stops = [stop.id for stop in step.run.stops] if step.run else []
         if step.see.replay and step.see.replay not in stops:
-            text = f"replay is a stop of this step; {meant(step.see.replay, stops)}"
+            text = f"replay must name a stop in this step. {meant(step.see.replay, stops)}"
             written.wrong(text, *path, "see", "replay")
 
 
 def _letters(written: Written, outcomes: dict[str, str], right: str, *path: str | int) -> None:
     letters = "abcd"[: len(outcomes)]
     if "".join(outcomes) != letters or len(outcomes) < 2:
-        written.wrong("outcomes has two to four answers: a, b, c, d", *path, "outcomes")
+        text = "outcomes needs two to four answers. Name them a, b, c and d, in that order."
+        written.wrong(text, *path, "outcomes")
     if right and right not in outcomes:
-        text = f"right is {right}, and outcomes has no {right}"
+        text = f'right is "{right}", but outcomes has no such answer. Add it, or change right.'
         written.wrong(text, *path, "right")
 
 
@@ -177,25 +195,30 @@ def _is_speed(text: str) -> bool:
 
 def _task(written: Written, task: Task, files: dict[str, str], path: Place) -> None:
     if bool(task.goal) == bool(task.terminal):
-        written.wrong("do needs a goal, or a line for the terminal", *path)
+        written.wrong("do needs either goal or terminal. Set exactly one.", *path)
     if not _is_speed(task.speed):
-        written.wrong(f"speed is a number {RANGE}", *path, "speed")
+        written.wrong(f"Set speed to a number {RANGE}.", *path, "speed")
     if task.draft and task.control != "terminal":
-        written.wrong("a draft needs the control terminal", *path, "draft")
+        written.wrong('draft only works in the terminal. Add "control: terminal".', *path, "draft")
     control, *rest = task.control.split() or [""]
     if control and (control not in CONTROLS or len(rest) not in CONTROLS[control]):
-        text = f"there is no control {task.control!r}; {meant(control, list(CONTROLS))}"
+        if control in CONTROLS:
+            counts = " or ".join(map(str, CONTROLS[control]))
+            text = f'Wrong number of arguments for "{control}": expected {counts}, got {len(rest)}.'
+        else:
+            text = f'Unknown control "{control}". {meant(control, list(CONTROLS))}'
         written.wrong(text, *path, "control")
     if control == "editor" and rest and rest[0] not in files:
-        written.wrong(f"there is no file {rest[0]} beside the lesson", *path, "control")
+        written.wrong(_missing_file(rest[0]), *path, "control")
     if task.goal:
         for name, example in (
             ("solution", "[power-off worker-3]"),
-            ("also", "[[…]]"),
-            ("half", "{…: […]}"),
+            ("also", "[[shut-down worker-3, wait 60s]]"),
+            ("half", "{other: [power-off worker-2]}"),
         ):
             if not getattr(task, name):
-                written.wrong(f"do needs {name}: {example}, so that the goal can be proved", *path)
+                text = f'do needs {name} to test its goal. For example, add "{name}: {example}".'
+                written.wrong(text, *path)
     _near(written, task, path)
     scripts: list[tuple[Place, list[str]]] = [((*path, "solution"), task.solution)]
     scripts += [((*path, "also", n), lines) for n, lines in enumerate(task.also)]
@@ -209,7 +232,7 @@ def _script(written: Written, lines: list[str], path: Place) -> None:
         try:
             read_script(line)
         except Mistake as mistake:
-            written.wrong(f"{line}: {mistake.text}", *path, place)
+            written.wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
 
 
 def _near(written: Written, task: Task, path: Place) -> None:
@@ -217,25 +240,28 @@ def _near(written: Written, task: Task, path: Place) -> None:
     for kind, names in (("near", task.near), ("slips", task.slips)):
         for name in names:
             if name not in task.half:
-                text = f"half needs {name}: the lines that lead to this near miss"
+                text = f'Near miss "{name}" has no test. Add commands that cause it under half.'
                 written.wrong(text, *path, kind, name)
     for name, pattern in task.slips.items():
         if not any(re.match(pattern, line) for line in task.half.get(name, ())):
-            written.wrong("no line of its half is like this", *path, "slips", name)
+            text = f"This pattern matches no command in half.{name}. Change one or the other."
+            written.wrong(text, *path, "slips", name)
 
 
 def _run(written: Written, run: Course, path: Place) -> None:
     if bool(run.until) == bool(run.lasts):
-        written.wrong("run needs for (10s), or until (a condition) with a limit", *path)
+        written.wrong('run needs either a duration ("for: 10s") or until. Set exactly one.', *path)
     if run.until and not run.limit:
-        written.wrong("until needs a limit: after so long one may go on without it", *path)
+        written.wrong('until needs a timeout. Add one, such as "limit: 10m".', *path)
     if run.speed != "auto" and not _is_speed(run.speed):
-        written.wrong(f"speed is auto or a number {RANGE}", *path, "speed")
+        written.wrong(f"Set speed to auto or a number {RANGE}.", *path, "speed")
     _script(written, run.acts, (*path, "acts"))
     stops = [stop.id for stop in run.stops]
     for name in run.ways:
         if name in (*stops, *OWN):
-            written.wrong(f"{name} is the name of a stop, too", *path, "ways", name)
+            written.wrong(
+                f'A stop already has the name "{name}". Choose another.', *path, "ways", name
+            )
 
 
 def values_of(file: str, structure: Structure, words: Section) -> Iterator[Problem]:
@@ -249,8 +275,12 @@ def values_of(file: str, structure: Structure, words: Section) -> Iterator[Probl
                 for kind, name, *_ in text:
                     if kind == "value" and not value_of(structure, step, name):
                         known = sorted(_values(step))
-                        hint = f"write {{value}} or {{step.value}}; {id} has: {', '.join(known) or 'none'}"
-                        yield Problem(file, section.line, f"no step gives {{{name}}}: {hint}")
+                        message = (
+                            f"Unknown value {{{name}}}. Define it under values in lesson.yaml, "
+                            "or write {step.name} for another step's value. "
+                            f"Values in this step: {', '.join(known) or 'none'}."
+                        )
+                        yield Problem(file, section.line, message)
 
 
 def value_of(structure: Structure, step: Step, name: str) -> str:

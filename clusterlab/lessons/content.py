@@ -103,8 +103,8 @@ def _add_school(found: dict[str, Lesson], before: dict[str, Lesson]) -> list[Pro
             continue
         if lesson.name in found:
             other = found[lesson.name]
-            whose = "of the course" if other.source == COURSE else f"in {other.folder.name}"
-            text = f"there is a lesson {lesson.name} {whose} already: give this folder another name"
+            owner = "The course" if other.source == COURSE else f"The folder {other.folder.name}"
+            text = f'{owner} already uses the lesson name "{lesson.name}". Rename this folder.'
             wrong.append(Problem(folder.name, 0, text))
         else:
             found[lesson.name] = lesson
@@ -124,13 +124,15 @@ def folders_in(root: Path) -> list[Path]:
         there = [path for path in root.iterdir() if not path.name.startswith((".", "_"))]
         found = [path for path in there if _is_meant(path)]
     except OSError as problem:
-        text = "there is no such folder" if not root.exists() else f"{problem.strerror}"
+        text = f"Cannot read the folder: {problem.strerror}."
+        if not root.exists():
+            text = "The folder does not exist. Check the path."
         raise Mistakes([Problem(str(root), 0, text)]) from None
     if there and not found:
-        text = f"there are no lessons here: each is a folder with a {FILE}"
+        text = f"No lessons found. Put each lesson in its own folder, with a {FILE} file."
         raise Mistakes([Problem(str(root), 0, text)])
     if len(found) > limits.SCHOOL_LESSONS_MAX:
-        text = f"there are {len(found)} lessons, and at most {limits.SCHOOL_LESSONS_MAX} are read"
+        text = f"Found {len(found)} lessons. Keep at most {limits.SCHOOL_LESSONS_MAX} here."
         raise Mistakes([Problem(str(root), 0, text)])
     return sorted(found, key=_place)
 
@@ -170,9 +172,9 @@ def _read_as_of(folder: Path, changed: tuple[tuple[str, int, int], ...]) -> Less
     try:
         return read(folder)
     except Mistakes as mistakes:
-        log.error("%s is left out:\n%s", folder.name, mistakes)
+        log.error("Skipping lesson %s:\n%s", folder.name, mistakes)
         return mistakes
     except Exception as problem:
         # Whatever somebody puts into a folder, the site and the other lessons go on.
-        log.exception("%s is left out", folder.name)
-        return Mistakes([Problem(folder.name, 0, f"cannot be read: {problem!r}")])
+        log.exception("Skipping lesson %s", folder.name)
+        return Mistakes([Problem(folder.name, 0, f"Cannot read the lesson: {problem!r}")])

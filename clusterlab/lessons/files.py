@@ -19,17 +19,19 @@ def text_of(path: Path) -> str:
     """Return what a file says, with \\n at the end of its lines; raise Unreadable."""
     try:
         if path.stat().st_size > limits.FILE_BYTES_MAX:
-            raise Unreadable(f"the file has more than {limits.FILE_BYTES_MAX // 1000} KB")
+            raise Unreadable(
+                f"The file is too large. Keep it under {limits.FILE_BYTES_MAX // 1000} KB."
+            )
         text = encodings.text_of(path.read_bytes())
     except FileNotFoundError:
-        raise Unreadable("the file is missing") from None
+        raise Unreadable("The file is missing. Create it, or check its name.") from None
     except OSError as problem:
-        raise Unreadable(f"the file cannot be read: {problem.strerror}") from None
+        raise Unreadable(f"Cannot read the file: {problem.strerror}.") from None
     except encodings.NoText as problem:
         raise Unreadable(str(problem), problem.line) from None
     if "\0" in text:
         line = text[: text.index("\0")].count("\n") + 1
-        raise Unreadable("the file is no text, or not UTF-8: save it as UTF-8", line)
+        raise Unreadable("The file is not UTF-8 text. Save it as UTF-8.", line)
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 

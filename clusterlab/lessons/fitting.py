@@ -15,6 +15,7 @@ from clusterlab.lessons.texts import Section
 ANSWERS = "abcd"
 HINTS = 3
 """Where to look, what to think of, and what to do."""
+WRONG_HINT_COUNT = f"Write exactly {HINTS} hints: where to look, what to consider, and what to do."
 
 
 class Wanted(msgspec.Struct):
@@ -117,7 +118,7 @@ def problems_of(file: str, structure: Structure, words: Section) -> Iterator[Pro
     """Tell what is missing in the words of one language, and what is too much."""
     if not words.text:
         yield Problem(
-            file, 1, "below the title stands what the lesson is about, in one or two words"
+            file, 1, "The subtitle is missing. Name the topic on the line below the title."
         )
     yield from _order(file, words, [step.id for step in structure.steps], "step")
     for step in structure.steps:
@@ -128,7 +129,7 @@ def problems_of(file: str, structure: Structure, words: Section) -> Iterator[Pro
             yield Problem(
                 file,
                 said.line,
-                f"below ## {step.id} stands one sentence: where one is who left the lesson here",
+                f'Add a sentence below "## {step.id}" that tells returning learners where they are.',
             )
         wanted = wanted_of(structure, step)
         phases = [phase for phase, each in wanted.items() if each.is_needed or phase in said.parts]
@@ -140,43 +141,43 @@ def problems_of(file: str, structure: Structure, words: Section) -> Iterator[Pro
 
 def _order(file: str, above: Section, names: list[str], what: str) -> Iterator[Problem]:
     """Compare headings with those that lesson.yaml asks for."""
+    marks = "##" if what == "step" else "###"
     for name in names:
         if name not in above.parts:
-            yield Problem(file, above.line, f"the {what} {name} has no words here")
+            text = f'The {what} "{name}" has no text. Add it under "{marks} {name}".'
+            yield Problem(file, above.line, text)
     for name, section in above.parts.items():
         if name not in names:
-            text = f"lesson.yaml has no {what} {name} here; {meant(name, names)}"
+            text = f'lesson.yaml has no {what} "{name}" here. {meant(name, names)}'
             yield Problem(file, section.line, text)
     found = [name for name in above.parts if name in names]
     for name, right in zip(found, [name for name in names if name in found], strict=True):
         if name != right:
-            text = f"{name} stands where {right} belongs: the order is that of lesson.yaml"
+            text = f'The {what}s are out of order. Move "{right}" before "{name}".'
             yield Problem(file, above.parts[name].line, text)
             return
 
 
 def _phase(file: str, name: str, wanted: Wanted, said: Section) -> Iterator[Problem]:
     if wanted.text and not said.text:
-        yield Problem(file, said.line, f"{name} says nothing")
+        yield Problem(file, said.line, f'"{name}" is empty. Add a paragraph below the heading.')
     if wanted.items and not said.items:
-        yield Problem(file, said.line, f"{name} is a list, and it is empty")
+        yield Problem(file, said.line, f'"{name}" needs a list. Add at least one item.')
     if wanted.answers:
         yield from _answers(file, name, wanted.answers, said)
     elif said.answers:
-        yield Problem(file, said.line, f"{name} has no answers to choose from")
+        yield Problem(file, said.line, f'"{name}" is not a question. Remove its answers.')
     if name == "hints" and len(said.items) != HINTS:
-        yield Problem(
-            file, said.line, f"there are {HINTS} hints: where to look, what to think of, what to do"
-        )
+        yield Problem(file, said.line, WRONG_HINT_COUNT)
     parts = {**wanted.parts, **wanted.may}
     for part in wanted.parts:
         if part not in said.parts:
-            yield Problem(file, said.line, f"#### {part} is missing below {name}")
+            yield Problem(file, said.line, f'"{name}" is incomplete. Add "#### {part}" below it.')
     for part, section in said.parts.items():
         if part in parts:
             yield from _phase(file, part, parts[part], section)
         else:
-            text = f"{name} has no part {part}; {meant(part, list(parts))}"
+            text = f'"{name}" has no part named "{part}". {meant(part, list(parts))}'
             yield Problem(file, section.line, text)
 
 
@@ -185,7 +186,7 @@ def _answers(file: str, name: str, wanted: str, said: Section) -> Iterator[Probl
     letters = ANSWERS[: max(len(given), 2)] if wanted == "*" else wanted
     if given != letters:
         missing = ", ".join(letters)
-        text = f"{name} needs the answers {missing}, in this order: - a. The first"
+        text = f'"{name}" needs the answers {missing}, in that order. Write each as "- a. Text".'
         yield Problem(file, said.line, text)
 
 
@@ -198,14 +199,18 @@ def twins(
         place = f"{above}{name}"
         if twin is None:
             if above.count("/") > 1:
-                yield Problem(files[1], other.line, f"{place} stands in {files[0]} only")
+                text = f'"{place}" is only in {files[0]}. Add it here too.'
+                yield Problem(files[1], other.line, text)
             continue
         for what, mine, its in (
             ("answers", section.answers, twin.answers),
             ("items", section.items, twin.items),
         ):
             if len(mine) != len(its):
-                text = f"{place} has {len(its)} {what}, and {len(mine)} in {files[0]}"
+                text = (
+                    f'The number of {what} in "{place}" is {len(its)} here, but {len(mine)} in '
+                    f"{files[0]}. Make them match."
+                )
                 yield Problem(files[1], twin.line, text)
         yield from twins(files, section, twin, f"{place}/")
 

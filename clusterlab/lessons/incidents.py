@@ -114,7 +114,7 @@ def _called(name: str, folder: Path, seed: int, changed: tuple[int, ...]) -> Les
     try:
         return msgspec.structs.replace(made(folder, seed), name=name)
     except Mistakes as mistakes:
-        log.error("%s is left out:\n%s", folder.name, mistakes)
+        log.error("Skipping incident %s:\n%s", folder.name, mistakes)
         return None
 
 
@@ -173,7 +173,8 @@ def _content(path: Path, problems: list[Problem]) -> str:
     try:
         return path.read_text(encoding="utf-8")
     except (OSError, UnicodeDecodeError):
-        problems.append(Problem(f"{path.parent.name}/{path.name}", 1, "cannot be read"))
+        text = "Cannot read the file. Check that it exists and is saved as UTF-8."
+        problems.append(Problem(f"{path.parent.name}/{path.name}", 1, text))
         return ""
 
 
@@ -225,11 +226,10 @@ def _texts(
         said = root.parts.get(name)
         if said is None or not (said.items if name == "hints" else said.text):
             written.problems.append(
-                Problem(file, said.line if said else 1, f"## {name} is missing")
+                Problem(file, said.line if said else 1, f'Add text under "## {name}".')
             )
         elif name == "hints" and len(said.items) != fitting.HINTS:
-            text = f"there are {fitting.HINTS} hints: where to look, what to think of, what to do"
-            written.problems.append(Problem(file, said.line, text))
+            written.problems.append(Problem(file, said.line, fitting.WRONG_HINT_COUNT))
     return title, root
 
 

@@ -93,7 +93,8 @@ class Playing:
                 self._run(stage, step)
         for step in self.lesson.structure.steps:
             if step.predict is not None and step.id not in self.decided:
-                self._wrong("the lab never answers this", *self._path(step, "predict"))
+                text = "The lab never decides this prediction. Check that the deciding step ends."
+                self._wrong(text, *self._path(step, "predict"))
         self._check_values()
 
     def _opened(self, step: Step) -> Stage:
@@ -124,22 +125,21 @@ class Playing:
             self._end(stage, step, observer, GOAL)
             return
         if self._tried(stage.copy(), scene, [], task.holds + SECOND).watch.came.get(GOAL):
-            self._wrong(
-                "the goal is true before anything was done", *self._path(step, "do", "goal")
-            )
+            text = "The goal is already true before the learner acts. Make it stricter."
+            self._wrong(text, *self._path(step, "do", "goal"))
         for place, lines in enumerate(task.also):
             path = self._path(step, "do", "also", place)
             if GOAL not in self._tried(stage.copy(), scene, lines, PATIENCE, *path).watch.came:
-                self._wrong("does not reach the goal, and should", *path)
+                self._wrong("This alternative does not reach the goal. Fix it or the goal.", *path)
         for name, lines in task.half.items():
             self._half(stage.copy(), step, scene, name, lines)
         path = self._path(step, "do", "solution")
         observer = self._tried(stage, scene, task.solution, PATIENCE, *path)
         if GOAL not in observer.watch.came:
-            self._wrong("the solution does not reach the goal", *path)
+            self._wrong("The solution does not reach the goal. Fix it or the goal.", *path)
         ways, near = len(task.also) + 1, len(task.half)
-        verb = "does" if near == 1 else "do"
-        self._tell(step, f"{ways} ways to the goal, {near} that {verb} not count")
+        misses = "near miss" if near == 1 else "near misses"
+        self._tell(step, f"tested {ways} solutions and {near} {misses}")
         self._end(stage, step, observer, GOAL)
 
     def _tried(
@@ -165,10 +165,12 @@ class Playing:
             stage.lab.advance(min(stage.lab.now + SECOND, ends), watch=observer)
             shown |= observer.watch.now
         if GOAL in observer.watch.came:
-            self._wrong("counts, and should not", *path)
+            text = f'"{name}" reaches the goal, but it should not. Fix its commands or the goal.'
+            self._wrong(text, *path)
         if step.do is not None and name in step.do.near:
             if name not in shown:
-                self._wrong(f"does not lead to the near miss {name}", *path)
+                text = f'These commands do not cause near miss "{name}". Fix them or its condition.'
+                self._wrong(text, *path)
             self._keep(step, shown.get(name, {}))
 
     def _lines(self, stage: Stage, observer: Observer, lines: list[str], *path: str | int) -> None:
@@ -182,7 +184,7 @@ class Playing:
         except Mistake as mistake:
             place = mistake.line - 1
             line = lines[place] if place < len(lines) else ""
-            self._wrong(f"{line}: {mistake.text}", *path, place)
+            self._wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
         # What is true at once has come.
         stage.lab.advance(stage.lab.now, watch=observer)
 
@@ -201,18 +203,20 @@ class Playing:
         came = observer.watch.came
         for place, stop in enumerate(run.stops):
             if stop.id not in came:
-                self._wrong(f"{stop.id} never comes", *self._path(step, "run", "stops", place))
+                text = f'The lab never reaches the stop "{stop.id}". Check its when condition.'
+                self._wrong(text, *self._path(step, "run", "stops", place))
             else:
                 self._tell(step, f"{stop.id} after {said(came[stop.id].at - begun)}")
         if LATE in came or END not in came:
-            self._wrong("does not end within its limit", *self._path(step, "run", "until"))
+            text = "This condition is still false at the time limit. Fix it, or raise the limit."
+            self._wrong(text, *self._path(step, "run", "until"))
         self._end(stage, step, observer, END)
 
     # --- what came of it
 
     def _end(self, stage: Stage, step: Step, observer: Observer, stop: str) -> None:
         for name, text in observer.watch.wrong.items():
-            self._wrong(f"{name}: {text}", *self._path(step))
+            self._wrong(f'Cannot evaluate "{name}": {text}', *self._path(step))
         came = observer.watch.came.get(stop)
         if came is not None:
             if stop == END:
@@ -221,9 +225,10 @@ class Playing:
             self._decide(step, came.read)
             way = scenes.way_of(came.read, step.run) if step.run and stop == END else ""
             if way:
-                self._wrong(
-                    f"the solution goes the way {way}", *self._path(step, "run", "ways", way)
+                text = (
+                    f'The solution triggers the alternative ending "{way}". Narrow its condition.'
                 )
+                self._wrong(text, *self._path(step, "run", "ways", way))
         stage.keep_marks(observer)
 
     def _tell(self, step: Step, what: str) -> None:
@@ -245,7 +250,10 @@ class Playing:
             true = [letter for letter in asked.outcomes if read.get(f"{each.id}={letter}") is True]
             if true != [asked.right]:
                 came = " and ".join(true) or "none"
-                text = f"of the answers {came} came true, and {asked.right} is right"
+                text = (
+                    f"Only answer {asked.right} should come true, but {came} did. "
+                    "Fix right or outcomes."
+                )
                 self._wrong(text, *self._path(each, "predict", "outcomes"))
             else:
                 self._tell(each, f"answer {asked.right} comes true")
@@ -255,7 +263,8 @@ class Playing:
         owner, _, value = name.rpartition(".")
         found = self.read.get(owner or step.id, {}).get(value)
         if found is None:
-            self._wrong(f"{{{name}}} is never read before", *self._path(step, "do", "terminal"))
+            text = f"{{{name}}} has no value yet. Define it under values in an earlier step."
+            self._wrong(text, *self._path(step, "do", "terminal"))
         return str(found)
 
     def _check_values(self) -> None:
@@ -265,7 +274,10 @@ class Playing:
                 for name in _values_in(said):
                     owner, _, value = name.rpartition(".")
                     if value not in self.read.get(owner or id, {}):
-                        text = f"{{{name}}} stands in {id} of {language}.md, and is never read"
+                        text = (
+                            f'{language}.md uses {{{name}}} in step "{id}", but it never gets '
+                            "a value. Check its expression under values."
+                        )
                         step = self.lesson.structure.step(owner or id)
                         assert step is not None
                         self._wrong(text, *self._path(step))

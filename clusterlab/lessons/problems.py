@@ -29,10 +29,10 @@ class Mistakes(Exception):
 
 
 def meant(name: str, known: list[str] | tuple[str, ...]) -> str:
-    """Return which name was probably meant, else which there are; a sentence's end."""
-    close = get_close_matches(name, known, n=1)
+    """Return a sentence that suggests the closest valid name, or lists the valid names."""
+    close = get_close_matches(name.lower(), known, n=1)
     if close:
-        return f"did you mean {close[0]}?"
+        return f'Did you mean "{close[0]}"?'
     if len(known) > LISTED:
-        return f"there are {len(known)} others"
-    return f"there are: {', '.join(known)}" if known else "there are none"
+        return "Check the spelling."
+    return f"Choose from: {', '.join(known)}." if known else "There are none to choose from."

@@ -32,8 +32,8 @@ def prove(folder: Path, say: Say) -> list[Problem]:
     say(f"\n{lesson.number or folder.name} {titles}")
     problems = list(rules.problems_of(lesson))
     if not problems:
-        alike = "" if lesson.only_in else "both languages alike, "
-        say(f"  words        {alike}within the length limits")
+        alike = "" if lesson.only_in else "both languages match, "
+        say(f"  text         {alike}within the length limits")
     for seed in playing.SEEDS:
         played = playing.Playing(lesson, seed)
         played.play()
@@ -42,7 +42,7 @@ def prove(folder: Path, say: Say) -> list[Problem]:
             for step, told in played.told.items():
                 say(f"  {step:<12} " + ", ".join(told))
     if not problems:
-        say(f"  played       with the seeds {', '.join(map(str, playing.SEEDS))}: all as it says")
+        say(f"  passed       with seeds {' and '.join(map(str, playing.SEEDS))}")
     return problems
 
 
@@ -68,7 +68,7 @@ def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
             played.play()
             problems += played.problems
     if not problems:
-        say(f"  {seeds} seeds, {len(cases)} cases: broken, not mended by waiting, and by each way")
+        say(f"  {seeds} seeds, {len(cases)} cases: each one stays broken until a solution fixes it")
     return sorted(set(problems))
 
 
@@ -81,7 +81,9 @@ def folders_of(path: Path) -> list[Path]:
     found = sorted(each.parent for each in path.glob(f"*/{incidents.FILE}"))
     found = found or content.folders_in(path)
     if not found:
-        raise Mistakes([Problem(str(path), 0, "the folder is empty")])
+        raise Mistakes(
+            [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]
+        )
     return found
 
 
@@ -100,21 +102,21 @@ def report(arguments: list[str], say: Say = print) -> bool:
         found[folder] = proves(folder, say)
     wrong = [problem for problems in found.values() for problem in problems]
     if not wrong:
-        say(f"\nAll {len(found)} are proved." if len(found) > 1 else "\nIt is proved.")
+        say(f"\nAll {len(found)} passed." if len(found) > 1 else "\nAll checks passed.")
         return False
     say("")
     for folder, problems in found.items():
         for problem in problems:
             say(os.path.normpath(os.path.join(os.path.relpath(folder.parent), str(problem))))
-    count = "One thing is" if len(wrong) == 1 else f"{len(wrong)} things are"
-    say(f"\n{count} wrong.")
+    count = "1 problem" if len(wrong) == 1 else f"{len(wrong)} problems"
+    say(f"\nFound {count}.")
     return True
 
 
 def main(arguments: list[str]) -> int:
     """Prove what the folders of a command line hold; return 1 if anything is wrong."""
-    parser = ArgumentParser(prog="make lessons ARGS=…", description="Proves lessons and incidents.")
-    parser.add_argument("folder", nargs="*", help="what to prove; without it all that is bundled")
+    parser = ArgumentParser(prog="make lessons ARGS=…", description="Test lessons and incidents.")
+    parser.add_argument("folder", nargs="*", help="what to test (default: everything bundled)")
     folders = parser.parse_args(arguments).folder
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
     with TemporaryDirectory() as state:

@@ -97,7 +97,8 @@ def read(folder: Path, source: str) -> Lesson:
     }
     if structure is not None:
         if source == COURSE and structure.number != number:
-            written.wrong(f"number is {structure.number}, and the folder says {number}", "number")
+            text = f"number is {structure.number}. Set it to {number} to match the folder name."
+            written.wrong(text, "number")
         coherence.check(written, structure, beside)
         for language, (_, root) in read_in.items():
             file = f"{folder.name}/{language}.md"
@@ -131,16 +132,16 @@ def named(folder: Path, source: str) -> tuple[int, str]:
     found = (NAME if source == COURSE else NAME_IN_SCHOOL).fullmatch(folder.name)
     text = ""
     if found is None and source == COURSE:
-        text = "a lesson's folder is called by its number and its name: 07-a-node-dies"
+        text = "Invalid folder name. Use a two-digit number and a name, such as 07-a-node-dies."
     elif found is None:
         text = (
-            "a lesson's folder has small letters from a to z, digits and hyphens, for its name "
-            "is an address: our-shop, or 01-our-shop to say that it is the first"
+            "Invalid folder name. It becomes part of a URL, so use only lowercase letters (a-z), "
+            "digits and hyphens: our-shop, or 01-our-shop to list the lesson first."
         )
     elif len(found[2]) > limits.NAME_LETTERS_MAX:
-        text = f"the name of a folder has at most {limits.NAME_LETTERS_MAX} letters"
+        text = f"The folder name is too long. Use at most {limits.NAME_LETTERS_MAX} characters."
     elif found[2].startswith(OF_INCIDENTS):
-        text = f"names that begin with {OF_INCIDENTS} are those of incidents: choose another one"
+        text = f'Names that start with "{OF_INCIDENTS}" are reserved. Rename the folder.'
     if found is None or text:
         raise Mistakes([Problem(folder.name, 0, text)])
     return int(found[1] or 0), found[2]
@@ -153,7 +154,7 @@ def _languages(folder: Path, source: str) -> tuple[str, ...]:
     found = tuple(each for each in LANGUAGES if (folder / f"{each}.md").exists())
     if not found:
         files = " or ".join(f"{each}.md" for each in LANGUAGES)
-        raise Mistakes([Problem(folder.name, 0, f"there are no words: {files} is missing")])
+        raise Mistakes([Problem(folder.name, 0, f"The lesson has no text. Add {files}.")])
     return found
 
 

@@ -18,7 +18,8 @@ def problems_of(lesson: Lesson) -> Iterator[Problem]:
     """Yield the problems that can be found without playing the lesson."""
     for path, source in lesson.conditions.items():
         for wrong in expressions.check(source):
-            text = f"{wrong.text}, at {source.splitlines()[wrong.line - 1][wrong.column - 1 :]!r}"
+            rest = source.splitlines()[wrong.line - 1][wrong.column - 1 :]
+            text = f"Invalid expression at {rest!r}: {wrong.text}"
             yield Problem(f"{lesson.folder.name}/{lesson.file}", lesson.lines[path], text)
     for language in lesson.languages:
         words = lesson.words[language]
@@ -42,13 +43,15 @@ def length(text: Text, language: str) -> int:
 
 def _lengths(file: str, language: str, place: str, said: Section) -> Iterator[Problem]:
     most, unit = (
-        (limits.TEXT_LETTERS_MAX, "letters")
+        (limits.TEXT_LETTERS_MAX, "characters")
         if language == "ko"
         else (limits.TEXT_WORDS_MAX, "words")
     )
     count = sum(length(text, language) for text in said.text)
     if count > most:
-        yield Problem(file, said.line, f"{place} has {count} {unit}; at most {most} are read")
+        yield Problem(
+            file, said.line, f'"{place}" has {count} {unit}. Shorten it to {most} or fewer.'
+        )
     for name, part in said.parts.items():
         yield from _lengths(file, language, f"{place}/{name}", part)
 
@@ -96,9 +99,10 @@ def _fairness(file: str, step: Step, phase: str, said: Section) -> Iterator[Prob
         return
     longest = max(sizes.values())
     if longest > limits.ANSWER_LETTERS_MAX:
-        text = f"an answer has {longest} letters; at most {limits.ANSWER_LETTERS_MAX} are compared at a glance"
+        text = f"An answer has {longest} characters. Shorten it to {limits.ANSWER_LETTERS_MAX} or fewer."
         yield Problem(file, said.line, text)
     right = getattr(getattr(step, phase), "right", "")
     others = [size for letter, size in sizes.items() if letter != right]
     if right in sizes and sizes[right] > limits.RIGHT_ANSWER_LONGER_MAX * max(others):
-        yield Problem(file, said.line, f"the right answer, {right}, is by far the longest")
+        text = f"Answer {right} is by far the longest, which gives it away. Even out the lengths."
+        yield Problem(file, said.line, text)

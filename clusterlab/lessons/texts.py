@@ -80,10 +80,12 @@ class Reader:
                 else:
                     path = self._heading(path, int(opened.tag[1]), token)
             elif token.type not in _SILENT:
-                self._wrong(token, f"{_NAMES.get(token.type, token.type)} cannot stand here")
+                self._wrong(token, _unsupported(token.type))
         if not title:
             self.problems.append(
-                Problem(self.file, 1, "the first line is the title: # A node dies")
+                Problem(
+                    self.file, 1, 'The title is missing. Start with "#", a space and the title.'
+                )
             )
         return title, root
 
@@ -91,13 +93,15 @@ class Reader:
         """Open a section below the one that its level belongs to."""
         name = token.content
         if not 2 <= level <= len(path) + 1 or level > 4:
-            self._wrong(
-                token, f"{'#' * level} {name}: after ## a step comes ### a phase, then #### a part"
+            text = (
+                f'"{name}" has the wrong heading level. Use ## for a step, ### for a phase '
+                "in a step, and #### for a part of a phase."
             )
+            self._wrong(token, text)
             level = min(max(level, 2), len(path) + 1)
         above = path[level - 2]
         if name in above.parts:
-            self._wrong(token, f"{name} stands here twice")
+            self._wrong(token, f'The heading "{name}" appears twice. Remove or rename one.')
         above.parts[name] = Section(_line(token))
         return [*path[: level - 1], above.parts[name]]
 
@@ -113,7 +117,7 @@ class Reader:
         text[0][1] = text[0][1][found.end() :]
         for letter in re.split(r", ?", found[1]):
             if letter in section.answers:
-                self._wrong(token, f"answer {letter} stands here twice")
+                self._wrong(token, f"Answer {letter} appears twice. Remove or reletter one.")
             section.answers[letter] = [piece for piece in text if piece[1]]
 
     def _pieces(self, token: Token) -> Text:
@@ -134,7 +138,7 @@ class Reader:
                 for piece in _valued(content, strong, link):
                     _add(found, piece)
             else:
-                self._wrong(token, f"{_NAMES.get(kind, kind)} cannot stand here")
+                self._wrong(token, _unsupported(kind))
         return found
 
     def _wrong(self, token: Token, text: str) -> None:
@@ -149,19 +153,20 @@ _SILENT = {
     "ordered_list_open",
     "ordered_list_close",
 }
-_NAMES = {
-    "em_open": "*slanted* text",
-    "em_close": "*slanted* text",
-    "image": "a picture",
-    "hardbreak": "a forced line break",
-    "fence": "a block of code",
-    "code_block": "a block of code (a line begins with four spaces)",
-    "hr": "a line across the page",
-    "blockquote_open": "a quotation",
-    "blockquote_close": "a quotation",
-    "html_block": "HTML (what is code stands in `backticks`)",
-    "html_inline": "HTML (what is code stands in `backticks`)",
+_UNSUPPORTED = {
+    "em": "Italics are not supported. Use **bold** instead.",
+    "image": "Images are not supported. Remove the image, or link to it.",
+    "hardbreak": "Line breaks are not supported. Remove the trailing spaces or backslash.",
+    "fence": "Code blocks are not supported. Put code in `backticks`.",
+    "code": "An indented line is a code block, which is not supported. Remove the indentation.",
+    "hr": "Horizontal rules are not supported. Remove this line.",
+    "blockquote": 'Block quotes are not supported. Remove the ">".',
+    "html": "HTML is not supported. To show it as code, put it in `backticks`.",
 }
+
+
+def _unsupported(kind: str) -> str:
+    return _UNSUPPORTED.get(kind.partition("_")[0], f"Markdown {kind} is not supported. Remove it.")
 
 
 def _line(token: Token) -> int:

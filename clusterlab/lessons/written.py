@@ -25,8 +25,12 @@ def no_yaml(problem: yaml.YAMLError) -> tuple[int, str]:
     """Return the line in which a text ceases to be YAML, and what is wrong there."""
     mark = getattr(problem, "problem_mark", None)
     said = getattr(problem, "problem", None) or str(problem)
-    hint = "" if "\\t" in said else ". A value that has signs in it stands in 'quotes'"
-    return mark.line + 1 if mark else 1, f"no YAML: {said}{hint}"
+    hint = (
+        "Indent with spaces, not tabs."
+        if "\\t" in said
+        else "Check the indentation, and put values with special characters in 'quotes'."
+    )
+    return mark.line + 1 if mark else 1, f"Invalid YAML: {said}. {hint}"
 
 
 class Written:
@@ -67,11 +71,11 @@ class Written:
         if get_origin(wanted) is list:
             return self._list(node, get_args(wanted)[0], path)
         if not isinstance(node, yaml.ScalarNode):
-            return self._bad("one value belongs here, no list and no mapping", path)
+            return self._bad("Expected a single value, not a list or a mapping.", path)
         if "span" in marks:
             return self._span(node.value, path)
         if "condition" in marks and not node.value.strip():
-            return self._bad("a condition belongs here, such as '!machine(\"worker-3\").on'", path)
+            return self._bad("Expected a condition, such as '!machine(\"worker-3\").on'.", path)
         if "condition" in marks:
             self.conditions[path] = node.value
         if wanted is str:
@@ -79,7 +83,7 @@ class Written:
         try:
             return msgspec.convert(node.value, wanted, strict=False)
         except msgspec.ValidationError:
-            return self._bad(f"{node.value} is not {_NAMES[wanted]}", path)
+            return self._bad(f'Expected {_NAMES[wanted]}, but found "{node.value}".', path)
 
     def _span(self, value: str, path: Path) -> Any:
         try:
@@ -96,13 +100,13 @@ class Written:
         found = {}
         for name, value in pairs.items():
             if name not in fields:
-                self._bad(f"{name} is not known here; {meant(name, list(fields))}", (*path, name))
+                self._bad(f'Unknown key "{name}". {meant(name, list(fields))}', (*path, name))
                 continue
             field = fields[name]
             found[field.name] = self._built(value, hints[field.name], (*path, name))
         for name, field in fields.items():
             if field.required and name not in pairs:
-                self._bad(f"{name} is missing", path)
+                self._bad(f'The required key "{name}" is missing. Add it here.', path)
                 found[field.name] = BAD
         return BAD if any(value is BAD for value in found.values()) else wanted(**found)
 
@@ -115,7 +119,7 @@ class Written:
 
     def _list(self, node: Any, wanted: Any, path: Path) -> Any:
         if not isinstance(node, yaml.SequenceNode):
-            return self._bad("a list belongs here: [one, another]", path)
+            return self._bad("Expected a list, such as [first, second].", path)
         found = [self._built(each, wanted, (*path, n)) for n, each in enumerate(node.value)]
         return BAD if any(value is BAD for value in found) else found
 
@@ -123,14 +127,14 @@ class Written:
         if isinstance(node, yaml.ScalarNode) and not node.value:
             return {}
         if not isinstance(node, yaml.MappingNode):
-            self._bad("names with values belong here (name: value)", path)
+            self._bad('Expected a mapping, written as "key: value".', path)
             return None
         pairs: dict[str, Any] = {}
         for key, value in node.value:
             name = str(key.value)
             self.lines[(*path, name)] = key.start_mark.line + 1
             if name in pairs:
-                self._bad(f"{name} stands here twice", (*path, name))
+                self._bad(f'The key "{name}" appears twice. Remove one.', (*path, name))
             pairs[name] = value
         return pairs
 

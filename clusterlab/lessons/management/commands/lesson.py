@@ -33,7 +33,7 @@ OF_THE_SITE = (
 class Command(BaseCommand):
     """Begin a lesson, see it while writing, and prove it."""
 
-    help = "For those who write lessons: docs/writing.md takes you through it."
+    help = "Create, preview and test lessons. See docs/writing.md for a tutorial."
     requires_system_checks: list[str] = []
     # Django's own flags are of no use to a teacher.
     suppressed_base_arguments = {
@@ -44,16 +44,16 @@ class Command(BaseCommand):
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         """Tell what each act is given."""
         acts = parser.add_subparsers(dest="act", required=True, metavar="new | try | prove")
-        new = acts.add_parser("new", help="make a small lesson that works, to start from")
-        new.add_argument("folder", help="where it is to lie; its last name is the lesson's address")
+        new = acts.add_parser("new", help="create a small working lesson to start from")
+        new.add_argument("folder", help="the folder to create; its name becomes the lesson's URL")
         new.add_argument(
-            "--language", choices=reading.LANGUAGES, help="write it in this language alone"
+            "--language", choices=reading.LANGUAGES, help="create the text in this language only"
         )
         trial = acts.add_parser(
-            "try", help="show a lesson in the browser, anew with each saved file"
+            "try", help="preview a lesson in the browser, reloading when you save"
         )
         trial.add_argument("folder", help="a lesson, or a folder of lessons")
-        prove = acts.add_parser("prove", help="play lessons in every way, and tell what is wrong")
+        prove = acts.add_parser("prove", help="test every solution of a lesson and report problems")
         prove.add_argument("folder", nargs="+", help="a lesson, or a folder of lessons")
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -78,9 +78,11 @@ class Command(BaseCommand):
     def _new(self, folder: Path, options: dict[str, Any]) -> None:
         name = reading.named(folder, reading.SCHOOL)[1]
         if name in content.course():
-            raise CommandError(f"{name} is a lesson of the course: give yours another name.")
+            raise CommandError(
+                f'The course already has a lesson named "{name}". Choose another name.'
+            )
         if folder.exists() and any(folder.iterdir()):
-            raise CommandError(f"{folder} is not empty: name a folder that is not there yet.")
+            raise CommandError(f"{folder} is not empty. Choose a new or empty folder.")
         folder.mkdir(parents=True, exist_ok=True)
         language = options["language"]
         for path in sorted(STARTER.iterdir()):
@@ -89,16 +91,18 @@ class Command(BaseCommand):
         program = "clusterlab" if Path(sys.argv[0]).name != "manage.py" else "manage.py"
         shown = options["folder"]
         self._say(
-            f"There is a lesson in {shown}: {', '.join(sorted(os.listdir(folder)))}\n\n"
-            f"  {program} lesson try {shown}     shows it in the browser while you write\n"
-            f"  {program} lesson prove {shown}   plays it, and tells what is wrong"
+            f"Created a lesson in {shown}: {', '.join(sorted(os.listdir(folder)))}\n\n"
+            f"  {program} lesson try {shown}     preview it in the browser while you write\n"
+            f"  {program} lesson prove {shown}   test it and report problems"
         )
 
     def _try(self, folder: Path, options: dict[str, Any]) -> None:
         """Start a site of its own with these lessons only, and open the lesson there."""
         found = content.folders_in(folder)
         if not found:
-            raise CommandError(f"{folder} is empty. Begin with: lesson new {options['folder']}")
+            raise CommandError(
+                f"{folder} is empty. Create a lesson with: lesson new {options['folder']}"
+            )
         is_one = found == [folder]
         page = f"/lesson/{reading.named(folder, reading.SCHOOL)[1]}" if is_one else "/"
         environ = {
@@ -111,7 +115,7 @@ class Command(BaseCommand):
             # The site itself may be running, with its learners.
             "CLUSTERLAB_STATE": str(settings.STATE_DIR / "trying"),
         }
-        self._say("Starting. The first time takes a minute.")
+        self._say("Starting the preview. The first start can take a minute.")
         os.chdir(settings.BASE_DIR)
         argv = [sys.executable, "-m", "clusterlab", "up", "--open", page]
         os.execve(sys.executable, argv, environ)
@@ -122,4 +126,4 @@ def _free_port() -> int:
         with contextlib.suppress(OSError):
             addresses.check_free("127.0.0.1", port)
             return port
-    raise CommandError(f"No port from {PORTS[0]} to {PORTS[-1]} is free. Name one: PORT=9000")
+    raise CommandError(f"Ports {PORTS[0]} to {PORTS[-1]} are in use. Set another with PORT=9000.")
