@@ -55,7 +55,7 @@ def read(text: str) -> Sheet:
         raise Mistake(
             1, f"The cue sheet is too long. Use at most {limits.SHEET_LETTERS_MAX:,} characters."
         )
-    name = _headers(text).get("lesson", (0, ""))[1]
+    name = exact_headers(text).get("lesson", (0, ""))[1]
     return _read(text, lessons().get(name))
 
 
@@ -65,7 +65,8 @@ def _read(text: str, lesson: Lesson | None) -> Sheet:
     return Reader(text).sheet
 
 
-def _headers(text: str) -> dict[str, tuple[int, str]]:
+def exact_headers(text: str) -> dict[str, tuple[int, str]]:
+    """Return each header's line number and value. Other spellings are comments (headers.py)."""
     found: dict[str, tuple[int, str]] = {}
     for number, line in enumerate(text.splitlines(), 1):
         name, colon, value = line.removeprefix("#").partition(":")
@@ -87,7 +88,7 @@ class Reader:
     """Reads one sheet."""
 
     def __init__(self, text: str) -> None:
-        headers = _headers(text)
+        headers = exact_headers(text)
         self.lesson = self._lesson(*headers.get("lesson", (0, "")))
         self.sheet = self._begun(headers)
         self.undecided: list[Asked] = []
@@ -252,7 +253,7 @@ class Reader:
         cue.question.right = letter
 
     def _lettered(self, cue: Cue, line: Line, has_text: bool = True) -> tuple[str, str]:
-        letter, _, text = line.rest.partition(" ")
+        letter, text = _split_word(line.rest)
         if cue.question is None:
             raise Mistake(
                 line.number, f'"{line.word}" needs a question. Add an "ask" line above it.'
@@ -295,7 +296,7 @@ class Reader:
             last.scene.lines = [*last.scene.lines, text]
 
     def _wait(self, cue: Cue, line: Line) -> None:
-        lasts, _, speed = line.rest.partition(" at ")
+        lasts, _, speed = " ".join(line.rest.split()).partition(" at ")
         if speed and speed not in SPEEDS:
             raise Mistake(line.number, f"Invalid speed. Choose from: {', '.join(SPEEDS)}.")
         try:
@@ -354,8 +355,9 @@ class Reader:
     # --- who is where
 
     def _own(self, cue: Cue, line: Line) -> None:
-        found = re.fullmatch(r"(?!until\b)(\S*) *(?:until (\S+))?", line.rest) or re.fullmatch(
-            r"()until (\S+)", line.rest
+        rest = " ".join(line.rest.split())
+        found = re.fullmatch(r"(?!until\b)(\S*) *(?:until (\S+))?", rest) or re.fullmatch(
+            r"()until (\S+)", rest
         )
         if found is None:
             raise Mistake(
@@ -406,7 +408,7 @@ def _lines(text: str) -> Iterator[Line]:
         line = raw.strip()
         if not line or line.startswith("#"):
             continue
-        word, _, rest = line.partition(" ")
+        word, rest = _split_word(line)
         name, dot, language = word.partition(".")
         if dot and name in _SHOWN:
             if language not in LANGUAGES:
@@ -416,6 +418,12 @@ def _lines(text: str) -> Iterator[Line]:
             yield Line(number, name, language, rest.strip())
         else:
             yield Line(number, word, LANGUAGES[0], rest.strip())
+
+
+def _split_word(text: str) -> tuple[str, str]:
+    """Split off the first word at any kind of space."""
+    word, rest, *_ = *text.split(maxsplit=1), "", ""
+    return word, rest
 
 
 def _first_word(word: str) -> str:
