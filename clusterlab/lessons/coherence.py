@@ -198,18 +198,7 @@ def _task(written: Written, task: Task, files: dict[str, str], path: Place) -> N
         written.wrong("do needs either goal or terminal. Set exactly one.", *path)
     if not _is_speed(task.speed):
         written.wrong(f"Set speed to a number {RANGE}.", *path, "speed")
-    if task.draft and task.control != "terminal":
-        written.wrong('draft only works in the terminal. Add "control: terminal".', *path, "draft")
-    control, *rest = task.control.split() or [""]
-    if control and (control not in CONTROLS or len(rest) not in CONTROLS[control]):
-        if control in CONTROLS:
-            counts = " or ".join(map(str, CONTROLS[control]))
-            text = f'Wrong number of arguments for "{control}": expected {counts}, got {len(rest)}.'
-        else:
-            text = f'Unknown control "{control}". {meant(control, list(CONTROLS))}'
-        written.wrong(text, *path, "control")
-    if control == "editor" and rest and rest[0] not in files:
-        written.wrong(_missing_file(rest[0]), *path, "control")
+    _control(written, task, files, path)
     if task.goal:
         for name, example in (
             ("solution", "[power-off worker-3]"),
@@ -225,6 +214,21 @@ def _task(written: Written, task: Task, files: dict[str, str], path: Place) -> N
     scripts += [((*path, "half", name), lines) for name, lines in task.half.items()]
     for place, lines in scripts:
         _script(written, lines, place)
+
+
+def _control(written: Written, task: Task, files: dict[str, str], path: Place) -> None:
+    if task.draft and task.control != "terminal":
+        written.wrong('draft only works in the terminal. Add "control: terminal".', *path, "draft")
+    control, *rest = task.control.split() or [""]
+    if control and (control not in CONTROLS or len(rest) not in CONTROLS[control]):
+        if control in CONTROLS:
+            counts = " or ".join(map(str, CONTROLS[control]))
+            text = f'Wrong number of arguments for "{control}": expected {counts}, got {len(rest)}.'
+        else:
+            text = f'Unknown control "{control}". {meant(control, list(CONTROLS))}'
+        written.wrong(text, *path, "control")
+    if control == "editor" and rest and rest[0] not in files:
+        written.wrong(_missing_file(rest[0]), *path, "control")
 
 
 def _script(written: Written, lines: list[str], path: Place) -> None:

@@ -12,6 +12,8 @@ from clusterlab.lessons.texts import Section, Text, plain
 from simulation.lab import expressions
 
 QUESTIONS = ("recall", "predict", "see")
+LISTS = ("hints", "terms", "times", "simplified")
+"""The only sections whose list items the page shows, apart from answers."""
 
 
 def problems_of(lesson: Lesson) -> Iterator[Problem]:
@@ -28,6 +30,7 @@ def problems_of(lesson: Lesson) -> Iterator[Problem]:
             for phase, said in words.steps[step.id].parts.items():
                 place = f"{step.id}/{phase}"
                 yield from _lengths(file, language, place, said)
+                yield from _lost_markup(file, phase, said)
                 if phase in QUESTIONS:
                     yield from _fairness(file, step, phase, said)
 
@@ -54,6 +57,28 @@ def _lengths(file: str, language: str, place: str, said: Section) -> Iterator[Pr
         )
     for name, part in said.parts.items():
         yield from _lengths(file, language, f"{place}/{name}", part)
+
+
+# --- shown as written
+
+
+def _lost_markup(file: str, name: str, section: Section) -> Iterator[Problem]:
+    """Find Markdown that the page would drop or show raw. The lesson still loads."""
+    if section.items and name not in LISTS:
+        message = (
+            f'"{name}" cannot show this list item: "{plain(section.items[0])}". Write it as a '
+            "paragraph. If it starts with a number, escape the period: 3\\."
+        )
+        yield Problem(file, section.line, message)
+    for text in (*section.text, *section.answers.values(), *section.items):
+        if any(kind != "code" and "**" in content for kind, content, *_ in text):
+            message = (
+                f'"{name}" would show ** instead of bold text. Put a pair of ** directly around '
+                "the words, or use `backticks` for literal asterisks."
+            )
+            yield Problem(file, section.line, message)
+    for part, child in section.parts.items():
+        yield from _lost_markup(file, part, child)
 
 
 # --- glossary terms

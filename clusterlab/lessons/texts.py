@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 import msgspec
 from markdown_it import MarkdownIt
+from markdown_it.rules_inline import StateInline, emphasis
 from markdown_it.token import Token
 
 from clusterlab.lessons.problems import Problem
@@ -18,11 +19,44 @@ from clusterlab.lessons.problems import Problem
 Piece = list[str]
 Text = list[Piece]
 
-LETTERED = re.compile(r"([a-d?](?:, ?[a-d?])*)\. +")
+LETTERED = re.compile(r"([a-d?](?:, ?[a-d?])*)\.\s+")
 """How an answer begins, or a line for several answers: `b, c, d. `"""
 VALUE = re.compile(r"{([^{}]*)}")
-# HTML is read as such, so that it can be refused.
+_HANGUL = re.compile("[가-힣]")
+_SPACE = r"(?:[^\S\n]|[\u200b\u2060\ufeff])"
+_HEADING = re.compile(rf"^(?! {{4}}){_SPACE}*([#\uff03]{{1,6}}){_SPACE}+", re.MULTILINE)
+_LIST_MARKER = re.compile(rf"^([-*+]|[0-9]\.){_SPACE}+", re.MULTILINE)
+_LEADING_YEAR = re.compile(r"^([0-9]{4})\.(?= )", re.MULTILINE)
+
+
+def _normalize(content: str) -> str:
+    """Rewrite the lines that Markdown would read differently from how they look."""
+    # Keyboards and word processors insert spaces that Markdown does not count as spaces.
+    content = _HEADING.sub(lambda found: "#" * len(found[1]) + " ", content)
+    content = _LIST_MARKER.sub(r"\1 ", content)
+    # A Korean date such as "2026. 3. 2." is not a numbered list.
+    return _LEADING_YEAR.sub(r"\1\\.", content)
+
+
+def _korean_emphasis(state: StateInline, silent: bool) -> bool:
+    """Parse emphasis, and let `**` open or close between punctuation and Hangul.
+
+    CommonMark §6.2 requires a space there, but a particle follows its word directly: `**50%**가`.
+    """
+    start, first = state.pos, len(state.delimiters)
+    if not emphasis.tokenize(state, silent):
+        return False
+    before, after = state.src[max(start - 1, 0) : start], state.src[state.pos : state.pos + 1]
+    if state.src[start : state.pos] == "**":
+        for delimiter in state.delimiters[first:]:
+            delimiter.open |= bool(_HANGUL.match(before) and after.strip())
+            delimiter.close |= bool(_HANGUL.match(after) and before.strip())
+    return True
+
+
+# HTML is parsed so that it can be rejected.
 _MARKDOWN = MarkdownIt("commonmark", {"html": True})
+_MARKDOWN.inline.ruler.at("emphasis", _korean_emphasis)
 
 
 class Section(msgspec.Struct):
@@ -67,14 +101,19 @@ class Reader:
         title = ""
         item: Token | None = None
         opened: Token | None = None
-        for token in _MARKDOWN.parse(content):
+        numbers = ""
+        for token in _MARKDOWN.parse(_normalize(content)):
             if token.type in ("heading_open", "paragraph_open"):
                 opened = token
             elif token.type in ("list_item_open", "list_item_close"):
+                # "- 3. 2." parses as lists inside a list; keep those numbers as text.
+                if item is not None and token.info and _line(item) == _line(token):
+                    numbers += f"{token.info}{token.markup} "
                 item = token if token.type == "list_item_open" else None
             elif token.type == "inline" and opened is not None:
                 if opened.type == "paragraph_open":
-                    self._text(path[-1], token, item)
+                    self._text(path[-1], token, item, numbers)
+                    numbers = ""
                 elif opened.tag == "h1" and not title:
                     title = token.content
                 else:
@@ -105,8 +144,10 @@ class Reader:
         above.parts[name] = Section(_line(token))
         return [*path[: level - 1], above.parts[name]]
 
-    def _text(self, section: Section, token: Token, item: Token | None) -> None:
+    def _text(self, section: Section, token: Token, item: Token | None, numbers: str) -> None:
         text = self._pieces(token)
+        if numbers:
+            text.insert(0, ["text", numbers])
         if item is None:
             section.text.append(text)
             return
@@ -130,6 +171,8 @@ class Reader:
                 strong = kind == "strong_open"
             elif kind in ("link_open", "link_close"):
                 link = str(each.attrs.get("href", ""))
+            elif kind == "code_inline" and link and not VALUE.fullmatch(each.content):
+                found.append(["link", each.content, link])
             elif kind == "code_inline":
                 value = VALUE.fullmatch(each.content)
                 found.append(["value", value[1], "code"] if value else ["code", each.content])

@@ -61,12 +61,17 @@ def test_no_name_of_a_case_is_left_in_braces(folder: Path) -> None:
 @pytest.mark.parametrize(
     ("file", "old", "new", "said"),
     [
-        ("incident.yaml", '"targetPort":{port}', '"targetPort":8080', "does not end within"),
-        ("incident.yaml", 'goal: answers("{route}")', "goal: writes()", "before anything was done"),
+        (
+            "incident.yaml",
+            '"targetPort":{port}',
+            '"targetPort":8080',
+            "still false at the time limit",
+        ),
+        ("incident.yaml", 'goal: answers("{route}")', "goal: writes()", "already true"),
         ("incident.yaml", "--target-port=8080", "--target-port=8000", "does not reach the goal"),
-        ("incident.yaml", "goal:", "aim:", "aim is not known here"),
-        ("en.md", "## cause", "## because", "## cause is missing"),
-        ("ko.md", "3. 대신", "대신", "there are 3 hints"),
+        ("incident.yaml", "goal:", "aim:", 'Unknown key "aim"'),
+        ("en.md", "## cause", "## because", 'Add text under "## cause"'),
+        ("ko.md", "3. 대신", "대신", "Write exactly 3 hints"),
     ],
 )
 def test_an_incident_that_does_not_do_what_it_says_is_found(
@@ -84,7 +89,7 @@ def test_an_incident_that_does_not_do_what_it_says_is_found(
 def test_a_folder_without_texts_names_them(copied: Path) -> None:
     (copied / "ko.md").unlink()
 
-    with pytest.raises(Mistakes, match=r"05-wrong-port/ko.md:1: cannot be read"):
+    with pytest.raises(Mistakes, match=r"05-wrong-port/ko.md:1: Cannot read the file"):
         incidents.made(copied, 1)
 
 

@@ -56,18 +56,18 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
     problems = told(copied)
 
     assert problems == [
-        f"07-a-node-dies/lesson.yaml:{lines[0]}: some is not a whole number",
-        f"07-a-node-dies/lesson.yaml:{lines[1]}: gaol is not known here; did you mean goal?",
+        f'07-a-node-dies/lesson.yaml:{lines[0]}: Expected a whole number, but found "some".',
+        f'07-a-node-dies/lesson.yaml:{lines[1]}: Unknown key "gaol". Did you mean "goal"?',
     ], "words are compared once the structure can be read"
 
 
 @pytest.mark.parametrize(
     ("file", "old", "new", "said"),
     [
-        ("lesson.yaml", "decided: wait", "decided: wiat", "did you mean wait?"),
-        ("lesson.yaml", "replay: given-up", "replay: gone", "replay is a stop of this step"),
-        ("lesson.yaml", "for: 10s", "for: soon", "soon is no duration"),
-        ("lesson.yaml", "speed: 4", "speed: 200", "speed is a number from 0.1 to 100"),
+        ("lesson.yaml", "decided: wait", "decided: wiat", 'Did you mean "wait"?'),
+        ("lesson.yaml", "replay: given-up", "replay: gone", "replay must name a stop"),
+        ("lesson.yaml", "for: 10s", "for: soon", "soon"),
+        ("lesson.yaml", "speed: 4", "speed: 200", "Set speed to a number from 0.1 to 100"),
         (
             "lesson.yaml",
             """when: 'node("worker-3").status == "NotReady"'""",
@@ -78,28 +78,33 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
             "lesson.yaml",
             """goal: '!machine("worker-3").on'""",
             'goal: !machine("a").on',
-            "stands in 'quotes'",
+            "in 'quotes'",
         ),
-        ("lesson.yaml", "picture: node-dies", "picture: nodedies", "did you mean node-dies?"),
-        ("lesson.yaml", "[power-off worker-2]", "[power-of worker-2]", "is not known here"),
-        ("lesson.yaml", "concepts/architecture/nodes", "concepts/nodes", "is not known here"),
-        ("lesson.yaml", "- id: told", "- id: wait", "is the id of another step or stop"),
+        ("lesson.yaml", "picture: node-dies", "picture: nodedies", 'Did you mean "node-dies"?'),
+        ("lesson.yaml", "[power-off worker-2]", "[power-of worker-2]", 'Cannot run "power-of '),
+        (
+            "lesson.yaml",
+            "concepts/architecture/nodes",
+            "concepts/nodes",
+            "not a valid value for links",
+        ),
+        ("lesson.yaml", "- id: told", "- id: wait", "Another step or stop already has"),
         (
             "en.md",
             "- d. None, until worker-3 is back\n",
             "",
-            "predict needs the answers a, b, c, d",
+            '"predict" needs the answers a, b, c, d',
         ),
-        ("en.md", "#### late", "#### later", "run has no part later; did you mean late?"),
-        ("en.md", "That was {off}.", "That was {of}.", "no step gives {of}"),
-        ("en.md", "## again", "## other-evening", "the step again has no words here"),
-        ("ko.md", "- 포기: 축출(eviction)\n", "", "rule/terms has 3 items, and 4 in"),
-        ("ko.md", "1. 실험실 시계가 가고 있어야 해요.\n", "", "there are 3 hints"),
+        ("en.md", "#### late", "#### later", 'no part named "later". Did you mean "late"?'),
+        ("en.md", "{off}", "{of}", "Unknown value {of}"),
+        ("en.md", "## again", "## other-evening", 'The step "again" has no text'),
+        ("ko.md", "- 포기: 축출(eviction)\n", "", 'rule/terms" is 3 here, but 4 in'),
+        ("ko.md", "1. 실험실 시계가 가고 있어야 해요.\n", "", "Write exactly 3 hints"),
         (
             "ko.md",
-            "쇼핑몰 전체가",
-            "<b>쇼핑몰</b> 전체가",
-            "HTML (what is code stands in `backticks`) cannot stand here",
+            "### say\n",
+            "### say\n<b>쇼핑몰</b> ",
+            "HTML is not supported",
         ),
     ],
 )
@@ -116,12 +121,18 @@ def test_a_mistake_is_named_where_it_stands(
 @pytest.mark.parametrize(
     ("more", "said"),
     [
-        ("load: {shop.local/: 120", "no YAML: "),
-        ("- load", "names with values belong here"),
-        ("load: {shop.local/: many}", "no lab can begin with this: ValueError: invalid literal"),
-        ("workers: [{zone: a, count: 1000000000}]", "a lab has at most 1000 workers"),
-        ("manifests: 'kind: Pod'", "no lab can begin with this: KeyError: 'metadata'"),
-        ("manifests: '{kind: Pot, metadata: {name: a}}'", "no lab can begin with this: KeyError"),
+        ("load: {shop.local/: 120", "Invalid YAML: "),
+        ("- load", "Expected a mapping"),
+        (
+            "load: {shop.local/: many}",
+            "Cannot start a lab from this file (ValueError: invalid literal",
+        ),
+        ("workers: [{zone: a, count: 1000000000}]", "Too many workers. Use at most 1000."),
+        ("manifests: 'kind: Pod'", "Cannot start a lab from this file (KeyError: 'metadata'"),
+        (
+            "manifests: '{kind: Pot, metadata: {name: a}}'",
+            "Cannot start a lab from this file (KeyError",
+        ),
     ],
 )
 def test_a_lab_that_could_not_begin_is_told_before_anybody_waits_for_it(
@@ -168,4 +179,6 @@ def test_a_course_has_a_length_once_no_lesson_before_the_last_is_missing(
 def test_a_lab_has_no_more_workers_than_can_be_played(copied: Path) -> None:
     line = spoil(copied / "lesson.yaml", "{scenario: default}", "{scenario: large, workers: 5000}")
 
-    assert told(copied) == [f"07-a-node-dies/lesson.yaml:{line}: a lab has at most 1000 workers"]
+    assert told(copied) == [
+        f"07-a-node-dies/lesson.yaml:{line}: Set workers to a number from 1 to 1000."
+    ]

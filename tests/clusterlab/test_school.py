@@ -92,7 +92,7 @@ def test_a_lesson_with_a_mistake_is_named_to_teachers_and_the_others_go_on(schoo
     assert "/lesson/our-shop" in home
     assert "/lesson/a-node-dies" in home
     assert "/lesson/broken" not in home
-    assert "02-broken/lesson.yaml:3: some is not a whole number" in teach
+    assert "02-broken/lesson.yaml:3: Expected a whole number" in teach
     assert 'value="lesson:our-shop"' in teach
 
 
@@ -106,19 +106,19 @@ def test_who_is_in_a_lesson_goes_on_while_it_is_being_rewritten(school: Write) -
 
     assert learner.state["at"] == "friday/recall"
     assert told() == [
-        "our-shop/en.md:4: the phase say has no words here",
-        "our-shop/en.md:7: lesson.yaml has no phase sya here; did you mean say?",
+        'our-shop/en.md:4: The phase "say" has no text. Add it under "### say".',
+        'our-shop/en.md:7: lesson.yaml has no phase "sya" here. Did you mean "say"?',
     ]
 
 
 @pytest.mark.parametrize(
     ("name", "said"),
     [
-        ("a-node-dies", "there is a lesson a-node-dies of the course already"),
-        ("Our shop", "small letters from a to z"),
-        ("우리-가게", "small letters from a to z"),
-        ("incident-5-1", "names that begin with incident- are those of incidents"),
-        ("a" * 90, f"at most {limits.NAME_LETTERS_MAX} letters"),
+        ("a-node-dies", "The course already uses the lesson name"),
+        ("Our shop", "only lowercase letters"),
+        ("우리-가게", "only lowercase letters"),
+        ("incident-5-1", '"incident-" are reserved'),
+        ("a" * 90, f"at most {limits.NAME_LETTERS_MAX} characters"),
     ],
 )
 def test_a_name_that_cannot_be_an_address_is_refused(school: Write, name: str, said: str) -> None:
@@ -136,7 +136,7 @@ def test_two_folders_of_one_name_are_told_apart(school: Write) -> None:
 
     assert [each.folder.name for each in content.of_school().values()] == ["1-our-shop"]
     assert told() == [
-        "2-our-shop: there is a lesson our-shop in 1-our-shop already: give this folder another name"
+        '2-our-shop: The folder 1-our-shop already uses the lesson name "our-shop". Rename this folder.'
     ]
 
 
@@ -144,7 +144,7 @@ def test_a_folder_that_is_not_there_is_named(school: Write, settings: Any) -> No
     settings.LESSONS_DIR = settings.LESSONS_DIR / "gone"
 
     assert "/lesson/a-node-dies" in page()
-    assert told() == [f"{settings.LESSONS_DIR}: there is no such folder"]
+    assert told() == [f"{settings.LESSONS_DIR}: The folder does not exist. Check the path."]
 
 
 @pytest.mark.parametrize(
@@ -221,16 +221,17 @@ def test_a_link_out_of_the_folder_is_given_to_no_learner(school: Write, tmp_path
     (folder / "own.yaml").symlink_to(tmp_path / "secret")
     change(folder / "lesson.yaml", "control: any", "control: editor own.yaml")
 
-    assert any("there is no file own.yaml beside the lesson" in problem for problem in told())
+    assert any('Cannot find "own.yaml"' in problem for problem in told())
 
 
 def test_html_in_a_lesson_is_refused_and_what_looks_like_it_stays_text(school: Write) -> None:
     folder = school("our-shop")
-    change(folder / "en.md", "# A node dies", "# A node <i>dies</i> & more")
+    _, rest = (folder / "en.md").read_text(encoding="utf-8").split("\n", 1)
+    (folder / "en.md").write_text(f"# A node <i>dies</i> & more\n{rest}", encoding="utf-8")
     assert "&lt;i&gt;dies&lt;/i&gt; &amp; more" in page()
 
     change(folder / "en.md", "### say\n", "### say\n<script>alert(1)</script>\n")
-    assert any(": HTML (what is code" in problem for problem in told())
+    assert any(": HTML is not supported" in problem for problem in told())
 
 
 # --- in a class

@@ -103,12 +103,12 @@ def test_mistakes_are_told_with_their_lines_and_so_is_what_the_proof_would_refus
 
     change(lesson / "en.md", "Delete a `web` pod.", "Delete it. " * 30)
     assert now(learner)["problems"] == [
-        "our-shop/en.md:21: delete/do has 60 words; at most 55 are read"
+        'our-shop/en.md:21: "delete/do" has 60 words. Shorten it to 55 or fewer.'
     ]
 
     change(lesson / "en.md", "### do", "### doo")
     assert (
-        "our-shop/en.md:21: lesson.yaml has no phase doo here; did you mean do?"
+        'our-shop/en.md:21: lesson.yaml has no phase "doo" here. Did you mean "do"?'
         in (now(learner)["problems"])
     )
     assert learner.client.get("/lesson/our-shop").status_code == 200, "it is there as it was"
@@ -121,7 +121,7 @@ def test_a_lesson_that_was_never_in_order_says_what_is_wrong(lesson: Path) -> No
 
     assert "This lesson cannot be read yet" in page
     assert "our-shop/lesson.yaml:3" in Learner("our-shop").client.get("/").content.decode()
-    assert "our-shop/lesson.yaml:3: three is not a whole number" in page
+    assert "our-shop/lesson.yaml:3: Expected a whole number" in page
 
 
 def test_a_site_for_learners_tells_nothing_of_this(lesson: Path, settings: Any) -> None:

@@ -35,7 +35,7 @@ def test_who_follows_the_guide_has_a_lesson_that_is_proved(tmp_path: Path) -> No
         replace_from(folder / f"{language}.md", "## delete", text)
 
     told = lesson("prove", folder)
-    assert "It is proved." in told
+    assert "All checks passed." in told
     assert "answer b comes true" in told
 
 
@@ -44,7 +44,7 @@ def test_what_a_teacher_begins_with_is_proved_in_one_language_too(tmp_path: Path
     lesson("new", folder, "--language", "ko")
 
     assert sorted(path.name for path in folder.iterdir()) == ["ko.md", "lesson.yaml"]
-    assert "It is proved." in lesson("prove", folder.parent)
+    assert "All checks passed." in lesson("prove", folder.parent)
 
 
 def test_a_mistake_ends_the_proof_with_its_file_and_line(
@@ -60,16 +60,14 @@ def test_a_mistake_ends_the_proof_with_its_file_and_line(
         call_command("lesson", "prove", "our-shop", stdout=said)
 
     assert ended.value.code == 1
-    assert (
-        "\nour-shop/lesson.yaml:16: of the answers b came true, and a is right" in said.getvalue()
-    )
+    assert "\nour-shop/lesson.yaml:16: Only answer a should come true, but b did" in said.getvalue()
 
 
 @pytest.mark.parametrize(
     ("name", "said"),
     [
-        ("Our Shop", "small letters from a to z"),
-        ("a-node-dies", "a lesson of the course"),
+        ("Our Shop", "only lowercase letters"),
+        ("a-node-dies", "The course already has"),
         ("full", "is not empty"),
     ],
 )
