@@ -13,7 +13,7 @@ from pathlib import Path
 from babel.messages import pofile
 
 from clusterlab.labs.glossary import TERMS
-from clusterlab.labs.printed import LINES, PARTS
+from simulation.kernel.message_catalog import CATALOG
 from simulation.kube.reasons import REASONS
 from tools.catalogues import CATALOGUES, compile_catalogues
 
@@ -117,8 +117,7 @@ def problems() -> list[str]:
         *templates,
         *of_python(),
         *REASONS.values(),
-        *LINES,
-        *PARTS,
+        *CATALOG.values(),
         *(text for both in TERMS.values() for text in both),
     }
     known = korean()

@@ -9,6 +9,7 @@ from simulation.docker.grammar import DockerError, not_here
 from simulation.docker.invocation import PROGRESS, Step, Task
 from simulation.docker.moving import LOOK_UP, refusal
 from simulation.docker.moving import takes as pull_takes
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import building, disk, dockerfile, hub
 from simulation.machines.building import Failed, Stage
@@ -55,7 +56,7 @@ def _folder(task: Task) -> dict[str, str]:
     if place in (".", ""):
         return files
     if "://" in place or place == "-":
-        raise not_here("a build from elsewhere", "docker build .")
+        raise not_here(phrase("remote-build"), "docker build .")
     inner = {
         name[len(place) + 1 :]: text for name, text in files.items() if name.startswith(f"{place}/")
     }
@@ -95,7 +96,7 @@ def _base(instructions: list[Instruction]) -> tuple[str, int]:
     known: dict[str, str] = {}
     places = [place for place, each in enumerate(instructions) if each.name == "FROM"]
     if len(places) > 1:
-        raise not_here("a second FROM", "one image a Dockerfile")
+        raise not_here(phrase("multi-stage-build"), phrase("single-from"))
     for each in instructions[: places[0]]:
         known |= dockerfile.pairs(each.rest)
     words = [word for word in instructions[places[0]].rest.split() if not word.startswith("--")]

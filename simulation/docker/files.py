@@ -6,6 +6,7 @@ They lie outside the servers: `docker build` sends them to the engine that it me
 import re
 
 from simulation.docker.grammar import DockerError, not_here
+from simulation.kernel.messages import message, phrase
 from simulation.kernel.records import Record
 from simulation.machines import inside
 from simulation.machines.inside import Place, Said
@@ -92,13 +93,11 @@ def _keep(room: Room, written: dict[str, str | None]) -> None:
         if text is None:
             files.pop(name, None)
         elif len(text.encode()) > FILE_BYTES_MAX:
-            raise DockerError(
-                f"{name}: a file of this lab holds at most {FILE_BYTES_MAX // 1024} KB"
-            )
+            raise DockerError(message("file-too-large", name=name, limit=FILE_BYTES_MAX // 1024))
         else:
             files[name] = text
     if len(files) > FOLDER_FILES_MAX:
-        raise DockerError(f"this lab holds at most {FOLDER_FILES_MAX} files")
+        raise DockerError(message("too-many-files", limit=FOLDER_FILES_MAX))
     room.outside.files = files
 
 
@@ -108,7 +107,7 @@ def _sed(place: Place, words: tuple[str, ...]) -> Said:
     plain = [word for word in words if not word.startswith("-")]
     found = SUBSTITUTION.fullmatch(plain[0]) if plain else None
     if found is None or len(plain) < 2:
-        raise not_here("this form of sed", "sed -i 's/old/new/' FILE")
+        raise not_here(phrase("this-syntax", program="sed"), "sed -i 's/old/new/' FILE")
     sign = found["sign"]
     old, new = (
         re.sub(rf"\\([{re.escape(sign)}.\\])", r"\1", found[name]) for name in ("old", "new")

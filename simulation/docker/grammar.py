@@ -9,6 +9,7 @@ import re
 from simulation.docker import names, pages
 from simulation.docker.names import ALIASES
 from simulation.docker.pages import Flag
+from simulation.kernel.messages import Text, not_simulated, phrase
 from simulation.kernel.records import Record
 
 VERSION, BUILD = "28.2.2", "e6534b4"
@@ -80,13 +81,13 @@ VERBS: dict[str, Verb] = {
 }
 
 GROUPS = ("builder", "buildx", "container", "context", "image", "network", "system", "volume")
-ELSEWHERE = {
-    "commit": "a Dockerfile and docker build", "compose": "docker run for each container",
-    "cp": "docker exec CONTAINER sh -c 'echo … > FILE'", "events": "the story of the page",
+ELSEWHERE: dict[str, Text] = {
+    "commit": phrase("dockerfile-build"), "compose": phrase("run-each"),
+    "cp": "docker exec CONTAINER sh -c 'echo … > FILE'", "events": phrase("page-story"),
     "export": "docker push", "import": "docker pull", "load": "docker pull", "network": "docker run -p",
     "save": "docker push", "scout": "docker history", "search": "docker pull NAME",
-    "service": "one docker run after the other", "stack": "one docker run after the other",
-    "swarm": "the lab with Kubernetes", "update": "docker rm, and docker run anew",
+    "service": phrase("run-each"), "stack": phrase("run-each"),
+    "swarm": phrase("kubernetes-lab"), "update": phrase("remove-and-run"),
 }  # fmt: skip
 """Commands that are real and not simulated, and what comes near."""
 
@@ -118,9 +119,9 @@ class Call(Record):
         return self.flags.get(name, ())
 
 
-def not_here(what: str, instead: str) -> DockerError:
+def not_here(what: Text, instead: Text) -> DockerError:
     """Return the error of what is real and not simulated."""
-    return DockerError(f"{what} is real, but not simulated here; try: {instead}", mistyped=False)
+    return DockerError(not_simulated(what, instead), mistyped=False)
 
 
 def parse(words: tuple[str, ...]) -> Call:
@@ -204,7 +205,10 @@ def _read(verb: str, typed: str, words: list[str]) -> tuple[list[str], dict[str,
             continue
         for flag, value in _taken(known, verb, typed, word, words):
             if flag.fate == pages.MISSING:
-                raise not_here(f"docker {typed} --{flag.name}", f"docker {typed} without it")
+                raise not_here(
+                    f"docker {typed} --{flag.name}",
+                    phrase("without", command=f"docker {typed}", option=f"--{flag.name}"),
+                )
             _check_value(verb, typed, flag, value)
             flags[flag.name] = (*flags.get(flag.name, ()), value)
     return args, flags

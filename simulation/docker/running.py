@@ -7,6 +7,7 @@ from simulation.docker.finding import container, find_container, find_image, ref
 from simulation.docker.grammar import Call, DockerError, not_here
 from simulation.docker.invocation import PROGRESS, STDERR, Step, Task
 from simulation.docker.specs import check, run_error, spec_of
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND, Duration
 from simulation.machines import engine, inside
 from simulation.machines.containers import CREATED, EXITED, PAUSED, RUNNING, Container, digest
@@ -48,7 +49,7 @@ def _refuse_shell(task: Task) -> None:
     last = call.args[1:] or (call.args[0].partition(":")[0],)
     name = last[0].rpartition("/")[2]
     if asks and len(last) == 1 and name in (*SHELLS, "alpine", "busybox", "debian", "ubuntu"):
-        raise not_here(f"a shell in a container ({name})", f"docker run {call.args[0]} ls /")
+        raise not_here(phrase("interactive-shell", shell=name), f"docker run {call.args[0]} ls /")
 
 
 def create(task: Task) -> Duration:
@@ -284,7 +285,9 @@ def answer(machine: Machine, call: Call) -> inside.Said:
     name = words[0].rpartition("/")[2]
     place = engine.place_of(machine, made, call.every("env"), call.flag("workdir"))
     if name in SHELLS and len(words) == 1 and place.has(name):
-        raise not_here(f"a shell in a container ({name})", f"docker exec {ref} {name} -c 'ls /'")
+        raise not_here(
+            phrase("interactive-shell", shell=name), f"docker exec {ref} {name} -c 'ls /'"
+        )
     said = inside.run(place, words)
     if said is None:
         raise _no_program(place, name, words, ref)
@@ -294,7 +297,7 @@ def answer(machine: Machine, call: Call) -> inside.Said:
 def _no_program(place: inside.Place, name: str, words: tuple[str, ...], ref: str) -> DockerError:
     if name in inside.UNKNOWN and place.system:
         return not_here(
-            f"{name} in a container", f"docker exec {ref} ls, cat, env, ps, free or curl"
+            phrase("in-container", command=name), f"docker exec {ref} ls|cat|env|ps|free|curl"
         )
     return DockerError(
         "OCI runtime exec failed: exec failed: unable to start container process: "

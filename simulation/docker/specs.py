@@ -5,6 +5,7 @@ import re
 from simulation.docker import texts
 from simulation.docker.grammar import Call, DockerError, not_here
 from simulation.docker.invocation import Task
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import MIB
 from simulation.machines.containers import ContainerSpec, Image
 
@@ -33,7 +34,7 @@ def check(call: Call) -> None:
     if call.on("rm") and policy != "no":
         raise run_error(call, "conflicting options: cannot specify both --restart and --rm")
     if call.flag("network", "bridge") not in ("bridge", "default"):
-        raise not_here(f"--network {call.flag('network')}", "-p, which publishes a port")
+        raise not_here(f"--network {call.flag('network')}", "-p HOST_PORT:CONTAINER_PORT")
     for text in call.every("publish"):
         inner, outer = _pair(text)
         for word, name in ((inner, "containerPort"), (outer or "1", "hostPort")):
@@ -121,7 +122,7 @@ def _volume(task: Task, text: str) -> tuple[str, str]:
         made = texts.anonymous(task.room.dice, task.machine.name, task.engine.made, name)
         return made, name.rstrip("/")
     if name.startswith(("/", ".", "~")):
-        raise not_here("a folder of the server behind -v", "a volume: -v NAME:/PATH")
+        raise not_here(phrase("bind-mount"), "-v VOLUME_NAME:/PATH")
     path = path.partition(":")[0]
     if not path.startswith("/"):
         raise run_error(

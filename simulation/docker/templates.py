@@ -10,6 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.docker.grammar import DockerError, not_here
+from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 
 ACTION = re.compile(r"\{\{-?\s*(.*?)\s*-?\}\}", re.DOTALL)
@@ -47,7 +48,10 @@ def filled(template: str, content: Any, source: Source = OBJECT) -> str:
             lambda found: _said(_evaluated(found[1], content, template, source)), text
         )
     except _Strange:
-        raise not_here(f"--format '{template}'", "--format '{{.Name}}', or --format json") from None
+        raise not_here(
+            f"--format '{template}'",
+            phrase("either", first="--format '{{.Name}}'", second="--format json"),
+        ) from None
 
 
 def _unreadable(why: str, source: Source) -> DockerError:

@@ -6,6 +6,7 @@ from simulation.docker.grammar import SIZE
 from simulation.docker.templates import rows_filled
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
+from simulation.kernel.messages import message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Bytes, Duration, Instant
 from simulation.machines.containers import digest
@@ -111,13 +112,6 @@ def anonymous(dice: Dice, *key: str | int) -> str:
     return digest("volume", dice.seed, *key)
 
 
-BOUNDS = {
-    "too-many-containers": "a server of this lab holds at most {limit} containers; remove some with docker rm",
-    "too-many-images": "a server of this lab holds at most {limit} images; remove some with docker image prune",
-}
-"""What the lab itself says, where the real engine has no such bound."""
-
-
 def bound(reason: Reason) -> str:
     """Return the words for a bound of the lab."""
-    return BOUNDS[reason.key].format_map(reason.params)
+    return message(reason.key, **reason.params)

@@ -21,3 +21,6 @@ CAPTURE_STEPS_MAX = 100_000
 RESULTS_RECALLED_MAX = 16
 """Results of a function that are found again without working them out: a lab has a few templates of pods,
 and looking through more would take as long."""
+MESSAGE_CHARACTERS_MAX = 4_000
+"""Total length of the messages that one query or session keeps for translation. `help` needs about a
+third of it. Older messages stay in English."""

@@ -6,6 +6,7 @@ Nothing is answered here. What only a shell can cut stays whole, behind `bash -c
 import shlex
 from collections.abc import Sequence
 
+from simulation.kernel.messages import message, phrase
 from simulation.kubectl.commands.reads import READS, changes
 from simulation.kubectl.grammar.errors import CommandError, NotHere
 from simulation.kubectl.grammar.parse import not_here, parse
@@ -32,7 +33,7 @@ def split(line: str) -> list[str]:
     What only a shell can run is one word behind `bash -c`.
     """
     if len(line) > (SCRIPT_CHARACTERS_MAX if "\n" in line.strip() else LINE_CHARACTERS_MAX):
-        raise CommandError("bash: the line is too long", 1)
+        raise CommandError(message("line-too-long"), 1)
     if lines.wraps(line):
         syntax.parsed(line)
         return [*lines.SHELL, line]
@@ -47,7 +48,7 @@ def split(line: str) -> list[str]:
             f"bash: unexpected EOF while looking for matching `{quote}'", 2
         ) from None
     if len(words) > ARGV_WORDS_MAX:
-        raise CommandError("bash: the line has too many words", 1)
+        raise CommandError(message("too-many-arguments"), 1)
     return words if _stands_alone(words) else [*lines.SHELL, line]
 
 
@@ -57,9 +58,9 @@ def words_of(given: str | list[str] | tuple[str, ...]) -> list[str]:
         return split(given)
     is_script = tuple(given[:2]) == lines.SHELL
     if sum(map(len, given)) > (SCRIPT_CHARACTERS_MAX if is_script else LINE_CHARACTERS_MAX):
-        raise CommandError("bash: the line is too long", 1)
+        raise CommandError(message("line-too-long"), 1)
     if len(given) > ARGV_WORDS_MAX:
-        raise CommandError("bash: the line has too many words", 1)
+        raise CommandError(message("too-many-arguments"), 1)
     return list(given)
 
 
@@ -103,7 +104,7 @@ def pipeline(words: list[str]) -> list[list[str]]:
         else:
             parts[-1].append(word)
     if len(parts) > PIPES_MAX:
-        raise CommandError("bash: too many pipes")
+        raise CommandError(message("too-many-pipes"))
     if any(not part for part in parts) and len(parts) > 1:
         raise CommandError("bash: syntax error near unexpected token `|'", 2)
     return parts
@@ -117,7 +118,8 @@ def receiver(parts: list[list[str]]) -> int:
             if "-" in (*call.every("filename"), call.flag("patch-file")):
                 return place
             raise not_here(
-                f"| kubectl {call.verb} without -f -", f"kubectl {call.verb} on a line of its own"
+                phrase("without", command=f"| kubectl {call.verb}", option="-f -"),
+                phrase("own-line", command=f"kubectl {call.verb}"),
             )
     return 0
 
@@ -131,11 +133,16 @@ def refuse_upstream(parts: list[list[str]]) -> None:
         call = parse(tuple(part))
         if call.verb in READS and changes(call):
             raise not_here(
-                f"kubectl {call.verb} -w before | kubectl", f"kubectl {call.verb} without -w"
+                phrase("piped-to-kubectl", command=f"kubectl {call.verb} -w"),
+                phrase("without", command=f"kubectl {call.verb}", option="-w"),
             )
         if changes(call) and not call.dry_run:
-            instead = f"kubectl {call.verb} on a line of its own, or with --dry-run=client -o yaml"
-            raise not_here(f"kubectl {call.verb} before | kubectl", instead)
+            instead = phrase(
+                "either",
+                first=phrase("own-line", command=f"kubectl {call.verb}"),
+                second="--dry-run=client -o yaml",
+            )
+            raise not_here(phrase("piped-to-kubectl", command=f"kubectl {call.verb}"), instead)
 
 
 def _refuse_program(place: int, part: list[str]) -> None:
@@ -146,7 +153,7 @@ def _refuse_program(place: int, part: list[str]) -> None:
     if place:
         filters.apply(part, "")
     elif name == "watch":
-        raise not_here("watch before | kubectl", "kubectl get")
+        raise not_here(phrase("piped-to-kubectl", command="watch"), "kubectl get")
     elif name in ELSEWHERE:
         raise not_here(name, ELSEWHERE[name])
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import message
 from simulation.kernel.units import SECOND
 from simulation.kube.api.reads import every, get
 from simulation.kube.api.warnings import DEPRECATED
@@ -19,7 +20,6 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 PORT = 6443
-GONE = "Note: {what} was deleted {age} ago"
 """What ClusterLab adds to kubectl's NotFound about a name that it remembers."""
 
 
@@ -59,7 +59,7 @@ def gone(world: "World", kind: str, key: str, typed: str) -> str:
     since = world.store.deleted_at(kind, key)
     if since is None:
         return ""
-    return GONE.format(what=typed, age=human_duration((world.now - since) // SECOND))
+    return message("note-deleted", what=typed, age=human_duration((world.now - since) // SECOND))
 
 
 def missing(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:

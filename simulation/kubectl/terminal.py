@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import message
 from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.reads import answer
 from simulation.kubectl.grammar.errors import CommandError, Mistyped, fault_of, internal
-from simulation.kubectl.grammar.helping import TERMINAL
+from simulation.kubectl.grammar.helping import docker_help, terminal_help
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.limits import (
     OUTPUT_BYTES_MAX,
@@ -36,13 +37,6 @@ from simulation.kubectl.shell.running import Env, copied
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
-
-
-LEFT_OUT = "the rest was left out: it is more than this terminal shows\n"
-LINES_LEFT_OUT = (
-    "the rest was left out: {n:,} more lines than this terminal shows; "
-    "-n, -l, | grep or | head make it fewer\n"
-)
 
 
 def read(world: "World", given: str | list[str] | tuple[str, ...], server: str = "") -> Output:
@@ -73,9 +67,10 @@ def _shown(text: str, is_whole: bool) -> tuple[str, str]:
     lines, _, part = cut.rpartition("\n")
     # Half a row of a table reads like a row; JSON may be a single line.
     if not is_whole or not lines or len(part) > ROW_CHARACTERS_MAX:
-        return cut, LEFT_OUT
+        return cut, message("output-truncated") + "\n"
     shown = f"{lines}\n"
-    return shown, LINES_LEFT_OUT.format(n=len(text[len(shown) :].splitlines()))
+    left_out = len(text[len(shown) :].splitlines())
+    return shown, message("lines-truncated", n=f"{left_out:,}") + "\n"
 
 
 def _stops_early(words: list[str]) -> bool:
@@ -100,7 +95,8 @@ def _answered(world: "World", words: list[str], server: str) -> Output:
         text, status = filters.apply(part, output.stdout)
         output = Output(text, output.stderr, status, output.waits)
     if is_cut and parts[1:]:
-        return msgspec.structs.replace(output, stderr=output.stderr + LEFT_OUT)
+        note = message("output-truncated")
+        return msgspec.structs.replace(output, stderr=f"{output.stderr}{note}\n")
     return output
 
 
@@ -116,21 +112,22 @@ def first(world: "World", words: list[str], server: str) -> Output:
     if name in PROGRAMS:
         return PROGRAMS[name](world, words)
     if name in ELSEWHERE:
-        known, instead = "kubectl, curl, etcdctl", ELSEWHERE
-        if world.servers():
-            known, instead = "docker, curl, ls, cat", docker.INSTEAD
-        near = instead.get(name) or "help"
-        text = f"{name} is a real command, but this terminal has only {known} and a few more"
-        raise CommandError(f"{text}; try: {near}")
+        instead = (docker.INSTEAD if world.servers() else ELSEWHERE).get(name) or "help"
+        raise CommandError(message("not-installed", name=name, instead=instead))
     why = "No such file or directory" if "/" in name else "command not found"
     raise CommandError(f"bash: {name}: {why}", 127)
+
+
+def help_text(world: "World") -> str:
+    """Return what `help` prints."""
+    return docker_help() if world.servers() else terminal_help()
 
 
 PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
     "clear": lambda world, words: Output(),
     "curl": curl,
     "etcdctl": etcdctl.etcdctl,
-    "help": lambda world, words: Output(docker.HELP if world.servers() else TERMINAL),
+    "help": lambda world, words: Output(help_text(world)),
     "request": request.request,
     "ssh": lambda world, words: ssh(world, words, answer_program),
     "watch": lambda world, words: Output("", "", 0, waits=True),

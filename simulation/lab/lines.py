@@ -12,10 +12,9 @@ import msgspec
 
 from simulation.docker import files
 from simulation.kubectl import pipes, terminal
-from simulation.kubectl.commands import docker, kubeconfig
+from simulation.kubectl.commands import kubeconfig
 from simulation.kubectl.commands.remembering import LAST_APPLIED
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.helping import TERMINAL
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.grammar.resources import find
 from simulation.kubectl.output.forms import apart
@@ -27,8 +26,6 @@ from simulation.kubectl.shell.nodes import ssh
 from simulation.lab.commands import to_json
 from simulation.lab.commands.words import VERBS, orders, understood
 from simulation.lab.lab import Lab
-
-HELP_HELP = "help NAME says how one of machines, cables and the rest is written, as help cut.\n"
 
 REMEMBERED = re.compile(
     r"(?:cd|export|alias|unset)\b[^;&|]*|[A-Za-z_]\w*=\S*|chroot +\S+(?: +(?:/bin/)?(?:ba)?sh)?"
@@ -62,7 +59,7 @@ def taken(
         typed, is_behind = pipes.behind(pipes.split(line))
         words = list(typed)
         if words == ["help"]:
-            return _said(docker.HELP if lab.world.servers() else TERMINAL + HELP_HELP)
+            return _said(terminal.help_text(lab.world))
         if words[:1] == ["help"] and words[1:2] and words[1] in VERBS:
             return _said(f"{VERBS[words[1]].usage}\n")
         if words and words[0] in VERBS:

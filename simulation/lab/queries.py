@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+from simulation.kernel.messages import found_in, recording
 from simulation.kernel.reasons import Refused
 from simulation.kube.api.manifests.codec import to_json, to_yaml
 from simulation.kube.api.reads import get
@@ -148,20 +149,24 @@ def _explain(lab: Lab, question: dict[str, Any]) -> Any:
 
 def _kubectl(lab: Lab, question: dict[str, Any]) -> Any:
     argv = [str(word) for word in question["argv"]]
-    output = terminal.read(lab.world, argv, str(question.get("server", "")))
+    with recording([]) as messages:
+        output = terminal.read(lab.world, argv, str(question.get("server", "")))
     return {
         "stdout": output.stdout,
         "stderr": output.stderr,
         "status": output.exit_code,
         "waits": output.waits,
+        "messages": found_in(messages, output.stdout + output.stderr),
     }
 
 
 def _line(lab: Lab, question: dict[str, Any]) -> Any:
     inside = tuple(str(word) for word in question.get("inside") or ())
     status = int(question.get("status") or 0) % 256
-    said = taken(lab, str(question["line"]), str(question.get("server", "")), inside, status)
-    return said | prompted(lab.world)
+    with recording([]) as messages:
+        said = taken(lab, str(question["line"]), str(question.get("server", "")), inside, status)
+    output = said.get("before", "") + said["stdout"] + said["stderr"]
+    return said | prompted(lab.world) | {"messages": found_in(messages, output)}
 
 
 def _session(lab: Lab, question: dict[str, Any]) -> Any:

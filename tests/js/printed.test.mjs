@@ -4,26 +4,34 @@ import { test } from "node:test";
 import { translator } from "../../static/js/panels/printed.js";
 
 const translate = translator({
-  lines: {
-    "Try:\n  ls | head   some": "해 보기:\n  ls | head   몇 줄",
-    "{what}: real, not simulated here, try: {line}": "{what}: 여기에는 없어요. 대신: {line}",
-    "{at} ms  {place}: {event}": "{at} ms  {place}: {event}",
-  },
-  parts: { answered: "응답함", "a simpler pattern": "더 간단한 패턴", "{n} endpoints": "엔드포인트 {n}개" },
+  missing: "{what}: 지원하지 않아요. 대신: {instead}",
+  simpler: "더 간단한 패턴",
+  short: "짧은 메시지",
+});
+const SIMPLER = { key: "simpler", params: {}, text: "a simpler pattern" };
+const missing = (what) => ({ key: "missing", params: { what, instead: SIMPLER }, text: `${what} is missing. Try: a simpler pattern` });
+
+test("output that isn't listed as a message stays in English", () => {
+  const output = "grep is missing. Try: a simpler pattern\n";
+  assert.equal(translate(output), output);
+  assert.equal(translate(output, [missing("sed")]), output);
 });
 
-test("what kubectl prints stays as it is", () => {
-  const table = "NAME   READY\nweb    answered\n";
-  assert.equal(translate(table), table);
+test("a listed message is translated along with the phrases in its parameters", () => {
+  assert.equal(translate("one\ngrep is missing. Try: a simpler pattern\nthree\n", [missing("grep")]),
+    "one\ngrep: 지원하지 않아요. 대신: 더 간단한 패턴\nthree\n");
 });
 
-test("lines of the terminal's own are found among others, with what stands in their places", () => {
-  assert.equal(translate("one\ngrep: real, not simulated here, try: a simpler pattern\nthree\n"),
-    "one\ngrep: 여기에는 없어요. 대신: 더 간단한 패턴\nthree\n");
-  assert.equal(translate("    6 ms  service web: 3 endpoints\n    9 ms  web-x: answered\n"),
-    "    6 ms  service web: 엔드포인트 3개\n    9 ms  web-x: 응답함\n");
+test("a parameter is inserted literally, even if it looks like a placeholder", () => {
+  const message = missing("$& {instead}");
+  assert.equal(translate(message.text, [message]), "$& {instead}: 지원하지 않아요. 대신: 더 간단한 패턴");
 });
 
-test("a text of several lines is one text", () => {
-  assert.equal(translate("Try:\n  ls | head   some\n\nmore"), "해 보기:\n  ls | head   몇 줄\n\nmore");
+test("a message that contains another one is translated whole", () => {
+  const [short, long] = [{ key: "short", params: {}, text: "is missing" }, missing("grep")];
+  assert.equal(translate(long.text, [short, long]), "grep: 지원하지 않아요. 대신: 더 간단한 패턴");
+});
+
+test("a message with an unknown key stays in English", () => {
+  assert.equal(translate("new text", [{ key: "new", params: {}, text: "new text" }]), "new text");
 });

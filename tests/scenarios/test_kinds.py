@@ -15,7 +15,7 @@ TEXT = (Path(__file__).parent / FILE).read_text()
 OBJECTS = {each["kind"]: each for each in yaml.safe_load_all(TEXT)}
 BY_MACHINES = {"Binding", "ComponentStatus", "Node"}
 """Kinds of which nobody writes an object."""
-KEPT_ONLY = "is stored and given back, but ClusterLab does not simulate a"
+KEPT_ONLY = "but doesn't simulate"
 
 
 @pytest.fixture(scope="module")
@@ -39,7 +39,8 @@ def test_a_kind_is_taken_and_says_if_nothing_comes_of_it(kind, made):
 
     lines = said.splitlines()
     assert f"{name} created" in lines
-    assert any(line.startswith(f"Note: {name} {KEPT_ONLY}") for line in lines) != info.simulated
+    note = f"Note: ClusterLab stores {name} {KEPT_ONLY}"
+    assert any(line.startswith(note) for line in lines) != info.simulated
     where = f"-n {meta.get('namespace', 'default')}"
     for line in (f"get {name} {where} -o name", f"describe {name} {where}"):
         came = typed(lab, f"kubectl {line}")

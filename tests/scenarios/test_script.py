@@ -39,10 +39,10 @@ def a_script(folder: Path, text: str) -> Path:
         ("wait 5s\nwait soon", 2, "soon is no duration"),
         ("wait 5s\n\nkubectl gte pods", 3, 'unknown command "gte" for "kubectl"'),
         ("kubectl get pods --foo", 1, "unknown flag: --foo"),
-        ("power-off", 1, "power-off takes 1 word, not 0"),
+        ("power-off", 1, "power-off: wrong number of arguments"),
         ("power-off worker-9", 1, "There is no machine called worker-9"),
         ("power-off worker-3\npower-off worker-3", 2, "worker-3 is already off"),
-        ("load fast http://shop.local/", 1, "is no rate"),
+        ("load fast http://shop.local/", 1, "is not a request rate"),
         ("request ftp://shop.local/", 1, 'Protocol "ftp" not supported'),
         ("kubectl apply -f nothing.yaml", 1, "there is no file nothing.yaml"),
         ("kubectl apply -f - <<EOF\nkind: Pod", 1, "EOF is missing"),
@@ -135,8 +135,8 @@ def test_what_is_real_and_not_simulated_is_said_and_the_rest_is_played(tmp_path)
 
     assert ended.returncode == 0
     said = [line for line in ended.stdout.splitlines() if not line.startswith("$")]
-    assert said[0] == "kubectl alpha: real, not simulated here"
-    assert said[1].startswith("python3 is a real command")
+    assert said[0] == "kubectl alpha is not simulated in ClusterLab."
+    assert said[1].startswith("python3 is not available in this terminal")
     assert said[2:] == ["namespace/default"]
 
 

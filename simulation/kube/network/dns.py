@@ -8,6 +8,7 @@ Kubernetes (kubernetes/dns, schema 1.1.0) and pkg/kubelet/network/dns/dns.go.
 
 import re
 
+from simulation.kernel.messages import Text
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.network import sites
@@ -62,7 +63,7 @@ class Lookup(Record):
     server: str = ""
     """The CoreDNS pod that answered, namespace/name."""
     took_ms: Duration = 0
-    why: str = ""
+    why: Text = ""
     """Why nobody answered, if a NetworkPolicy drops the question."""
     asked: str = NAMESERVER
     """The name server that the question was sent to."""

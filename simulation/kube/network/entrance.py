@@ -4,10 +4,11 @@ from collections.abc import Callable, Mapping
 
 import msgspec
 
+from simulation.kernel.messages import Text, phrase
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods
 from simulation.kube.network.flows import GIVES_UP_AFTER, ROUND_TRIPS
-from simulation.kube.network.hops import HTTPS_PORT, NO_TLS, Hop, Request, Trace
+from simulation.kube.network.hops import HTTPS_PORT, NO_TLS, OUTSIDE, Hop, Request, Trace
 from simulation.kube.network.knowledge import tables_known
 from simulation.kube.network.tables import Tables
 from simulation.kube.network.throttles import refusal
@@ -48,22 +49,22 @@ def by_ingress(cluster: NetworkCluster, request: Request, ask: Ask) -> Trace:
         pod for key, pod in ingress_pods(cluster) if cluster.traffic.state.rotation.get(key)
     ]
     if not controllers:
-        return Trace(0, "", GIVES_UP_AFTER, (Hop(0, INTERNET, "no ingress controller answers"),))
+        return Trace(0, "", GIVES_UP_AFTER, (Hop(0, OUTSIDE, phrase("hop-no-controller")),))
     controller = cluster.dice.pick(controllers, "request", *_key(cluster, request))
     machine, name = controller.spec.node_name, controller.metadata.name
-    hops = [Hop(0, INTERNET, f"{host}{path}")]
+    hops = [Hop(0, OUTSIDE, f"{host}{path}")]
     if not cluster.is_up(machine) or not cluster.links.both_ways(INTERNET, machine):
-        return Trace(0, "", GIVES_UP_AFTER, (*hops, Hop(0, machine, "does not answer")))
+        return Trace(0, "", GIVES_UP_AFTER, (*hops, Hop(0, machine, phrase("hop-no-response"))))
     spent = 1 + ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, machine)
-    hops.append(Hop(spent, name, f"on {machine}"))
+    hops.append(Hop(spent, name, phrase("hop-on-node", node=machine)))
     spent += 1
     tables = tables_known(cluster, machine)
     is_tls_port = request.port == HTTPS_PORT
     if request.protocol == HTTPS and not is_tls_port:
-        hops.append(Hop(spent, name, "speaks plain HTTP on this port"))
+        hops.append(Hop(spent, name, phrase("hop-http-only")))
         return Trace(0, "", spent, tuple(hops), NO_TLS)
     if request.protocol == HTTP and is_tls_port:
-        hops.append(Hop(spent, name, "got plain HTTP on its HTTPS port"))
+        hops.append(Hop(spent, name, phrase("hop-https-only")))
         return Trace(BAD_REQUEST, "", spent, tuple(hops))
     certificate = None
     if request.protocol == HTTPS:
@@ -98,11 +99,11 @@ def shown(tables: Tables, host: str) -> Certificate:
     return tables.certificates[named] if named else FAKE
 
 
-def _told(certificate: Certificate) -> str:
+def _told(certificate: Certificate) -> Text:
     if certificate.secret:
-        return f"shows the certificate of Secret {certificate.secret}"
-    why = certificate.why or "no Ingress has a TLS section for this host"
-    return f"shows its own fake certificate: {why}"
+        return phrase("hop-certificate", secret=certificate.secret)
+    why = certificate.why or phrase("tls-no-section")
+    return phrase("hop-fake-certificate", cause=why)
 
 
 def permission(

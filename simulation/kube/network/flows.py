@@ -6,6 +6,7 @@ are slow make answers late; a client gives up after three seconds. What comes ou
 what went in.
 """
 
+from simulation.kernel.messages import Text
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.limits import TRIES_MAX
@@ -46,7 +47,7 @@ class Target(Record):
     """How much later its answers come because of the cables on the way."""
     weight: int = 1
     """Its part of the requests, beside the other endpoints' weights."""
-    why: str = ""
+    why: Text = ""
     """Why it is silent, if a NetworkPolicy drops what is sent to it."""
     port: int = 0
 

@@ -1,5 +1,6 @@
 """A request, and the stations that it passed."""
 
+from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.records import Record
 from simulation.kube.rules.ingress.certificates import Certificate
 
@@ -15,12 +16,19 @@ NOTHING, A_NOTE, A_MARK = range(3)
 """What a request leaves behind: nothing, a note that a lab forgets when it moves, or a part of its history."""
 
 
+OUTSIDE, LOAD_BALANCER = phrase("place-internet"), phrase("place-balancer")
+
+
 class Hop(Record):
     """One station of a request, and what happened there."""
 
     at_ms: int
-    place: str
-    event: str
+    place: Text
+    event: Text
+
+    def line(self) -> str:
+        """Return the hop as `request` and `curl -v` print it."""
+        return message("trace-hop", at=f"{self.at_ms:>5}", place=self.place, event=self.event)
 
 
 class Trace(Record):

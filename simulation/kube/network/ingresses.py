@@ -10,6 +10,7 @@ import binascii
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.service import Ingress, IngressBackend, IngressClass
@@ -172,23 +173,23 @@ def _certificate(view: View, ingress: Ingress, host: str) -> Certificate:
         found = certificate_of(view, f"{namespace}/{each.secret_name}", host)
         if found.secret:
             return found
-    return replace(FAKE, why=f"Ingress {name_of(ingress)} names no Secret for {host}")
+    return replace(FAKE, why=phrase("tls-no-secret-name", ingress=name_of(ingress), host=host))
 
 
 def certificate_of(view: View, key: str, host: str) -> Certificate:
     """Return the certificate that a Secret has for a host, or the controller's own and why it is shown."""
     secret = view.get(Secret, key)
     if secret is None:
-        return replace(FAKE, why=f"Secret {key} does not exist")
+        return replace(FAKE, why=phrase("tls-no-secret", secret=key))
     files = [_text(secret.data.get(name, "")) for name in ("tls.crt", "tls.key")]
     if not all(files):
-        return replace(FAKE, why=f"Secret {key} has no tls.crt or no tls.key")
+        return replace(FAKE, why=phrase("tls-incomplete-secret", secret=key))
     try:
         certificate = pair_of(*files, key)
     except Unreadable as problem:
         return replace(FAKE, why=f"Secret {key}: {problem}")
     if not is_for(certificate, host):
-        return replace(FAKE, why=f"the certificate of Secret {key} is not for {host}")
+        return replace(FAKE, why=phrase("tls-wrong-host", secret=key, host=host))
     return certificate
 
 

@@ -3,6 +3,7 @@
 All agents go by the newest policies, also on a node that is cut off from the API servers.
 """
 
+from simulation.kernel.messages import Text
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.objects.config import Namespace, Unsimulated
 from simulation.kube.objects.pod import Pod
@@ -54,15 +55,15 @@ class Guard:
         """The address from which the packets come."""
         return self._end().address
 
-    def to_pod(self, pod: Pod, port: int, protocol: str = TCP) -> str:
+    def to_pod(self, pod: Pod, port: int, protocol: str = TCP) -> Text:
         """Return why packets to a pod's port are dropped, an empty text if they are not."""
         return self._to(end_of(self._cluster, pod), port, protocol) if self._policies else ""
 
-    def to_address(self, address: str, node: str, port: int, protocol: str = TCP) -> str:
+    def to_address(self, address: str, node: str, port: int, protocol: str = TCP) -> Text:
         """Return why packets to something that is no pod are dropped, an empty text if they are not."""
         return self._to(End(address, node), port, protocol) if self._policies else ""
 
-    def _to(self, receiver: End, port: int, protocol: str) -> str:
+    def _to(self, receiver: End, port: int, protocol: str) -> Text:
         return in_the_way(self._policies, self._sender, receiver, Wanted(port, protocol))
 
 

@@ -4,6 +4,7 @@ Their addresses are from a block that RFC 5737 keeps for examples. They answer b
 stand-in, and to `ping`.
 """
 
+from simulation.kernel.messages import phrase
 from simulation.kube.network.hops import REFUSED, Hop, Trace
 from simulation.kube.network.resolver import PUBLIC_SERVERS
 
@@ -32,8 +33,8 @@ def is_site(address: str) -> bool:
 def answer(host: str, address: str, port: int, hops: tuple[Hop, ...], spent: int) -> Trace:
     """Return what a site says."""
     if port not in WEB_PORTS or address in PUBLIC_SERVERS:
-        return Trace(0, "", spent, (*hops, Hop(spent, host, "connection refused")), REFUSED)
+        return Trace(0, "", spent, (*hops, Hop(spent, host, phrase("hop-refused"))), REFUSED)
     page = f"<html><head><title>{host}</title></head></html>\n"
     headers = {"Content-Type": "text/html"}
-    told = (*hops, Hop(spent, host, "answered: a site outside of the lab"))
+    told = (*hops, Hop(spent, host, phrase("hop-external-site")))
     return Trace(200, "", spent, told, headers=headers, body=page, address=address)

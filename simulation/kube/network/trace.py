@@ -9,6 +9,7 @@ import re
 
 import msgspec
 
+from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.network import dns, proxy_pages, sites
@@ -18,7 +19,9 @@ from simulation.kube.network.entrance import by_ingress
 from simulation.kube.network.flows import ANSWERS, GIVES_UP_AFTER, ROUND_TRIPS, SILENT
 from simulation.kube.network.hops import (
     EMPTY,
+    LOAD_BALANCER,
     NO_NAME,
+    OUTSIDE,
     REFUSED,
     Hop,
     Request,
@@ -72,7 +75,7 @@ def from_outside(cluster: NetworkCluster, request: Request) -> Trace:
         return _not_from_outside(request.host)
     machine = _machine_at(cluster, request.host)
     if machine and (request.port not in INGRESS_PORTS or _is_taken(cluster, machine, request)):
-        hops = [Hop(0, INTERNET, f"{request.host}:{request.port}{request.path}")]
+        hops = [Hop(0, OUTSIDE, f"{request.host}:{request.port}{request.path}")]
         sender = _Sender(INTERNET, Guard(cluster, INTERNET))
         done = _at_machine(cluster, sender, machine, request, hops, 0)
         return read(cluster, done, request.path, request.method)
@@ -80,9 +83,9 @@ def from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     if found and sites.is_site(found[0]):
         return sites.answer(request.host, found[0], request.port, (), LOOPED_TIME)
     if not machine and _is_address(request.host) and request.host != BALANCER_ADDRESS:
-        return _no_answer([], INTERNET, f"no route leads to {request.host}", 0)
+        return _no_answer([], OUTSIDE, phrase("hop-no-route", host=request.host), 0)
     if request.port not in INGRESS_PORTS:
-        refused = Hop(1, "balancer", f"does not listen on port {request.port}: connection refused")
+        refused = Hop(1, LOAD_BALANCER, phrase("hop-not-listening", port=request.port))
         return Trace(0, "", 1, (refused,), REFUSED)
     return by_ingress(cluster, request, from_pod)
 
@@ -103,17 +106,17 @@ def _is_inside(host: str) -> bool:
 
 def _not_from_outside(host: str) -> Trace:
     if _is_address(host):
-        hops = [Hop(0, INTERNET, f"{host} is an address inside the cluster: no route leads there")]
-        return Trace(0, "", GIVES_UP_AFTER, (*hops, Hop(GIVES_UP_AFTER, INTERNET, "gave up")))
-    hop = Hop(
-        0, INTERNET, f"{host} is a name inside the cluster: name servers outside do not know it"
-    )
+        hops = [Hop(0, OUTSIDE, phrase("hop-internal-address", host=host))]
+        return Trace(
+            0, "", GIVES_UP_AFTER, (*hops, Hop(GIVES_UP_AFTER, OUTSIDE, phrase("hop-timed-out")))
+        )
+    hop = Hop(0, OUTSIDE, phrase("hop-internal-name", host=host))
     return Trace(0, "", 1, (hop,), NO_NAME)
 
 
 def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
     """Follow one request that a pod sends: its name, its address, and who answers there."""
-    hops = [Hop(0, pod.metadata.name, f"on {pod.spec.node_name}")]
+    hops = [Hop(0, pod.metadata.name, phrase("hop-on-node", node=pod.spec.node_name))]
     machine = cluster.machines[pod.spec.node_name]
     if _is_itself(pod, own_ip(machine, pod.metadata.uid), request.host):
         return read(
@@ -133,7 +136,7 @@ def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
             hops.append(Hop(spent, server, status))
             return Trace(0, "", spent, tuple(hops), NO_NAME)
         address = cluster.dice.pick(found.addresses, "dns answer", found.name, cluster.now)
-        hops.append(Hop(spent, server, f"{found.name} is {address}"))
+        hops.append(Hop(spent, server, phrase("hop-resolved", name=found.name, address=address)))
     sender = _Sender(pod.spec.node_name, Guard(cluster, pod), pod.metadata.uid)
     if address == BALANCER_ADDRESS:
         why = sender.guard.to_address(address, INTERNET, request.port)
@@ -156,7 +159,8 @@ def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
 def by_kubelet(cluster: NetworkCluster, pod: Pod, port: int, path: str, first: Hop) -> Trace:
     """Follow a request that the pod's kubelet hands to the pod's own 127.0.0.1."""
     machine = cluster.machines[pod.spec.node_name]
-    hops = [first, Hop(1, f"kubelet on {machine.name}", f"opens 127.0.0.1:{port} in the pod")]
+    kubelet = phrase("place-process", process="kubelet", node=machine.name)
+    hops = [first, Hop(1, kubelet, phrase("hop-kubelet-connects", port=port))]
     done = _looped(cluster, machine, pod, port, hops)
     return read(cluster, done, path) if done.code else replace(done, trouble=EMPTY)
 
@@ -185,9 +189,9 @@ def _looped(
     if pod.spec.host_network:
         return _on_machine(cluster, machine.name, port, hops, 0, is_loopback=True)
     if not is_serving(machine, pod.metadata.uid, cluster.now, port):
-        hops.append(Hop(0, name, "connection refused"))
+        hops.append(Hop(0, name, phrase("hop-refused")))
         return Trace(0, "", 0, tuple(hops), REFUSED)
-    hops.append(Hop(1, name, "answered"))
+    hops.append(Hop(1, name, phrase("hop-responded")))
     return Trace(_status_of(cluster, key, port), key, LOOPED_TIME, tuple(hops), port=port)
 
 
@@ -214,7 +218,12 @@ def _connected(
     by_tcp = (each for each in front.ports if each.protocol == TCP)
     port = next((each for each in by_tcp if each.number == request.port), None)
     if port is None:
-        return _no_answer(hops, f"service {service}", f"has no port {request.port}", spent)
+        return _no_answer(
+            hops,
+            phrase("place-service", name=service),
+            phrase("hop-no-port", port=request.port),
+            spent,
+        )
     name = f"{service}:{request.port}"
     keeps = front.sticks_for if front.is_sticky else 0
     return _proxied(cluster, node, sender, name, port.backends, request, hops, spent, keeps)
@@ -227,7 +236,7 @@ def _elsewhere(
     name = request.header or request.host
     why = sender.guard.to_address(request.host, INTERNET, request.port)
     if why or not cluster.links.both_ways(sender.place, INTERNET):
-        return _no_answer(hops, name, why or "does not answer", spent)
+        return _no_answer(hops, name, why or phrase("hop-no-response"), spent)
     return sites.answer(name, request.host, request.port, tuple(hops), spent + ANSWER_TIME)
 
 
@@ -253,10 +262,10 @@ def _at_machine(
     if why:
         return _no_answer(hops, place, why, spent)
     if not cluster.is_up(machine) or not cluster.links.both_ways(sender.place, machine):
-        return _no_answer(hops, place, "does not answer", spent)
+        return _no_answer(hops, place, phrase("hop-no-response"), spent)
     spent += ROUND_TRIPS * cluster.links.round_trip_lag(sender.place, machine)
     if spent >= GIVES_UP_AFTER:
-        return _no_answer(hops, place, "answers too late", 0)
+        return _no_answer(hops, place, phrase("hop-too-slow"), 0)
     known = services_known(cluster, machine)
     at = known.on_nodes(request.port)
     if at is None and known.outward(request.host, request.port) is not None:
@@ -264,15 +273,17 @@ def _at_machine(
     if at is None:
         behind = _host_port(cluster, machine, request.port)
         if behind is not None:
-            hops.append(Hop(spent, place, f"host port of pod {behind.pod}"))
+            hops.append(Hop(spent, place, phrase("hop-host-port", pod=behind.pod)))
             return _answered(cluster, machine, sender, behind, hops, spent)
         return _on_machine(cluster, machine, request.port, hops, spent)
     service, port = at
-    hops.append(Hop(spent, place, f"node port of service {service}"))
+    hops.append(Hop(spent, place, phrase("hop-node-port", service=service)))
     backends = port.inner if sender.place == machine else port.backends
     if port.has_endpoints and not backends:
-        text = f"service {service} has no endpoint on this node: dropped"
-        return _no_answer(hops, f"kube-proxy on {machine}", text, spent)
+        text = phrase("hop-no-local-endpoints", service=service)
+        return _no_answer(
+            hops, phrase("place-process", process="kube-proxy", node=machine), text, spent
+        )
     name = f"{service}:{port.port}"
     # The machine puts its own address in place of the client's, but for externalTrafficPolicy Local.
     seen = sender.place if port.shows_client else machine
@@ -309,9 +320,9 @@ def _proxied(
 
     keeps: for how long a client stays with one of them by sessionAffinity ClientIP; 0 if it does not.
     """
-    place = f"kube-proxy on {node}"
+    place = phrase("place-process", process="kube-proxy", node=node)
     if not backends:
-        text = f"service {service.rpartition(':')[0]} has no endpoint: rejected"
+        text = phrase("hop-no-endpoints", service=service.rpartition(":")[0])
         hops.append(Hop(spent, place, text))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
     if keeps:
@@ -320,7 +331,13 @@ def _proxied(
         key = (sender.pod or sender.place, request.host, request.port, cluster.now)
         again = (request.connection,) if request.connection else ()
         backend = cluster.dice.pick(backends, "kube-proxy", *key, *again)
-    hops.append(Hop(spent, place, f"{service} is {backend.ip}:{backend.port}"))
+    hops.append(
+        Hop(
+            spent,
+            place,
+            phrase("hop-forwarded", service=service, address=f"{backend.ip}:{backend.port}"),
+        )
+    )
     return _answered(cluster, node, sender, backend, hops, spent)
 
 
@@ -359,20 +376,20 @@ def _answered(
         if why:
             return _no_answer(hops, server, why, spent)
         if not cluster.is_up(server) or not cluster.links.both_ways(node, server):
-            return _no_answer(hops, server, "does not answer", spent)
+            return _no_answer(hops, server, phrase("hop-no-response"), spent)
         return _on_machine(cluster, server, backend.port, hops, spent)
     key = backend.pod or pod_at(cluster, backend.ip)
     name = key.rpartition("/")[2] or backend.ip
     target = target_of(cluster, node, key, backend.ip, backend.port, sender.guard)
     if target.state == SILENT:
-        return _no_answer(hops, name, target.why or "does not answer", spent)
+        return _no_answer(hops, name, target.why or phrase("hop-no-response"), spent)
     if target.state != ANSWERS:
-        hops.append(Hop(spent + 1, name, "connection refused"))
+        hops.append(Hop(spent + 1, name, phrase("hop-refused")))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
     spent += target.late_ms
     if spent >= GIVES_UP_AFTER:
-        return _no_answer(hops, name, "answers too late", 0)
-    hops.append(Hop(spent + 5, name, "answered"))
+        return _no_answer(hops, name, phrase("hop-too-slow"), 0)
+    hops.append(Hop(spent + 5, name, phrase("hop-responded")))
     code, client = _status_of(cluster, key, backend.port), sender.guard.address
     return Trace(code, key, spent + ANSWER_TIME, tuple(hops), port=backend.port, client=client)
 
@@ -404,16 +421,16 @@ def _on_machine(
     if server is not None and server.alive and port == API_PORT:
         # A client without a token may read nothing there.
         place = f"kube-apiserver-{machine}"
-        hops.append(Hop(spent + 3, place, "answered: forbidden without a token"))
+        hops.append(Hop(spent + 3, place, phrase("hop-forbidden")))
         return Trace(403, f"kube-system/{place}", spent + ANSWER_TIME, tuple(hops))
     there = cluster.machines[machine]
     key = listener(there, there.address, port, cluster.now) or proxy_pages.listener(
         cluster, machine, port, is_loopback
     )
     if not key:
-        hops.append(Hop(spent + 1, machine, "connection refused"))
+        hops.append(Hop(spent + 1, machine, phrase("hop-refused")))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
-    hops.append(Hop(spent + 5, key.rpartition("/")[2], "answered"))
+    hops.append(Hop(spent + 5, key.rpartition("/")[2], phrase("hop-responded")))
     return Trace(200, key, spent + ANSWER_TIME, tuple(hops), port=port)
 
 
@@ -423,9 +440,9 @@ def _machine_at(cluster: NetworkCluster, address: str) -> str:
     return next(named, "")
 
 
-def _no_answer(hops: list[Hop], place: str, event: str, spent: Duration) -> Trace:
+def _no_answer(hops: list[Hop], place: Text, event: Text, spent: Duration) -> Trace:
     hops.append(Hop(spent, place, event))
-    hops.append(Hop(spent + GIVES_UP_AFTER, "client", "gave up"))
+    hops.append(Hop(spent + GIVES_UP_AFTER, phrase("place-client"), phrase("hop-timed-out")))
     return Trace(0, "", spent + GIVES_UP_AFTER, tuple(hops))
 
 

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
 from simulation.kube.limits import TRIES_MAX
 from simulation.kube.network.cluster import NetworkCluster
@@ -16,7 +17,7 @@ from simulation.kube.network.flows import (
     SILENT,
     Target,
 )
-from simulation.kube.network.hops import Hop, Trace
+from simulation.kube.network.hops import OUTSIDE, Hop, Trace
 from simulation.kube.network.pages import read
 from simulation.kube.network.tables import Tables
 from simulation.kube.network.upstream_targets import targets_of
@@ -33,7 +34,6 @@ from simulation.kube.rules.ingress.requests import (
     hash_key,
     is_chosen,
 )
-from simulation.machines.cables import INTERNET
 
 replace = msgspec.structs.replace
 
@@ -68,7 +68,8 @@ def served(visit: Visit, hops: list[Hop], spent: Duration) -> Trace:
     rule = judged.rule
     assert rule is not None, f"{asked.host}{asked.path} is led nowhere"
     if judged.path != asked.path:
-        hops.append(Hop(spent, name, f"Ingress {rule.ingress} makes {judged.path} of {asked.path}"))
+        event = phrase("hop-rewrite", ingress=rule.ingress, path=asked.path, target=judged.path)
+        hops.append(Hop(spent, name, event))
     done = _asked(visit, _backend(visit, hops, spent), judged.path, hops, spent)
     if done.code in rule.options.replaced:
         done = _replaced(visit, done)
@@ -92,10 +93,10 @@ def _backend(visit: Visit, hops: list[Hop], spent: Duration) -> str:
     canary = rule.canary if rule.canary and tables.peers.get(rule.canary.backend) else None
     if canary is not None and is_chosen(canary, visit.asked, _roll(visit)):
         backend = canary.backend
-        hops.append(Hop(spent, name, f"Ingress {canary.ingress} is the canary"))
+        hops.append(Hop(spent, name, phrase("hop-canary", ingress=canary.ingress)))
     if not tables.peers.get(backend) and rule.options.default_backend:
         backend = rule.options.default_backend
-        hops.append(Hop(spent, name, "asks the default backend, for there is no endpoint"))
+        hops.append(Hop(spent, name, phrase("hop-default-backend")))
     return backend
 
 
@@ -112,7 +113,8 @@ def _asked(visit: Visit, backend: str, path: str, hops: list[Hop], spent: Durati
     assert rule is not None, f"{visit.asked.host}{visit.asked.path} is led nowhere"
     options = rule.options
     targets = targets_of(cluster, visit.controller, visit.tables, backend)
-    hops.append(Hop(spent, f"service {backend.partition(':')[0]}", f"{len(targets)} endpoints"))
+    service = phrase("place-service", name=backend.partition(":")[0])
+    hops.append(Hop(spent, service, phrase("hop-endpoints", n=len(targets))))
     if not targets:
         return Trace(UNAVAILABLE, "", spent, tuple(hops))
     first = cluster.dice.below(len(targets), "endpoint", *visit.key)
@@ -160,7 +162,7 @@ def _replaced(visit: Visit, done: Trace) -> Trace:
     rule, hops = visit.judged.rule, [*done.hops]
     backend = rule.options.default_backend if rule is not None else ""
     name = visit.controller.metadata.name
-    hops.append(Hop(done.duration_ms, name, f"asks the default backend, for it got {done.code}"))
+    hops.append(Hop(done.duration_ms, name, phrase("hop-error-backend", code=done.code)))
     if not backend:
         # The controller's own default backend knows no other answer.
         return Trace(NO_LOCATION, "", done.duration_ms, tuple(hops))
@@ -183,16 +185,21 @@ def _tried(order: list[Target], options: Options, hops: list[Hop], spent: Durati
             spent += target.late_ms
             if spent >= GIVES_UP_AFTER:
                 break
-            hops.append(Hop(spent + 5, target.pod, "answered"))
+            hops.append(Hop(spent + 5, target.pod, phrase("hop-responded")))
             return Trace(200, target.pod, spent + ANSWER_TIME, tuple(hops), port=target.port)
         silent = target.state == SILENT
-        event = "connect timeout" if silent else "read timeout" if is_late else "connection refused"
-        event += f": {target.why}" if target.why else ""
+        event = phrase(
+            "hop-connect-timeout" if silent else "hop-read-timeout" if is_late else "hop-refused"
+        )
+        if target.why:
+            event = phrase("hop-because", event=event, cause=target.why)
         hops.append(Hop(spent, target.pod, event))
         spent += connect_timeout if silent else read_timeout if is_late else 1
         has_waited = has_waited or silent or is_late
         if spent >= GIVES_UP_AFTER:
             break
     if spent >= GIVES_UP_AFTER:
-        return Trace(0, "", GIVES_UP_AFTER, (*hops, Hop(GIVES_UP_AFTER, INTERNET, "gave up")))
+        return Trace(
+            0, "", GIVES_UP_AFTER, (*hops, Hop(GIVES_UP_AFTER, OUTSIDE, phrase("hop-timed-out")))
+        )
     return Trace(GATEWAY_TIMEOUT if has_waited else BAD_GATEWAY, "", spent, tuple(hops))

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from ipaddress import ip_address, ip_network
 from typing import Any
 
+from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
 from simulation.kube.rules.pods import matches
@@ -49,7 +50,7 @@ class Wanted(Record):
     protocol: str = TCP
 
 
-def in_the_way(policies: Iterable[Policy], sender: End, receiver: End, wanted: Wanted) -> str:
+def in_the_way(policies: Iterable[Policy], sender: End, receiver: End, wanted: Wanted) -> Text:
     """Return why a connection is dropped, an empty text if it is not.
 
     1. The sender's policies of type Egress have to allow the receiver.
@@ -66,8 +67,8 @@ def in_the_way(policies: Iterable[Policy], sender: End, receiver: End, wanted: W
         chosen = [each for each in policies if isolates(each, pod, direction)]
         if chosen and not any(_allows(each, direction, other, receiver, wanted) for each in chosen):
             names = ", ".join(f"{each.namespace}/{each.name}" for each in chosen)
-            way = "out of" if direction == EGRESS else "into"
-            return f"dropped: no {direction.lower()} rule of NetworkPolicy {names} lets it {way} {pod.name}"
+            key = "hop-egress-denied" if direction == EGRESS else "hop-ingress-denied"
+            return phrase(key, policies=names, pod=pod.name)
     return ""
 
 

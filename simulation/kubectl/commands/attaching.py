@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from simulation.kernel.dice import Dice
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.kubelet import kubelet
 from simulation.kube.kubelet.logs import answer_of, log_of
@@ -82,8 +83,12 @@ def _refuse_within(session: Session, call: Call, container: Container) -> None:
     program = program_of(replace(container, rest={"stdin": True}), Dice(0))
     if session.parent and program.is_shell:
         raise not_here(
-            f"kubectl {call.verb} -it with a shell to type into, within a longer line",
-            f"it on a line of its own, or kubectl {call.verb} -it … -- wget -qO- http://web",
+            phrase("in-longer-line", command=f"kubectl {call.verb} -it"),
+            phrase(
+                "either",
+                first=phrase("own-line", command=f"kubectl {call.verb} -it"),
+                second=f"kubectl {call.verb} -it … -- wget -qO- http://web",
+            ),
         )
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from simulation.docker import client, files
 from simulation.docker.grammar import DockerError
+from simulation.kernel.messages import Text, phrase
 from simulation.kubectl.grammar.errors import CommandError, Mistyped
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.curl import options_of as client_options
@@ -36,20 +37,12 @@ def writes_file(words: list[str]) -> bool:
     return line is not None and files.writes(line)
 
 
-INSTEAD = {
-    "docker-compose": "docker run for each container", "podman": "docker", "ssh": "docker -c SERVER ps",
+INSTEAD: dict[str, Text] = {
+    "docker-compose": phrase("run-each"), "podman": "docker", "ssh": "docker -c SERVER ps",
     "systemctl": "docker restart CONTAINER", "top": "docker stats", "free": "docker stats",
-    "vi": "nano FILE", "cd": "the files here",
+    "vi": "nano FILE", "cd": "ls",
 }  # fmt: skip
 """What comes near, in a lab without Kubernetes, to commands that are real and not here."""
-HELP = """docker      run, ps, logs, stop, rm, build, images, push and more; docker --help lists them
-            docker -c server-b ps asks another server, docker context use server-b goes there
-curl        asks for a page: curl localhost:8080, curl server-b:8080, curl http://shop.local/
-ls, cat     show the files for docker build; nano FILE opens one in the editor
-sed         changes one: sed -i 's/old/new/' FILE
-power-off   and power-on, cut, heal, load, add-vm, remove-vm, fill: help NAME says how each is written
-| grep      filters what a command prints, as head, tail, wc, sort and uniq do
-"""
 
 
 def read(world: "World", words: list[str]) -> Output:

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.manifests.reading import Document, Unreadable, documents
 from simulation.kube.objects.kinds import AnyObject
@@ -39,7 +40,8 @@ def written(session: Session) -> list[Document]:
     """Return what the page's editor gave back; raise CommandError if there is none."""
     if not session.files:
         raise not_here(
-            "kubectl edit without the page's editor", "kubectl patch or kubectl apply -f FILE"
+            phrase("edit-without-editor"),
+            phrase("either", first="kubectl patch", second="kubectl apply -f FILE"),
         )
     texts = [session.files[name] for name in sorted(session.files)]
     try:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kube.rules import signing
 from simulation.kubectl.commands.session import STDERR, HomeState, Session
 from simulation.kubectl.grammar.errors import BALANCER, CommandError, Mistyped, refused, usage_of
@@ -330,7 +331,8 @@ def _set_entry(config: Json, call: Call) -> str:
     (name,), part = _only(call), "clusters" if call.verb == "config set-cluster" else "users"
     if any(flag.startswith(("auth-provider", "exec-")) for flag in call.flags):
         raise not_here(
-            "kubectl config set-credentials with a plugin", "--token or --username and --password"
+            phrase("credential-plugin"),
+            phrase("either", first="--token", second="--username --password"),
         )
     held = dict(entry(config, part, name) or {})
     for flag in call.flags:

@@ -1,5 +1,6 @@
 """`--subresource`: what kubectl shows and changes of an object is a part of it, such as its scale."""
 
+from simulation.kernel.messages import Text, phrase
 from simulation.kube.api.manifests.reading import Document
 from simulation.kube.api.subresources import SCALE, STATUS, part_of
 from simulation.kube.objects.config import Unsimulated
@@ -13,8 +14,8 @@ from simulation.kubectl.output.forms import Found
 
 OF_SCALES = KindInfo("Scale", "autoscaling", "v1", "scales", "scale", (), True, (), Unsimulated)
 """What messages call it: "scale.autoscaling/web"."""
-NOT_SIMULATED = {
-    "binding": "spec.nodeName in the manifest",
+NOT_SIMULATED: dict[str, Text] = {
+    "binding": phrase("manifest-field", field="spec.nodeName"),
     "ephemeralcontainers": "kubectl debug",
     "eviction": "kubectl drain NODE",
 }

@@ -6,6 +6,7 @@ With it a learner can ask as informers ask: a list with `resourceVersion=0` may 
 import json
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import not_simulated
 from simulation.kube.api.manifests.reading import value_of
 from simulation.kube.api.paths import answer, place_of
 from simulation.kube.network.hops import Request
@@ -87,6 +88,5 @@ def raw(world: "World", call: Call, server: str) -> Output | None:
         raise absent(world, RESOURCES[place.kind.kind], place.namespace, place.name)
     is_there = world.aggregated(path) is not None
     if answered.code == 404 and not is_there and path.strip("/").split("/")[0] in ROOTS:
-        told = f"kubectl get --raw {path}: real, not simulated here, try: /api/v1/nodes"
-        raise CommandError(told)
+        raise CommandError(not_simulated(f"kubectl get --raw {path}", "/api/v1/nodes"))
     raise CommandError(refusal_text(answered))

@@ -7,6 +7,7 @@ with the pod that it names, is said as kubectl says it; only then comes what to 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import message
 from simulation.kube.api.reads import get
 from simulation.kube.kubelet.reaching import exec_error
 from simulation.kube.objects.kinds import key_of
@@ -212,9 +213,7 @@ def completion(world: "World", call: Call) -> Output:
         raise usage_of("Too many arguments. Expected only the shell type.", "completion")
     if call.args[0] not in SHELLS:
         raise usage_of(f'Unsupported shell type "{call.args[0]}".', "completion")
-    return Output(
-        f"# {call.args[0]} completion for kubectl: in this terminal the Tab key has it already.\n"
-    )
+    return Output(message("completion-built-in", shell=call.args[0]) + "\n")
 
 
 def plugins(world: "World", call: Call) -> Output:

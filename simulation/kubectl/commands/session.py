@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from simulation.docker.invocation import Invocation
+from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
@@ -146,6 +147,8 @@ class Session(State):
     """Which one kubectl's context meant when it began, if that is not the usual one."""
     parent: str = ""
     """The session of the line that it belongs to."""
+    messages: list[Message] = []
+    """ClusterLab's own messages in its output, for the page to translate."""
 
     @property
     def typed(self) -> str:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.api.manifests.codec import Malformed, from_json
@@ -103,9 +104,7 @@ def sources(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
 
 def _missing(name: str) -> CommandError:
     if name.startswith(("http://", "https://")):
-        return not_here(
-            name, "paste the manifest into the editor, or one of https://k8s.io/examples/"
-        )
+        return not_here(phrase("download", url=name), phrase("paste-manifest"))
     if name == "-":
         return CommandError("error: no objects passed to apply")
     return CommandError(f'error: the path "{name}" does not exist')

@@ -67,7 +67,7 @@ def rollout_status(world: "World", session: Session, call: Call) -> None:
         if not isinstance(obj, Deployment | DaemonSet | StatefulSet):
             raise CommandError(f"error: no status viewer has been implemented for {resource.kind}")
         if not resource.simulated:
-            raise not_here(f"kubectl rollout status of a {resource.kind}", "kubectl get -o yaml")
+            raise not_here(f"kubectl rollout status {resource.kind.lower()}", "kubectl get -o yaml")
         session.aims.append(Aim(resource.kind, key_of(obj), obj.metadata.uid))
     whole_number(call.flag("revision", "0"), "--revision")
     session.goal = "rolled-out"

@@ -7,6 +7,7 @@ for every flag of every verb.
 A key names a flag for all verbs ("chunk-size"), or for one ("replace wait").
 """
 
+from simulation.kernel.messages import Text, phrase
 from simulation.kubectl.grammar.numbers import is_whole
 from simulation.kubectl.grammar.verbs import APPLY
 
@@ -93,7 +94,7 @@ HARMLESS: dict[str, str] = {
 }
 """Flags that may be ignored, and why."""
 
-ELSEWHERE: dict[str, str] = {
+ELSEWHERE: dict[str, Text] = {
     "certificate-authority": "",
     "client-certificate": "",
     "client-key": "",
@@ -116,7 +117,7 @@ ELSEWHERE: dict[str, str] = {
     "autoscale kustomize": "kubectl autoscale TYPE NAME --max=3",
     "autoscale recursive": "kubectl autoscale TYPE NAME --max=3",
     "delete raw": "kubectl delete TYPE NAME",
-    "create edit": "the page's editor, then kubectl create -f FILE",
+    "create edit": phrase("either", first=phrase("page-editor"), second="kubectl create -f FILE"),
     "delete interactive": "kubectl delete --dry-run=client",
     "diff prune": "",
     "edit filename": "kubectl edit TYPE NAME",
@@ -141,7 +142,7 @@ ELSEWHERE: dict[str, str] = {
     "top node show-swap": "",
     "top pod show-swap": "",
     "wait local": "",
-    "wait output": "kubectl wait without -o",
+    "wait output": phrase("without", command="kubectl wait", option="-o"),
 }
 """Flags that are real and not simulated, and what comes near."""
 
@@ -198,7 +199,7 @@ LOGGED_FROM = 6
 """From this level on kubectl logs its requests, which a learner would wait for in vain."""
 
 
-def refused(verb: str, flags: dict[str, tuple[str, ...]]) -> tuple[str, str] | None:
+def refused(verb: str, flags: dict[str, tuple[str, ...]]) -> tuple[str, Text] | None:
     """Return the first flag of a line that is not simulated and what comes near, or None."""
     if verb in ALWAYS_ELSEWHERE:
         return None

@@ -4,6 +4,7 @@ Says nothing about a cluster, so it is the same in every lab. The overview has t
 k8s.io/kubectl/pkg/util/templates, but for the one line that says what is not simulated.
 """
 
+from simulation.kernel.messages import message, not_simulated
 from simulation.kubectl.grammar.flag_words import told
 from simulation.kubectl.grammar.help_words import DOES, GROUPED, SORTS, TRY
 from simulation.kubectl.grammar.usage_lines import usage_of
@@ -20,32 +21,49 @@ EXAMPLES_SHOWN = 2
 NAME_MIN, NAME_GAP = 11, 3
 """The room for a name, and what follows it, as cobra and kubectl's templates have them."""
 
-TERMINAL = """\
-Three things to try:
-  kubectl get pods -o wide                    which pods there are, and on which machines
-  kubectl scale deployment web --replicas=8   ask for more, and see the cluster bring it about
-  power-off worker-3                          take a machine away, and see who notices, and when
 
-What there is:
-  kubectl, k       asks the cluster and changes it; kubectl help lists its commands
-  watch            shows again what changes: watch kubectl get pods
-  curl, request    ask as a user does: curl http://shop.local/; request shows each hop
-  etcdctl          asks etcd: etcdctl endpoint status -w table
-  ssh NODE         logs in to a machine: systemctl, journalctl, crictl, /etc/kubernetes/manifests
-  machines         power-off, power-on, shut-down, add-worker, remove-worker,
-                   add-control-plane, remove-control-plane
-  cables           cut, heal, delay, slow, loss, hold, release
-  disk, memory     slow-disk, fill-disk, leak
-  processes        kill-process, start-process, kill-container, provoke-split-vote
-  users            load, metric
-  clear            empties the terminal
-  |                filters what is printed: | grep WORD, | head, | jq, | wc -l
-                   or hands it on: | kubectl apply -f -, | xargs kubectl delete
-  ls, cat, vi      files here: kubectl run x --image=nginx --dry-run=client -o yaml > x.yaml
-  $NAME, $(…), &&  and loops, as in bash
+def terminal_help() -> str:
+    """Return what `help` prints in a Kubernetes lab."""
+    tools = ("kubectl", "watch", "curl", "etcdctl", "ssh", "clear")
+    rows = [
+        *(message(f"help-{row}") for row in ("start", "try-get", "try-scale", "try-power-off")),
+        "",
+        *(message(f"help-{row}") for row in ("tools", *tools)),
+        message("help-filters", commands="| grep WORD, | head, | jq, | wc -l"),
+        message("help-pipes", commands="| kubectl apply -f -, | xargs kubectl delete"),
+        message("help-files", commands="ls, cat, vi, kubectl get deploy web -o yaml > web.yaml"),
+        message("help-bash"),
+        "",
+        message("help-lab"),
+        message("help-power", commands="power-off, power-on, shut-down"),
+        message(
+            "help-nodes",
+            commands="add-worker, remove-worker, add-control-plane, remove-control-plane",
+        ),
+        message("help-network", commands="cut, heal, delay, slow, loss, hold, release"),
+        message("help-resources", commands="slow-disk, fill-disk, leak"),
+        message(
+            "help-processes",
+            commands="kill-process, start-process, kill-container, provoke-split-vote",
+        ),
+        message("help-traffic", commands="load, metric"),
+    ]
+    return "".join(f"{row}\n" for row in rows)
 
-"""
-"""What `help` prints in the terminal: a newcomer reads it first."""
+
+def docker_help() -> str:
+    """Return what `help` prints in a Docker lab."""
+    tools = ("docker", "docker-once", "docker-switch", "docker-curl", "docker-files", "docker-edit")
+    rows = [
+        *(message(f"help-{row}") for row in ("tools", *tools)),
+        message("help-filters", commands="| grep WORD, | head, | tail, | wc, | sort, | uniq"),
+        "",
+        message("help-lab"),
+        message("help-servers", commands="power-off, power-on, add-vm, remove-vm, fill"),
+        message("help-network", commands="cut, heal"),
+        message("help-traffic", commands="load"),
+    ]
+    return "".join(f"{row}\n" for row in rows)
 
 
 def overview() -> str:
@@ -57,7 +75,7 @@ def overview() -> str:
             "kubectl controls the Kubernetes cluster manager.\n",
             " Find more information at: https://kubernetes.io/docs/reference/kubectl/\n",
             *groups,
-            f"Real, not simulated here: {', '.join(ABSENT)}\n",
+            message("not-simulated-list", names=", ".join(ABSENT)) + "\n",
             "Usage:\n  kubectl [flags] [options]\n",
             'Use "kubectl <command> --help" for more information about a given command.',
             f"{OPTIONS}\n",
@@ -76,7 +94,7 @@ def page_of(verb: str, words: tuple[str, ...] = ()) -> str:
         return _page_of_sort(f"{verb} {words[0]}")
     parts = [f"{DOES[verb]}.\n"]
     if verb in ABSENT:
-        parts.append("Real, not simulated here.\n")
+        parts.append(not_simulated(f"kubectl {verb}") + "\n")
     inner = [each for each in VERBS if each.startswith(f"{verb} ")]
     examples = TRY.get(verb) or [tried for each in inner for tried in TRY.get(each, ())]
     if examples:

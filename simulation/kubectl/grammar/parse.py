@@ -6,6 +6,7 @@ kubectl's own parser (cobra and pflag).
 
 from functools import partial
 
+from simulation.kernel.messages import Text, not_simulated
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.durations import duration_trouble
 from simulation.kubectl.grammar.errors import CommandError, NotHere, usage, usage_of
@@ -248,10 +249,9 @@ def sort_of(call: Call, sorts: tuple[str, ...]) -> str:
     return sort
 
 
-def not_here(command: str, instead: str = "") -> CommandError:
+def not_here(command: Text, instead: Text = "") -> CommandError:
     """Return the answer to a command that is real, yet not simulated."""
-    hint = f", try: {instead}" if instead else ""
-    return NotHere(f"{command}: real, not simulated here{hint}")
+    return NotHere(not_simulated(command, instead))
 
 
 def _is_near(known: str, typed: str) -> bool:

@@ -4,6 +4,7 @@ import json
 import re
 from typing import Any
 
+from simulation.kernel.messages import message, phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.limits import PROGRAM_DEPTH_MAX
@@ -39,7 +40,7 @@ class Reader:
         """Read texts and actions up to a word that ends them."""
         self.depth += 1
         if self.depth > PROGRAM_DEPTH_MAX:
-            raise self.wrong("the template is too complicated for this terminal")
+            raise self.wrong(message("template-too-complex"))
         found: list[Node] = []
         while self.at < len(self.parts):
             is_action, text, begun = self.parts[self.at]
@@ -63,7 +64,7 @@ class Reader:
         if word in ("break", "continue"):
             return (word,)
         if word in ("define", "template", "block"):
-            raise not_here(f"{{{{{word}}}}} in a template", "the text itself")
+            raise not_here(phrase("in-template", action=f"{{{{{word}}}}}"), phrase("plain-text"))
         return ("print", _Action(text, self, begun).pipeline("command"))
 
     def block(self, word: str, text: str, begun: int) -> Node:

@@ -7,6 +7,7 @@ pipelines, variables, range, if, with and Go's own functions, and the two of kub
 import json
 from typing import Any
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     EXPLAINED_CHARACTERS_MAX,
@@ -25,7 +26,7 @@ class _Leaving(Exception):
 def rendered(template: str, value: Any) -> str:
     """Return what a template makes of a value; raise CommandError as kubectl does."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
-        raise CommandError("error: the template is too long")
+        raise CommandError(message("template-too-long"))
     writer = _Writer(value, template)
     try:
         writer.body(Reader(template).body(()), value, {"$": value})
@@ -69,7 +70,7 @@ class _Writer:
         """Print a text."""
         self.size += len(text)
         if self.size > RENDER_CHARACTERS_MAX:
-            raise CommandError("error: the template prints more than this terminal shows")
+            raise CommandError(message("output-too-large", program="error"))
         self.out.append(text)
 
     def body(self, node: Node, here: Any, names: dict[str, Any]) -> None:

@@ -9,6 +9,7 @@ import json
 import re
 from typing import Any
 
+from simulation.kernel.messages import message
 from simulation.kernel.records import Record, State
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
@@ -52,7 +53,7 @@ class Walk(State):
         """Count what is printed and return it; raise CommandError if it is too much."""
         self.characters += len(text)
         if self.characters > RENDER_CHARACTERS_MAX:
-            raise CommandError("error: the template prints more than this terminal shows")
+            raise CommandError(message("output-too-large", program="error"))
         return text
 
     def steps_of(self, path: str) -> tuple[Step, ...]:
@@ -84,7 +85,7 @@ FILTER = re.compile(r"^@?(?P<path>.*?)\s*(?:(?P<op>==|!=|<=|>=|<|>)\s*(?P<value>
 def steps_of(path: str) -> tuple[Step, ...]:
     """Return the steps of a path such as ".items[*].metadata.name"; raise CommandError."""
     if len(path) > TEMPLATE_CHARACTERS_MAX or BLANKS.search(path):
-        raise CommandError("error: the template is too long")
+        raise CommandError(message("template-too-long"))
     text = path.strip().removeprefix("$").removeprefix("@")
     if text and text[0] not in ".[":
         text = "." + text
@@ -296,7 +297,7 @@ def _quoted(text: str) -> str:
 def render(template: str, value: Any) -> str:
     """Return what a JSONPath template makes of a value; raise CommandError if it is malformed."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
-        raise CommandError("error: the template is too long")
+        raise CommandError(message("template-too-long"))
     parts = _parts(template)
     depth = 0
     for is_expression, text in parts:
@@ -420,11 +421,11 @@ def custom_columns(specification: str) -> list[tuple[str, tuple[Step, ...]]]:
     if not specification:
         raise CommandError("error: custom-columns format specified but no custom columns given")
     if len(specification) > TEMPLATE_CHARACTERS_MAX:
-        raise CommandError("error: the custom columns are too long")
+        raise CommandError(message("template-too-long"))
     found = []
     parts = re.split(r",(?![^\[]*\])", specification)
     if len(parts) > COLUMNS_MAX:
-        raise CommandError(f"error: more than {COLUMNS_MAX} custom columns")
+        raise CommandError(message("too-many-columns", limit=COLUMNS_MAX))
     for part in parts:
         header, colon, path = part.partition(":")
         if not colon:

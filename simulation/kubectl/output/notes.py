@@ -5,6 +5,7 @@ kubectl would show such an object as if it were waiting, and a learner would wai
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import message
 from simulation.kube.api.definitions import DEFINITION
 from simulation.kube.api.manifests.reading import Problem
 from simulation.kube.api.manifests.rules import unread
@@ -21,16 +22,6 @@ from simulation.kubectl.output.partly import partly
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
-NOT_SIMULATED = "Note: {what} stored and given back, but ClusterLab does not simulate a {kind} yet"
-CUSTOM = "Note: {what} stored and given back, but no controller here acts upon a {kind}"
-UNREAD = "what this rule of its schema calls is not known here, and it is not checked: {}"
-TAKEN = "ClusterLab knows one kind of a name, and there is a {kind}: this definition brings none"
-BEYOND_QUOTA = (
-    "Note: {what} wants {wanted} pods, more than the quota of {limit} pods: "
-    "see kubectl describe quota -n {namespace}"
-)
-PLACE = "Note: {place}: {path}"
-
 
 def note_about(resource: Resource, obj: AnyObject, name: str = "") -> str:
     """Return what there is to say about one object, or an empty text.
@@ -39,11 +30,11 @@ def note_about(resource: Resource, obj: AnyObject, name: str = "") -> str:
     """
     what = f"{resource.typed}/{name or obj.metadata.name}"
     if _is_only_stored(resource, obj):
-        return _text_of(resource).format(what=f"{what} is", kind=resource.kind)
+        return _stored_only(resource, what)
     said = remarks(obj) if isinstance(obj, Ingress) else partly(obj)
     if isinstance(obj, Unsimulated) and obj.actual_kind == DEFINITION:
         said = _about_definition(obj)
-    return "\n".join(f"Note: {each}" for each in said)
+    return "\n".join(said)
 
 
 def notes_about(found: Found) -> list[str]:
@@ -66,11 +57,12 @@ def _note_about_all(those: Found) -> str:
     resource, first = those[0]
     if len(those) == 1:
         return note_about(resource, first)
-    return _text_of(resource).format(what=f"{resource.full} are", kind=resource.kind)
+    return _stored_only(resource, resource.full)
 
 
-def _text_of(resource: Resource) -> str:
-    return CUSTOM if resource.definition else NOT_SIMULATED
+def _stored_only(resource: Resource, what: str) -> str:
+    key = "note-no-controller" if resource.definition else "note-stored-only"
+    return message(key, what=what, kind=resource.kind)
 
 
 def _about_definition(obj: Unsimulated) -> list[str]:
@@ -78,8 +70,11 @@ def _about_definition(obj: Unsimulated) -> list[str]:
     spec = obj.rest.get("spec") or {}
     kind = str((spec.get("names") or {}).get("kind"))
     if kind in KINDS and KINDS[kind].group != spec.get("group"):
-        return [TAKEN.format(kind=kind)]
-    return [UNREAD.format(rule) for rule in dict.fromkeys(unread(spec.get("versions")))]
+        return [message("note-kind-taken", kind=kind)]
+    return [
+        message("note-rule-skipped", rule=rule)
+        for rule in dict.fromkeys(unread(spec.get("versions")))
+    ]
 
 
 def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
@@ -88,7 +83,13 @@ def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
     _, limit = pods_of(world, obj.metadata.namespace)
     what = f"{resource.typed}/{obj.metadata.name}"
     return (
-        BEYOND_QUOTA.format(what=what, wanted=wanted, limit=limit, namespace=obj.metadata.namespace)
+        message(
+            "note-over-quota",
+            what=what,
+            wanted=wanted,
+            limit=limit,
+            namespace=obj.metadata.namespace,
+        )
         if wanted > limit
         else ""
     )
@@ -98,6 +99,6 @@ def places_of(problems: list[Problem]) -> list[str]:
     """Return where the fields stand that are wrong, as compilers write it."""
     named = [each for each in problems if each.file and each.path]
     return [
-        PLACE.format(place=f"{each.file}:{each.line}:{each.column}", path=each.path)
+        message("note-field", field=f"{each.file}:{each.line}:{each.column}", remark=each.path)
         for each in named
     ]

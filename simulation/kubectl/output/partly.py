@@ -6,6 +6,7 @@ What a real cluster would do with them is not guessed at: the terminal names the
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from simulation.kernel.messages import message, phrase
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, Pod, PodSpec
@@ -16,27 +17,27 @@ SOURCES = ("clusterTrustBundle", "podCertificate")
 OF_POD: tuple[tuple[str, str, Callable[[PodSpec], Any]], ...] = (
     (
         "schedulerName",
-        "a lab has no scheduler but default-scheduler, so the pod waits for ever",
+        "field-scheduler",
         lambda spec: spec.rest.get("schedulerName") not in (None, "", SCHEDULER),
     ),
     (
         "resourceClaims",
-        "a lab has no devices and no driver for any, so the pod waits",
+        "field-devices",
         lambda spec: spec.rest.get("resourceClaims"),
     ),
     (
         "volumes.image",
-        "ClusterLab mounts it empty",
+        "field-empty-mount",
         lambda spec: _volumes(spec, "image"),
     ),
     (
         "volumes.csi",
-        "ClusterLab mounts it empty",
+        "field-empty-mount",
         lambda spec: _volumes(spec, "csi"),
     ),
     (
         "volumes.projected.sources",
-        "ClusterLab issues no certificates and bundles, and leaves them out",
+        "field-certificates",
         lambda spec: any(
             name in source
             for volume in _volumes(spec, "projected")
@@ -45,29 +46,32 @@ OF_POD: tuple[tuple[str, str, Callable[[PodSpec], Any]], ...] = (
         ),
     ),
 )
-"""What stands in a pod's specification, what becomes of it, and how to find it."""
+"""A pod spec field, the message key of its note, and a test for whether it is set."""
 OF_CONTAINER: tuple[tuple[str, str, Callable[[Container], Any]], ...] = (
     (
         "restartPolicyRules",
-        "ClusterLab goes by restartPolicy alone",
+        "field-restart-rules",
         lambda each: each.rest.get("restartPolicyRules"),
     ),
 )
 PROFILES = ("appArmorProfile", "seccompProfile")
-NO_PROFILES = "no node of a lab has profiles of its own, and the program may do all"
 OF_CLAIM = (
-    ("dataSource", "ClusterLab makes an empty volume"),
-    ("dataSourceRef", "ClusterLab makes an empty volume"),
-    ("volumeAttributesClassName", "ClusterLab changes no volume by it"),
+    ("dataSource", "field-data-source"),
+    ("dataSourceRef", "field-data-source"),
+    ("volumeAttributesClassName", "field-volume-attributes"),
 )
 
 
 def partly(obj: AnyObject) -> list[str]:
     """Return a sentence about each field of an object that nothing comes of."""
     if isinstance(obj, PersistentVolumeClaim):
-        return [f"spec.{name}: {text}" for name, text in OF_CLAIM if obj.spec.get(name)]
+        return [_note(f"spec.{name}", key) for name, key in OF_CLAIM if obj.spec.get(name)]
     found = _pod_of(obj)
     return list(_of_pod(*found)) if found is not None else []
+
+
+def _note(field: str, key: str) -> str:
+    return message("note-field", field=field, remark=phrase(key))
 
 
 def _pod_of(obj: AnyObject) -> tuple[str, PodSpec] | None:
@@ -81,9 +85,9 @@ def _pod_of(obj: AnyObject) -> tuple[str, PodSpec] | None:
 
 
 def _of_pod(where: str, spec: PodSpec) -> Iterator[str]:
-    for name, text, is_set in OF_POD:
+    for name, key, is_set in OF_POD:
         if is_set(spec):
-            yield f"{where}.{name}: {text}"
+            yield _note(f"{where}.{name}", key)
     profiles = {
         name
         for given in (spec.rest, *(each.rest for each in (*spec.init_containers, *spec.containers)))
@@ -91,10 +95,10 @@ def _of_pod(where: str, spec: PodSpec) -> Iterator[str]:
         if ((given.get("securityContext") or {}).get(name) or {}).get("type") == "Localhost"
     }
     for name in sorted(profiles):
-        yield f"{where}.securityContext.{name}: {NO_PROFILES}"
-    for name, text, has_it in OF_CONTAINER:
+        yield _note(f"{where}.securityContext.{name}", "field-profiles")
+    for name, key, has_it in OF_CONTAINER:
         if any(map(has_it, (*spec.init_containers, *spec.containers))):
-            yield f"{where}.containers.{name}: {text}"
+            yield _note(f"{where}.containers.{name}", key)
 
 
 def _volumes(spec: PodSpec, sort: str) -> list[dict[str, Any]]:

@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from simulation.docker import client, files
 from simulation.docker.grammar import DockerError
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
 from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.session import STDERR, WAITING, Session
@@ -30,7 +31,7 @@ def begin(world: "World", session: Session) -> Duration | None:
         first, *pipes = pipeline(words)
         for part in pipes:
             if part[0] not in filters.BY_LINE:
-                raise not_here(f"| {part[0]} behind a command that takes time", "| grep")
+                raise not_here(phrase("piped-from-slow-command", filter=part[0]), "| grep")
             filters.apply(list(part), "")
         files.put(world, {name: text for name, text in session.files.items() if name != "-"})
         session.invocation = client.begin(tuple(first))

@@ -7,6 +7,7 @@ is refused before (`pipes.refuse_upstream`).
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import Instant
 from simulation.kube.limits import MANIFEST_BYTES_MAX
 from simulation.kubectl.commands import kubeconfig
@@ -87,7 +88,8 @@ def _tried(world: "World", session: Session, call: Call, words: list[str], text:
         heard.complain(world.now, problem.text)
     if heard.acts:
         raise not_here(
-            f"kubectl {call.verb} before | kubectl", f"kubectl {call.verb} on a line of its own"
+            phrase("piped-to-kubectl", command=f"kubectl {call.verb}"),
+            phrase("own-line", command=f"kubectl {call.verb}"),
         )
     heard.tell_complaints(world.now)
     return Output("".join(heard.heard), "".join(heard.aside), 1 if heard.failed else 0)

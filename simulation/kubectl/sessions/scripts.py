@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
+from simulation.kernel.messages import message, record
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.commands.session import DONE, STDERR, WAITING, HomeState, Session
@@ -62,11 +63,7 @@ def remember(world: "World", session: Session, env: Env) -> None:
         for name, text in each.items()
     )
     if size > SHELL_KEPT_CHARACTERS_MAX:
-        session.say(
-            world.now,
-            "bash: the variables hold more than this terminal keeps for the next line",
-            STDERR,
-        )
+        session.say(world.now, message("variables-not-kept"), STDERR)
     elif state.home is not None:
         state.home.env = env
     elif size:
@@ -188,7 +185,9 @@ class Visited(Home):
         child = sessions.get(script.child)
         if child is None:
             script.child = ""
-            return Ran(((STDERR, "bash: the command was lost\n"),), 1)
+            return Ran(((STDERR, message("command-lost") + "\n"),), 1)
+        for each in child.messages:
+            record(each)
         body: dict[str, Any] = self.world.sessions.output_since(child.id, script.heard)
         said = tuple((line["stream"], f"{line['text']}\n") for line in body["lines"])
         if is_direct:

@@ -13,6 +13,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from simulation.docker import client
+from simulation.kernel.messages import recording
 from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import Duration
@@ -96,7 +97,8 @@ class Sessions:
         the engine itself are assertions, and those are not caught here or anywhere.
         """
         try:
-            step()
+            with recording(session.messages):
+                step()
         except (AssertionError, Refused):
             raise
         except Exception as problem:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from simulation.kernel.messages import found_in, phrase
 from simulation.kernel.reasons import Reason
 from simulation.kubectl.commands import attaching, forwarding, proxying
 from simulation.kubectl.commands.attaching import ATTACHED
@@ -27,13 +28,16 @@ def told(session: Session, n: int, child: Session | None = None) -> dict[str, An
     """
     first = max(0, n - session.dropped)
     reason = waiting_for(child or session)
+    dropped = [phrase("lines-dropped", n=session.dropped - n)] if n < session.dropped else []
+    lines = [
+        *(Line(session.started, STDERR, each.text) for each in dropped),
+        *session.lines[first:],
+    ]
     return {
         "session": session.id,
         "command": session.typed,
-        "lines": [
-            {"at": line.at, "stream": line.stream, "text": line.text}
-            for line in (*_left_out(session, n), *session.lines[first:])
-        ],
+        "lines": [{"at": line.at, "stream": line.stream, "text": line.text} for line in lines],
+        "messages": found_in((*dropped, *session.messages), "\n".join(line.text for line in lines)),
         "next": session.dropped + len(session.lines),
         "done": session.stage == DONE,
         "attached": session.goal == ATTACHED,
@@ -46,15 +50,6 @@ def told(session: Session, n: int, child: Session | None = None) -> dict[str, An
             for p in session.problems
         ],
     }
-
-
-def _left_out(session: Session, n: int) -> list[Line]:
-    """Return the line that stands for those that were dropped, if they are asked for."""
-    if n >= session.dropped:
-        return []
-    return [
-        Line(session.started, STDERR, f"… {session.dropped - n} lines before this one are not kept")
-    ]
 
 
 def waiting_for(session: Session) -> Reason | None:

@@ -1,5 +1,6 @@
 """What a typed line means to a session: what it reads first, its command, the filters behind it."""
 
+from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.units import SECOND, Duration
 from simulation.kubectl.commands.reads import READS
 from simulation.kubectl.grammar.durations import duration
@@ -29,7 +30,7 @@ def understood(
         call = parse(tuple(words))
         for part in pipes:
             if part[0] not in filters.BY_LINE and is_long(call):
-                raise not_here(f"| {part[0]} behind a command that takes time", "| grep")
+                raise not_here(phrase("piped-from-slow-command", filter=part[0]), "| grep")
             filters.apply(list(part), "")
         upstream = [tuple(part) for part in parts[:place]]
         return tuple(words), upstream, [tuple(part) for part in pipes], call
@@ -46,7 +47,9 @@ def _watched(words: list[str]) -> list[str]:
     if len(words) == 1 and " " in words[0]:
         words = words[0].split()
     if words[:1] not in (["kubectl"], ["k"]) or "get" not in words:
-        raise CommandError("watch: real, not simulated here, try: watch kubectl get pods")
+        raise CommandError(
+            not_simulated(phrase("this-syntax", program="watch"), "watch kubectl get pods")
+        )
     return words if {"-w", "--watch"} & set(words) else [*words, "-w"]
 
 

@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kube.api.authorization import question, refusal
 from simulation.kube.api.paths import answer, place_of
 from simulation.kube.api.statuses import status_of
-from simulation.kube.network.hops import REFUSED, Hop, Request, Trace
+from simulation.kube.network.hops import LOAD_BALANCER, REFUSED, Hop, Request, Trace
 from simulation.kube.network.knowledge import services_known
 from simulation.kube.network.trace import from_machine
 from simulation.kube.objects.pod import Pod
@@ -45,21 +46,21 @@ def balanced(world: "World", request: Request) -> Trace | None:
     """Follow a request to the address of the kubeconfig; None if it goes elsewhere."""
     if f"{request.host}:{request.port}" != BALANCER:
         return None
-    first = Hop(0, "balancer", "in front of the API servers")
+    first = Hop(0, LOAD_BALANCER, phrase("hop-api-balancer"))
     server = world.api.pick(world, "internet")
     if not server:
-        return Trace(0, "", 1, (first, Hop(1, "balancer", "no API server answers")), REFUSED)
-    hops = (first, Hop(1, server, "kube-apiserver answers"))
+        return Trace(0, "", 1, (first, Hop(1, LOAD_BALANCER, phrase("hop-no-api-server"))), REFUSED)
+    hops = (first, Hop(1, server, phrase("hop-api-responded")))
     return answered(world, request, Trace(200, f"{SERVER}{server}", 1, hops, address=request.host))
 
 
 def proxied(world: "World", request: Request, who: Requester) -> Trace:
     """Follow a request that `kubectl proxy` hands to an API server, or through it to a pod."""
-    first = Hop(0, f"localhost:{request.port}", f"kubectl proxy asks as {who.name}")
+    first = Hop(0, f"localhost:{request.port}", phrase("hop-proxy", user=who.name))
     server = world.api.pick(world, "internet")
     if not server:
         return Trace(500, "", 1, (first,), body=unreachable(world, ""))
-    hops = (first, Hop(1, server, "kube-apiserver answers"))
+    hops = (first, Hop(1, server, phrase("hop-api-responded")))
     beyond = BEHIND.fullmatch(request.path)
     if beyond is None:
         return _told(world, request, Trace(200, f"{SERVER}{server}", 1, hops), who)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.grammar.errors import CommandError, NotHere
 from simulation.kubectl.grammar.parse import not_here
@@ -38,7 +39,8 @@ class Away:
     """A computer that somebody has entered."""
 
     name = "sh"
-    where = "in a container"
+    where = "in-container"
+    """The message key that says where a command runs."""
     """How messages call it."""
 
     def __init__(self, world: "World", place: Place) -> None:
@@ -67,7 +69,10 @@ class Away:
 
     def start(self, words: tuple[str, ...]) -> Ran:
         """Refuse a program that nobody waits for."""
-        raise not_here(f"{words[0]} & {self.where}", f"{words[0]} without &")
+        raise not_here(
+            phrase(self.where, command=f"{words[0]} &"),
+            phrase("without", command=words[0], option="&"),
+        )
 
     def changed(self, output: Output) -> Output:
         """Write what a program leaves behind; return what it says, with what could not be done."""
@@ -163,7 +168,9 @@ def typed(host: Away, line: str, own: Mapping[str, Builtin]) -> Output:
     while came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX:
         came = go_on(progress, host, say, own)
     if came != DONE:
-        raise not_here(f"a line that goes on for so long {host.where}", "a container of its own")
+        raise not_here(
+            phrase(host.where, command=phrase("long-running-line")), phrase("container-command")
+        )
     return Output(said["stdout"], said["stderr"], progress.status)
 
 

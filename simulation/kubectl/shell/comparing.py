@@ -5,6 +5,7 @@ import re
 from collections import deque
 from collections.abc import Iterable
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import DIFF_LINES_MAX
 from simulation.kubectl.shell.running import Runner
@@ -66,7 +67,7 @@ def diff(shell: Runner, words: list[str], streams: Streams) -> int:
     is_beside = bool(plain & BESIDE)
     one, other = (_lines(text or "", is_beside) for text in texts)
     if len(one) * len(other) > DIFF_LINES_MAX**2:
-        raise CommandError("diff: the files are longer than this terminal compares", 2)
+        raise CommandError(message("input-too-large", program="diff"), 2)
     told = _told(plain, numbers, (names[0], names[1]), one, other)
     streams.out.write("".join(f"{line}\n" for line in told))
     return int(not is_same)

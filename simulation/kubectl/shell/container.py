@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import Text, message, phrase
 from simulation.kube.faults.processes import kill_container
 from simulation.kube.kubelet import files, resuming, users
 from simulation.kube.kubelet.manifest_folder import FOLDER
@@ -32,11 +33,11 @@ NOT_HERE = (
     *machines.UNKNOWN, "mongosh", "mysql", "netstat", "openssl", "ss", "traceroute",
 )  # fmt: skip
 """Programs that images have and that are not simulated."""
-ON_NODES = {
+ON_NODES: dict[str, Text] = {
     "crictl": "ssh NODE crictl ps",
     "ctr": "ssh NODE crictl ps",
     "journalctl": "ssh NODE journalctl -u kubelet",
-    "kubeadm": "the buttons of the page",
+    "kubeadm": phrase("page-buttons"),
     "systemctl": "ssh NODE systemctl status kubelet",
 }
 """Programs of a node, and where they are to be had; `chroot` into its files leads to some, too."""
@@ -140,7 +141,7 @@ class Container(Away):
             written = {self.whole(path): text for path, text in output.written.items()}
             return self.changed(msgspec.structs.replace(output, written=written))
         if name == "tail" and {"-f", "-F", "--follow"} & set(words):
-            raise not_here("tail -f in a container", "kubectl logs -f POD")
+            raise not_here(phrase("in-container", command="tail -f"), "kubectl logs -f POD")
         if name in filters.NAMES:
             return self.filtered((name, *words[1:]), stdin)
         if name in killing.NAMES:
@@ -188,9 +189,7 @@ class Container(Away):
             self.world, self.kubelet, self.run_of_pod, self.own, real, text
         )
         if real.startswith(self.kept) and not self._on_node(real).startswith(f"{FOLDER}/"):
-            trouble = (
-                f"sh: can't write {path}: what the node's own programs keep stays as it is here\n"
-            )
+            trouble = message("node-file-read-only", shell="sh", path=path) + "\n"
         if not trouble:
             self.written[real] = text
             known = {**self.place.files, path: text}

@@ -135,7 +135,7 @@ def _said(steps: list[Step], options: Options) -> Output:
     written = _written(options.written, request, done, code)
     seen = steps[:-1] if problem is not None else steps
     heads = [head_of(each) for _, each in seen]
-    traced = "".join(f"* {hop.at_ms:>5} ms  {hop.place}: {hop.event}\n" for hop in done.hops)
+    traced = "".join(f"* {hop.line()}\n" for hop in done.hops)
     shown = "".join(map(_certificate_lines, [done.certificate])) if done.certificate else ""
     told = f"{traced}{shown}" if options.is_verbose else ""
     if problem is not None:

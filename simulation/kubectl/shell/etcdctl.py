@@ -7,6 +7,7 @@ import json
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kube.kubelet.static_pods import ETCD_VERSION
 from simulation.kubectl.grammar.errors import CommandError
@@ -59,7 +60,7 @@ def etcdctl(world: "World", words: list[str]) -> Output:
     if asked.words[:1] == ("version",):
         return Output(f"etcdctl version: {ETCD_VERSION}\nAPI version: 3.6\n")
     if not what:
-        raise CommandError("etcdctl: try: etcdctl endpoint status -w table")
+        raise CommandError(message("etcdctl-needs-command"))
     raise not_here(f"etcdctl {what}", "etcdctl endpoint status -w table")
 
 
@@ -85,7 +86,7 @@ def _understood(words: list[str]) -> Asked:
             flags[name] = value if equals else rest.pop(0)
     form = flags.get("-w") or flags.get("--write-out") or "simple"
     if form not in FORMS:
-        raise not_here(f"etcdctl -w {form}", "-w table, -w json or -w simple")
+        raise not_here(f"etcdctl -w {form}", "-w table, -w json, -w simple")
     endpoints = tuple(each for each in flags.get("--endpoints", "").split(",") if each)
     return Asked(tuple(plain), form, endpoints, tuple(unknown))
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Protocol
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     SHELL_VALUE_CHARACTERS_MAX,
@@ -79,7 +80,7 @@ def summed(shell: Shell, text: str) -> int:
 def bounded(text: str) -> str:
     """Return a text; raise CommandError if it is longer than a value may be."""
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
-        raise CommandError("bash: the value is longer than this terminal keeps", 1)
+        raise CommandError(message("value-too-large", program="bash"), 1)
     return text
 
 
@@ -207,7 +208,7 @@ def _trimmed(value: str, pattern: str, operator: str) -> str:
     if not WILD.search(pattern):
         return value.removesuffix(pattern) if at_end else value.removeprefix(pattern)
     if len(value) > TRIMMED_CHARACTERS_MAX:
-        raise CommandError(f"bash: the value is too long for {operator} in this terminal", 1)
+        raise CommandError(message("value-too-large", program="bash"), 1)
     lengths: Iterable[int] = range(len(value) + 1)
     if len(operator) == 2:
         lengths = reversed(range(len(value) + 1))

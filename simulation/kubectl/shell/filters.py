@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
+from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import LARGEST, is_whole, whole_number
@@ -166,7 +167,7 @@ def _grep(words: list[str], lines: list[str]) -> tuple[str, int]:
         return _grepped(asked, _pattern(asked), lines)
     except Unsupported:
         raise CommandError(
-            "grep with this pattern: real, not simulated here, try: a simpler pattern", 2
+            not_simulated(phrase("this-pattern", program="grep"), phrase("simpler-pattern")), 2
         ) from None
 
 
@@ -219,7 +220,7 @@ def _pattern(asked: _Search) -> Pattern:
     ]
     pattern = "|".join(each_way)
     if len(pattern) > PATTERN_CHARACTERS_MAX:
-        raise CommandError("grep: the pattern is too complicated for this terminal", 2)
+        raise CommandError(message("pattern-too-long", program="grep"), 2)
     whole = "line" if "x" in letters else "word" if "w" in letters else ""
     try:
         return Pattern(pattern, "i" in letters or "y" in letters, whole)

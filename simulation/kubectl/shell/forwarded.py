@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import phrase
 from simulation.kube.kubelet.reaching import exec_error
 from simulation.kube.network.hops import EMPTY, REFUSED, Hop, Request, Trace
 from simulation.kube.network.trace import by_kubelet
@@ -23,13 +24,13 @@ def asked(world: "World", request: Request) -> Trace:
         pod = world.store.get(Pod, key)
         if local != request.port or pod is None:
             continue
-        first = Hop(0, f"localhost:{local}", f"kubectl port-forward to {key}")
+        first = Hop(0, f"localhost:{local}", phrase("hop-port-forward", pod=key))
         server = world.api.pick(world, "internet")
         trouble = (
-            exec_error(world, server, pod.spec.node_name) if server else "no API server answers"
+            exec_error(world, server, pod.spec.node_name) if server else phrase("hop-no-api-server")
         )
         if trouble:
             return Trace(0, "", 1, (first, Hop(1, "kubectl", trouble)), EMPTY)
         return by_kubelet(world, pod, remote, request.path, first)
-    hop = Hop(0, f"localhost:{request.port}", "no kubectl port-forward or proxy listens here")
+    hop = Hop(0, f"localhost:{request.port}", phrase("hop-no-forward"))
     return Trace(0, "", 0, (hop,), REFUSED)

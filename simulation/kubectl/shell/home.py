@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
@@ -111,7 +112,7 @@ class Home:
     def enter(self, folder: str) -> None:
         """Go to a folder that is there."""
         if folder != FOLDER and self.world.servers():
-            raise not_here(f"cd {folder}", f"the files here, in {FOLDER}")
+            raise not_here(f"cd {folder}", phrase("stay-in-folder", folder=FOLDER))
         self.folder = folder
 
     def handed(self, words: tuple[str, ...]) -> tuple[tuple[str, ...], dict[str, str]]:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.network import dns
@@ -107,7 +108,7 @@ def nslookup(world: "World", pod: Pod, words: list[str]) -> Output:
     """Answer `nslookup [-type=SORT] NAME [SERVER]`."""
     names = [word for word in words[1:] if not word.startswith("-")]
     if not names:
-        raise not_here("nslookup without a name", "nslookup NAME")
+        raise not_here(phrase("without", command="nslookup", option="NAME"), "nslookup NAME")
     asked = re.search(r" -(?:type|query|q|querytype)=(\w+)", " ".join(words))
     sort = asked[1].upper() if asked else "A"
     name = names[0]
@@ -201,7 +202,7 @@ def host(world: "World", pod: Pod, words: list[str]) -> Output:
     sort = words[words.index("-t") + 1].upper() if "-t" in words[:-1] else "A"
     names = [word for word in words[1:] if not word.startswith("-") and word.upper() != sort]
     if not names:
-        raise not_here("host without a name", "host NAME")
+        raise not_here(phrase("without", command="host", option="NAME"), "host NAME")
     name = names[0]
     if ADDRESS.fullmatch(name):
         name, sort = f"{reversed_name(name)}.", "PTR"

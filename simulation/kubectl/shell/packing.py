@@ -4,6 +4,7 @@ import gzip
 import zlib
 from collections.abc import Mapping
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_OUTPUT_CHARACTERS_MAX
 from simulation.kubectl.output.forms import Output
@@ -29,7 +30,7 @@ def _unpacked(text: str, name: str) -> str:
     except zlib.error:
         raise CommandError(f"\ngzip: {name}: not in gzip format", 1) from None
     if reader.unconsumed_tail:
-        raise CommandError(f"gzip: {name}: it holds more than this terminal unpacks", 1)
+        raise CommandError(message("output-too-large", program=f"gzip: {name}"), 1)
     return text_of(data)
 
 

@@ -2,6 +2,7 @@
 
 import re
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
@@ -58,7 +59,7 @@ def printf(shell: Runner, words: list[str], streams: Streams) -> int:
 
         printed += PLACE.sub(filled, form)
         if len(printed) > SHELL_VALUE_CHARACTERS_MAX:
-            raise CommandError("bash: printf: the text is longer than this terminal shows")
+            raise CommandError(message("output-too-large", program="printf"))
         if not given or len(given) == before:
             break
     streams.out.write(printed)

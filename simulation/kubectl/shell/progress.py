@@ -5,6 +5,7 @@ So a line that goes on for an hour remembers no more than one that has just begu
 
 from collections.abc import Callable, Mapping
 
+from simulation.kernel.messages import message
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
 from simulation.kubectl.limits import SHELL_ROUNDS_MAX
@@ -99,7 +100,7 @@ def _unit(progress: Progress, runner: Runner, statement: Statement, streams: Str
         runner.statement(statement, streams)
         return True
     if progress.round > SHELL_ROUNDS_MAX:
-        raise GivenUp(f"bash: stopped after {SHELL_ROUNDS_MAX} rounds", 1)
+        raise GivenUp(message("too-many-iterations", limit=SHELL_ROUNDS_MAX), 1)
     if loop.condition is None and progress.words is None:
         progress.words = expansion.fields(runner, loop.words)
         return not progress.words

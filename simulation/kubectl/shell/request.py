@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import message
 from simulation.kube.network.hops import Trace
 from simulation.kube.network.trace import from_outside, from_pod
 from simulation.kube.objects.pod import Pod
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
 replace = msgspec.structs.replace
 
 FROM = "--from"
+USAGE = f"request URL [{FROM} POD]"
 WORKLOADS = ("deploy", "deployment", "deployments", "po", "pod", "pods", "rs", "ds", "sts")
 """What may stand before a name, as with kubectl; anything else is a namespace."""
 
@@ -35,9 +37,11 @@ def request(world: "World", words: list[str]) -> Output:
     pod = world.store.get(Pod, key)
     if pod is None:
         note = gone(world, "Pod", key, f"pod {key.rpartition('/')[2]}")
-        raise CommandError(f"there is no pod called {sender}" + (f"\n{note}" if note else ""))
+        raise CommandError(
+            message("request-pod-not-found", name=sender) + (f"\n{note}" if note else "")
+        )
     if not world.is_up(pod.spec.node_name) or not pod.spec.node_name:
-        raise CommandError(f"request: pod {pod.metadata.name} does not run")
+        raise CommandError(message("request-pod-not-running", name=pod.metadata.name))
     return Output(_text(from_pod(world, pod, wanted)))
 
 
@@ -48,11 +52,11 @@ def understood(words: list[str]) -> tuple[str, str]:
     if FROM in rest:
         at = rest.index(FROM)
         if at + 1 >= len(rest):
-            raise CommandError(f"request: {FROM} needs the name of a pod", 2)
+            raise CommandError(message("request-needs-pod"), 2)
         sender = rest[at + 1]
         del rest[at : at + 2]
     if len(rest) != 1:
-        raise CommandError(f"request: write request URL, or request URL {FROM} POD", 2)
+        raise CommandError(message("wrong-arguments", command="request", usage=USAGE), 2)
     split_url(rest[0])
     return rest[0], sender
 
@@ -73,7 +77,11 @@ def pod_called(world: "World", given: str) -> str:
 
 
 def _text(done: Trace) -> str:
-    answered = f"{done.code} from {done.pod}" if done.pod else str(done.code or "no answer")
-    lines = [f"{answered}, {done.duration_ms} ms"]
-    lines += [f"  {hop.at_ms:>5} ms  {hop.place}: {hop.event}" for hop in done.hops]
+    if done.pod:
+        result = message("trace-answered", code=done.code, pod=done.pod, ms=done.duration_ms)
+    elif done.code:
+        result = f"{done.code}, {done.duration_ms} ms"
+    else:
+        result = message("trace-unanswered", ms=done.duration_ms)
+    lines = [result, *(f"  {hop.line()}" for hop in done.hops)]
     return "".join(f"{line}\n" for line in lines)

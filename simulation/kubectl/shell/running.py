@@ -10,6 +10,7 @@ from zlib import crc32
 
 import msgspec
 
+from simulation.kernel.messages import message
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
 from simulation.kubectl.grammar.errors import CommandError
@@ -102,7 +103,7 @@ class Runner:
         """Do something that is not done again when the line is gone through again."""
         if self.taken == len(self.steps):
             if len(self.steps) >= SHELL_COMMANDS_MAX:
-                raise GivenUp(f"bash: stopped after {SHELL_COMMANDS_MAX} commands", 1)
+                raise GivenUp(message("too-many-commands", limit=SHELL_COMMANDS_MAX), 1)
             self.steps.append(do())
         self.taken += 1
         ran = self.steps[self.taken - 1]
@@ -160,10 +161,10 @@ class Runner:
     def set(self, name: str, value: str) -> None:
         """Set a variable."""
         if name not in self.env.variables and len(self.env.variables) >= SHELL_VARIABLES_MAX:
-            raise GivenUp(f"bash: more than {SHELL_VARIABLES_MAX} variables", 1)
+            raise GivenUp(message("too-many-variables", limit=SHELL_VARIABLES_MAX), 1)
         self.env.variables[name] = expansion.bounded(value)
         if sum(map(len, self.env.variables.values())) > SHELL_ENV_CHARACTERS_MAX:
-            raise GivenUp("bash: the variables hold more than this terminal keeps", 1)
+            raise GivenUp(message("variables-too-large"), 1)
 
     def arguments(self) -> tuple[str, ...]:
         """Return what the function that runs was called with."""
@@ -274,7 +275,7 @@ class Runner:
         """Run one command of any sort."""
         self.depth += 1
         if self.depth > SHELL_DEPTH_MAX:
-            raise GivenUp("bash: the line is too complicated for this terminal", 1)
+            raise GivenUp(message("line-too-complex"), 1)
         try:
             self.of_any_sort(command, streams)
         finally:
@@ -360,7 +361,7 @@ class Runner:
         """Count a step; raise GivenUp if a line does nothing but go round."""
         self.count += 1
         if self.count > SHELL_COMMANDS_MAX * 10:
-            raise GivenUp(f"bash: stopped after {SHELL_COMMANDS_MAX * 10} steps", 1)
+            raise GivenUp(message("too-many-steps", limit=SHELL_COMMANDS_MAX * 10), 1)
 
     # --- plain commands
 
@@ -491,7 +492,7 @@ class Runner:
             (streams.err if name == STDERR else streams.out).write(text)
             self.printed += len(text)
         if self.printed > SHELL_OUTPUT_CHARACTERS_MAX:
-            raise GivenUp("bash: the output is more than this terminal holds", 1)
+            raise GivenUp(message("output-too-large", program="bash"), 1)
 
     # --- redirects
 

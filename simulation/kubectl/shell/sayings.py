@@ -2,6 +2,7 @@
 
 import re
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_WORDS_MAX
 from simulation.kubectl.shell.running import Runner
@@ -64,7 +65,7 @@ def seq(shell: Runner, words: list[str], streams: Streams) -> int:
         3: (numbers[0], numbers[len(numbers) // 2], numbers[-1]),
     }[len(numbers)]
     if not step or abs(last - first) // abs(step) > SHELL_WORDS_MAX:
-        raise CommandError("seq: more numbers than this terminal prints", 1)
+        raise CommandError(message("output-too-large", program="seq"), 1)
     texts = [str(each) for each in range(first, last + (1 if step > 0 else -1), step)]
     width = max(map(len, texts), default=0) if "w" in options else 0
     between = options.get("s", "\n")

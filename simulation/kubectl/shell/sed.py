@@ -6,6 +6,7 @@ Patterns are matched as grep's are, in a time that grows with the line (`simulat
 import re
 
 from simulation.kernel.captures import Marks, Search, program_of
+from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
@@ -129,7 +130,7 @@ def _order(reader: _Reader) -> Order:
         text, reader.at = reader.text[reader.at : end].lstrip(" \\"), end
         return Order(verb, text=text, **where)  # type: ignore[arg-type]
     if verb != "s" or reader.at >= len(reader.text):
-        raise not_here(f"sed with {verb or reader.text!r}", INSTEAD)
+        raise not_here(f"sed {verb or reader.text!r}", INSTEAD)
     sign = reader.text[reader.at]
     reader.at += 1
     pattern = extended(reader.until(sign), reader.is_extended)
@@ -158,7 +159,7 @@ class _Editor:
     def say(self, line: str) -> None:
         self.printed += len(line)
         if self.printed > RENDER_CHARACTERS_MAX * 2:
-            raise CommandError("sed: the text is longer than this terminal holds", 1)
+            raise CommandError(message("output-too-large", program="sed"), 1)
         self.out.append(line)
 
     def line(self, line: str, number: int, is_last: bool) -> bool:
@@ -216,7 +217,9 @@ class _Editor:
         except Invalid as problem:
             raise CommandError(f"sed: -e expression #1: {problem}", 1) from None
         except Unsupported:
-            raise CommandError(TOO_MUCH, 1) from None
+            raise CommandError(
+                not_simulated(phrase("this-pattern", program="sed"), phrase("simpler-pattern")), 1
+            ) from None
         self.steps += finding.steps
         if self.steps > SED_STEPS_MAX:
             raise CommandError(TOO_MUCH, 1)

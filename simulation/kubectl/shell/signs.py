@@ -1,5 +1,6 @@
 """Goes through the text of a shell from sign to sign: blanks, operators, reserved words, here-documents."""
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_DEPTH_MAX
 
@@ -21,7 +22,7 @@ ENDED = "syntax error: unexpected end of file"
 
 def too_deep() -> CommandError:
     """Return the error about commands within commands within commands."""
-    return CommandError("bash: the line is too complicated for this terminal", 2)
+    return CommandError(message("line-too-complex"), 2)
 
 
 class Signs:

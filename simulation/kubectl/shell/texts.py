@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 from itertools import zip_longest
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
 from simulation.kubectl.shell.octets import octets, text_of
@@ -168,7 +169,7 @@ def column(words: list[str], text: str) -> tuple[str, int]:
     rows = [*([options["N"].split(",")] if "N" in options else []), *rows]
     widths = [max(map(len, cells)) for cells in zip_longest(*rows, fillvalue="")]
     if sum(widths) * len(rows) > RENDER_CHARACTERS_MAX:
-        raise CommandError("column: the table is larger than this terminal shows", 1)
+        raise CommandError(message("output-too-large", program="column"), 1)
     lines = (
         between.join(cell.ljust(width) for cell, width in zip(row, widths, strict=False)).rstrip()
         for row in rows

@@ -2,6 +2,7 @@
 
 import re
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell import expansion
@@ -88,7 +89,7 @@ def envsubst(shell: Runner, words: list[str], streams: Streams) -> int:
         text = found[0] if wanted and name not in wanted else shell.value(name)
         filled += len(text)
         if filled > SHELL_VALUE_CHARACTERS_MAX:
-            raise CommandError("bash: envsubst: the text is longer than this terminal shows")
+            raise CommandError(message("output-too-large", program="envsubst"))
         return text
 
     streams.out.write(FILLED.sub(value, streams.stdin.rest()))

@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND
 from simulation.kubectl.grammar.durations import duration
@@ -77,11 +78,11 @@ def understood(words: list[str]) -> Act:
     names = [word for word in words[1:] if word != ONE_WAY]
     one_way = ONE_WAY in words
     if one_way and ONE_WAY not in form.usage:
-        raise CommandError(f"{verb} has no {ONE_WAY}", 2)
+        raise CommandError(
+            message("unexpected-option", command=verb, option=ONE_WAY, usage=form.usage), 2
+        )
     if not form.least <= len(names) <= form.most:
-        count = str(form.least) if form.least == form.most else f"{form.least} to {form.most}"
-        noun = "word" if count == "1" else "words"
-        raise CommandError(f"{verb} takes {count} {noun}, not {len(names)}: {form.usage}", 2)
+        raise CommandError(message("wrong-arguments", command=verb, usage=form.usage), 2)
     amount = form.amount(names.pop()) if form.amount else 0
     return Act(verb, tuple(names), amount, one_way)
 
@@ -108,15 +109,19 @@ def _load(words: list[str]) -> Act:
         elif word == KEEP:
             keeps = True
         elif word.startswith("-"):
-            raise CommandError(f"load does not understand {word} here: {LOAD}", 2)
+            raise CommandError(
+                message("unexpected-option", command="load", option=word, usage=LOAD), 2
+            )
         else:
             names.append(f"{word}{equals}{time}")
     if len(names) != 2:
-        raise CommandError(f"load takes 2 words, not {len(names)}: {LOAD}", 2)
+        raise CommandError(message("wrong-arguments", command="load", usage=LOAD), 2)
     rate, route = names if RATE.fullmatch(names[0]) else names[::-1]
     found = RATE.fullmatch(rate)
     if found is None:
-        raise CommandError(f"{route} is no rate; write load 500/s http://shop.local/", 2)
+        raise CommandError(
+            message("invalid-rate", text=route, example="load 500/s http://shop.local/"), 2
+        )
     wanted = split_url(route)
     load = Load(wanted.host + wanted.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
     return Act("load", (load.route,), load.rps, given=load)
@@ -126,7 +131,7 @@ def _number(text: str) -> int:
     try:
         return milli(text)
     except ValueError:
-        raise CommandError(f"{text} is no number; write 90", 2) from None
+        raise CommandError(message("invalid-number", text=text, example=90), 2) from None
 
 
 def _in(unit: str, example: str) -> Callable[[str], int]:
@@ -135,7 +140,7 @@ def _in(unit: str, example: str) -> Callable[[str], int]:
     def amount(text: str) -> int:
         number = text.removesuffix(unit)
         if not (number.isascii() and number.isdigit()) or len(number) > NUMBER_DIGITS_MAX:
-            raise CommandError(f"{text} is no amount; write {example}", 2)
+            raise CommandError(message("invalid-amount", text=text, example=example), 2)
         return int(number)
 
     return amount
@@ -145,7 +150,7 @@ def _bytes(text: str) -> int:
     try:
         return whole(text)
     except ValueError:
-        raise CommandError(f"{text} is no amount; write 2Gi", 2) from None
+        raise CommandError(message("invalid-amount", text=text, example="2Gi"), 2) from None
 
 
 def _heal(world: "World", act: Act) -> list[CommandRecord]:

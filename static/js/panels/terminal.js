@@ -112,7 +112,7 @@ export class Terminal {
       this.screen.commit({ ...this.line, text });
       const running = { session: null, since: performance.now() };
       this.running = running;
-      const say = (content, tone) => this.running === running && this.screen.print(this.translate(content), tone);
+      const say = (content, tone, messages) => this.running === running && this.screen.print(this.translate(content, messages), tone);
       let status = 1;
       try {
         status = await this.execute(this.begun ? `${this.begun}\n${text}` : text.trim(), running, say);
@@ -209,11 +209,11 @@ export class Terminal {
     }
     here.folder = body.folder ?? "";
     this.whole();
-    if (body.before) say(body.before, "r");
-    if (body.stdout) say(body.stdout);
+    if (body.before) say(body.before, "r", body.messages);
+    if (body.stdout) say(body.stdout, "", body.messages);
     // It begins with what to try first, and is longer than most terminals here.
     if (line === "help") this.screen.showLatest();
-    if (body.stderr) say(body.stderr, "r");
+    if (body.stderr) say(body.stderr, "r", body.messages);
     if (body.orders) await this.obey(body.orders, say);
     if (body.edit) await this.lab.edit(body.edit.kind, body.edit.key);
     if (body.waits && body.behind) {
@@ -248,7 +248,7 @@ export class Terminal {
     running.session = session;
     for (let done = false; this.running === running && !done;) {
       const body = await this.lab.ask({ ask: "session", session, from });
-      for (const each of body.lines) say(each.text, each.stream === "stderr" ? "r" : "");
+      for (const each of body.lines) say(each.text, each.stream === "stderr" ? "r" : "", body.messages);
       ({ next: from, done } = body);
       this.stand(body.folder);
       if (done) return body.exit_code;

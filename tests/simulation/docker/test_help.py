@@ -32,4 +32,4 @@ def test_a_group_lists_what_can_be_done_and_what_not(person: Person):
 def test_a_flag_is_refused_if_its_help_says_so(person: Person):
     assert "Not simulated:\n  --tree\n" in person.types("docker images --help")
 
-    assert "--tree is real, but not simulated here" in person.types("docker images --tree")
+    assert "--tree is not simulated in ClusterLab" in person.types("docker images --tree")

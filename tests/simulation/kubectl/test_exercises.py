@@ -9,7 +9,7 @@ from simulation.kubectl.shell.syntax import is_incomplete
 from simulation.lab import queries
 from tests.simulation.kubectl.terminals import Typed, a_lab, typed
 
-NOT_HERE = ("not simulated here", "this terminal has only", "command not found")
+NOT_HERE = ("not simulated in ClusterLab", "not available in this terminal", "command not found")
 Exercise = tuple[str, list[str]]
 
 

@@ -76,7 +76,7 @@ def test_a_session_keeps_so_many_bytes_and_says_what_it_left_out():
         session.held_bytes == sum(size_of(line.text) for line in session.lines) <= SESSION_BYTES_MAX
     )
     first = lab.sessions.output_since("watch", 0)["lines"]
-    assert first[0]["text"] == f"… {session.dropped} lines before this one are not kept"
+    assert first[0]["text"] == f"… earlier output was discarded (lines: {session.dropped})"
     assert session.dropped + len(session.lines) == 1_000 + before
     assert "not kept" not in lab.sessions.output_since("watch", session.dropped)["lines"][0]["text"]
 
@@ -135,7 +135,7 @@ def test_of_a_long_list_whole_rows_are_shown_and_the_others_are_counted(
 
     shown = said.stdout.splitlines()
     assert shown == rows[: len(shown)]
-    assert f"the rest was left out: {len(rows) - len(shown)} more lines" in said.stderr
+    assert f"Output truncated (lines not shown: {len(rows) - len(shown)})" in said.stderr
     assert (first.stdout.splitlines(), first.stderr) == (rows[:2], "")
 
 

@@ -1,6 +1,6 @@
 """Every line typed gets one of three answers, and never a traceback.
 
-It works; or kubectl's own error; or "real, not simulated here, try …". The lines are in lines.txt.
+It works; or kubectl's own error; or "is not simulated in ClusterLab". The lines are in lines.txt.
 """
 
 from pathlib import Path
@@ -12,7 +12,7 @@ from simulation.kernel.units import MINUTE, SECOND
 from tests.simulation.kubectl.lines_files import FILES
 from tests.simulation.kubectl.terminals import Typed, a_lab, typed
 
-NOT_HERE = ("real, not simulated here", "is a real command, but this terminal has only")
+NOT_HERE = ("not simulated in ClusterLab", "is not available in this terminal")
 WORKS, ERROR, ELSEWHERE = "works", "error", "elsewhere"
 
 
@@ -22,7 +22,7 @@ def _lines() -> list[tuple[str, str, str]]:
     answer = ""
     for line in (Path(__file__).parent / "lines.txt").read_text().splitlines():
         if line.startswith("== "):
-            words = {"it works": WORKS, "kubectl's own": ERROR, "real, not": ELSEWHERE}
+            words = {"it works": WORKS, "kubectl's own": ERROR, "not simulated": ELSEWHERE}
             answer = next(each for start, each in words.items() if line[3:].startswith(start))
         elif line.startswith("    "):
             found[-1] = (*found[-1][:2], line.strip())

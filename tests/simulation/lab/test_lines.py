@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from simulation.kubectl.commands.docker import HELP as HELP_ON_SERVERS
+from simulation.kubectl.grammar.helping import docker_help
 from simulation.lab import commands, queries
 from simulation.lab.commands.words import VERBS, understood
 from simulation.lab.lab import Applied
@@ -60,22 +60,33 @@ def ask(line: str, lab=None) -> dict:
     ],
 )
 def test_an_act_upon_reality_becomes_commands(line, orders):
-    assert ask(line) == {"stdout": "", "stderr": "", "status": 0, "waits": False, "orders": orders}
+    silent = {"stdout": "", "stderr": "", "messages": [], "status": 0, "waits": False}
+
+    assert ask(line) == silent | {"orders": orders}
 
 
 @pytest.mark.parametrize(
     ("line", "error"),
     [
-        ("power-off", "power-off takes 1 word, not 0: power-off NODE|zone/ZONE|pool/POOL"),
-        ("power-off worker-1 --one-way", "power-off has no --one-way"),
-        ("delay worker-1 soon", "soon is no amount; write 200ms"),
-        ("slow-disk cp-1 ²ms", "²ms is no amount; write 3000ms"),
-        ("load often http://shop.local/", "often is no rate; write load 500/s http://shop.local/"),
+        (
+            "power-off",
+            "power-off: wrong number of arguments. Usage: power-off NODE|zone/ZONE|pool/POOL",
+        ),
+        (
+            "power-off worker-1 --one-way",
+            "power-off: unexpected option --one-way. Usage: power-off NODE|zone/ZONE|pool/POOL",
+        ),
+        ("delay worker-1 soon", '"soon" is not a valid amount. Example: 200ms'),
+        ("slow-disk cp-1 ²ms", '"²ms" is not a valid amount. Example: 3000ms'),
+        (
+            "load often http://shop.local/",
+            '"often" is not a request rate. Example: load 500/s http://shop.local/',
+        ),
         (
             "load 5/s http://shop.local/ --ramp soon",
             'error: invalid argument "soon" for "--ramp" flag: time: invalid duration "soon"',
         ),
-        ("metric queue long", "long is no number; write 90"),
+        ("metric queue long", '"long" is not a number. Example: 90'),
         ("echo 'open", "bash: unexpected EOF while looking for matching `''"),
     ],
 )
@@ -96,7 +107,7 @@ def test_every_order_that_a_form_gives_can_be_sent_back():
 
 
 def test_help_names_every_act_and_how_each_is_written_and_the_page_completes_it():
-    told = ask("help")["stdout"] + HELP_ON_SERVERS
+    told = ask("help")["stdout"] + docker_help()
     named = set(re.findall(r"[a-z-]+", told))
     completing = (Path(__file__).parents[3] / "static/js/panels/complete.js").read_text()
     table = completing.partition("const MACHINE = {")[2].partition("};")[0]
@@ -110,7 +121,7 @@ def test_help_names_every_act_and_how_each_is_written_and_the_page_completes_it(
 def test_help_leads_with_three_things_that_can_be_tried():
     lines = ask("help")["stdout"].splitlines()
 
-    assert lines[0] == "Three things to try:"
+    assert lines[0] == "Start with these three commands:"
     for line in lines[1:4]:
         tried = re.split(r"\s{2,}", line.strip())[0]
         assert not ask(tried)["stderr"], tried

@@ -95,9 +95,9 @@ class _QuickLoader(_Loader):
                 setattr(self, name, getattr(parser, name))
 
 
-NO_OBJECT = "the document is a text or a list, and no object"
+NO_OBJECT = "the document is a string or a list, not an object"
 TOO_DEEP = "exceeded max depth"
-TOO_MANY = f"the file holds more than {MANIFEST_NODES_MAX} values"
+TOO_MANY = f"the file contains more than {MANIFEST_NODES_MAX} values"
 BOOLEAN, FLOAT = "tag:yaml.org,2002:bool", "tag:yaml.org,2002:float"
 NUMBERS = ("tag:yaml.org,2002:int", FLOAT)
 ONE_LETTER = {"y": True, "Y": True, "n": False, "N": False}
@@ -120,7 +120,7 @@ def documents(file: str, text: str) -> list[Document]:
     for read, node in enumerate(_composed(file, text), 1):
         document = builder.document(node)
         if max(read, len(found) + _objects_in(document)) > MANIFEST_DOCUMENTS_MAX:
-            words = f"the file holds more than {MANIFEST_DOCUMENTS_MAX} objects"
+            words = f"the file contains more than {MANIFEST_DOCUMENTS_MAX} objects"
             raise Unreadable(Problem(file, 1, 1, "", words))
         found += _taken_apart(document)
     return found
@@ -155,7 +155,7 @@ def _composed(file: str, text: str) -> Iterator[Any]:
         column = trouble.start - text.rfind("\n", 0, trouble.start)
         raise _no_character(file, line, column) from None
     if size > MANIFEST_BYTES_MAX:
-        words = f"the file has more than {MANIFEST_BYTES_MAX} bytes"
+        words = f"the file is larger than {MANIFEST_BYTES_MAX} bytes"
         raise Unreadable(Problem(file, 1, 1, "", words))
     try:
         yield from _nodes(file, text)

@@ -4,6 +4,7 @@ The names are those of docs/user-guide/nginx-configuration/annotations-risk.md. 
 that nothing comes of has to be told: a real controller would act upon it.
 """
 
+from simulation.kernel.messages import message
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kube.objects.service import Ingress
 from simulation.kube.rules.ingress.given import FALSE, PREFIX, TRUE, WHOLE
@@ -101,27 +102,23 @@ def remarks(ingress: Ingress) -> list[str]:
         if name.startswith(PREFIX)
     }
     said = []
-    for names, text in (
-        ([name for name in given if name in ELSEWHERE], "ClusterLab does not simulate {}"),
-        (
-            [name for name in given if name in SNIPPETS],
-            "ingress-nginx ignores {} unless its administrator allows snippets",
-        ),
-        (
-            [name for name in given if name == PASSTHROUGH],
-            "ingress-nginx ignores {} unless it is started with --enable-ssl-passthrough",
-        ),
-        ([name for name in given if not _is_known(name)], "ingress-nginx knows no {}"),
+    for names, key in (
+        ([name for name in given if name in ELSEWHERE], "note-annotations-not-simulated"),
+        ([name for name in given if name in SNIPPETS], "note-annotations-snippets"),
+        ([name for name in given if name == PASSTHROUGH], "note-annotations-passthrough"),
+        ([name for name in given if not _is_known(name)], "note-annotations-unknown"),
     ):
         if names:
-            said.append(text.format(", ".join(PREFIX + name for name in names)))
+            said.append(message(key, names=", ".join(PREFIX + name for name in names)))
     for name, value in given.items():
         is_wrong = (name in SWITCHES and value not in (*TRUE, *FALSE)) or (
             name in NUMBERS and not WHOLE.fullmatch(value)
         )
         if is_wrong:
-            kind = "true or false" if name in SWITCHES else "a whole number"
-            said.append(f'ingress-nginx ignores {PREFIX}{name}: "{value}" is not {kind}')
+            key = (
+                "note-annotation-not-boolean" if name in SWITCHES else "note-annotation-not-number"
+            )
+            said.append(message(key, name=PREFIX + name, value=value))
     return said + _patterns(ingress, given)
 
 
@@ -140,7 +137,7 @@ def _patterns(ingress: Ingress, given: dict[str, str]) -> list[str]:
         try:
             path_pattern(path)
         except Invalid as problem:
-            said.append(f"nginx cannot read the path {path}: {problem}")
+            said.append(message("note-path-invalid", path=path, problem=problem))
         except Unsupported:
-            said.append(f"ClusterLab cannot match the path {path}, so no request meets it")
+            said.append(message("note-path-unsupported", path=path))
     return said

@@ -10,6 +10,7 @@ import binascii
 import re
 from functools import lru_cache
 
+from simulation.kernel.messages import Text
 from simulation.kernel.records import Record
 from simulation.kube.limits import CERTIFICATE_CHARACTERS_MAX
 from simulation.machines.der import INTEGER, SEQUENCE, UTC_TIME, values
@@ -44,7 +45,7 @@ class Certificate(Record):
     """As RFC 3339 has it, so that texts compare as times do."""
     secret: str = ""
     """The Secret that holds it, "namespace/name"; empty for the controller's own."""
-    why: str = ""
+    why: Text = ""
     """Why the controller shows its own instead of another one."""
 
     @property

@@ -13,6 +13,7 @@ from urllib.parse import quote
 import msgspec
 
 from simulation.kernel.captures import search
+from simulation.kernel.messages import Text, phrase
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kernel.records import Record
 from simulation.kube.rules.ingress.cors import headers_for
@@ -59,7 +60,7 @@ class Judged(Record):
 
     status: int = 0
     """Its own answer; 0 if it asks a Service."""
-    why: str = ""
+    why: Text = ""
     location: str = ""
     """Where it sends the client instead."""
     rule: Rule | None = None
@@ -93,7 +94,7 @@ def judge(rules: list[Rule], asked: Asked, means: Means) -> Judged:
         if www is not None:
             return www
     if rule is None:
-        return Judged(NO_LOCATION, "no rule for this host and path")
+        return Judged(NO_LOCATION, phrase("hop-no-rule"))
     before = _before_location(rule, asked)
     if before is not None:
         return before
@@ -141,41 +142,46 @@ def _www(rules: list[Rule], asked: Asked) -> Judged | None:
     for rule in rules:
         if rule.options.from_to_www and rule.host == other:
             location = f"{asked.scheme}://{other}{asked.path}{asked.query}"
-            return Judged(REDIRECTED, f"{rule.ingress} serves {other}", location, rule)
+            return Judged(
+                REDIRECTED,
+                phrase("hop-redirect-host", ingress=rule.ingress, host=other),
+                location,
+                rule,
+            )
     return None
 
 
 def _before_location(rule: Rule, asked: Asked) -> Judged | None:
     """Return what nginx answers before it looks at the location, None if it does."""
-    options, name = rule.options, f"Ingress {rule.ingress}"
+    options, name = rule.options, rule.ingress
     if options.app_root and asked.path == "/":
         location = f"{asked.scheme}://{asked.host}{options.app_root}"
-        return Judged(FOUND, f"{name} has its app-root elsewhere", location, rule)
+        return Judged(FOUND, phrase("hop-redirect-root", ingress=name), location, rule)
     if options.denied:
-        return Judged(UNAVAILABLE, f"{name} lets nobody pass: {options.denied}", rule=rule)
+        return Judged(
+            UNAVAILABLE, phrase("hop-denies-all", ingress=name, cause=options.denied), rule=rule
+        )
     return None
 
 
 def _rewritten(rule: Rule, asked: Asked, means: Means, headers: Mapping[str, str]) -> Judged | None:
     """Return the answer to a preflight, or where a client is sent instead."""
-    options, name = rule.options, f"Ingress {rule.ingress}"
+    options, name = rule.options, rule.ingress
     if asked.method == PREFLIGHT and "Access-Control-Allow-Origin" in headers and options.cors:
-        return Judged(NO_CONTENT, f"{name} says what other origins may do")
+        return Judged(NO_CONTENT, phrase("hop-preflight", ingress=name))
     if options.redirect_to:
         location = _filled(options.redirect_to, _variables(asked))
-        return Judged(options.redirect_code, f"{name} redirects", location)
+        return Judged(options.redirect_code, phrase("hop-redirect", ingress=name), location)
     is_wanted = options.ssl_redirect and means.is_secured(asked.host)
     if asked.scheme == HTTP and (options.force_ssl_redirect or is_wanted):
-        why = f"{name} redirects to HTTPS" + (", for it has a TLS section" if is_wanted else "")
+        why = phrase("hop-redirect-tls" if is_wanted else "hop-redirect-https", ingress=name)
         return Judged(REDIRECTED, why, _over_tls(rule, asked))
     return None
 
 
 def _throttled(rule: Rule, means: Means) -> Judged | None:
     status = means.refusal(rule) if rule.options.throttle else 0
-    return (
-        Judged(status, f"Ingress {rule.ingress} limits what a client may ask") if status else None
-    )
+    return Judged(status, phrase("hop-rate-limited", ingress=rule.ingress)) if status else None
 
 
 def _barred(rule: Rule, asked: Asked, means: Means) -> Judged | None:
@@ -203,12 +209,15 @@ def _barred(rule: Rule, asked: Asked, means: Means) -> Judged | None:
 
 
 def _by_address(rule: Rule, asked: Asked) -> Judged | None:
-    options, name = rule.options, f"Ingress {rule.ingress}"
+    options, name = rule.options, rule.ingress
     if is_within(asked.address, options.forbidden):
-        return Judged(FORBIDDEN, f"{name} denies {asked.address}")
+        return Judged(FORBIDDEN, phrase("hop-address-denied", ingress=name, address=asked.address))
     if options.allowed and not is_within(asked.address, options.allowed):
         allowed = ", ".join(options.allowed)
-        return Judged(FORBIDDEN, f"{name} allows {allowed}, not {asked.address}")
+        return Judged(
+            FORBIDDEN,
+            phrase("hop-address-not-allowed", ingress=name, allowed=allowed, address=asked.address),
+        )
     return None
 
 
@@ -216,7 +225,7 @@ def _by_password(rule: Rule, asked: Asked) -> Judged | None:
     login = rule.options.login
     if login is None or may_pass(login.users, asked.headers.get("authorization", "")):
         return None
-    return Judged(UNAUTHORIZED, f"Ingress {rule.ingress} wants a name and a password")
+    return Judged(UNAUTHORIZED, phrase("hop-needs-password", ingress=rule.ingress))
 
 
 def _by_permission(rule: Rule, asked: Asked, means: Means) -> Judged | None:
@@ -224,7 +233,7 @@ def _by_permission(rule: Rule, asked: Asked, means: Means) -> Judged | None:
     variables, options = _variables(asked), rule.options
     url = _filled(options.auth_url, variables)
     status, challenge = means.permission(url)
-    why = f"{url} answers {status or 'nothing'}"
+    why = phrase("hop-auth-status" if status else "hop-auth-silent", url=url, status=status)
     if status in range(200, 300):
         return None
     if status == UNAUTHORIZED and options.signin:

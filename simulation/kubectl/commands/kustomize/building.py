@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
+from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.api.manifests.reading import Unreadable, values_in
 from simulation.kube.objects.kinds import KINDS
@@ -110,7 +111,8 @@ class _Build:
         other = next((key for key, value in self.said.items() if value and key not in KNOWN), None)
         if other in ELSEWHERE:
             raise not_here(
-                f"kustomize with {other}", "the fields resources, patches, images, labels"
+                phrase("with", command="kustomize", option=other),
+                "resources, patches, images, labels",
             )
         if other is not None:
             raise CommandError(f'error: invalid Kustomization: json: unknown field "{other}"')

@@ -1,5 +1,6 @@
 """The command awk: its options, its program, and what that prints."""
 
+from simulation.kernel.messages import not_simulated
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.shell.awk.reading import Reader
 from simulation.kubectl.shell.awk.running import FUNCTIONS, Awk
@@ -21,9 +22,7 @@ def awk(words: list[str], text: str) -> tuple[str, int]:
             name, _, given = value.partition("=")
             runner.variables[name] = unescaped(given)
         else:
-            raise CommandError(
-                f"awk: option -{letter}: real, not simulated here, try: awk '{{print $1}}'", 2
-            )
+            raise CommandError(not_simulated(f"awk -{letter}", "awk '{print $1}'"), 2)
     if not words:
         raise CommandError(USAGE, 2)
     return runner.run(Reader(words[0], FUNCTIONS).program(), text), 0

@@ -4,6 +4,7 @@ import re
 from collections.abc import Container
 from typing import Any
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     AWK_CHARACTERS_MAX,
@@ -27,7 +28,7 @@ class Reader:
 
     def __init__(self, text: str, functions: Container[str]) -> None:
         if len(text) > AWK_CHARACTERS_MAX:
-            raise CommandError("awk: the program is too long for this terminal", 2)
+            raise CommandError(message("program-too-long", program="awk"), 2)
         self.text, self.at, self.depth = text, 0, 0
         self.functions = functions
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     AWK_STEPS_MAX,
@@ -100,7 +101,8 @@ class Awk:
                 raise CommandError(f"awk: {problem} in regular expression {text}", 2) from None
             except Unsupported:
                 raise CommandError(
-                    "awk with this pattern: real, not simulated here, try: a simpler pattern", 2
+                    not_simulated(phrase("this-pattern", program="awk"), phrase("simpler-pattern")),
+                    2,
                 ) from None
         return self.patterns[text]
 
@@ -110,7 +112,7 @@ class Awk:
             return self.pattern(pattern).matches(text)
         except Unsupported:
             raise CommandError(
-                "awk with this pattern: real, not simulated here, try: a simpler pattern", 2
+                not_simulated(phrase("this-pattern", program="awk"), phrase("simpler-pattern")), 2
             ) from None
 
     def count(self) -> None:
@@ -169,7 +171,7 @@ class Awk:
             )
         self.printed += len(text)
         if self.printed > RENDER_CHARACTERS_MAX * 2:
-            raise CommandError("awk: the text is longer than this terminal holds", 2)
+            raise CommandError(message("output-too-large", program="awk"), 2)
         self.out.append(text)
 
     def printf(self, values: list[Value]) -> str:
@@ -271,7 +273,7 @@ class Awk:
     def bounded(self, text: str) -> str:
         """Return a text; raise CommandError if it is too long."""
         if len(text) > RENDER_CHARACTERS_MAX:
-            raise CommandError("awk: a text is longer than this terminal holds", 2)
+            raise CommandError(message("value-too-large", program="awk"), 2)
         return text
 
     def assign(self, target: Node, value: Value) -> Value:

@@ -4,6 +4,7 @@ import json
 import re
 from typing import Any
 
+from simulation.kernel.messages import message, not_simulated
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.api.manifests.reading import Unreadable, values_in
 from simulation.kubectl.grammar.errors import CommandError
@@ -38,7 +39,7 @@ def yq(words: list[str], text: str) -> tuple[str, int]:
     words = [word for word in words if word not in ("e", "eval", "ea", "eval-all")]
     options, env, rest = _options("yq", words, "ceijMnPrs", "op")
     if "i" in options:
-        raise CommandError("yq -i: real, not simulated here, try: yq … FILE > OTHER", 1)
+        raise CommandError(not_simulated("yq -i", "yq … FILE > OTHER"), 1)
     try:
         given = values_in(text) if "n" not in options else []
     except Unreadable as unreadable:
@@ -89,15 +90,13 @@ def _run(
                 made = shown(last, options)
                 size += len(made)
                 if size > RENDER_CHARACTERS_MAX * 2:
-                    raise CommandError("jq: the text is longer than this terminal holds", 5)
+                    raise CommandError(message("output-too-large", program="jq"), 5)
                 printed.append(made)
     except RecursionError:
-        raise CommandError("jq: the program goes deeper than this terminal follows", 5) from None
+        raise CommandError(message("nested-too-deeply", program="jq"), 5) from None
     except (AttributeError, KeyError, TypeError, ValueError):
         # A function got a value of another type than it takes.
-        raise CommandError(
-            "jq: error (at <stdin>:0): a function got a value that it cannot take", 5
-        ) from None
+        raise CommandError(message("jq-wrong-type"), 5) from None
     status = 0 if "e" not in options or truth(last) else 1
     return "".join(printed), status
 

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 from urllib.parse import quote
 
+from simulation.kernel.messages import message
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell.jq.matching import match, places, replaced, scan, split
 from simulation.kubectl.shell.jq.reading import Node
@@ -309,7 +310,7 @@ def _flat(value: Any, depth: Any = 60) -> list[Any]:
 def _joined(value: Any, between: Any) -> str:
     text = text_of(between).join("" if each is None else text_of(each) for _, each in inner(value))
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
-        raise Stopped("jq: a text is longer than this terminal holds", 5)
+        raise Stopped(message("value-too-large", program="jq"), 5)
     return text
 
 

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from simulation.kernel.captures import Marks, Search, program_of
+from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kubectl.shell.jq.reading import Node
 from simulation.kubectl.shell.jq.running import (
@@ -37,7 +38,7 @@ def places(text: Any, pattern: Any, flags: Any = "") -> list[Marks]:
         raise Wrong(f"{pattern} (at offset 0) is not a valid regex: {problem}") from None
     except Unsupported:
         raise Stopped(
-            "jq with this pattern: real, not simulated here, try: a simpler pattern", 5
+            not_simulated(phrase("this-pattern", program="jq"), phrase("simpler-pattern")), 5
         ) from None
     return spans
 

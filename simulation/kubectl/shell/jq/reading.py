@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import AWK_CHARACTERS_MAX, PROGRAM_DEPTH_MAX
 
@@ -33,7 +34,7 @@ LETTERS = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
 def program_of(text: str) -> Node:
     """Return what a program means; raise CommandError as jq does."""
     if len(text) > AWK_CHARACTERS_MAX:
-        raise CommandError("jq: the program is too long for this terminal", 3)
+        raise CommandError(message("program-too-long", program="jq"), 3)
     reader = _Reader(text)
     node = reader.pipe() if text.strip() else ("here",)
     if reader.peek()[0]:

@@ -8,6 +8,7 @@ import json
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import JQ_CALLS_MAX, JQ_STEPS_MAX, SHELL_VALUE_CHARACTERS_MAX
@@ -191,7 +192,7 @@ def filled(
     ]
     text = "".join(texts)
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
-        raise Stopped("jq: a text is longer than this terminal holds", 5)
+        raise Stopped(message("value-too-large", program="jq"), 5)
     return text
 
 
@@ -266,7 +267,7 @@ def _call(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     if isinstance(known, Function):
         machine.calls += 1
         if machine.calls > JQ_CALLS_MAX:
-            raise Stopped("jq: functions call each other deeper than this terminal follows", 5)
+            raise Stopped(message("nested-too-deeply", program="jq"), 5)
         own = dict(known.env)
         for parameter, each in zip(known.parameters, given, strict=True):
             own[f"{parameter.removeprefix('$')}/0"] = Closure(each, env)
@@ -463,7 +464,7 @@ def reckoned(sign: str, one: Any, other: Any) -> Any:
         return _number(sign, one, other)
     if sign == "+" and kinds[0] == kinds[1] and kinds[0] in ("string", "array"):
         if len(one) + len(other) > SHELL_VALUE_CHARACTERS_MAX:
-            raise Stopped("jq: a value is longer than this terminal holds", 5)
+            raise Stopped(message("value-too-large", program="jq"), 5)
         return one + other
     if sign == "+" and kinds == ("object", "object"):
         return {**one, **other}

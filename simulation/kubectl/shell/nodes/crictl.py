@@ -35,7 +35,9 @@ def crictl(world: "World", machine: Machine, words: list[str]) -> Output:
     verb = line.words[0] if line.words else ""
     answer = _VERBS.get(verb)
     if answer is None:
-        raise not_here(f"crictl {verb}".strip(), "crictl ps -a, pods, images or logs ID")
+        raise not_here(
+            f"crictl {verb}".strip(), "crictl ps -a, crictl pods, crictl images, crictl logs ID"
+        )
     if RUNTIME in machine.stopped:
         raise CommandError(NO_SOCKET, 1)
     return answer(world, machine, line)

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import power
 from simulation.kube.kubelet import files, held
@@ -32,20 +33,20 @@ OF_CLUSTER = ("etcdctl", "k", "kubectl")
 """Programs that ask the cluster's own servers."""
 ENDING = ("halt", "poweroff", "reboot", "shutdown")
 LOCALHOST = "The connection to the server localhost:8080 was refused - did you specify the right host or port?"
-NOT_HERE = {
+NOT_HERE: dict[str, Text] = {
     "ctr": "crictl",
     "docker": "crictl",
-    "kubeadm": "the buttons of the page",
+    "kubeadm": phrase("page-buttons"),
     "nerdctl": "crictl",
-    "top": "free, or kubectl top node",
+    "top": phrase("either", first="free", second="kubectl top node"),
     "iptables": "kubectl get endpointslices",
     "netstat": "crictl ps",
     "ss": "crictl ps",
-    "su": "the same line without it: you are root",
+    "su": phrase("already-root"),
     "uptime": "systemctl status",
-    "vi": "sed -i, or cat > FILE <<END",
-    "vim": "sed -i, or cat > FILE <<END",
-    "nano": "sed -i, or cat > FILE <<END",
+    **dict.fromkeys(
+        ("vi", "vim", "nano"), phrase("either", first="sed -i", second="cat > FILE <<END")
+    ),
 }
 """Programs of a node that are not simulated, and what comes near."""
 
@@ -53,7 +54,7 @@ NOT_HERE = {
 class Node(Away):
     """A machine that somebody has logged in to."""
 
-    where = "on a node"
+    where = "on-node"
 
     def __init__(self, world: "World", machine: Machine, answer: Answer, given: str | None) -> None:
         """Log in; given: what came through a pipe, None while nothing may change."""
@@ -91,19 +92,19 @@ class Node(Away):
         """Shut the machine down, and start it again if that is asked for."""
         world, name = self.world, self.machine.name
         if any((word.startswith("+") and word != "+0") or ":" in word for word in words[1:]):
-            raise not_here(f"{words[0]} at a later time", f"{words[0]} now")
+            raise not_here(phrase("scheduled-shutdown", command=words[0]), f"{words[0]} now")
         self.act()
         power.shut_down(world, name)
         if words[0] == "reboot" or "-r" in words or "--reboot" in words:
             if self.machine.power != OFF:
-                raise not_here("a reboot in order", "power-on NODE when it is off")
+                raise not_here(phrase("graceful-reboot"), phrase("power-on-later"))
             power.power_on(world, name)
         return Output()
 
     def _small(self, words: tuple[str, ...]) -> Output:
         said = machines.run(self.place, words)
         if said is None and words[0] in (*NOT_HERE, *machines.UNKNOWN):
-            known = "systemctl, journalctl, crictl, df or ps"
+            known = "systemctl, journalctl, crictl, df, ps"
             raise not_here(words[0], NOT_HERE.get(words[0], known))
         if said is None:
             raise CommandError(f"bash: {words[0]}: command not found", machines.NOT_FOUND)
@@ -120,7 +121,8 @@ class Node(Away):
             self.act()
             verb = " ".join(words[:2])
             raise not_here(
-                f"{verb} within a longer line {self.where}", f"{verb} on a line of its own"
+                phrase("in-longer-line", command=phrase(self.where, command=verb)),
+                phrase("own-line", command=verb),
             )
         return output
 
@@ -129,14 +131,14 @@ class Node(Away):
         pods = (run.pod for run in self.world.kubelets.get(self.machine.name).pods.values())
         pod = next((each for each in pods if each.spec.host_network), None)
         if pod is None:
-            raise not_here(f"{words[0]} {self.where}", f"{words[0]} in a pod")
+            raise not_here(phrase(self.where, command=words[0]), phrase("in-pod", command=words[0]))
         return inside.run(self.world, pod, words)
 
     def refusal(self, path: str) -> str:
         """Return what a shell says of a file that stays as it is; empty if it may change."""
         if path not in self.own or path.startswith(f"{FOLDER}/"):
             return ""
-        return f"bash: {path}: what the node's own programs keep stays as it is here\n"
+        return message("node-file-read-only", shell="bash", path=path) + "\n"
 
     def put(self, path: str, text: str | None) -> str:
         """Write or remove a file; return what a shell says if that cannot be done."""

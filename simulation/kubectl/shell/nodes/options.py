@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.parse import not_here
 
@@ -35,7 +36,9 @@ def asked(program: str, words: list[str], known: Mapping[str, str]) -> Asked:
             letter = letters.pop(0)
             meant = known.get(letter)
             if meant is None:
-                raise not_here(f"{program} {letter}", f"{program} without it")
+                raise not_here(
+                    f"{program} {letter}", phrase("without", command=program, option=letter)
+                )
             if not meant.endswith("="):
                 options[meant] = ""
                 continue

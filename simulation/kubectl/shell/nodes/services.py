@@ -49,7 +49,7 @@ def systemctl(node: Node, words: list[str]) -> Output:
     if verb == "list-units":
         return Output("".join(_row(node, name) for name in UNITS))
     if verb not in _VERBS:
-        raise not_here(f"systemctl {verb}", "systemctl status, start, stop, restart or is-active")
+        raise not_here(f"systemctl {verb}", "systemctl status|start|stop|restart|is-active")
     if not names and verb == "status":
         began = node.world.calendar.date_of(max(0, node.machine.since))
         name = node.machine.name

@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
@@ -58,7 +59,7 @@ def ssh(world: "World", words: list[str], answer: Answer, given: str | None = No
     host, command = understood(words)
     node = Node(world, machine_of(world, host), answer, given)
     if not command:
-        raise CommandError("ssh: a shell to type into needs a line of its own", FAILED)
+        raise CommandError(message("ssh-needs-own-line"), FAILED)
     try:
         return typed(node, " ".join(command), ON_NODE)
     except Acting:

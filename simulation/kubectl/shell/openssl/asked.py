@@ -4,6 +4,7 @@ import base64
 import re
 from collections.abc import Mapping
 
+from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
@@ -55,7 +56,7 @@ def private_key(asked: Asked, name: str) -> Key:
     found = keys.private_of(bytes_of(asked, name, "private key", "PRIVATE KEY"))
     if found is None or found.modulus.bit_length() > max(keys.SIZES):
         # To sign with a longer one takes seconds.
-        raise not_here("openssl with a key that is no RSA key, or a longer one", "openssl genrsa")
+        raise not_here(phrase("unsupported-key"), "openssl genrsa")
     return found
 
 

@@ -6,6 +6,7 @@ The files are real ones. Compared with OpenSSL 3.0.
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import message, phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.output.forms import Output
@@ -95,7 +96,9 @@ def openssl(
         elif flag in SWITCHES[verb]:
             flags[flag] = ""
         else:
-            raise not_here(f"openssl {verb} {word}", f"openssl {verb} without {word}")
+            raise not_here(
+                f"openssl {verb} {word}", phrase("without", command=f"openssl {verb}", option=word)
+            )
     asked = Asked(verb, flags, tuple(plain), tuple(added), files, stdin)
     try:
         return VERBS[verb](world, asked, number)
@@ -103,7 +106,7 @@ def openssl(
         raise
     except (IndexError, KeyError, OverflowError, ValueError):
         # A value that no certificate can have, or bytes that are none.
-        return Output("", f"{verb}: the value of an option cannot be read\n", 1)
+        return Output("", message("openssl-invalid-value", command=verb) + "\n", 1)
 
 
 VERBS: dict[str, Callable[["World", Asked, int], Output]] = {

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 
+from simulation.kernel.messages import phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
 from simulation.machines import x509
@@ -46,7 +47,10 @@ def extensions(
         elif name == "extendedKeyUsage":
             found.append(x509.purposes(words))
         elif name not in ("authorityKeyIdentifier", "subjectKeyIdentifier"):
-            raise not_here(f"the extension {name}", "subjectAltName, keyUsage or basicConstraints")
+            raise not_here(
+                phrase("certificate-extension", name=name),
+                "subjectAltName, keyUsage, basicConstraints",
+            )
     return tuple(found)
 
 
@@ -68,7 +72,10 @@ def subject_of(flags: Mapping[str, str], config: Mapping[str, Mapping[str, str]]
         section = config.get("req", {}).get("distinguished_name", "")
         named = {key: text for key, text in config.get(section, {}).items() if key in LONG or key in x509.ATTRIBUTES}  # fmt: skip
         if not named or config.get("req", {}).get("prompt") != "no":
-            raise not_here("openssl req that asks for the name", 'openssl req -subj "/CN=NAME"')
+            raise not_here(
+                phrase("without", command="openssl req", option="-subj"),
+                'openssl req -subj "/CN=NAME"',
+            )
         return tuple((LONG.get(key, key), text) for key, text in named.items())
     text = flags["subj"]
     if not text.startswith("/"):

@@ -4,6 +4,7 @@ import base64
 from hashlib import md5, sha256
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import phrase
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.limits import RANDOM_BYTES_MAX
 from simulation.kubectl.output.forms import Output
@@ -25,7 +26,7 @@ def rand(world: "World", asked: Asked, number: int) -> Output:
         return Output("", "rand: Use -help for summary.\n", 1)
     size = int(asked.words[-1])
     if size > RANDOM_BYTES_MAX or not {"base64", "hex"} & asked.flags.keys():
-        raise not_here("so many bytes, or bytes that are no text", "openssl rand -hex 16")
+        raise not_here(phrase("random-bytes"), "openssl rand -hex 16")
     held = random_bytes(world, size, number)
     if "hex" in asked.flags:
         return done(asked, f"{held.hex()}\n")

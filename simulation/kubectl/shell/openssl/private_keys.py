@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.messages import phrase
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.openssl.asked import Asked, done, private_key
@@ -25,7 +26,7 @@ def genrsa(world: "World", asked: Asked, number: int) -> Output:
 def new_key(world: "World", asked: Asked, size: str, number: int) -> Key:
     """Return a key that was not there before."""
     if int(size) not in keys.SIZES:
-        raise not_here(f"an RSA key of {size} bits", " or ".join(map(str, keys.SIZES)))
+        raise not_here(phrase("rsa-key-size", bits=size), ", ".join(map(str, keys.SIZES)))
     names = (asked.flags.get(each, "") for each in ("out", "keyout"))
     return keys.key_of(int(size), world.dice.roll("rsa key", world.now, number, *names))
 

@@ -158,7 +158,7 @@ def test_a_certificate_is_shown_to_the_hosts_that_it_names(lab: Lab) -> None:
     assert typed(lab, "curl -Lk http://a.shop.local").stdout.startswith("web-")
     fake = typed(lab, "curl -vk https://other.test").stderr
     assert "Kubernetes Ingress Controller Fake Certificate" in fake
-    assert "the certificate of Secret default/shop is not for other.test" in fake
+    assert "the certificate in Secret default/shop is not valid for other.test" in fake
 
 
 def test_a_key_that_does_not_belong_to_the_certificate_is_refused(lab: Lab) -> None:
@@ -253,7 +253,7 @@ def test_annotations_that_nothing_comes_of_are_named(lab: Lab) -> None:
 
     assert typed(lab, "kubectl describe ingress odd").stderr.splitlines() == [
         f"Note: ClusterLab does not simulate {prefix}mirror-target",
-        f"Note: ingress-nginx knows no {prefix}no-such",
+        f"Note: ingress-nginx doesn't recognize {prefix}no-such",
         f'Note: ingress-nginx ignores {prefix}ssl-redirect: "no" is not true or false',
     ]
 

@@ -48,7 +48,7 @@ def test_every_node_answers_on_a_node_port(kind, sender):
 
     for node in ("cp-1", *WORKERS):
         done = asked(lab, node, sender=sender)
-        places = [hop.place for hop in done.hops[1:]]
+        places = [str(hop.place) for hop in done.hops[1:]]
         assert (done.code, done.pod[:10]) == (200, "default/n-")
         assert places[:2] == [f"{node}:{PORT}", f"kube-proxy on {node}"]
 
@@ -114,8 +114,8 @@ def test_a_node_that_hears_nothing_leads_to_the_old_endpoints():
 
     assert asked(lab, idle).trouble == NO_ANSWER
     other = next(node for node in WORKERS if node != idle)
-    assert asked(lab, other).hops[-1].event.endswith("has no endpoint: rejected")
-    assert not asked(lab, idle).hops[-1].event.endswith("rejected")
+    assert str(asked(lab, other).hops[-1].event).endswith("has no endpoints: rejected")
+    assert not str(asked(lab, idle).hops[-1].event).endswith("rejected")
 
 
 def test_the_ingress_keeps_the_ports_of_the_web():
@@ -159,7 +159,7 @@ def test_a_service_for_udp_answers_no_request():
     inside = from_pod(
         lab.world, lab.world.store.get(Pod, "default/report"), Request(service.spec.cluster_ip)
     )
-    assert (inside.code, inside.hops[-2].event) == (0, "has no port 80")
+    assert (inside.code, str(inside.hops[-2].event)) == (0, "has no port 80")
 
 
 def test_a_pod_sees_its_client_only_where_the_policy_is_local():

@@ -55,7 +55,8 @@ def test_both_ends_have_to_agree() -> None:
     into = a_policy("data", ingress=[{}])
 
     assert in_the_way([out, into], WEB, DB, Wanted(80)) == ""
-    assert "egress rule of NetworkPolicy shop/p" in in_the_way([out, into], WEB, DB, Wanted(5432))
+    why = str(in_the_way([out, into], WEB, DB, Wanted(5432)))
+    assert "egress rule in NetworkPolicy shop/p" in why
 
 
 ACCESS = """
@@ -94,7 +95,7 @@ def test_the_walkthrough_of_the_documentation() -> None:
     typed(lab, "kubectl apply -f b.yaml", {"b.yaml": NO_WAY_OUT})
     assert asked(lab).startswith("wget: bad address 'web'\n")
     assert (
-        "egress rule of NetworkPolicy default/alone"
+        "egress rule in NetworkPolicy default/alone"
         in typed(lab, "kubectl exec report -- curl -v web").stderr
     )
 

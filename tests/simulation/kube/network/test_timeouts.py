@@ -50,7 +50,7 @@ def asked(lab: Lab, host: str) -> list[Trace]:
 
 def waits(trace: Trace, event: str) -> int:
     """Return how often a request waited in vain."""
-    return sum(event in hop.event for hop in trace.hops)
+    return sum(event in str(hop.event) for hop in trace.hops)
 
 
 @pytest.fixture(scope="module")

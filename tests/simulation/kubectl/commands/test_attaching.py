@@ -107,7 +107,7 @@ def test_a_shell_in_a_container_remembers_its_folder_and_variables():
 def test_a_shell_to_type_into_is_missing_within_a_longer_line():
     said = typed(a_lab(), "kubectl run a -it --rm --image=busybox && echo done").text
 
-    assert "real, not simulated here" in said
+    assert "not simulated in ClusterLab" in said
 
 
 def test_an_image_that_cannot_be_pulled_is_waited_for_until_ctrl_c():

@@ -301,7 +301,7 @@ def test_a_node_is_entered_by_chroot(command: str):
         *("etcd.yaml", "kube-apiserver.yaml", "kube-controller-manager.yaml", "kube-scheduler.yaml")
     ]
     refused = taken(lab, "echo a > /var/lib/kubelet/config.yaml", inside=tuple(there["argv"]))
-    assert "stays as it is here" in refused["stderr"]
+    assert "read-only in ClusterLab" in refused["stderr"]
     assert taken(lab, "systemctl is-active kubelet", inside=inside)["stdout"] == "active\n"
 
 
@@ -331,4 +331,4 @@ def test_a_profile_says_what_is_seen_of_a_node():
 def test_nobody_can_type_into_a_shell_in_the_middle_of_a_line():
     said = typed(a_lab_with(), "kubectl debug web -it --image=busybox; echo done").text
 
-    assert "real, not simulated here" in said
+    assert "not simulated in ClusterLab" in said

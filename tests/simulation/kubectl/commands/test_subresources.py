@@ -74,7 +74,7 @@ def test_a_status_can_be_replaced_and_edited():
         ("kubectl get deploy web --subresource=foo", "Error from server (NotFound): the server could not find the requested resource"),
         ("""kubectl patch deploy web --subresource=scale -p '{"spec":{"replicas":-1}}'""",
          'The Scale "web" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0'),
-        ("""kubectl patch pod report --subresource=eviction -p '{}'""", "kubectl patch --subresource=eviction: real, not simulated here"),
+        ("""kubectl patch pod report --subresource=eviction -p '{}'""", "kubectl patch --subresource=eviction is not simulated in ClusterLab."),
         ("kubectl get deploy web --subresource=resize", "Error from server (NotFound): the server could not find the requested resource"),
     ],
 )  # fmt: skip

@@ -149,14 +149,14 @@ def test_what_is_said_of_a_flag_is_said_of_one_that_there_is():
 @pytest.mark.parametrize(
     ("line", "said"),
     [
-        ("kubectl get pods --token=abc", "kubectl get --token: real, not simulated here"),
+        ("kubectl get pods --token=abc", "kubectl get --token is not simulated in ClusterLab."),
         (
             "kubectl apply --prune -f cm.yaml",
-            "kubectl apply --prune: real, not simulated here, try: kubectl delete -f FILE",
+            "kubectl apply --prune is not simulated in ClusterLab. Try: kubectl delete -f FILE",
         ),
         (
             "kubectl get pods -v=8",
-            "kubectl get -v=8: real, not simulated here, try: kubectl get --raw PATH",
+            "kubectl get -v=8 is not simulated in ClusterLab. Try: kubectl get --raw PATH",
         ),
     ],
 )

@@ -32,7 +32,7 @@ def test_kubectl_alone_prints_its_overview(line):
         "Basic Commands (Beginner):\n"
         "  create          Make an object that is not there yet, from a file or from words\n"
     )
-    assert "\nReal, not simulated here: alpha\n" in shown.text
+    assert "\nNot simulated in ClusterLab: alpha\n" in shown.text
 
 
 def test_the_overview_has_every_command_once():
@@ -72,7 +72,7 @@ def test_every_example_works_here(verb, line):
 
     changed = verb == "diff"  # Its status says that there is a difference.
     assert came.status == int(changed), came.text
-    assert "not simulated here" not in came.text
+    assert "not simulated in ClusterLab" not in came.text
 
 
 def test_every_command_that_is_simulated_has_an_example():

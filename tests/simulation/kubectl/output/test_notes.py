@@ -5,12 +5,12 @@ import pytest
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 ROUTE = (
-    "Note: grpcroute.gateway.networking.k8s.io/edge is stored and given back, but ClusterLab does not "
-    "simulate a GRPCRoute yet\n"
+    "Note: ClusterLab stores grpcroute.gateway.networking.k8s.io/edge but doesn't simulate "
+    "GRPCRoute objects\n"
 )
 ROUTES = (
-    "Note: grpcroutes.gateway.networking.k8s.io are stored and given back, but ClusterLab does not "
-    "simulate a GRPCRoute yet\n"
+    "Note: ClusterLab stores grpcroutes.gateway.networking.k8s.io but doesn't simulate "
+    "GRPCRoute objects\n"
 )
 MANIFEST = """
 apiVersion: gateway.networking.k8s.io/v1

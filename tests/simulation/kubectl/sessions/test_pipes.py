@@ -81,7 +81,7 @@ def test_a_script_feeds_what_stands_between_to_cat():
 @pytest.mark.parametrize(
     ("line", "said"),
     [
-        ("kubectl get po | python3 -m json.tool", "python3 is a real command"),
+        ("kubectl get po | python3 -m json.tool", "python3 is not available in this terminal"),
         ("kubectl get po |", "bash: syntax error near unexpected token `|'"),
     ],
 )

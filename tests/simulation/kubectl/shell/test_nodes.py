@@ -61,7 +61,7 @@ def test_a_stopped_kubelet_is_found_and_started_as_on_a_real_node():
         ),
         (
             "ssh worker-1 rm /var/lib/kubelet/config.yaml",
-            "bash: /var/lib/kubelet/config.yaml: what the node's own programs keep stays as it is here\n",
+            "bash: can't write /var/lib/kubelet/config.yaml: the node's own files are read-only in ClusterLab\n",
             1,
         ),
     ],

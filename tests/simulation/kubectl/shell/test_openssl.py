@@ -138,8 +138,8 @@ def test_an_authority_of_ones_own_signs_by_a_configuration():
         ("openssl req -new -newkey rsa:2048 -subj CN=x", "req: subject name is expected to be in the format"),
         ("openssl genrsa -out a.key many", 'genrsa: Can\'t parse "many" as a number'),
         ("openssl nothing", "Invalid command 'nothing'; type \"help\" for a list."),
-        ("openssl s_client -connect a:443", "openssl s_client: real, not simulated here"),
-        ("openssl rand -hex 99999999", "not simulated here"),
+        ("openssl s_client -connect a:443", "openssl s_client is not simulated in ClusterLab."),
+        ("openssl rand -hex 99999999", "not simulated in ClusterLab"),
     ],
 )  # fmt: skip
 def test_what_openssl_cannot_do_it_says(line: str, said: str):
