@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 7
 minutes: 9
 picture: node-dies
@@ -97,7 +97,7 @@ steps:
     start: first
     do:
       control: any
-      # Half a minute until a new pod answers, and as long until it is sure: nobody learns from waiting here.
+      # A new pod takes about 30 seconds to get ready and the goal must hold for 20 more, so speed up the wait.
       speed: 4
       goal: '!machine("worker-3").on && failed("pay") == 0'
       holds: 20s
@@ -144,8 +144,8 @@ steps:
       asks: true
     after: {light: [pod/pay]}
 
-  # The same death, one among hundreds. A thousand would be as quick, but each learner of a class has a lab, and
-  # those of a thousand workers take 120 MB each.
+  # The same failure in a large cluster. 1,000 workers would run as fast, but every student in a class has a lab,
+  # and a lab of that size takes 120 MB.
   - id: hundreds
     start: new
     lab: {scenario: large, workers: 300}
