@@ -1,4 +1,4 @@
-# What is different in this lesson's shop: the sale is over, and few customers have come.
+# The shop after the sale, with light traffic.
 load:
   shop.local/: 120
   shop.local/cart: 45
