@@ -1,4 +1,4 @@
-# The raffle taken apart: two Deployments instead of two programs in one pod. And a pod that is too wide.
+# The raffle split into two Deployments, plus a photo pod that is too big for any worker.
 manifests: |
   apiVersion: apps/v1
   kind: Deployment

@@ -1,5 +1,5 @@
-# This lesson's shop is small, so that one can look into its pods: a raffle of two programs, alone on
-# worker-1 (its address is therefore always 10.244.11.2), and few pods besides.
+# A small shop, so that there is room to draw the containers in each pod. The raffle pod is alone on
+# worker-1, so its IP address is always 10.244.11.2.
 placement:
   default/raffle: [worker-1]
   default/web: [worker-2]
