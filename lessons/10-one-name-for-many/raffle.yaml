@@ -1,4 +1,4 @@
-# What this lesson's shop has besides: the raffle, its page and its tickets in pods of their own.
+# Adds the raffle to the shop, with separate Deployments for page and tickets.
 manifests: |
   apiVersion: apps/v1
   kind: Deployment
