@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 11
 minutes: 12
 picture: way-in

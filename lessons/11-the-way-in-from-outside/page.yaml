@@ -1,4 +1,4 @@
-# What this lesson's shop has besides: the raffle, with a name that is good inside the cluster only.
+# Adds the raffle to the shop, with a Service that is only reachable inside the cluster.
 manifests: |
   apiVersion: apps/v1
   kind: Deployment
