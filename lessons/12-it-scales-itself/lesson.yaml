@@ -1,4 +1,4 @@
-# What happens in this lesson. Its words stand in en.md and ko.md; how to write one: docs/lessons.md.
+# The steps of this lesson. The text is in en.md and ko.md, and docs/lessons.md explains the format.
 number: 12
 minutes: 12
 picture: scales-itself
@@ -109,7 +109,7 @@ steps:
     scales: gift
     do:
       control: editor gift.yaml
-      # With more than twice of what a pod uses the sum never asks for a third.
+      # If the request is more than twice a pod's usage, the autoscaler never adds a third pod.
       goal: 'pods("gift").exists(p, p.reserved > 0 && p.reserved <= 150)'
       near:
         much: 'pods("gift").exists(p, p.reserved > 150)'

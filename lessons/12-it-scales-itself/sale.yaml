@@ -1,4 +1,4 @@
-# What this lesson's shop has besides: fewer pods of `web`, fewer customers, and a program that wraps gifts.
+# The shop with fewer web pods, less traffic, and a gift-wrapping app that has no CPU request.
 load: {shop.local/: 160, shop.local/gift: 20}
 placement:
   default/web: [worker-1, worker-2, worker-3, worker-4]
