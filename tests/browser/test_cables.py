@@ -35,7 +35,7 @@ def test_dragging_cuts_a_cable_and_dragging_again_heals_it(visit: Visit) -> None
     expect(page.locator("#inspector header")).to_contain_text("cp-1 – cp-2")
     drag(page, "cp-2", "cp-1")
 
-    expect(story).to_contain_text("The cable between cp-2 and cp-1 is whole again")
+    expect(story).to_contain_text("The cable between cp-2 and cp-1 was repaired")
     expect(cable).to_have_count(0)
 
 
@@ -77,7 +77,7 @@ def test_an_entry_of_the_log_says_which_writes_it_holds(visit: Visit) -> None:
     inspector = page.locator("#inspector")
     wanted = re.compile("scale.*web|patch Deployment default/web|update Deployment default/web")
     inspector.locator(".log button").first.click()
-    expect(inspector.locator(".entry").first).to_contain_text("in the log of cp-1, cp-2, cp-3")
+    expect(inspector.locator(".entry").first).to_contain_text("stored on cp-1, cp-2, cp-3")
 
     entry, number = inspector.locator(".entry"), inspector.locator("header b")
 
@@ -90,8 +90,8 @@ def test_an_entry_of_the_log_says_which_writes_it_holds(visit: Visit) -> None:
 
 def test_why_nothing_is_scheduled_names_the_missing_quorum(visit: Visit) -> None:
     for lang, word, sentence in (
-        ("en", "no quorum", "1 of 3 members are up, and 2 are needed"),
-        ("ko", "정족수 없음", "멤버 3개 중 1개만 동작하고 2개가 필요해요"),
+        ("en", "no quorum", "1 of 3 members are up, and it needs 2"),
+        ("ko", "정족수 없음", "멤버 2개가 필요한데 3개 중 1개만 동작해요"),
     ):
         learner = visit(lang).open_lab()
         page = learner.page
@@ -109,4 +109,4 @@ def test_a_split_vote_is_provoked_and_told(visit: Visit) -> None:
 
     learner.page.locator("button[data-do=provoke-split-vote]").click()
 
-    expect(learner.page.locator("#lesson")).to_contain_text("Split vote in term 2")
+    expect(learner.page.locator("#lesson")).to_contain_text("The vote in term 2 was split")

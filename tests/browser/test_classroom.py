@@ -132,8 +132,8 @@ def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     room.next("Start class")
 
     # A fault in the shared lab: everybody sees it, and no learner can undo it.
-    room.press("Cause a fault one, some, all")
-    room.page.get_by_label("What happens?").fill("power-off worker-2")
+    room.press("Inject a fault in one, some, or all labs")
+    room.page.get_by_label("Fault or command to run").fill("power-off worker-2")
     room.press("Run it")
     for page in (projector, tern.page):
         expect(page.locator("#scene")).to_contain_text("powered off")
@@ -150,20 +150,20 @@ def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     bar = tern.page.locator("#class-bar")
     with room.page.expect_popup() as popup:
         room.tile("gold tern").get_by_role("button", name="View lab").click()
-    expect(bar).to_contain_text("Your instructor is looking at your lab")
+    expect(bar).to_contain_text("Your instructor is viewing your lab")
     popup.value.close()
     with room.page.expect_popup() as popup:
         room.tile("gold tern").get_by_role("button", name="Take control").click()
-    expect(bar).to_contain_text("Your instructor is working in your lab")
+    expect(bar).to_contain_text("Your instructor is controlling your lab")
     expect(popup.value.locator("body.lab:not(.loading)")).to_be_attached()
     popup.value.close()
     room.tile("gold tern").get_by_role("button", name="Return control").click()
-    expect(bar).not_to_contain_text("Your instructor is working")
+    expect(bar).not_to_contain_text("Your instructor is controlling")
 
     room.press("Freeze all labs")
     expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실 일시 정지")
-    expect(projector.locator(".under.held")).to_contain_text("All labs stand still")
-    room.press("Let all go on all labs")
+    expect(projector.locator(".under.held")).to_contain_text("All labs are paused")
+    room.press("Resume all labs")
     expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실 일시 정지")
 
     # Who lost the page comes back as the same person; and together means where the class is.
@@ -199,9 +199,9 @@ def test_a_remote_leads_the_class_and_nobody_is_lost_when_its_servers_die(
     standing = tern.page.locator("#column [role=status]")
     with site.without("daphne"):
         tern.page.locator('input[value="a"]').check(force=True)
-        expect(standing).to_contain_text("asked…")
+        expect(standing).to_contain_text("Sending…")
     # The phone connects again and sends it: a class that is closed before takes no answer.
-    expect(standing).to_contain_text("Your answer is in")
+    expect(standing).to_contain_text("Answer submitted")
     room.next("Close question")
     expect(room.page.locator(".said.so")).to_contain_text("gold tern")
     for label, stage in (("Show answers", "closed"), ("Run it", "shown")):
@@ -215,7 +215,7 @@ def test_a_remote_leads_the_class_and_nobody_is_lost_when_its_servers_die(
     expect(tern.page.locator(".answer.so")).to_contain_text("Nothing")
     expect(projector.locator(".choices.decided")).to_be_visible()
     projector.keyboard.press("PageUp")
-    expect(projector.locator("#scene")).to_contain_text("hears from all 4 workers")
+    expect(projector.locator("#scene")).to_contain_text("all 4 workers responding")
 
 
 @pytest.mark.parametrize(("lang", "scheme"), [("ko", "dark"), ("en", "light")])
@@ -278,7 +278,7 @@ def test_who_is_ahead_of_the_class_waits_for_it_and_is_taken_along(
     tern.page.wait_for_url("**/lesson/a-node-dies")
 
     tern.page.locator("#column .main").click()
-    expect(tern.page.locator("#column")).to_contain_text("You are as far as your class")
+    expect(tern.page.locator("#column")).to_contain_text("You’ve caught up with the class")
     room.next("Ask")
 
     tern.page.wait_for_url("**/class/*")
@@ -296,7 +296,7 @@ def test_who_is_early_repairs_something_until_the_class_goes_on(visit: Visit, si
     tern.page.get_by_role("link", name="Investigate").click()
     tern.page.locator(".primary").click()
     expect(tern.page.locator("#class-bar")).to_contain_text("gold tern")
-    expect(tern.page.locator("#class-bar")).not_to_contain_text("has gone on")
+    expect(tern.page.locator("#class-bar")).not_to_contain_text("has moved on")
     room.page.locator("#next").click()
 
     expect(tern.page.locator("#class-bar")).to_contain_text("Your class has moved on.")
@@ -304,7 +304,7 @@ def test_who_is_early_repairs_something_until_the_class_goes_on(visit: Visit, si
     expect(tern.page.locator("#class-bar")).to_contain_text("Your class has moved on.")
     tern.page.get_by_role("link", name="Back to class").click()
     tern.page.wait_for_url("**/lesson/a-node-dies")
-    expect(tern.page.locator("#column")).not_to_contain_text("as far as your class")
+    expect(tern.page.locator("#column")).not_to_contain_text("caught up with the class")
 
 
 def test_a_terminals_answer_stands_where_the_picture_was(visit: Visit, site: Site) -> None:
@@ -349,7 +349,7 @@ def test_the_projector_is_as_dark_as_its_system_and_a_fault_that_cannot_be_says_
     expect(wall.locator("html")).to_have_attribute("data-theme", "light")
 
     room.next("Start class")
-    room.press("Cause a fault one, some, all")
+    room.press("Inject a fault in one, some, or all labs")
     for machine, refused in (("worker-9", 1), ("worker-2", 0)):
         room.page.locator("#sheet [name=line]").fill(f"power-off {machine}")
         room.page.locator("#sheet .main").click()

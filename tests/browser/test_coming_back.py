@@ -10,13 +10,13 @@ from playwright.sync_api import Browser, expect
 from tests.browser.conftest import FLAGS, Site, Visit, Visitor
 from tools.machine import chromium
 
-GONE = {"en": "This lab no longer exists", "ko": "이 실험실은 이제 없어요"}
+GONE = {"en": "This lab no longer exists", "ko": "삭제됐거나 없는 실험실이에요"}
 
 
 def read_only_link(teacher: Visitor) -> str:
     """Return the address that the share menu offers for looking on."""
     teacher.page.locator("#share summary").click()
-    address = teacher.page.get_by_label(re.compile("Read only|보기 전용")).input_value()
+    address = teacher.page.get_by_label(re.compile("View only|보기 전용")).input_value()
     teacher.page.keyboard.press("Escape")
     return address
 

@@ -50,16 +50,16 @@ def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(vis
     page.locator("#experiment .opt").first.focus()
     page.keyboard.press("ArrowUp")
     expect(page.locator("#experiment .opt[aria-checked=true]")).to_contain_text(
-        "until there is room"
+        "until they all fit"
     )
 
     page.locator("#experiment .act").click()
 
     expect(page.locator("#experiment .act")).to_contain_text("Scale cart back to 4")
     came = page.locator("#experiment .came")
-    expect(came).to_contain_text("Now watch the picture")
+    expect(came).to_contain_text("Watch the diagram")
     expect(came).to_contain_text("That’s not what you predicted.")
-    expect(came).to_contain_text("5 wait")
+    expect(came).to_contain_text("Pending: 5.")
     page.reload()
     learner.arrived()
     page.get_by_role("button", name="Pull a cable").click()

@@ -27,7 +27,7 @@ def test_without_a_connection_nothing_moves_and_a_press_says_that_it_waits(
         assert press.bounding_box() == before
         press.click()
 
-        expect(banner).to_contain_text("1 command is sent when it is back")
+        expect(banner).to_contain_text("1 command will be sent when you reconnect")
         expect(press).to_contain_text("waiting to reconnect")
     expect(banner).to_be_hidden()
     expect(page.locator("#inspector button[data-do=power-on]")).to_be_visible()
@@ -146,7 +146,7 @@ def test_the_keyboard_goes_on_where_a_button_was(visit: Visit) -> None:
     learner.hurry()
     learner.machine("worker-3", "power-off")
     back = page.locator(".ending > .act")
-    expect(back).to_have_text(re.compile("Switch worker-3 on again"))
+    expect(back).to_have_text(re.compile("Power worker-3 back on"))
     back.focus()
 
     page.keyboard.press("Enter")

@@ -91,7 +91,7 @@ def test_progress_is_taken_to_another_device_and_a_wrong_code_stays_to_be_mended
     field = other.page.get_by_label("Started on another device?")
     field.fill("WRONG 234")
     other.page.get_by_role("button", name="Continue").click()
-    expect(other.page.get_by_role("alert")).to_contain_text("Nobody has this code")
+    expect(other.page.get_by_role("alert")).to_contain_text("That code isn’t valid")
     expect(field).to_have_value("WRONG 234")
     expect(field).to_be_focused()
     other.problems.clear()
@@ -107,7 +107,7 @@ def test_who_asks_to_be_forgotten_reads_what_happens_first_and_is_a_newcomer_the
     page = begun(visit()).page
     page.locator("#me > summary").click()
     page.get_by_text("Delete my data").click()
-    expect(page.get_by_text("This cannot be undone.")).to_be_visible()
+    expect(page.get_by_text("You can’t undo this.")).to_be_visible()
 
     page.get_by_role("button", name="Delete everything").click()
 

@@ -187,7 +187,7 @@ def test_a_lesson_can_be_played_whole_with_a_finger(visit: Visit) -> None:
     page, words = learner.page, learner.words
 
     def switched(node: str) -> None:
-        words.get_by_role("button", name=f"Switch {node} off").tap()
+        words.get_by_role("button", name=f"Power off {node}").tap()
         learner.answered()
 
     learner.tap_on()
@@ -264,7 +264,7 @@ def test_a_learner_goes_on_where_they_were(visit: Visit, site: Site) -> None:
     with site.without("daphne"):
         expect(learner.page.locator("#banner")).to_be_visible()
     expect(learner.page.locator("#banner")).to_be_hidden()
-    learner.page.get_by_role("button", name="Switch worker-3 off").click()
+    learner.page.get_by_role("button", name="Power off worker-3").click()
 
     learner.at("run")
     learner.at("predict")
@@ -279,7 +279,7 @@ def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     learner.at("predict")
     learner.press("d", "Tab", "Enter")
     learner.at("do")
-    page.get_by_role("button", name="Switch worker-3 off").click()
+    page.get_by_role("button", name="Power off worker-3").click()
     learner.at("run")
 
     page.get_by_role("button", name="Back", exact=True).click()
@@ -290,7 +290,7 @@ def test_back_and_free_play_leave_the_lesson_as_it_was(visit: Visit) -> None:
     page.wait_for_url("**/lab/**")
     page.set_viewport_size({"width": 360, "height": 780})
     assert page.evaluate("document.documentElement.scrollWidth") <= 360
-    page.get_by_role("link", name="Step 2 of 8, go back").click()
+    page.get_by_role("link", name="Back to step 2 of 8").click()
 
     learner.arrived().at("predict")
 
@@ -310,7 +310,7 @@ def test_what_is_nearly_right_says_so_and_can_be_mended(visit: Visit) -> None:
     lab.locator("#inspector .line", has_text="worker-2").locator("[data-do=power-off]").click()
 
     expect(learner.words).to_contain_text("That was worker-2. Switch it on again")
-    page.get_by_role("button", name="Switch worker-2 on").click()
+    page.get_by_role("button", name="Power on worker-2").click()
 
     expect(learner.words).not_to_contain_text("That was worker-2")
     expect(learner.words.locator(".phase.do")).to_be_visible()

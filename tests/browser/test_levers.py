@@ -61,7 +61,7 @@ def test_without_a_quorum_writes_wait_and_traffic_flows(visit: Visit) -> None:
     learner.machine("cp-1", "power-off")
     learner.machine("cp-2", "power-off")
     control = page.locator("#scene")
-    expect(control).to_contain_text("nothing can be written")
+    expect(control).to_contain_text("writes blocked")
 
     learner.type("kubectl scale deployment/web --replicas=5")
 
@@ -72,7 +72,7 @@ def test_without_a_quorum_writes_wait_and_traffic_flows(visit: Visit) -> None:
     learner.hurry()
     learner.machine("cp-1", "power-on")
     learner.machine("cp-2", "power-on")
-    expect(control).not_to_contain_text("nothing can be written")
+    expect(control).not_to_contain_text("writes blocked")
     learner.type("kubectl scale deployment/web --replicas=5")
     learner.until_terminal("deployment.apps/web scaled")
     web = page.locator("#inspector .line").filter(has_text="web").first
@@ -89,7 +89,7 @@ def test_the_editor_points_at_the_line_and_applies_what_is_right(visit: Visit) -
     area.press("Control+Enter")
     problem = page.locator("#editor .problems")
     expect(problem).to_contain_text("replicas")
-    expect(problem).to_contain_text("6:3  replicas has to be a number json: cannot unmarshal")
+    expect(problem).to_contain_text("6:3  replicas must be a number json: cannot unmarshal")
     expect(page.locator("#editor .cm-line:has(.cm-lintRange-error)")).to_have_text(
         "  replicas: many"
     )
@@ -139,7 +139,7 @@ def test_the_line_that_is_wrong_comes_into_sight_and_no_row_is_cut(visit: Visit,
 
     problems = page.locator("#editor .problems li")
     expect(problems).to_have_count(2)
-    plain = {"ko": "replicas 필드에는 숫자가 와야 해요", "en": "replicas has to be a number"}[lang]
+    plain = {"ko": "replicas 값은 숫자여야 해요", "en": "replicas must be a number"}[lang]
     expect(problems.first.locator("b")).to_have_text(plain)
     wrong = page.locator("#editor .cm-line:has(.cm-lintRange-error)").first
     expect(wrong).to_have_text("  replicas: many")
@@ -211,7 +211,7 @@ def test_a_double_click_switches_a_machine_off_once(visit: Visit) -> None:
     expect(line.locator(".state")).to_have_text("off")
     page.wait_for_timeout(1500)
     expect(line.locator(".state")).to_have_text("off")
-    switched = page.locator("#lesson .story li").filter(has_text="worker-2 was switched off")
+    switched = page.locator("#lesson .story li").filter(has_text="worker-2 was powered off")
     expect(switched).to_have_count(1)
 
 
@@ -286,10 +286,10 @@ def test_a_fourth_control_plane_node_costs_quorum_and_buys_nothing(visit: Visit)
     learner.hurry()
     page = learner.page
     scene = page.locator("#scene")
-    expect(scene).to_contain_text("3/3 members up · quorum 2 · may lose 1")
+    expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")
 
     page.locator("#inspector button[data-do=add-control-plane]").click()
-    expect(scene).to_contain_text("4/4 members up · quorum 3 · may lose 1")
+    expect(scene).to_contain_text("4/4 members up · quorum 3 · can lose 1")
     learner.choose("Node", "cp-4")
     processes = page.locator("#inspector details").filter(has_text="process")
     # It stands open until all of them have started.
@@ -297,4 +297,4 @@ def test_a_fourth_control_plane_node_costs_quorum_and_buys_nothing(visit: Visit)
     processes.locator("summary").click()
     page.locator("#inspector button[data-do=remove-control-plane]").click()
 
-    expect(scene).to_contain_text("3/3 members up · quorum 2 · may lose 1")
+    expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")

@@ -27,7 +27,7 @@ def test_somebody_drags_the_load_and_reads_the_sum_that_follows(visit: Visit):
     slider.focus()
     for _ in range(5):
         page.keyboard.press("ArrowLeft")
-    expect(page.locator(".inspector .scaler.rate b").first).to_have_text("360 /s")
+    expect(page.locator(".inspector .scaler.rate b").first).to_have_text("360/s")
 
     at.hurry()
     page.locator("#inspector .close").click()
@@ -59,7 +59,7 @@ def test_a_learner_takes_the_lesson_about_scaling_whole(visit: Visit):
         learner.at(phase)
         learner.go_on()
 
-    expect(scene).to_contain_text("디플로이먼트에 적힌 대로 파드 4개예요.")
+    expect(scene).to_contain_text("디플로이먼트에 설정된 파드 수는 4개예요.")
     assert violations(learner.visitor) == []
     reads("say")
     learner.at("recall")
@@ -89,7 +89,7 @@ def test_a_learner_takes_the_lesson_about_scaling_whole(visit: Visit):
 
     predicts("a")
     expect(words).to_contain_text("오토스케일러가 기다리는 중이에요")
-    expect(scene).to_contain_text("고객이 다시 몰릴지도 모르니까요")
+    expect(scene).to_contain_text("부하가 다시 늘 수 있어서")
     learner.go_on()
     learner.at("see")
     learner.press("b", "Tab", "Enter")
@@ -102,7 +102,7 @@ def test_a_learner_takes_the_lesson_about_scaling_whole(visit: Visit):
     reads("say")
     predicts("c")
     learner.at("after")
-    expect(scene).to_contain_text("예약해 둔 CPU가 없어서")
+    expect(scene).to_contain_text("사용률을 계산할 수 없어요")
     learner.go_on()
     learner.at("do")
     sheet = page.locator("#editor .cm-content")

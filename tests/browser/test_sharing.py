@@ -23,7 +23,7 @@ def links(learner: Visitor) -> list[str]:
 def test_a_read_only_link_shows_and_changes_nothing(visit: Visit) -> None:
     teacher = visit().open_lab()
     first, second = links(teacher)
-    viewers, joint = (first, second) if "Looking" in _role(visit, first) else (second, first)
+    viewers, joint = (first, second) if "View only" in _role(visit, first) else (second, first)
     viewer = visit()
     viewer.page.goto(viewers)
     viewer.arrived()
@@ -61,7 +61,7 @@ def test_a_lab_that_does_not_exist_says_so_and_offers_a_new_one(visit: Visit, la
     stranger.problems.clear()
 
     assert answer is not None and answer.status == 404
-    said = {"ko": "실험실이 없어요", "en": "Lab not found"}[lang]
+    said = {"ko": "실험실을 찾을 수 없어요", "en": "Lab not found"}[lang]
     expect(stranger.page.locator("h1")).to_contain_text(said)
     stranger.page.locator("form button.open").click()
     stranger.page.wait_for_url("**/lab/**", wait_until="commit")
@@ -200,7 +200,7 @@ def test_a_presenter_who_presses_on_when_nothing_is_due_stays_where_they_are(vis
 
     page.keyboard.press("PageDown")
 
-    expect(page.locator("#notice")).to_contain_text("Nothing is due")
+    expect(page.locator("#notice")).to_contain_text("There are no upcoming events")
     assert teacher.lab_time() - before < 60
 
 

@@ -27,7 +27,7 @@ def test_the_owner_starts_over_and_everybody_comes_along(visit: Visit) -> None:
         expect(power(each)).to_have_text("off")
 
     owner.page.locator("#anew summary").click()
-    expect(owner.page.locator("#anew")).to_contain_text("Everybody who watches comes along")
+    expect(owner.page.locator("#anew")).to_contain_text("Everyone watching moves to the new lab")
     owner.page.locator("#anew button").click()
 
     owner.page.wait_for_url(lambda url: url != old, wait_until="commit")

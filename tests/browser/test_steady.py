@@ -69,7 +69,7 @@ def test_a_refusal_a_cause_and_a_hint_move_no_button(visit: Visit) -> None:
     page.locator("button[data-do=provoke-split-vote]").click()
 
     refusal = page.locator("#inspector .outcome .refusal")
-    expect(refusal).to_contain_text("A split vote takes a majority")
+    expect(refusal).to_contain_text("A split vote needs a majority")
     expect(page.locator("#tip")).to_be_hidden()
     box = refusal.bounding_box()
     assert box and box["y"] + box["height"] <= 900
@@ -198,7 +198,7 @@ def test_the_ending_begins_with_what_can_be_done_and_leaves_the_story_in_sight(
     expect(clocks).to_be_visible()
 
     back = page.locator(".ending > :first-child")
-    expect(back).to_contain_text("Switch worker-3 on again")
+    expect(back).to_contain_text("Power worker-3 back on")
     box = back.bounding_box()
     assert box and box["y"] + box["height"] < 900
     expect(page.locator("#lesson .story h2")).to_be_in_viewport()
@@ -259,7 +259,7 @@ def test_share_copies_and_closes(visit: Visit) -> None:
     share = page.locator("#share")
     summary = share.locator("summary")
     summary.click()
-    expect(share).to_contain_text("see everything and change nothing")
+    expect(share).to_contain_text("watch the lab but can’t change it")
 
     share.locator("button[data-copied]").first.click()
     expect(share.locator("button[data-copied]").first).to_have_text("Copied")

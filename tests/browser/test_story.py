@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Visit
 
 GRACE_S = 50
-OFF = {"ko": "전원이 꺼졌어요", "en": "was switched off"}
+OFF = {"ko": "전원이 꺼졌어요", "en": "was powered off"}
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
@@ -46,7 +46,7 @@ def test_a_worker_dies_and_the_page_tells_all_of_it(visit: Visit, lang: str) -> 
     expect(ending.locator("details")).to_have_count(2)
     learner.hurry()
     ending.locator("button").click()
-    empty = {"ko": "비어", "en": "stay empty"}[lang]
+    empty = {"ko": "비어", "en": "still empty"}[lang]
     expect(ending.locator("details").filter(has_text=empty)).to_be_visible()
 
 
@@ -55,7 +55,7 @@ def test_why_walks_up_to_the_first_cause(visit: Visit) -> None:
     learner.hurry()
     learner.machine("worker-3", "power-off")
     page = learner.page
-    group = page.locator("#lesson .story .many").filter(has_text="assigned to").last
+    group = page.locator("#lesson .story .many").filter(has_text="scheduled to").last
     expect(group).to_be_visible()
     group.locator("summary").click()
     row = group.locator("details > ol > li").last
@@ -63,7 +63,7 @@ def test_why_walks_up_to_the_first_cause(visit: Visit) -> None:
     row.locator("button.why").click()
 
     chain = row.locator(".chain li")
-    expect(chain.last).to_contain_text("worker-3 was switched off")
+    expect(chain.last).to_contain_text("worker-3 was powered off")
     assert chain.count() >= 2
 
 

@@ -47,7 +47,7 @@ def test_a_reload_and_a_late_viewer_change_nothing_of_the_story(visit: Visit) ->
     page.locator("#controls .play").click()
     expect(page.locator("#pace")).to_contain_text("Paused")
     before = told(page)
-    assert any("worker-3 was switched off" in line for line in before)
+    assert any("worker-3 was powered off" in line for line in before)
 
     page.reload()
     learner.arrived()
@@ -96,7 +96,7 @@ def test_after_a_takeover_the_page_says_from_when_on_there_is_a_record(
     page.reload()
     learner.arrived()
 
-    said = {"ko": "기록 없음", "en": "no record before 00:"}[lang]
+    said = {"ko": "기록 없음", "en": "no data before 00:"}[lang]
     expect(page.locator(".norecord")).to_contain_text(said)
 
 
@@ -112,7 +112,7 @@ def test_one_deadline_for_the_wait(visit: Visit) -> None:
     found = left.search(page.locator("#pace").inner_text())
     assert found is not None
     expect(page.locator("#lesson .clocks")).to_contain_text(
-        re.compile(rf"after that, in {found[1]}\ss")
+        re.compile(rf"mark the node NotReady in {found[1]}\ss")
     )
 
 
@@ -139,7 +139,7 @@ def test_a_healed_cut_is_connected_again_and_calm(visit: Visit) -> None:
 
     page.locator("#inspector button[data-do=heal]").first.click()
 
-    expect(card).to_contain_text("connected again for")
+    expect(card).to_contain_text(re.compile(r"reconnected .+ ago"))
     expect(page.locator("#lesson .clocks.calm")).to_be_visible()
 
 
@@ -158,10 +158,10 @@ def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit)
     expect(web.locator(".refusal")).to_contain_text("the control plane has no quorum")
     expect(web.locator(".refusal")).to_contain_text("timed out")
     ending = page.locator("#lesson .ending")
-    expect(ending).to_contain_text("Running needs no vote")
+    expect(ending).to_contain_text("Running pods don’t need a quorum")
     page.locator("#lesson .ways").get_by_role("button", name="Power them back on").click()
     expect(page.locator("#scene")).to_contain_text("3/3 members up")
-    expect(ending).to_contain_text("Was anything lost while cp-2 was away?")
+    expect(ending).to_contain_text("Was any data lost while cp-2 was down?")
 
 
 def test_like_lines_are_one_line_that_opens(visit: Visit) -> None:
@@ -171,7 +171,7 @@ def test_like_lines_are_one_line_that_opens(visit: Visit) -> None:
     learner.hurry()
     expect(page.locator("#lesson .clocks.calm")).to_be_visible()
 
-    group = page.locator("#lesson .story .many").filter(has_text="are marked not ready")
+    group = page.locator("#lesson .story .many").filter(has_text="were marked not ready")
     expect(group).to_have_count(1)
     expect(page.locator("#lesson .story")).not_to_contain_text("kindnet")
     group.locator("summary").click()

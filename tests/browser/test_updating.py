@@ -28,7 +28,7 @@ def stored_by_a_later_release(site: Site, address: str) -> str:
     return f"{site.url}/lab/later?k=secret"
 
 
-@pytest.mark.parametrize(("lang", "said"), [("en", "newer release"), ("ko", "더 새로운 버전")])
+@pytest.mark.parametrize(("lang", "said"), [("en", "newer version"), ("ko", "더 최신 버전")])
 def test_a_lab_of_a_later_release_says_which_one_it_needs(
     visit: Visit, lang: str, said: str
 ) -> None:

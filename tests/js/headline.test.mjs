@@ -38,26 +38,26 @@ test("calm is said of a calm state, and of no other", () => {
 
 test("without a quorum that is what is said, whatever else has happened since", () => {
   const later = { story: news("office-vacant", NOW - 10, { office: "kube-controller-manager", node: "cp-1" }) };
-  assert.equal(say({ ...failing, ...silent, ...noQuorum, ...later }), "1 of 3 members are up, 2 are needed: nothing can be written");
+  assert.equal(say({ ...failing, ...silent, ...noQuorum, ...later }), "Writes are blocked: 1 of 3 members are up, and a quorum needs 2");
 });
 
 test("users who fail come before the node that fails them", () => {
-  assert.equal(say(failing), "12 of 12 requests a second fail: web (no ready pod)");
-  assert.match(say({ ...silent, ...failing }), /^12 of 12 .* · Nothing is heard from worker-3/);
+  assert.equal(say(failing), "12 of 12 requests per second are failing: web (no ready pods)");
+  assert.match(say({ ...silent, ...failing }), /^12 of 12 .* · worker-3 isn’t responding/);
 });
 
 test("a node is told by how far its story has come", () => {
   const fault = (rest) => ({ machine: "worker-3", evicts_at: null, evicted_at: null, over_at: null, ...rest });
-  assert.match(say(silent), /still counts as Ready: it is judged in 30\ss/);
+  assert.match(say(silent), /still listed as Ready\. It becomes NotReady in 30\ss/);
   assert.match(say(notReady, fault({ evicts_at: NOW + 60_000 })), /evicted in 1\smin\s0\ss/);
-  assert.match(say(notReady, fault({ evicted_at: 5 })), /are evicted, and their controllers make new ones/);
-  assert.match(say(notReady, fault({ evicted_at: 5, over_at: 9 })), /made new ones elsewhere/);
+  assert.match(say(notReady, fault({ evicted_at: 5 })), /were evicted, and replacements are on the way/);
+  assert.match(say(notReady, fault({ evicted_at: 5, over_at: 9 })), /replaced on other nodes/);
 });
 
 test("a rollout that is stuck says why, and one that runs how far it is", () => {
-  assert.equal(say(broken), "The rollout of web is stuck: shop.local/web:broken cannot be pulled (ImagePullBackOff). 6 pods still serve");
+  assert.equal(say(broken), "The web rollout is stuck: can’t pull shop.local/web:broken (ImagePullBackOff). Pods still serving: 6");
   assert.match(say({ workload: rolling, pod: { a: pod("CrashLoopBackOff") } }), /keep failing \(CrashLoopBackOff\)/);
-  assert.equal(say({ workload: rolling }), "web is being rolled out: 3 of 6 pods are new");
+  assert.equal(say({ workload: rolling }), "Rolling out web: 3 of 6 pods updated");
   const done = { story: news("rollout-begins", NOW - 60_000, { deployment: "web" }) };
   assert.equal(say(done), "Everything is running normally.");
 });

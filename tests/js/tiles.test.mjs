@@ -62,7 +62,7 @@ test("the one broken worker among a thousand stands first", () => {
   const found = problems(state);
 
   assert.deepEqual(found.map(({ name, tone }) => [name, tone]), [["worker-700", "lost"], ["worker-3", "failing"]]);
-  assert.equal(sentenceOf(standings(state).find(({ name }) => name === "worker-3")), "worker-3, zone a, pods fail, 2 pods: Ready 1, Failing 1");
+  assert.equal(sentenceOf(standings(state).find(({ name }) => name === "worker-3")), "worker-3, zone a, pods failing, 2 pods: Ready 1, Failing 1");
 });
 
 test("a worker that looks for another API server is silent only once a heartbeat is missing", () => {

@@ -16,8 +16,8 @@ test("sizes are written as Kubernetes writes them", () => {
 });
 
 test("a sentence goes on after because without a capital, and names stay as they are", () => {
-  assert.equal(within("The kubelet on {node} registered the node"), "the kubelet of {node} registered the node");
-  assert.equal(within("A container in {pod} was killed"), "a container of {pod} was killed");
+  assert.equal(within("The kubelet on {node} registered the node"), "the kubelet on {node} registered the node");
+  assert.equal(within("A container in {pod} was killed"), "a container in {pod} was killed");
   assert.equal(within("{Node} was switched off"), "{Node} was switched off");
   assert.equal(within("API servers end"), "API servers end");
 });
