@@ -149,7 +149,7 @@ def test_a_folder_that_is_not_there_is_named(school: Write, settings: Any) -> No
 
 @pytest.mark.parametrize(
     ("without", "reader", "says"),
-    [("ko.md", "ko", "영어로만 있어요"), ("en.md", "en", "in Korean only")],
+    [("ko.md", "ko", "영어만 제공"), ("en.md", "en", "Korean only")],
 )
 def test_a_lesson_in_one_language_is_shown_in_that_one_and_says_so(
     school: Write, without: str, reader: str, says: str
