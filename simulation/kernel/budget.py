@@ -7,11 +7,14 @@ so a line is refused at the same point on every host and in every replay.
 Charges are also the points where a host may suspend a lab to serve its other labs: see `slicing`.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
+from typing import Any, TypeVar
 
 from simulation.kernel.limits import SLICE_WORK, WORK_MAX
+
+T = TypeVar("T")
 
 
 class BudgetExceeded(BaseException):
@@ -44,13 +47,24 @@ _slicer: ContextVar[_Slicer | None] = ContextVar("slicer", default=None)
 
 @contextmanager
 def limited(budget: Budget | None = None) -> Iterator[Budget]:
-    """Charge the work in this block to a budget: the given one, the enclosing one, or a new one."""
-    budget = budget or _budget.get() or Budget()
-    token = _budget.set(budget)
+    """Charge the work in this block to a budget: the given one, the enclosing one, or a new one.
+
+    An enclosing budget also pays for the work, but only notices at its next charge.
+    """
+    outer = _budget.get()
+    budget = budget or outer or Budget()
+    token, before = _budget.set(budget), budget.left
     try:
         yield budget
     finally:
         _budget.reset(token)
+        if outer is not None and outer is not budget:
+            outer.left -= before - budget.left
+
+
+def is_limited() -> bool:
+    """Return whether the caller runs under a budget."""
+    return _budget.get() is not None
 
 
 @contextmanager
@@ -73,9 +87,57 @@ def charge(work: int) -> None:
         budget.left -= work
         if budget.left < 0:
             raise BudgetExceeded
+    allow_slice(work)
+
+
+def allow_slice(work: int) -> None:
+    """Count work toward the host's next slice without charging it: for code behind a cache."""
     slicer = _slicer.get()
     if slicer is not None:
         slicer.left -= work
         if slicer.left < 0:
             slicer.left = SLICE_WORK
             slicer.callback()
+
+
+def charge_characters(count: int) -> None:
+    """Charge for a string that is about to be built.
+
+    Memory is priced so that a whole budget buys well under 100 MB, even if none of it is freed.
+    """
+    charge(count >> 3)
+
+
+def charge_text(text: str, work: int = 1) -> None:
+    """Charge for some work, and for the memory of a string that it made or copied."""
+    charge(work + (len(text) >> (4 if text.isascii() else 2)))
+
+
+def charge_value(value: Any, work: int = 1) -> None:
+    """Charge for visiting a JSON value, with `work` for each value inside it.
+
+    Shared parts count every time that they appear, as they will when the value is printed or
+    compared: thirty rounds of `[., .]` take no memory until then.
+    """
+    level = [value]
+    while level:
+        below: list[Any] = []
+        for item in level:
+            if isinstance(item, str):
+                if len(item) > 32:
+                    charge_text(item)
+            elif isinstance(item, dict):
+                charge(1 + 2 * work * len(item))
+                below += item
+                below += item.values()
+            elif isinstance(item, list | tuple):
+                charge(1 + work * len(item))
+                below += item
+        level = below
+
+
+def charged(items: Iterable[T], work: int = 1) -> Iterator[T]:
+    """Yield items, and charge some work before each."""
+    for item in items:
+        charge(work)
+        yield item
