@@ -7,6 +7,7 @@ after the other would have found first.
 
 from functools import lru_cache
 
+from simulation.kernel.budget import allow_slice, charge
 from simulation.kernel.limits import CAPTURE_STATES_MAX, CAPTURE_STEPS_MAX
 from simulation.kernel.patterns import (
     ASSERTIONS,
@@ -124,6 +125,7 @@ class Search:
         self, ways: list[tuple[int, Marks]], at: int
     ) -> tuple[list[tuple[int, Marks]], Marks | None]:
         """Return the ways that are open behind the next sign, and the marks if one has ended here."""
+        allow_slice(2 + 2 * len(ways))
         further: list[tuple[int, Marks]] = []
         seen: set[int] = set()
         before, after = _sort(self.text[at - 1 : at] if at else ""), _sort(self.text[at : at + 1])
@@ -162,6 +164,16 @@ def _sort(sign: str) -> int:
 def program_of(text: str, ignore_case: bool = False) -> Program:
     """Return a pattern ready to be searched for; raise Invalid or Unsupported."""
     return Program(text, ignore_case)
+
+
+def charged_search(pattern: str, text: str, ignore_case: bool, begin: int = 0) -> Marks | None:
+    """Return the marks of the first match, and charge the search even if it is given up."""
+    charge(5 + len(pattern) // 4)
+    finding = Search(program_of(pattern, ignore_case), text, begin)
+    try:
+        return finding.run()
+    finally:
+        charge(finding.steps * 2)
 
 
 @lru_cache(maxsize=4_096)

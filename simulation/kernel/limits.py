@@ -1,6 +1,6 @@
 """Limits of the kernel, each with its reason."""
 
-WORK_MAX = 3_000_000
+WORK_MAX = 2_000_000
 """Work that one line, manifest or container script may do. A unit is about a microsecond of CPU,
 so a line that goes over is stopped within five seconds even on a slow machine."""
 

@@ -1,5 +1,19 @@
 """Bounds of the command line, each with its reason."""
 
+SCRIPT_WORK_MAX = 1_000_000
+"""Work that a container's script may do. Every replica runs it, and so does every read of its log."""
+
+WORK_EARNED_PER_MS = 200
+"""Work that a line earns back for each millisecond of lab time that it waits, so that `watch` and
+loops with `sleep` can run for hours."""
+
+PROGRAM_WORK = 150
+COMMAND_WORK = 400
+"""The fixed cost of starting a program from the shell, and of a kubectl, docker or curl command."""
+
+EXPRESSION_DEPTH_MAX = 200
+"""Levels in the syntax tree of an awk program. Evaluating it takes up to three stack frames each."""
+
 SESSIONS_MAX = 50
 """Commands that wait for something at the same time."""
 
@@ -44,17 +58,11 @@ PATTERN_CHARACTERS_MAX = 200
 PATTERN_STATES_MAX = 2_000
 """Places of a pattern, repetitions such as {2,50} written out."""
 
-PATTERN_STEPS_MAX = 2_000_000
-"""Signs that grep looks at and ways that it follows in one go: five times the longest answer."""
-
 TEMPLATE_CHARACTERS_MAX = 4_000
 """A JSONPath template or a list of custom columns that a person types."""
 
 COLUMNS_MAX = 50
 """Custom columns of one table."""
-
-WALK_STEPS_MAX = 200_000
-"""Values that one template may pass: a thousand pods have 150,000, and ranges multiply."""
 
 RENDER_CHARACTERS_MAX = 400_000
 """What a template may print, as OUTPUT_BYTES_MAX."""
@@ -120,20 +128,8 @@ PYTHON_STEPS_MAX = 10_000
 PYTHON_VALUE_MAX = 10**15
 """The largest number that such a program works with."""
 
-SED_STEPS_MAX = 500_000
-"""Ways that sed follows in one go: half a second."""
-
-AWK_STEPS_MAX = 500_000
-"""Values that an awk program works out in one go: half a second."""
-
 AWK_CHARACTERS_MAX = 2_000
 """An awk or jq program that a person types."""
-
-JQ_STEPS_MAX = 500_000
-"""Values that a jq program passes in one go: half a second, and three times what all pods of a lab hold."""
-
-TEMPLATE_STEPS_MAX = 200_000
-"""Values that a Go template passes: as WALK_STEPS_MAX."""
 
 HOME_FILES_MAX = 100
 """Files beside the terminal: manifests of an exercise, and what somebody saved of an answer."""

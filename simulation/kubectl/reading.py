@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kernel.units import SECOND
 from simulation.kube.api.reads import every, get
@@ -98,6 +99,7 @@ def one(world: "World", call: Call, target: Target) -> AnyObject:
 
 def fetched(world: "World", call: Call, resource: Resource, name: str) -> AnyObject | None:
     """Return one object by name, or None; raise Denied."""
+    charge(20)
     namespace = namespace_of(resource, call)
     if call.verb != "delete":
         check(world, call, "get", resource, namespace, name)
@@ -109,6 +111,7 @@ def chosen(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
     check(world, call, "list", resource, namespace)
     objects = every(world, resource.kind)
+    charge(20 + len(objects) * 3)
     if resource.namespaced and not call.on("all-namespaces"):
         objects = [each for each in objects if each.metadata.namespace == call.namespace]
     return select(call, resource.kind, objects)

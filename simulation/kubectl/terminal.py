@@ -10,13 +10,15 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.budget import BudgetExceeded, charge, limited
 from simulation.kernel.messages import message
 from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.reads import answer
-from simulation.kubectl.grammar.errors import CommandError, Mistyped, fault_of, internal
+from simulation.kubectl.grammar.errors import CommandError, Mistyped, fault_of, internal, over_limit
 from simulation.kubectl.grammar.helping import docker_help, terminal_help
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.limits import (
+    COMMAND_WORK,
     OUTPUT_BYTES_MAX,
     PRINTED_CHARACTERS_MAX,
     ROW_CHARACTERS_MAX,
@@ -43,11 +45,13 @@ def read(world: "World", given: str | list[str] | tuple[str, ...], server: str =
     """Answer a line that only reads."""
     try:
         words = words_of(given)
-        with world.sessions.repeats.reading(world.now, words):
+        with limited(), world.sessions.repeats.reading(world.now, words):
             output = _answered(world, words, server)
     except CommandError as problem:
         mistyped = isinstance(problem, Mistyped)
         return Output("", f"{problem.text}\n", problem.exit_code, mistyped=mistyped)
+    except (BudgetExceeded, RecursionError) as problem:
+        return Output("", f"{over_limit(problem)}\n", 1)
     except AssertionError:
         raise
     except Exception as problem:
@@ -102,6 +106,13 @@ def _answered(world: "World", words: list[str], server: str) -> Output:
 
 def first(world: "World", words: list[str], server: str) -> Output:
     """Answer the command that a line begins with."""
+    output = _run(world, words, server)
+    # Most commands cost about as much as they print. Those that can cost more charge for it.
+    charge(COMMAND_WORK + (len(output.stdout) + len(output.stderr)) // 16)
+    return output
+
+
+def _run(world: "World", words: list[str], server: str) -> Output:
     if not words:
         return Output()
     name = words[0]
@@ -168,18 +179,25 @@ def run_at_once(world: "World", line: str) -> Output:
     """Run a line that only looks; one that changes something or takes time has to be a session."""
     state = world.sessions.state.home
     before = state.env if state is not None else Env()
-    progress, said = Progress(line, copied(before)), {"stdout": "", "stderr": ""}
+    progress, said = Progress(line, copied(before)), {"stdout": list[str](), "stderr": list[str]()}
 
     def say(stream: str, text: str) -> None:
-        said[stream] += text
+        said[stream].append(text)
 
     host = home.Home(world, answer_program, world.sessions.given)
-    came = go_on(progress, host, say)
-    while came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX:
+    try:
         came = go_on(progress, host, say)
+        # A line that sets a variable runs again as a session, so finishing it here is wasted work.
+        while (
+            came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX and progress.env == before
+        ):
+            came = go_on(progress, host, say)
+    except BudgetExceeded as problem:
+        say("stderr", f"{over_limit(problem)}\n")
+        came, progress.env, progress.status = FINISHED, before, 1
     if came != FINISHED or progress.env != before:
         return Output(waits=True)
-    return Output(said["stdout"], said["stderr"], progress.status)
+    return Output("".join(said["stdout"]), "".join(said["stderr"]), progress.status)
 
 
 def answer_program(world: "World", words: list[str], number: int) -> Output:

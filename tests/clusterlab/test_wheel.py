@@ -65,7 +65,9 @@ def test_what_was_installed_makes_a_lesson_and_proves_it(
 
     run(program, "lesson", "new", "our-shop", cwd=folder, env=environ)
 
-    assert "All checks passed." in run(program, "lesson", "prove", "our-shop", cwd=folder, env=environ)
+    assert "All checks passed." in run(
+        program, "lesson", "prove", "our-shop", cwd=folder, env=environ
+    )
 
 
 def test_what_was_installed_starts_and_has_its_page(

@@ -1,4 +1,4 @@
-"""python -m tests.fuzz [--raft N] [--labs N] [--sittings N] [--from SEED]: a swarm of seeds, on two cores.
+"""python -m tests.fuzz [--raft N] [--labs N] [--sittings N] [--costly N] [--from SEED]: a swarm of seeds, on two cores.
 
 Prints every objection of a judge with the seed that brings it about again, how often each fault
 struck and each rule of the paper was at work. A rule or a fault that was never reached is a hole:
@@ -11,12 +11,13 @@ import time
 from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 
-from tests.fuzz import labs, sittings, swarm
+from tests.fuzz import costly, labs, sittings, swarm
 from tests.fuzz.rules import RULES
 
 RAFT_SEEDS = 9_000
 LAB_SEEDS = 1_000
 SITTING_SEEDS = 300
+COSTLY_SEEDS = 300
 PROCESSES = 2
 CHUNK = 50
 
@@ -66,7 +67,7 @@ def sit_all(first: int, last: int) -> tuple[list[str], Counter[str]]:
     return objections, came
 
 
-def run(raft: int, lab: int, sitting: int, start: int) -> int:
+def run(raft: int, lab: int, sitting: int, costly_count: int, start: int) -> int:
     """Run all seeds, print the report and return the exit code."""
     began = time.monotonic()
     with ProcessPoolExecutor(PROCESSES) as pool:
@@ -76,6 +77,8 @@ def run(raft: int, lab: int, sitting: int, start: int) -> int:
         ridden, lived = [each.result() for each in rides], [each.result() for each in lives]
         typed = [each.result() for each in sat]
     objections = [text for report in (*ridden, *lived, *typed) for text in report[0]]
+    # Alone, because these measure CPU time.
+    objections += costly.check(start, start + costly_count)
     rules, faults, acts = Counter[str](), Counter[str](), Counter[str]()
     for _, seen, struck, _ in ridden:
         rules += seen
@@ -86,7 +89,9 @@ def run(raft: int, lab: int, sitting: int, start: int) -> int:
     seconds = time.monotonic() - began
     holes = _print(rules, faults, acts, bool(raft), bool(lab))
     came = dict(sum((report[1] for report in typed), Counter[str]()))
-    print(f"\n{raft} seeds of Raft, {lab} labs, {sitting} sittings {came or ''}")
+    print(
+        f"\n{raft} seeds of Raft, {lab} labs, {costly_count} costly lines, {sitting} sittings {came or ''}"
+    )
     print(f"in {seconds:.0f} s on {PROCESSES} processes;")
     print(f"the slowest calm took {slowest} of {swarm.CALM_ROUNDS_MAX} rounds")
     for text in objections:
@@ -128,9 +133,10 @@ def main() -> int:
     parser.add_argument("--raft", type=int, default=RAFT_SEEDS)
     parser.add_argument("--labs", type=int, default=LAB_SEEDS)
     parser.add_argument("--sittings", type=int, default=SITTING_SEEDS)
+    parser.add_argument("--costly", type=int, default=COSTLY_SEEDS)
     parser.add_argument("--from", dest="start", type=int, default=0)
     given = parser.parse_args()
-    return run(given.raft, given.labs, given.sittings, given.start)
+    return run(given.raft, given.labs, given.sittings, given.costly, given.start)
 
 
 if __name__ == "__main__":

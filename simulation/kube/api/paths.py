@@ -10,6 +10,7 @@ from urllib.parse import parse_qs
 
 import msgspec
 
+from simulation.kernel.budget import charge_value
 from simulation.kernel.records import Record
 from simulation.kube.api.discovery import discovered
 from simulation.kube.api.manifests.codec import to_json
@@ -157,6 +158,7 @@ def _text(cluster: "ApiCluster", place: Place, view: View) -> str | Refused:
     for each in objects:
         if place.namespace in ("", each.metadata.namespace):
             content = in_version(to_json(each, cluster.calendar), info.api_version)
+            charge_value(content)
             items.append(
                 {key: content[key] for key in content if key not in ("apiVersion", "kind")}
             )

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from simulation.docker.invocation import Invocation
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
@@ -86,6 +87,10 @@ class Session(State):
     """Filters that what it prints goes through."""
     upstream: list[tuple[str, ...]] = msgspec.field(name="givers", default_factory=list)
     """Commands whose output it reads as its file "-", until it has read it."""
+    work: int = 0
+    """How much of its work budget the line has used, including the commands that it waits for."""
+    resting_since: Instant = -1
+    """Since when the line has been waiting, which earns some of that work back."""
     server: str = ""
     cause: int = 0
     """Its number in the ledger; 0 until it asks the cluster for a change."""
@@ -162,7 +167,10 @@ class Session(State):
             text = filters.apply(list(part), text)[0]
         if self.pipes and not text:
             return
-        for line in text.removesuffix("\n").split("\n"):
+        skipped, *lines = text.removesuffix("\n").rsplit("\n", OUTPUT_LINES_MAX)
+        charge(len(lines) * 4)
+        self.dropped += skipped.count("\n")
+        for line in (skipped.rpartition("\n")[2], *lines):
             line = fitting(line, LINE_BYTES_MAX)
             self.lines.append(Line(now, stream, line))
             self.held_bytes += size_of(line)

@@ -1,5 +1,6 @@
 """What kubectl says when it cannot do what it was asked."""
 
+from simulation.kernel.messages import message
 from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
 
 BALANCER = "10.0.0.10:6443"
@@ -80,6 +81,11 @@ def fault_of(problem: Exception) -> str:
         module = trace.tb_frame.f_globals.get("__name__", "")
         place = f"{module}.{code.co_name}"
     return f"{type(problem).__name__} in {place}"
+
+
+def over_limit(problem: BaseException) -> str:
+    """Return the message for a line that exceeded its budget or Python's recursion limit."""
+    return message("line-too-complex" if isinstance(problem, RecursionError) else "over-budget")
 
 
 def internal(fault: str) -> str:

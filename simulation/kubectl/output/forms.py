@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
+from simulation.kernel.budget import charge_text, charge_value
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.api.manifests.codec import to_json, to_yaml
@@ -91,6 +92,7 @@ def _up_to_enough(pieces: Iterable[str]) -> Iterator[str]:
     for piece in pieces:
         if printed > PRINTED_CHARACTERS_MAX:
             return
+        charge_text(piece)
         printed += len(piece)
         yield piece
 
@@ -102,7 +104,14 @@ def joined(blocks: Iterable[str], between: str) -> str:
 
 def _content(world: "World", resource: Resource, obj: AnyObject) -> Any:
     """Return the JSON of an object in the version that was asked for."""
-    return in_version(to_json(obj, world.calendar), resource.api_version)
+    return in_version(charged_json(world, obj), resource.api_version)
+
+
+def charged_json(world: "World", obj: AnyObject) -> Any:
+    """Return the JSON of an object, and charge for building it."""
+    content = to_json(obj, world.calendar)
+    charge_value(content)
+    return content
 
 
 def content_of(world: "World", found: Found, as_list: bool) -> Any:
@@ -241,7 +250,7 @@ def sorted_by(world: "World", path: str, found: Found) -> Found:
     """Return the objects ordered by a JSONPath; raise CommandError if no object has it."""
     steps, walk = steps_of(path.strip("{}")), Walk()
     keyed = [
-        (values_at(steps, to_json(obj, world.calendar), walk), number)
+        (values_at(steps, charged_json(world, obj), walk), number)
         for number, (_, obj) in enumerate(found)
     ]
     if found and not any(values for values, _ in keyed):

@@ -9,6 +9,8 @@ from collections.abc import Callable
 from typing import Any
 from urllib.parse import quote_plus
 
+from simulation.kernel.budget import charge, charge_text, charge_value
+
 MISSING = object()
 """What a field leads to that is not there: it is printed as <no value>."""
 PLACE = re.compile(r"%([-+# 0]*)([0-9]{0,3})(?:\.([0-9]{1,3}))?([a-zA-Z%])")
@@ -30,6 +32,7 @@ def truth(value: Any) -> bool:
 
 def shown(value: Any) -> str:
     """Return a value as Go's %v prints it."""
+    charge_text(value if isinstance(value, str) else "", 2)
     if value is MISSING:
         return "<no value>"
     if value is None:
@@ -125,6 +128,7 @@ def _printf(form: Any, *given: Any) -> str:
 
     def filled(found: re.Match[str]) -> str:
         flags, width, exact, sort = found.groups()
+        charge(4 + int(width or 0) // 8)
         if sort == "%":
             return "%"
         if not values:
@@ -160,6 +164,7 @@ def _printed(*given: Any) -> str:
 def _same(one: Any, *others: Any) -> bool:
     if not others:
         raise Failed("missing argument for comparison")
+    charge_value([one, *others])
     for other in others:
         if one is MISSING or other is MISSING or None in (one, other):
             continue

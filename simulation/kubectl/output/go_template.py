@@ -7,13 +7,13 @@ pipelines, variables, range, if, with and Go's own functions, and the two of kub
 import json
 from typing import Any
 
+from simulation.kernel.budget import charge, charged
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     EXPLAINED_CHARACTERS_MAX,
     RENDER_CHARACTERS_MAX,
     TEMPLATE_CHARACTERS_MAX,
-    TEMPLATE_STEPS_MAX,
 )
 from simulation.kubectl.output.go_functions import FUNCTIONS, MISSING, Failed, shown, truth
 from simulation.kubectl.output.go_reading import Node, Reader
@@ -57,14 +57,8 @@ class _Writer:
     """Writes what a template says about a value."""
 
     def __init__(self, root: Any, template: str) -> None:
-        self.root, self.template, self.steps, self.size = root, template, 0, 0
+        self.root, self.template, self.size = root, template, 0
         self.out: list[str] = []
-
-    def count(self) -> None:
-        """Count a step; raise CommandError if there are too many."""
-        self.steps += 1
-        if self.steps > TEMPLATE_STEPS_MAX:
-            raise CommandError("error: the template passes more values than this terminal looks at")
 
     def say(self, text: str) -> None:
         """Print a text."""
@@ -77,7 +71,7 @@ class _Writer:
         """Write texts and actions; variables set here are forgotten behind it."""
         names = dict(names)
         for each in node[1:]:
-            self.count()
+            charge(4)
             if each[0] == "text":
                 self.say(each[1])
             elif each[0] == "print":
@@ -98,7 +92,8 @@ class _Writer:
         _, given, commands = node[1]
         value = self.pipeline(("pipeline", (), commands), here, names)
         if isinstance(value, int) and not isinstance(value, bool):
-            value = list(range(min(value, TEMPLATE_STEPS_MAX)))
+            charge(max(0, value) * 4)
+            value = list(range(value))
         if isinstance(value, dict):
             pairs: list[tuple[Any, Any]] = [(key, value[key]) for key in sorted(value)]
         elif isinstance(value, list):
@@ -110,7 +105,8 @@ class _Writer:
             raise Failed(f"range can't iterate over {shown(value)}", source, place)
         if not pairs:
             self.body(node[3], here, names)
-        for key, each in pairs:
+        charge(len(pairs) // 4)
+        for key, each in charged(pairs, 4):
             named = dict(zip(given, (each,) if len(given) == 1 else (key, each), strict=False))
             try:
                 self.body(node[2], each, {**names, **named})
@@ -123,7 +119,7 @@ class _Writer:
         given: tuple[Any, ...] = ()
         value: Any = None
         for command in node[2]:
-            self.count()
+            charge(4)
             (_, source, place), first, *rest = command
             try:
                 if first[0] == "function":
@@ -169,9 +165,10 @@ class _Writer:
 
     def call(self, name: str, given: list[Any]) -> Any:
         """Call a function; raise Failed if it cannot take what it is given."""
+        charge(3 + sum(len(each) for each in given if isinstance(each, str | list)) // 4)
         try:
             return FUNCTIONS[name](*given)
         except Failed as problem:
             raise Failed(f"error calling {name}: {problem.why}") from None
-        except (AttributeError, TypeError, ValueError, IndexError):
+        except (AttributeError, TypeError, ValueError, IndexError, OverflowError):
             raise Failed(f"wrong number or type of args for {name}") from None

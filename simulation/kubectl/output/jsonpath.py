@@ -9,6 +9,7 @@ import json
 import re
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record, State
 from simulation.kubectl.grammar.errors import CommandError
@@ -17,7 +18,6 @@ from simulation.kubectl.limits import (
     EXPLAINED_CHARACTERS_MAX,
     RENDER_CHARACTERS_MAX,
     TEMPLATE_CHARACTERS_MAX,
-    WALK_STEPS_MAX,
 )
 from simulation.kubectl.output.go_functions import written
 
@@ -38,19 +38,13 @@ class Step(Record):
 class Walk(State):
     """What one answer has cost so far."""
 
-    steps: int = 0
     characters: int = 0
     read: dict[str, tuple[Step, ...]] = {}
     """Expressions that have been read already: a range passes the same one again and again."""
 
-    def pass_by(self, values: int) -> None:
-        """Count values that are looked at; raise CommandError if they are too many."""
-        self.steps += values
-        if self.steps > WALK_STEPS_MAX:
-            raise CommandError("error: the path leads past more values than this terminal looks at")
-
     def print(self, text: str) -> str:
         """Count what is printed and return it; raise CommandError if it is too much."""
+        charge(2 + len(text) // 4)
         self.characters += len(text)
         if self.characters > RENDER_CHARACTERS_MAX:
             raise CommandError(message("output-too-large", program="error"))
@@ -168,7 +162,7 @@ def values_at(steps: tuple[Step, ...], value: Any, walk: Walk | None = None) -> 
         further: list[Any] = []
         for each in found:
             reached = _WALK[step.sort](step, each, walk)
-            walk.pass_by(1 + len(reached))
+            charge(3 + len(reached))
             further += reached
         found = further
     return found
@@ -221,7 +215,7 @@ def _deep(step: Step, value: Any, walk: Walk) -> list[Any]:
             waiting += [each[key] for key in sorted(each, reverse=True)]
         elif isinstance(each, list):
             waiting += reversed(each)
-        walk.pass_by(1)
+        charge(3)
     return found
 
 
@@ -363,7 +357,7 @@ def _render(
 ) -> tuple[str, int]:
     out: list[str] = []
     while at < len(parts):
-        walk.pass_by(1)
+        charge(3)
         is_expression, text = parts[at]
         at += 1
         if not is_expression:

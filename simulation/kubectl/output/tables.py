@@ -1,5 +1,6 @@
 """Tables as kubectl prints them: three spaces between columns, six characters at least."""
 
+from simulation.kernel.budget import charge, charge_characters, charged
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.tables import columns, row, selector_text
@@ -17,9 +18,11 @@ def layout(rows: list[list[str]], widths: list[int] | None = None) -> list[str]:
     """
     widths = [] if widths is None else widths
     for cells in rows:
+        charge(1 + len(cells))
         widths += [0] * (len(cells) - len(widths))
         for number, cell in enumerate(cells):
             widths[number] = max(widths[number], len(cell) + PADDING, WIDTH_MIN)
+    charge_characters(sum(widths[:-1]) * len(rows))
     return [
         "".join(
             cell if number == len(cells) - 1 else cell.ljust(widths[number])
@@ -60,7 +63,7 @@ def table(
         head += [each.rpartition("/")[2].upper() for each in label_columns]
         head += ["LABELS"] if with_labels else []
         rows.append(["NAMESPACE", *head] if with_namespace else head)
-    for obj in objects:
+    for obj in charged(objects, 40 + len(label_columns)):
         found = cells(obj, now, wide, calendar)
         if with_kind and resource.kind != "Event":
             found[0] = f"{resource.typed}/{found[0]}"

@@ -5,12 +5,14 @@ The kubelets ask when a container starts, and whoever reads its log.
 
 from typing import TYPE_CHECKING
 
+from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.stages import Answer, Played
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError, fault_of, internal
-from simulation.kubectl.limits import ANSWER_BYTES_MAX
+from simulation.kubectl.limits import ANSWER_BYTES_MAX, SCRIPT_WORK_MAX
 from simulation.kubectl.output.sizes import fitting
 from simulation.kubectl.shell import entrypoint, inside
 from simulation.kubectl.shell.urls import split_url
@@ -27,7 +29,10 @@ def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None
     try:
         if inside.asks_elsewhere(world, pod, words):
             return _brought(words)
-        output = inside.run(world, pod, words)
+        with limited(Budget(SCRIPT_WORK_MAX)):
+            output = inside.run(world, pod, words)
+    except BudgetExceeded:
+        return Answer(message("over-budget") + "\n", 1, 0)
     except CommandError as problem:
         return Answer(f"{problem.text}\n", problem.exit_code, 0)
     except (AssertionError, Refused):

@@ -8,7 +8,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.commands.session import DONE, STDERR, WAITING, HomeState, Session
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.limits import HOME_FILES_MAX, SHELL_KEPT_CHARACTERS_MAX
+from simulation.kubectl.limits import HOME_FILES_MAX, LINE_BYTES_MAX, SHELL_KEPT_CHARACTERS_MAX
 from simulation.kubectl.shell import progress as lines
 from simulation.kubectl.shell.home import Home, Written, folder_of, kept
 from simulation.kubectl.shell.host import Ran, Waiting
@@ -44,6 +44,8 @@ def go_on(world: "World", session: Session) -> Duration | None:
         say(world, session, STDERR, f"{problem.text}\n")
         script.status, came = problem.exit_code, lines.DONE
     if came == lines.PAUSE:
+        # A loop that never sleeps earns nothing between its rounds.
+        session.resting_since = world.now + ROUND
         return ROUND
     if came == lines.WAITS:
         looks = max(0, script.until - world.now) if script.until >= 0 else LOOK
@@ -80,6 +82,8 @@ def say(world: "World", session: Session, stream: str, text: str) -> None:
     script.rest_stream = stream
     if newline:
         session.say(world.now, whole, stream)
+    if len(script.rest) > LINE_BYTES_MAX:
+        flush(world, session)
 
 
 def flush(world: "World", session: Session) -> None:

@@ -9,22 +9,25 @@ the world, and all that it changes is a request that is sent (`Api.send` only pu
 a bug in what a verb does ends that command and not the lab (`_step`).
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext
 from typing import TYPE_CHECKING, Any
 
 from simulation.docker import client
+from simulation.kernel.budget import Budget, BudgetExceeded, is_limited, limited
+from simulation.kernel.limits import WORK_MAX
 from simulation.kernel.messages import recording
 from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Event, Phase
-from simulation.kernel.units import Duration
+from simulation.kernel.units import Duration, Instant
 from simulation.kube.store.writes import Requester, Result
 from simulation.kubectl.commands import attaching, docker, forwarding, proxying
 from simulation.kubectl.commands.attaching import ATTACHED
 from simulation.kubectl.commands.plans import CHANGES
 from simulation.kubectl.commands.session import DONE, INTERRUPTED, Session, SessionsState, clipped
-from simulation.kubectl.grammar.errors import CommandError, fault_of, internal
+from simulation.kubectl.grammar.errors import CommandError, fault_of, internal, over_limit
 from simulation.kubectl.grammar.parse import parse
-from simulation.kubectl.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX
+from simulation.kubectl.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX, WORK_EARNED_PER_MS
 from simulation.kubectl.sessions import docker as docker_sessions
 from simulation.kubectl.sessions import kubectl, nodes, programs, scripts
 from simulation.kubectl.sessions.telling import told
@@ -96,9 +99,18 @@ class Sessions:
         is at most a request on its way, which is what Ctrl-C leaves behind too. Broken promises of
         the engine itself are assertions, and those are not caught here or anywhere.
         """
+        line = self._line_of(session)
+        is_outermost = not is_limited()
+        budget = _line_budget(line, world.now) if is_outermost else nullcontext()
         try:
-            with recording(session.messages):
+            with budget, recording(session.messages):
                 step()
+        except (BudgetExceeded, RecursionError) as problem:
+            if not is_outermost:
+                # The line that started this command is further up the stack, and reports it.
+                self.state.sessions.pop(session.id, None)
+                raise
+            self._stop(world, line, problem)
         except (AssertionError, Refused):
             raise
         except Exception as problem:
@@ -106,6 +118,23 @@ class Sessions:
             session.pipes = []
             session.complain(world.now, internal(session.fault))
             self.end(world, session, 1)
+
+    def _line_of(self, session: Session) -> Session:
+        """Return the session of the typed line that a command belongs to."""
+        while session.parent in self.state.sessions:
+            session = self.state.sessions[session.parent]
+        return session
+
+    def _stop(self, world: "World", session: Session, problem: BaseException) -> None:
+        """End a line that went over a limit, along with the command that it waits for."""
+        session.pipes = []
+        scripts.flush(world, session)
+        scripts.ended(world, session)
+        if session.invocation is not None:
+            client.interrupted(world, session.invocation)
+        with recording(session.messages):
+            session.complain(world.now, over_limit(problem))
+        self.end(world, session, 1)
 
     def _make_room(self) -> None:
         sessions = self.state.sessions
@@ -123,6 +152,8 @@ class Sessions:
             raise Refused("session-unknown")
         if session.stage == DONE:
             return
+        # The terminal echoes ^C itself, and the filters end with the command.
+        session.pipes = []
         if not attaching.entered(session):
             session.say(world.now, "^C")
         scripts.ended(world, session)
@@ -199,6 +230,19 @@ class Sessions:
         parent = self.state.sessions.get(session.parent)
         if parent is not None and parent.stage != DONE:
             self.look_in(world, parent, 0)
+
+
+@contextmanager
+def _line_budget(line: Session, now: Instant) -> Iterator[None]:
+    """Run one step of a line on what is left of its budget, plus what it earned by waiting."""
+    rested_ms = max(0, now - line.resting_since)
+    budget = Budget(min(WORK_MAX, WORK_MAX - line.work + rested_ms * WORK_EARNED_PER_MS))
+    line.resting_since = max(line.resting_since, now)
+    try:
+        with limited(budget):
+            yield
+    finally:
+        line.work = min(WORK_MAX, WORK_MAX - budget.left)
 
 
 def _verb(session: Session) -> str:

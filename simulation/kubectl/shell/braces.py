@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 from itertools import pairwise
 
+from simulation.kernel.budget import charge
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_DEPTH_MAX, SHELL_WORDS_MAX
 from simulation.kubectl.shell.signs import too_deep
@@ -28,7 +29,9 @@ def _expanded(letters: Sequence[Letter], depth: int) -> list[Sequence[Letter]]:
     """Fill in the first braces that mean something, and then what is within and behind them."""
     if depth > SHELL_DEPTH_MAX:
         raise too_deep()
+    charge(2 + len(letters) // 4)
     for begin, (end, commas) in _pairs(letters).items():
+        charge(2 + (end - begin) // 2)
         if commas:
             cuts = [begin, *commas, end]
             inner = [letters[a + 1 : b] for a, b in pairwise(cuts)]
@@ -40,6 +43,7 @@ def _expanded(letters: Sequence[Letter], depth: int) -> list[Sequence[Letter]]:
         behind = _expanded(letters[end + 1 :], depth + 1)
         if len(choices) * len(behind) > SHELL_WORDS_MAX:
             raise _too_many()
+        charge(len(choices) * len(behind) * (2 + len(letters)))
         return [[*letters[:begin], *choice, *rest] for choice in choices for rest in behind]
     return [letters]
 
@@ -62,6 +66,7 @@ def _pairs(letters: Sequence[Letter]) -> dict[int, tuple[int, list[int]]]:
 def _joined(letters: Sequence[Letter]) -> Word:
     parts: list[Part] = []
     text = ""
+    charge(len(letters) // 4)
     for each in letters:
         if isinstance(each, str):
             text += each

@@ -5,6 +5,7 @@ import re
 from collections import deque
 from collections.abc import Iterable
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import DIFF_LINES_MAX
@@ -68,6 +69,7 @@ def diff(shell: Runner, words: list[str], streams: Streams) -> int:
     one, other = (_lines(text or "", is_beside) for text in texts)
     if len(one) * len(other) > DIFF_LINES_MAX**2:
         raise CommandError(message("input-too-large", program="diff"), 2)
+    charge((len(one) + len(other)) * 10 + len(one) * len(other) // 4)
     told = _told(plain, numbers, (names[0], names[1]), one, other)
     streams.out.write("".join(f"{line}\n" for line in told))
     return int(not is_same)
@@ -157,6 +159,7 @@ def comm(shell: Runner, words: list[str], streams: Streams) -> int:
         if text is None:
             streams.err.write(f"comm: {name}: No such file or directory\n")
             return 1
+        charge(text.count("\n") * 2)
         columns.append(deque(text.splitlines()))
     one, other = columns
     while one or other:

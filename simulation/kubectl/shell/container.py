@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.kernel.budget import allow_slice, charge_text
 from simulation.kernel.messages import Text, message, phrase
 from simulation.kube.faults.processes import kill_container
 from simulation.kube.kubelet import files, resuming, users
@@ -60,6 +61,7 @@ class Container(Away):
 
         mounted: files of its ServiceAccount.
         """
+        allow_slice(500)
         kubelet = world.kubelets.get(pod.spec.node_name)
         self.pod, self.kubelet = pod, kubelet
         self.machine = world.machines[kubelet.node]
@@ -190,6 +192,7 @@ class Container(Away):
         )
         if real.startswith(self.kept) and not self._on_node(real).startswith(f"{FOLDER}/"):
             trouble = message("node-file-read-only", shell="sh", path=path) + "\n"
+        charge_text(text or "", 50 + len(self.place.files) // 4)
         if not trouble:
             self.written[real] = text
             known = {**self.place.files, path: text}

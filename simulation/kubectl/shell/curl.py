@@ -10,6 +10,7 @@ from urllib.parse import urljoin
 
 import msgspec
 
+from simulation.kernel.budget import charge
 from simulation.kube.network.hops import EMPTY, NO_NAME, NO_TLS, REFUSED, Request, Trace
 from simulation.kube.network.trace import from_outside, from_pod
 from simulation.kube.objects.pod import Pod
@@ -82,6 +83,7 @@ def _visits(world: "World", options: Options, pod: Pod | None, again: int = 0) -
 
 
 def _asked(world: "World", options: Options, pod: Pod | None, url: str, connection: int) -> Step:
+    charge(250)
     wanted = msgspec.structs.replace(
         split_url(url),
         header=options.host_header,

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 
+from simulation.kernel.budget import charge, charged
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_whole
 from simulation.kubectl.grammar.parse import not_here
@@ -59,6 +60,7 @@ def xxd(words: list[str], text: str) -> tuple[str, int]:
         return text_of(bytes.fromhex(digits[: len(digits) // 2 * 2])), 0
     data = _part("xxd", options, text, "s", "l")
     width = _number("xxd", options, "c", PLAIN_ROW if "p" in options else ROW) or ROW
+    charge(len(data) // 4 + (len(data) // width + 1) * (4 + width // 2))
     rows = [data[at : at + width] for at in range(0, len(data), width)]
     if "p" in options:
         lines = [row.hex() for row in rows]
@@ -101,7 +103,7 @@ def _dumped(data: bytes, form: str, place: str, seen: bool = False) -> str:
     room = ROW // size * len(written(0))
     lines: list[str] = []
     before = b""
-    for at in range(0, len(data), ROW):
+    for at in charged(range(0, len(data), ROW), 12):
         row = data[at : at + ROW]
         if row == before and len(row) == ROW:
             lines += ["*"] if lines[-1] != "*" else []
@@ -121,7 +123,7 @@ def hexdump(words: list[str], text: str) -> tuple[str, int]:
     if "C" not in options:
         return _dumped(data, "x2", "{:07x}"), 0
     lines = []
-    for at in range(0, len(data), ROW):
+    for at in charged(range(0, len(data), ROW), 12):
         row = data[at : at + ROW]
         halves = f"{row[:8].hex(' '):<23}  {row[8:].hex(' '):<23}"
         lines.append(f"{at:08x}  {halves}  |{_seen(row)}|\n")

@@ -15,6 +15,8 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec import UNSET
 
+from simulation.kernel.budget import Budget, BudgetExceeded, charge, charge_text, limited
+from simulation.kernel.messages import message
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.kubelet import files
 from simulation.kube.kubelet.stages import Played, PodRun, definition_of, spec_of
@@ -23,6 +25,7 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     ENTRYPOINT_ROUNDS_MAX,
     ENTRYPOINT_ROUNDS_SHOWN,
+    SCRIPT_WORK_MAX,
     SHELL_ROUNDS_AT_ONCE_MAX,
 )
 from simulation.kubectl.output.forms import Output
@@ -127,6 +130,7 @@ class Process(Container):
 
     def print(self, text: str) -> None:
         """Take what the script prints: whole lines, by the clock."""
+        charge_text(text, 3 + text.count("\n") + (len(self.begun_line) >> 10))
         whole, newline, self.begun_line = (self.begun_line + text).rpartition("\n")
         if newline:
             self.lines.extend(Line(self.clock, each) for each in whole.split("\n"))
@@ -248,19 +252,27 @@ def played(
     program = words[0].rpartition("/")[2] if words else ""
     if program not in (*SHELLS, *KNOWN, *OWN, *INTERPRETERS):
         return None
-    return _followed(Process(world, pod, name, begun, until), words)
+    return _followed(Process(world, pod, name, begun, until), words, Budget(SCRIPT_WORK_MAX))
 
 
-def _followed(process: Process, words: tuple[str, ...]) -> Played | None:
+def _followed(
+    process: Process, words: tuple[str, ...], budget: Budget | None = None
+) -> Played | None:
     """Run a command as far as time goes."""
     is_script = words[0].rpartition("/")[2] in SHELLS and len(words) > 2 and words[1] in GIVEN_TEXT
     code, ended = 0, None
     try:
-        script = parsed(words[2] if is_script else shlex.join(words))
-        code = _run(process, script, words[3:] if is_script else ())
+        with limited(budget):
+            charge(sum(map(len, words)))
+            script = parsed(words[2] if is_script else shlex.join(words))
+            code = _run(process, script, words[3:] if is_script else ())
         ended = process.clock
     except Over:
         pass
+    except BudgetExceeded:
+        # What the script would do next is unknown, so the container keeps running.
+        process.lines.append(Line(process.clock, message("script-over-budget")))
+        return Played(tuple(process.lines), written=process.written)
     except (Unknown, CommandError):
         return Played((), written=process.written, breaks_off=True) if process.written else None
     if process.begun_line:

@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from fnmatch import fnmatchcase
 from typing import Protocol
 
+from simulation.kernel.budget import charge, charge_characters, charge_text, charged
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
@@ -13,7 +13,7 @@ from simulation.kubectl.limits import (
     TRIMMED_CHARACTERS_MAX,
 )
 from simulation.kubectl.shell.braces import braced
-from simulation.kubectl.shell.globbing import WILD
+from simulation.kubectl.shell.globbing import WILD, fnmatchcase
 from simulation.kubectl.shell.sums import total
 from simulation.kubectl.shell.tree import Part, Script, Word
 
@@ -73,6 +73,7 @@ def text_of(shell: Shell, word: Word) -> str:
 
 def summed(shell: Shell, text: str) -> int:
     """Return what a sum comes to that may read and set variables."""
+    charge(10 + len(text) * 6)
     names = set(re.findall(r"[A-Za-z_]\w*", text))
     return total(text, {name: shell.value(name) for name in names}, shell.set)
 
@@ -88,6 +89,7 @@ def _fields(shell: Shell, word: Word) -> list[str]:
     # Quotes leave an empty text beside what they hold.
     said = [part for part in word if part.sort != "text" or part.text]
     if len(said) == 1 and said[0].sort == "name" and said[0].text == "@" and not said[0].operator:
+        charge(len(shell.arguments()))
         return list(shell.arguments())
     if len(said) == 1 and said[0].operator == "[" and _place(shell, said[0]) == "@":
         return _list(shell, said[0].text)
@@ -96,14 +98,14 @@ def _fields(shell: Shell, word: Word) -> list[str]:
     for part in word:
         for text, kept, splits in _pieces(shell, part):
             if not splits:
-                made = made if is_open else [*made, []]
+                made += [] if is_open else [[]]
                 made[-1].append((text, kept, False))
                 is_open = True
                 continue
-            for number, each in enumerate(re.split(r"[ \t\n]+", text)):
+            for number, each in enumerate(charged(re.split(r"[ \t\n]+", text), 6)):
                 is_open = is_open and not number
                 if each:
-                    made = made if is_open else [*made, []]
+                    made += [] if is_open else [[]]
                     made[-1].append((each, kept, False))
                     is_open = True
     return [each for pieces in made for each in _named(shell, pieces)]
@@ -121,6 +123,12 @@ def _named(shell: Shell, pieces: list[Piece]) -> list[str]:
 
 
 def _pieces(shell: Shell, part: Part) -> Iterator[Piece]:
+    for piece in _expand(shell, part):
+        charge_text(piece[0], 5)
+        yield piece
+
+
+def _expand(shell: Shell, part: Part) -> Iterator[Piece]:
     if part.sort == "text":
         text = part.text
         if not part.quoted and (text == "~" or text.startswith("~/")):
@@ -165,6 +173,7 @@ def _variable(shell: Shell, part: Part) -> str:
         return _slice(value, other)
     if operator in ("/", "//"):
         old, _, new = other.partition("/")
+        charge_characters(len(new) * (value.count(old) if old and operator == "//" else 1))
         return value.replace(old, new, -1 if operator == "//" else 1) if old else value
     return CASES[operator](value) if operator in CASES else _trimmed(value, other, operator)
 
@@ -189,10 +198,12 @@ def _list(shell: Shell, name: str) -> list[str]:
     found: list[str] = []
     while len(found) < SHELL_WORDS_MAX and shell.is_set(f"{name}[{len(found)}]"):
         found.append(shell.value(f"{name}[{len(found)}]"))
+        charge_text(found[-1], 2)
     return found
 
 
 def _slice(value: str, asked: str) -> str:
+    charge(len(asked) * 6)
     first, _, length = asked.partition(":")
     begin = total(first, {})
     begin = max(0, len(value) + begin) if begin < 0 else begin
@@ -212,7 +223,7 @@ def _trimmed(value: str, pattern: str, operator: str) -> str:
     lengths: Iterable[int] = range(len(value) + 1)
     if len(operator) == 2:
         lengths = reversed(range(len(value) + 1))
-    for length in lengths:
+    for length in charged(lengths, 1 + len(value) * len(pattern) // 500):
         cut = value[len(value) - length :] if at_end else value[:length]
         if fnmatchcase(cut, pattern):
             return value[: len(value) - length] if at_end else value[length:]

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
+from simulation.kernel.budget import charge, charge_text, charged, limited
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
@@ -20,6 +21,8 @@ from simulation.kubectl.shell.sorting import in_order, keys_of
 from simulation.kubectl.shell.texts import options_of
 
 LINES_DEFAULT = 10
+LINE_WORK = {"column": 8, "nl": 2, "sort": 4, "uniq": 3}
+"""What a line of input costs in the filters that do more than pass it on."""
 
 
 def apply(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[str, int]:
@@ -27,10 +30,18 @@ def apply(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[s
 
     files: what it may be told to read instead of what comes through the pipe.
     """
+    with limited():
+        printed, status = _apply(words, text, files)
+        charge_text(printed)
+        return printed, status
+
+
+def _apply(words: list[str], text: str, files: Mapping[str, str]) -> tuple[str, int]:
     name = words[0]
     if name not in NAMES:
         raise CommandError(f"bash: {name}: command not found", 127)
     if name in digests.NAMES:
+        charge_text(text)
         output = digests.digest(words, text, files)
         if output.stderr and not output.stdout:
             raise CommandError(output.stderr.rstrip("\n"), output.exit_code)
@@ -40,6 +51,7 @@ def apply(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[s
         others, held = apart
         return APART[name](others, held, lambda asked, each: apply([name, *asked], each))
     words, text = _given(list(words), text, files)
+    charge_text(text, 20 + text.count("\n") * LINE_WORK.get(name, 1))
     if name in TEXTS:
         return TEXTS[name](words[1:], text)
     return _FILTERS[name](words[1:], text.splitlines())
@@ -51,6 +63,7 @@ def _given(words: list[str], text: str, files: Mapping[str, str]) -> tuple[list[
     texts: list[str] = []
     while len(words) > least and words[-1].removeprefix("./") in files:
         texts.insert(0, files[words.pop().removeprefix("./")])
+        charge_text(texts[0])
     left = [word for word in words[1:] if not word.startswith("-")]
     if words[0] in ("cat", "less", "more") and left:
         raise CommandError(f"{words[0]}: {left[0]}: No such file or directory", 1)
@@ -202,7 +215,7 @@ def _shown(asked: _Search, lines: list[str], hits: list[int]) -> list[str]:
         first = max(near[-1] + 1 if near else 0, hit - asked.before)
         near += range(first, min(len(lines), hit + asked.after + 1))
     found, shown = set(hits), []
-    for place, number in enumerate(near):
+    for place, number in enumerate(charged(near)):
         if place and near[place - 1] != number - 1 and (asked.before or asked.after):
             shown.append("--")
         sign = ":" if number in found else "-"
@@ -232,9 +245,10 @@ def _wc(words: list[str], text: str) -> tuple[str, int]:
     options, _ = options_of(
         "wc", words, "lwcm", "", {"--lines": "l", "--words": "w", "--bytes": "c", "--chars": "m"}
     )
+    charge(len(text) * 2 if "w" in options or not options else 0)
     counts = {
         "l": text.count("\n"),
-        "w": len(text.split()),
+        "w": len(text.split()) if "w" in options or not options else 0,
         "m": len(text),
         "c": len(octets(text)),
     }

@@ -1,12 +1,12 @@
 """`find`: the files below a folder that tests hold for, printed, deleted or given to a command."""
 
 from collections.abc import Callable, Sequence
-from fnmatch import fnmatchcase
 from functools import partial
 
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.shell.globbing import fnmatchcase
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Input, Streams
 

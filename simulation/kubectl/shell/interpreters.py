@@ -11,6 +11,7 @@ import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from simulation.kernel.budget import charge, charge_characters, charge_value
 from simulation.kernel.units import SECOND, Duration
 from simulation.kubectl.limits import PYTHON_STEPS_MAX, PYTHON_VALUE_MAX
 
@@ -72,6 +73,7 @@ def run(
         return 0
     if "-c" not in words[1:-1]:
         raise Unread
+    charge(sum(map(len, words)) * 4)
     try:
         program = ast.parse(words[words.index("-c") + 1])
     except (SyntaxError, ValueError, RecursionError, MemoryError):
@@ -80,7 +82,7 @@ def run(
         _Python(env, say, sleep).block(program.body)
     except Ended as ended:
         return ended.code
-    except (TypeError, ValueError, KeyError, ZeroDivisionError, RecursionError):
+    except (TypeError, ValueError, KeyError, ArithmeticError, RecursionError):
         # A real one would tell where, and end with 1.
         return 1
     return 0
@@ -88,6 +90,7 @@ def run(
 
 def _pi(digits: int) -> str:
     """Return so many digits of π, by Machin's formula."""
+    charge(digits * digits // 200)
     one = 10 ** (digits + 10)
 
     def arctangent(part: int) -> int:
@@ -135,6 +138,7 @@ class _Python(ast.NodeVisitor):
 
     def print(self, *values: object, end: str = "\n", sep: str = " ", flush: bool = False) -> None:
         """Print values."""
+        charge_characters(len(sep) * len(values))
         self.say(sep.join(map(str, values)) + end)
 
     def range(self, *numbers: int) -> range:
@@ -159,6 +163,14 @@ class _Python(ast.NodeVisitor):
         except _Left as left:
             return left.ends_loop
         return False
+
+    def visit(self, node: ast.AST) -> Any:
+        """Run a statement or evaluate an expression."""
+        charge(25 if isinstance(node, ast.Call | ast.Subscript) else 2)
+        value = super().visit(node)
+        if isinstance(value, str | list):
+            charge_value([value])
+        return value
 
     def generic_visit(self, node: ast.AST) -> None:
         """Give up on what has no function here."""

@@ -4,6 +4,7 @@ import gzip
 import zlib
 from collections.abc import Mapping
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_OUTPUT_CHARACTERS_MAX
@@ -19,6 +20,7 @@ WITH_HEAD = 16 + zlib.MAX_WBITS
 
 
 def _packed(text: str) -> str:
+    charge(len(text) // 2)
     # Without a time: the same text is packed the same way, whenever that is.
     return text_of(gzip.compress(octets(text), mtime=0))
 
@@ -31,6 +33,7 @@ def _unpacked(text: str, name: str) -> str:
         raise CommandError(f"\ngzip: {name}: not in gzip format", 1) from None
     if reader.unconsumed_tail:
         raise CommandError(message("output-too-large", program=f"gzip: {name}"), 1)
+    charge(len(data) // 4)
     return text_of(data)
 
 

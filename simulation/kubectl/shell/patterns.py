@@ -3,13 +3,15 @@
 Python's own engine tries one way after the other, which for `(a|a)*b` is 2ⁿ ways. Here all ways are
 followed at once, one sign after the other (Thompson's construction), and which ways are open after a
 sign is remembered, so a second line costs a look-up per sign. Every look-up and every way that is
-followed is counted; what would take too many is refused.
+followed is charged to the work budget.
 
 Knows what grep -E knows. What only looks forward or back, (?=…) and \\1, cannot be matched like this.
 """
 
 import re
+from itertools import chain
 
+from simulation.kernel.budget import charge
 from simulation.kernel.patterns import (
     ASSERTIONS,
     EDGE,
@@ -21,13 +23,16 @@ from simulation.kernel.patterns import (
     Test,
     Unsupported,
 )
-from simulation.kubectl.limits import PATTERN_STATES_MAX, PATTERN_STEPS_MAX
+from simulation.kubectl.limits import PATTERN_STATES_MAX
 
 __all__ = ("Invalid", "Pattern", "Unsupported", "extended")
 
 WHOLE = {"": (), "line": ("^", "$"), "word": ("no word before", "no word after")}
 """What must stand around a pattern: anything, or what -x and -w of grep want."""
 
+
+LITERAL = re.compile(r"[\w /:=,@-]+")
+"""A pattern that only matches itself, and needs no automaton."""
 
 SWAPPED = {sign: f"\\{sign}" for sign in "|()+?{}"}
 SWAPPED |= {escaped: sign for sign, escaped in SWAPPED.items()}
@@ -41,14 +46,15 @@ def extended(pattern: str, is_extended: bool = False) -> str:
 
 
 class Pattern:
-    """A pattern ready to be looked for, with its own count of steps."""
+    """A pattern ready to be looked for."""
 
     def __init__(self, text: str, ignore_case: bool = False, whole: str = "") -> None:
         """Read a pattern; raise Invalid or Unsupported.
 
         whole: "line" or "word" if nothing less may be found (`WHOLE`).
         """
-        self.steps = 0
+        charge(20 + len(text) * 5)
+        self._literal = text if LITERAL.fullmatch(text) and not (ignore_case or whole) else ""
         # State to what it does: a test and where it leads, or an assertion, or several ways.
         self._tests: list[tuple[Test, int] | None] = []
         self._ways: list[tuple[int, ...]] = []
@@ -65,11 +71,14 @@ class Pattern:
     # --- looking for it
 
     def matches(self, line: str) -> bool:
-        """Tell whether a pattern is found in a line; raise Unsupported if it takes too long."""
+        """Tell whether a pattern is found in a line."""
+        if self._literal:
+            charge(len(line) >> 7)
+            return self._literal in line
         ways = self._floating
         place = ways.number(frozenset(), EDGE)
-        self._count(len(line) + 1)
-        for sign in (*line, ""):
+        charge(2 + len(line) // 6)
+        for sign in chain(line, ("",)):
             held, place = ways.table.get((place, sign)) or self._step(ways, place, sign)
             if held:
                 return True
@@ -89,8 +98,9 @@ class Pattern:
         ways = self._anchored
         place = ways.number(frozenset((self._start,)), _sort(line[begin - 1 : begin]))
         end = -1
+        charge(2)
         for at in range(begin, len(line) + 1):
-            self._count(1)
+            charge(1)
             sign = line[at : at + 1]
             held, place = ways.table.get((place, sign)) or self._step(ways, place, sign)
             if held:
@@ -119,23 +129,19 @@ class Pattern:
                     further.add(test[1])
             elif not self._asserts[state] or ASSERTIONS[self._asserts[state]](before, after):
                 waiting += self._ways[state]
-        self._count(len(seen))
+        charge(5 + len(seen))
         if len(ways.table) > PATTERN_STATES_MAX * 10:
             ways.forget()
         found = (self._end in seen, ways.number(frozenset(further), after))
         ways.table[place, sign] = found
         return found
 
-    def _count(self, steps: int) -> None:
-        self.steps += steps
-        if self.steps > PATTERN_STEPS_MAX:
-            raise Unsupported
-
     # --- building it, from the end
 
     def _state(
         self, test: Test | None = None, ways: tuple[int, ...] = (), condition: str = ""
     ) -> int:
+        charge(2)
         if len(self._ways) >= PATTERN_STATES_MAX:
             raise Unsupported
         self._tests.append((test, ways[0]) if test is not None else None)

@@ -2,6 +2,7 @@
 
 import re
 
+from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
@@ -40,13 +41,18 @@ def printf(shell: Runner, words: list[str], streams: Streams) -> int:
         before = len(given)
 
         def filled(found: re.Match[str]) -> str:
+            charge(5 + int(found["width"] or 0) // 8 + int(found["exact"] or 0) // 8)
             if found["sort"] == "%":
                 return "%"
             text = given.pop(0) if given else ""
             if found["sort"] in "di":
                 text = str(int(text)) if re.fullmatch(r"[-+]?[0-9]{1,19}", text) else "0"
             elif found["sort"] == "f":
-                number = float(text) if re.fullmatch(r"[-+]?[0-9.]{1,19}", text) else 0.0
+                number = (
+                    float(text)
+                    if re.fullmatch(r"[-+]?(?=\.?[0-9])[0-9]{0,19}\.?[0-9]{0,19}", text)
+                    else 0.0
+                )
                 text = f"{number:.{found['exact'] or 6}f}"
             elif found["sort"] == "b":
                 text = unescaped(text)
@@ -57,6 +63,7 @@ def printf(shell: Runner, words: list[str], streams: Streams) -> int:
                 return text.ljust(width)
             return text.rjust(width, "0" if "0" in found["flags"] else " ")
 
+        charge_text(form, 2)
         printed += PLACE.sub(filled, form)
         if len(printed) > SHELL_VALUE_CHARACTERS_MAX:
             raise CommandError(message("output-too-large", program="printf"))

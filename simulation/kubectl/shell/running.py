@@ -10,11 +10,13 @@ from zlib import crc32
 
 import msgspec
 
+from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.messages import message
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
+    PROGRAM_WORK,
     SHELL_COMMANDS_MAX,
     SHELL_DEPTH_MAX,
     SHELL_ENV_CHARACTERS_MAX,
@@ -24,6 +26,7 @@ from simulation.kubectl.limits import (
 from simulation.kubectl.shell import expansion
 from simulation.kubectl.shell.globbing import matching
 from simulation.kubectl.shell.host import Host, Ran
+from simulation.kubectl.shell.signs import too_deep
 from simulation.kubectl.shell.streams import STDERR, STDOUT, Chunk, Input, Sink, Streams
 from simulation.kubectl.shell.syntax import parsed
 from simulation.kubectl.shell.tree import (
@@ -89,6 +92,7 @@ class Runner:
     ) -> None:
         self.host, self.env, self.steps, self.builtins = host, env, steps, builtins
         self.status, self.taken, self.count, self.depth = status, 0, 0, 0
+        self.calls = 0
         self.given: tuple[str, ...] = ()
         self.fed: dict[str, str] = {}
         """Files that <(…) stands for."""
@@ -106,6 +110,7 @@ class Runner:
                 raise GivenUp(message("too-many-commands", limit=SHELL_COMMANDS_MAX), 1)
             self.steps.append(do())
         self.taken += 1
+        charge(5)
         ran = self.steps[self.taken - 1]
         if ran.left == ENDED:
             raise TimedOut
@@ -126,6 +131,7 @@ class Runner:
 
         def answer() -> Ran:
             text = do()
+            charge_text(text or "", 30)
             return Ran(exit_code=1) if text is None else Ran(((STDOUT, text),))
 
         ran = self.once(answer)
@@ -162,6 +168,7 @@ class Runner:
         """Set a variable."""
         if name not in self.env.variables and len(self.env.variables) >= SHELL_VARIABLES_MAX:
             raise GivenUp(message("too-many-variables", limit=SHELL_VARIABLES_MAX), 1)
+        charge(2 + len(self.env.variables) // 16)
         self.env.variables[name] = expansion.bounded(value)
         if sum(map(len, self.env.variables.values())) > SHELL_ENV_CHARACTERS_MAX:
             raise GivenUp(message("variables-too-large"), 1)
@@ -186,7 +193,9 @@ class Runner:
 
     def names(self) -> Collection[str]:
         """Return the whole paths of all files, and of all folders with a slash at their end."""
-        return (self.asked(lambda: "\n".join(self.host.names())) or "").split("\n")
+        names = (self.asked(lambda: "\n".join(self.host.names())) or "").split("\n")
+        charge(len(names) * 5)
+        return names
 
     def whole(self, path: str) -> str:
         """Return the whole path of what is named from where the shell stands."""
@@ -292,6 +301,7 @@ class Runner:
         elif isinstance(command, Cases):
             self.cases(command, streams)
         elif isinstance(command, Function):
+            charge_text(command.text)
             self.env.functions[command.name] = command.text
             self.status = 0
         else:
@@ -359,6 +369,7 @@ class Runner:
 
     def counted(self) -> None:
         """Count a step; raise GivenUp if a line does nothing but go round."""
+        charge(20)
         self.count += 1
         if self.count > SHELL_COMMANDS_MAX * 10:
             raise GivenUp(message("too-many-steps", limit=SHELL_COMMANDS_MAX * 10), 1)
@@ -397,6 +408,7 @@ class Runner:
 
     def eval(self, text: str, streams: Streams) -> int:
         """Run a text as if it had been typed."""
+        charge(len(text) * 2)
         try:
             script = parsed(text)
         except CommandError as problem:
@@ -442,6 +454,17 @@ class Runner:
 
     def call(self, words: list[str], streams: Streams) -> int:
         """Run a function, a command of the shell's own, or a program; return its status."""
+        # Commands such as time and xargs run other commands without going through `command`.
+        self.calls += 1
+        if self.calls > SHELL_DEPTH_MAX * 2:
+            raise GivenUp(too_deep().text, 1)
+        try:
+            return self._call(words, streams)
+        finally:
+            self.calls -= 1
+
+    def _call(self, words: list[str], streams: Streams) -> int:
+        charge(5 + len(words) + sum(map(len, words)) // 16)
         name = words[0]
         if name in self.env.functions:
             return self.function(name, words, streams)
@@ -460,6 +483,7 @@ class Runner:
         stdin = streams.stdin
 
         def run() -> Ran:
+            charge(PROGRAM_WORK)
             try:
                 ran = self.host.run(tuple(words), stdin, env, is_direct)
             except GivenUp:
@@ -529,6 +553,7 @@ class Runner:
             if path == "/dev/null":
                 continue
             text = "".join(text for _, text in chunks)
+            charge(PROGRAM_WORK)
             ran = self.once(partial(self.host.write, path, text, adds))
             self.say(ran, streams)
             status = ran.exit_code or status
@@ -537,4 +562,5 @@ class Runner:
 
 def copied(env: Env) -> Env:
     """Return an environment that can be changed without changing this one."""
+    charge(2 + (len(env.variables) + len(env.aliases) + len(env.functions)) // 32)
     return Env(dict(env.variables), dict(env.aliases), dict(env.functions))

@@ -5,13 +5,14 @@ Patterns are matched as grep's are, in a time that grows with the line (`simulat
 
 import re
 
-from simulation.kernel.captures import Marks, Search, program_of
+from simulation.kernel.budget import charge, charge_text, charged
+from simulation.kernel.captures import Marks, charged_search
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
-from simulation.kubectl.limits import RENDER_CHARACTERS_MAX, SED_STEPS_MAX
+from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
 from simulation.kubectl.shell.patterns import extended
 from simulation.kubectl.shell.texts import options_of
 
@@ -101,6 +102,7 @@ class _Reader:
 
 
 def _orders(script: str, is_extended: bool) -> list[Order]:
+    charge(len(script) * 5)
     reader, found = _Reader(script, is_extended), []
     while reader.at < len(script):
         between = BETWEEN.match(script, reader.at)
@@ -143,7 +145,7 @@ def _order(reader: _Reader) -> Order:
 
 class _Editor:
     def __init__(self, orders: list[Order], is_quiet: bool) -> None:
-        self.orders, self.is_quiet, self.steps = orders, is_quiet, 0
+        self.orders, self.is_quiet = orders, is_quiet
         self.inside = [False] * len(orders)
         self.out: list[str] = []
         self.printed = 0
@@ -157,6 +159,7 @@ class _Editor:
         return "".join(f"{line}\n" for line in self.out)
 
     def say(self, line: str) -> None:
+        charge_text(line)
         self.printed += len(line)
         if self.printed > RENDER_CHARACTERS_MAX * 2:
             raise CommandError(message("output-too-large", program="sed"), 1)
@@ -165,7 +168,7 @@ class _Editor:
     def line(self, line: str, number: int, is_last: bool) -> bool:
         """Do to one line what the orders say; tell whether there is more to do."""
         after: list[str] = []
-        for place, order in enumerate(self.orders):
+        for place, order in enumerate(charged(self.orders, 2)):
             if self.means(place, order, line, number, is_last) == order.negated:
                 continue
             if order.verb == "s":
@@ -207,23 +210,19 @@ class _Editor:
 
     def found(self, pattern: str, text: str, flags: str = "", begin: int = 0) -> Marks | None:
         """Return where a pattern and its groups stand; raise CommandError if that takes too long."""
+        charge(2 + (len(text) >> 9))
         needed = BEGINNING.match(pattern)
         is_plain = "|" not in pattern and "i" not in flags.lower()
         if needed is not None and is_plain and needed[1] not in text[begin:]:
             return None
         try:
-            finding = Search(program_of(pattern, "i" in flags.lower()), text, begin)
-            found = finding.run()
+            return charged_search(pattern, text, "i" in flags.lower(), begin)
         except Invalid as problem:
             raise CommandError(f"sed: -e expression #1: {problem}", 1) from None
         except Unsupported:
             raise CommandError(
                 not_simulated(phrase("this-pattern", program="sed"), phrase("simpler-pattern")), 1
             ) from None
-        self.steps += finding.steps
-        if self.steps > SED_STEPS_MAX:
-            raise CommandError(TOO_MUCH, 1)
-        return found
 
     def replaced(self, order: Order, line: str) -> tuple[str, bool]:
         """Return a line with matches replaced, and whether there was one."""
@@ -252,10 +251,12 @@ def _filled(text: str, groups: tuple[str, ...]) -> str:
 
     def given(found: re.Match[str]) -> str:
         sign = found[0][-1]
+        charge_text(groups[0])
         if found[0] == "&":
             return groups[0]
         if sign.isdigit():
             return groups[int(sign)] if int(sign) < len(groups) else ""
         return {"n": "\n", "t": "\t"}.get(sign, sign)
 
+    charge_text(text, 3)
     return re.sub(r"\\.|&", given, text)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 
+from simulation.kernel.budget import charge
 from simulation.kubectl.shell.octets import octets
 from simulation.kubectl.shell.texts import options_of
 
@@ -63,6 +64,7 @@ def grep(words: list[str], files: Mapping[str, str], one: Filter) -> tuple[str, 
         if "l" in letters:
             printed += f"{name}\n" if code == 0 else ""
         elif is_named:
+            charge(found.count("\n") * (1 + len(name) // 8))
             printed += "".join(f"{name}:{line}\n" for line in found.splitlines())
         else:
             printed += found
@@ -100,6 +102,7 @@ def paste(words: list[str], files: Mapping[str, str], one: Filter) -> tuple[str,
         return "".join(one(words, text)[0] for text in files.values()), 0
     columns = [text.splitlines() for text in files.values()]
     length, sign = max(map(len, columns)), options.get("d", "\t")[:1]
+    charge(length * len(columns))
     rows = ([column[n] if n < len(column) else "" for column in columns] for n in range(length))
     return "".join(f"{sign.join(row)}\n" for row in rows), 0
 

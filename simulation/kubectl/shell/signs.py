@@ -1,5 +1,6 @@
 """Goes through the text of a shell from sign to sign: blanks, operators, reserved words, here-documents."""
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_DEPTH_MAX
@@ -52,6 +53,7 @@ class Signs:
 
     def peek(self) -> str:
         """Return the operator, the reserved word or the first sign of a word that comes next."""
+        allow_slice(5)
         self.blank()
         rest = self.text[self.at : self.at + 12]
         if not rest:

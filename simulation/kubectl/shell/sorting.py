@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_whole
@@ -76,11 +77,13 @@ def in_order(lines: list[str], keys: list[Key], letters: str, sign: str | None) 
 
 def _field(line: str, key: Key, sign: str | None) -> str:
     fields = line.split(sign)[key.first - 1 : key.last]
+    charge(1 + len(line) // 8)
     return (sign or " ").join(fields)[key.skipped :]
 
 
 def _value(text: str, letters: str) -> Any:
     """Return what a part of a line is compared by."""
+    charge(2 + (len(text) * 2 if "V" in letters else 0))
     if "h" in letters:
         size = SIZE.match(text)
         return float(size[1]) * SIZES[size[2]] if size is not None else 0.0

@@ -1,5 +1,6 @@
 """What a command of a shell reads, and where it prints."""
 
+from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.records import Record
 
 STDOUT, STDERR = "stdout", "stderr"
@@ -23,6 +24,7 @@ class Input:
         """Take a line, or what stands before another sign; None at the end."""
         if not self.text:
             return None
+        charge(len(self.text) >> 11)
         line, _, self.text = self.text.partition(end)
         return line
 
@@ -35,6 +37,7 @@ class Sink:
 
     def write(self, text: str) -> None:
         """Print a text."""
+        charge_text(text, 2)
         if text:
             self.chunks.append((self.name, text))
 

@@ -12,7 +12,7 @@ from functools import lru_cache
 import msgspec
 
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.limits import SHELL_DEPTH_MAX
+from simulation.kubectl.limits import LINE_CHARACTERS_MAX, SHELL_DEPTH_MAX
 from simulation.kubectl.shell.signs import OPERATORS, Incomplete, too_deep
 from simulation.kubectl.shell.tree import (
     Cases,
@@ -36,17 +36,25 @@ ASSIGNMENT = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(\+?=)")
 STREAM = re.compile(r"([0-9])(?=[<>])")
 
 
-@lru_cache(maxsize=64)
 def parsed(text: str) -> Script:
-    """Return what a text means; raise Incomplete or CommandError.
+    """Parse a script; raise Incomplete or CommandError.
 
-    A line that waits is gone through again at each look, and read once.
+    A line that waits is run again at each poll, so results are cached. The tree of a long script
+    can take megabytes, so only a few of those are kept.
     """
+    return _parse_short(text) if len(text) <= LINE_CHARACTERS_MAX else _parse_long(text)
+
+
+def _parse(text: str) -> Script:
     reader = Reader(text)
     script = reader.script(())
     if reader.peek():
         raise reader.wrong()
     return script
+
+
+_parse_short = lru_cache(maxsize=64)(_parse)
+_parse_long = lru_cache(maxsize=2)(_parse)
 
 
 def is_incomplete(text: str) -> Incomplete | None:

@@ -3,7 +3,7 @@
 import re
 from functools import partial
 
-from simulation.kernel.captures import search
+from simulation.kernel.captures import charged_search
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kubectl.shell import conditions, expansion
 from simulation.kubectl.shell.programs import is_here
@@ -48,12 +48,12 @@ def _is_file(shell: Runner, sign: str, path: str) -> bool:
 def _matched(shell: Runner, text: str, pattern: str) -> int:
     """Answer `[[ TEXT =~ PATTERN ]]`, and keep what its groups capture."""
     try:
-        groups = search(pattern, text).groups
+        marks = charged_search(pattern, text, False) or ()
     except (Invalid, Unsupported):
         return 2
-    for number, each in enumerate((groups or ())[:10]):
-        shell.set(f"BASH_REMATCH[{number}]", each)
-    return int(groups is None)
+    for number, (begin, end) in enumerate(zip(marks[:20:2], marks[1:20:2], strict=True)):
+        shell.set(f"BASH_REMATCH[{number}]", text[begin:end] if 0 <= begin <= end else "")
+    return int(not marks)
 
 
 def _compared(words: list[str], streams: Streams) -> int:

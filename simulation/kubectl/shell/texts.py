@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 from itertools import zip_longest
 
+from simulation.kernel.budget import charge, charge_characters, charged
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
@@ -77,6 +78,7 @@ def encode(words: list[str], text: str) -> tuple[str, int]:
     width = int(options["w"]) if options.get("w", "").isdigit() else LINE
     if not width:
         return encoded, 0
+    charge(len(encoded) // width * 3)
     lines = [encoded[at : at + width] for at in range(0, len(encoded), width)]
     return "".join(f"{line}\n" for line in lines), 0
 
@@ -113,7 +115,9 @@ def cut(words: list[str], text: str) -> tuple[str, int]:
         else:
             lines += [] if "s" in options else [line]
             continue
-        kept = [each for n, each in enumerate(parts, 1) if is_meant(n) != ("v" in options)]
+        numbered = enumerate(charged(parts, 1 + len(wanted) // 16), 1)
+        kept = [each for n, each in numbered if is_meant(n) != ("v" in options)]
+        charge_characters(len(between) * len(kept))
         lines.append(between.join(kept))
     return "".join(f"{line}\n" for line in lines), 0
 
@@ -137,7 +141,9 @@ def translate(words: list[str], text: str) -> tuple[str, int]:
     options, sets = options_of("tr", words, "dsc", "", {"--delete": "d", "--squeeze-repeats": "s"})
     if not sets or (len(sets) < 2 and not {"d", "s"} & set(options)):
         raise CommandError("tr: missing operand", 1)
+    charge(len(text) // 3 + sum(map(len, sets)) * 10)
     first = _signs(sets[0])
+    charge(len(text) * len(first) // 5_000)
     if "d" in options:
         keep = "c" in options
         return "".join(sign for sign in text if (sign in first) == keep), 0
@@ -165,8 +171,10 @@ def column(words: list[str], text: str) -> tuple[str, int]:
     if "t" not in options:
         return text, 0
     between = options.get("o", "  ")
+    charge(len(text) // 2)
     rows = [line.split(options.get("s")) for line in text.splitlines() if line.strip()]
     rows = [*([options["N"].split(",")] if "N" in options else []), *rows]
+    charge(len(rows) * max(map(len, rows), default=0) * (1 + len(between) // 8))
     widths = [max(map(len, cells)) for cells in zip_longest(*rows, fillvalue="")]
     if sum(widths) * len(rows) > RENDER_CHARACTERS_MAX:
         raise CommandError(message("output-too-large", program="column"), 1)
@@ -208,6 +216,7 @@ def folded(words: list[str], text: str) -> tuple[str, int]:
     """Answer fold -w."""
     options, _ = options_of("fold", words, "sb", "w", {"--width": "w"})
     width = int(options["w"]) if options.get("w", "").isdigit() and int(options["w"]) else 80
+    charge(len(text) // width * 3)
     lines = [
         line[at : at + width]
         for line in text.splitlines()

@@ -2,8 +2,10 @@
 
 import re
 
+from simulation.kernel.budget import allow_slice
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.shell.signs import OPERATORS, Incomplete, Signs
+from simulation.kubectl.limits import SHELL_DEPTH_MAX
+from simulation.kubectl.shell.signs import OPERATORS, Incomplete, Signs, too_deep
 from simulation.kubectl.shell.tree import Part, Script, Word
 
 STANDS_FOR = re.compile(r"[A-Za-z_][A-Za-z0-9_]*|[0-9]|[?#@*!$-]")
@@ -104,7 +106,8 @@ class Words(Signs):
                 self.at += 1
             elif sign in "$`":
                 if text:
-                    parts, text = [*parts, Part("text", text, True)], ""
+                    parts.append(Part("text", text, True))
+                    text = ""
                 parts.append(self.stood_for(sign, True))
             else:
                 text += sign
@@ -116,6 +119,7 @@ class Words(Signs):
 
     def stood_for(self, sign: str, quoted: bool) -> Part:
         """Read what follows $ or `."""
+        allow_slice(5)
         if sign == "`":
             end = self.text.find("`", self.at)
             if end < 0:
@@ -194,6 +198,9 @@ class Words(Signs):
     def until(self, end: str) -> Word:
         """Read what stands before a closing bracket, and the bracket."""
         operand: list[Part] = []
+        self.depth += 1
+        if self.depth > SHELL_DEPTH_MAX:
+            raise too_deep()
         while not self.text.startswith(end, self.at):
             if self.at >= len(self.text):
                 raise Incomplete(end)
@@ -204,6 +211,7 @@ class Words(Signs):
                 operand.append(Part("text", sign))
                 self.at += 1
         self.at += 1
+        self.depth -= 1
         return tuple(operand)
 
     def _closed(self) -> None:

@@ -2,6 +2,7 @@
 
 import re
 
+from simulation.kernel.budget import charge, charge_characters
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_WORDS_MAX
 from simulation.kubectl.shell.running import Runner
@@ -14,8 +15,11 @@ def xargs(shell: Runner, words: list[str], streams: Streams) -> int:
     options, rest = _xargs_options(words)
     command = rest or ["echo"]
     text = streams.stdin.rest()
+    charge(len(text) // 2)
     if "I" in options:
         lines = [line.strip() for line in text.splitlines() if line.strip()]
+        places = sum(word.count(options["I"]) for word in command)
+        charge_characters(places * len(text) + len(lines) * sum(len(word) + 64 for word in command))
         calls = [[word.replace(options["I"], line) for word in command] for line in lines]
     else:
         split = (
@@ -27,6 +31,7 @@ def xargs(shell: Runner, words: list[str], streams: Streams) -> int:
         )
         items = [item for item in split if item.strip()]
         size = int(options.get("n") or options.get("L") or len(items) or 1)
+        charge(len(items) + len(items) // max(size, 1) * len(command))
         calls = [[*command, *items[at : at + size]] for at in range(0, len(items), max(size, 1))]
         if not items:
             # GNU's xargs runs its command once even so.

@@ -4,19 +4,17 @@ import random
 
 import pytest
 
+from simulation.kernel.budget import BudgetExceeded, limited
+from simulation.kernel.limits import WORK_MAX
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     ARGV_WORDS_MAX,
     COLUMNS_MAX,
     LINE_CHARACTERS_MAX,
-    PATTERN_STEPS_MAX,
-    RENDER_CHARACTERS_MAX,
-    WALK_STEPS_MAX,
 )
 from simulation.kubectl.output import jsonpath
-from simulation.kubectl.output.jsonpath import Walk
 from simulation.kubectl.shell import filters
-from simulation.kubectl.shell.patterns import Pattern, Unsupported
+from simulation.kubectl.shell.patterns import Pattern
 from simulation.lab import queries
 from tests.simulation.kubectl.terminals import a_lab
 
@@ -35,20 +33,13 @@ WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}
     ],
 )
 def test_a_template_that_multiplies_is_refused(template: str):
-    with pytest.raises(CommandError):
+    with pytest.raises((CommandError, BudgetExceeded)), limited():
         jsonpath.render(template, WIDE)
 
 
-def test_one_count_goes_through_all_ranges_of_a_template(monkeypatch: pytest.MonkeyPatch):
-    walks: list[Walk] = []
-    monkeypatch.setattr(jsonpath, "Walk", lambda: walks.append(Walk()) or walks[-1])
-
-    with pytest.raises(CommandError, match="past more values"):
+def test_nested_ranges_that_print_nothing_still_use_up_the_budget():
+    with pytest.raises(BudgetExceeded), limited():
         jsonpath.render("{range $..}{range $..}{range $..}{end}{end}{end}", WIDE)
-
-    assert len(walks) == 1
-    assert WALK_STEPS_MAX < walks[0].steps < WALK_STEPS_MAX + 10_000
-    assert walks[0].characters <= RENDER_CHARACTERS_MAX
 
 
 def test_an_expression_within_a_range_is_read_once(monkeypatch: pytest.MonkeyPatch):
@@ -71,7 +62,7 @@ def test_a_thousand_pods_are_not_too_many_to_look_everywhere():
     [
         (["kubectl", "get", "pods", "-A", "-o", "jsonpath-as-json={..}"], "this terminal"),
         (["kubectl", "get", "pods", "-o", f"custom-columns={','.join(['A:..'] * (COLUMNS_MAX + 1))}"],
-         f"more than {COLUMNS_MAX} custom columns"),
+         f"at most {COLUMNS_MAX} custom columns"),
         (["kubectl", "get", "pods", "-A", "-o", f"custom-columns={','.join(['A:..'] * COLUMNS_MAX)}"],
          "this terminal"),
         (["kubectl", "get", *["x"] * ARGV_WORDS_MAX], "too many arguments"),
@@ -95,22 +86,22 @@ def test_a_line_that_asks_for_too_much_is_told_so(argv: list[str], said: str):
 def test_a_pattern_costs_a_few_steps_a_sign_however_it_is_written(pattern: str):
     wanted = Pattern(pattern)
 
-    assert not wanted.matches("a" * 1_000)
-    first = wanted.steps
-    assert not wanted.matches("a" * 1_000)
+    with limited() as first:
+        assert not wanted.matches("a" * 1_000)
+    with limited() as second:
+        assert not wanted.matches("a" * 1_000)
 
-    # What is learnt on the way is remembered: the second time a sign is a look-up.
-    assert (first < 20_000, wanted.steps - first) == (True, 1_001)
+    # The automaton is remembered, so the second time each character is a single lookup.
+    assert WORK_MAX - first.left < 20_000
+    assert WORK_MAX - second.left < 1_000
 
 
 def test_a_pattern_with_endless_states_stops_at_its_bound():
     wanted = Pattern("(a|b)*a(a|b){100}c")
     line = "".join(random.Random(1).choices("ab", k=100_000))
 
-    with pytest.raises(Unsupported):
+    with pytest.raises(BudgetExceeded), limited():
         wanted.matches(line)
-
-    assert wanted.steps < PATTERN_STEPS_MAX + 2_000
 
 
 @pytest.mark.parametrize(

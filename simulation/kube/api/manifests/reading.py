@@ -13,6 +13,7 @@ from typing import Any
 
 import yaml
 
+from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.records import Record
 from simulation.kube.api.manifests.numbers import FIRST_SIGNS, number_in
 from simulation.kube.limits import (
@@ -72,8 +73,10 @@ class _Loader(yaml.SafeLoader):
 
     depth = 0
     count = 0
+    node_work = 60
 
     def compose_node(self, parent: Any, index: Any) -> Any:
+        charge(self.node_work)
         self.depth += 1
         self.count += 1
         if self.depth > MANIFEST_DEPTH_MAX or self.count > MANIFEST_NODES_MAX:
@@ -86,6 +89,8 @@ class _Loader(yaml.SafeLoader):
 
 class _QuickLoader(_Loader):
     """Composes what libyaml has taken apart, if PyYAML was built with it."""
+
+    node_work = 5
 
     def __init__(self, text: str) -> None:
         super().__init__("" if yaml.__with_libyaml__ else text)
@@ -172,6 +177,7 @@ def _composed(file: str, text: str) -> Iterator[Any]:
 
 
 def _nodes(file: str, text: str) -> Iterator[Any]:
+    charge(50 + len(text) // (2 if len(text) < LARGE_TEXT else 8))
     loader = _Loader(text) if len(text) < LARGE_TEXT else _QuickLoader(text)
     try:
         while loader.check_node():
@@ -323,6 +329,7 @@ class _Builder:
 
     def _enter(self, node: Any, path: str, depth: int) -> None:
         """Count a node that is about to be built, and refuse it beyond the bounds."""
+        charge_text(path, 5)
         self.count += 1
         words = ""
         if depth > MANIFEST_DEPTH_MAX:
@@ -334,6 +341,8 @@ class _Builder:
 
     def _text(self, node: Any, text: str, path: str) -> str:
         """Return a text, halves of a surrogate pair joined as JSON writes them."""
+        # An alias shares its string here, but every copy is written out when the object is stored.
+        charge_text(text)
         try:
             text.encode()
         except UnicodeEncodeError:

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
+from simulation.kernel.budget import charge, charge_text, charge_value, charged
 from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.api.manifests.reading import Unreadable, values_in
@@ -92,6 +93,7 @@ def _place(each: Json) -> tuple[int, str, str]:
 
 class _Build:
     def __init__(self, files: Files, folder: str, depth: int) -> None:
+        charge(100)
         self.files, self.folder, self.depth = files, folder, depth
         if depth > KUSTOMIZE_DEPTH_MAX:
             raise CommandError(f"error: cycle not allowed: candidate root '{FOLDER}/{folder}'")
@@ -134,6 +136,7 @@ class _Build:
             raise CommandError(
                 f"error: accumulating resources: {why}: must build at directory: not a valid directory: {link}"
             )
+        charge_text(self.files[path], self.files[path].count("\n"))
         return self.files[path]
 
     def beside(self, name: str) -> list[Any]:
@@ -174,18 +177,20 @@ class _Build:
             for given in self.listed(field):
                 self.generate(found, kind, given)
         for body, target in self.patches():
+            charge_value(found)
             patch(found, body, target)
+        charge_value(found, 2)
         self.transform(found)
         before = [called(each) for each in found]
         self.rename(found, renamed)
         replace(list(zip(found, before, strict=True)), self.said.get("replacements"), self.beside)
-        for each in found:
+        for each in charged(found, 50):
             refer(each, renamed)
         return found
 
     def refuse_twins(self, found: list[Json], added: list[Json], name: str) -> None:
         """Raise CommandError if a resource is there already."""
-        known = {_id_of(each) for each in found}
+        known = {_id_of(each) for each in charged(found, 2)}
         twin = next((_id_of(each) for each in added if _id_of(each) in known), None)
         if twin is None:
             return
@@ -209,6 +214,7 @@ class _Build:
 
     def generate(self, found: list[Json], kind: str, given: Json) -> None:
         """Add the ConfigMap or Secret of a generator, or merge it with one that is there."""
+        charge(50 + len(found))
         data: dict[str, str] = {}
         for each in given.get("literals") or ():
             key, _, value = str(each).partition("=")
@@ -273,7 +279,9 @@ class _Build:
             )
             for each in self.listed("labels")
         ]
+        settings = [said.get(each) for each in ("commonAnnotations", "images", "replicas")]
         for each in found:
+            charge_value([labels, settings], 4)
             info = KINDS.get(each["kind"])
             if said.get("namespace") and (info is None or info.namespaced):
                 each["metadata"]["namespace"] = said["namespace"]
@@ -300,6 +308,7 @@ class _Build:
                 new = f"{before}{new}{after}"
             each["metadata"]["name"] = new
             each["origin"] = new
+            charge_text(new, 5)
             if self.depth == 0 and each.pop("hashed", False):
                 # The name that is hashed is the one without the hash.
                 new = f"{new}-{hash_of(each)}"

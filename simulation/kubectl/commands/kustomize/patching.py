@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from simulation.kernel.budget import charge_value
 from simulation.kube.api.patches.json_patches import json_merge, json_patch
 from simulation.kube.api.patches.strategic import strategic
 from simulation.kube.objects.kinds import KINDS
@@ -22,6 +23,7 @@ def patch(found: list[Json], body: Any, target: Json) -> None:
         )
     for place in meant:
         each = found[place]
+        charge_value([each, body], 4)
         if not is_merge:
             found[place] = json_patch(each, body)
             continue

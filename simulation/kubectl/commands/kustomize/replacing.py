@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from copy import deepcopy
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.rules.pods import matches
 from simulation.kubectl.commands.kustomize.replacement_fields import trouble_with
@@ -67,6 +68,7 @@ def _replace(objects: Named, given: Json) -> None:
         if target.get("select") is None:
             raise CommandError("error: target must specify resources to select")
         rejected = target.get("reject") or ()
+        charge(len(objects) * (1 + len(rejected)) * 10)
         meant = [
             each
             for each, name in objects

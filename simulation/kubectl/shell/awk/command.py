@@ -1,6 +1,6 @@
 """The command awk: its options, its program, and what that prints."""
 
-from simulation.kernel.messages import not_simulated
+from simulation.kernel.messages import message, not_simulated
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.shell.awk.reading import Reader
 from simulation.kubectl.shell.awk.running import FUNCTIONS, Awk
@@ -25,4 +25,10 @@ def awk(words: list[str], text: str) -> tuple[str, int]:
             raise CommandError(not_simulated(f"awk -{letter}", "awk '{print $1}'"), 2)
     if not words:
         raise CommandError(USAGE, 2)
-    return runner.run(Reader(words[0], FUNCTIONS).program(), text), 0
+    program = Reader(words[0], FUNCTIONS).program()
+    try:
+        return runner.run(program, text), 0
+    except (OverflowError, ValueError):
+        raise CommandError(message("awk-out-of-range"), 2) from None
+    except (IndexError, TypeError):
+        raise CommandError(message("awk-wrong-arguments"), 2) from None

@@ -4,10 +4,12 @@ import re
 from collections.abc import Container
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     AWK_CHARACTERS_MAX,
+    EXPRESSION_DEPTH_MAX,
     PROGRAM_DEPTH_MAX,
 )
 from simulation.kubectl.shell.words import unescaped
@@ -23,6 +25,19 @@ LEVELS = (("||",), ("&&",), ("in",), ("~", "!~"), ("<", "<=", "==", "!=", ">", "
 """Operators from the loosest to the tightest; "" is two values side by side."""
 
 
+def _too_deep() -> CommandError:
+    return CommandError(message("nested-too-deeply", program="awk"), 2)
+
+
+def _check_depth(level: list[Any]) -> None:
+    """Refuse a tree that is too deep to walk: each operator in 1+1+1+… adds a level."""
+    for _ in range(EXPRESSION_DEPTH_MAX):
+        level = [child for node in level if isinstance(node, tuple) for child in node]
+        if not level:
+            return
+    raise _too_deep()
+
+
 class Reader:
     """Reads a program."""
 
@@ -30,7 +45,8 @@ class Reader:
         if len(text) > AWK_CHARACTERS_MAX:
             raise CommandError(message("program-too-long", program="awk"), 2)
         self.text, self.at, self.depth = text, 0, 0
-        self.functions = functions
+        self.functions, self.operands = functions, 0
+        charge(len(text) * 15)
 
     def peek(self, regex: bool = False) -> tuple[str, str]:
         """Return sort and text of what comes next."""
@@ -81,6 +97,7 @@ class Reader:
             if self.take(","):
                 pattern = ("range", pattern, self.expression(), len(found))
             action = self.block() if self.peek()[1].strip() == "{" else None
+            _check_depth([pattern, action])
             found.append((pattern, action))
             self.gap()
         return found
@@ -214,6 +231,14 @@ class Reader:
 
     def single(self) -> Node:
         """Read a number, a text, a pattern, a variable, a field, a call or brackets."""
+        self.operands += 1
+        if self.operands > PROGRAM_DEPTH_MAX:
+            raise _too_deep()
+        made = self._single()
+        self.operands -= 1
+        return made
+
+    def _single(self) -> Node:
         sort, text = self.peek(True)
         plain = text.strip()
         if sort == "regex":

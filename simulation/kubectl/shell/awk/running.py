@@ -1,15 +1,15 @@
-"""Runs a program of awk: walked over for each line. Every value that is worked out is counted, so a loop that
-never ends is stopped.
+"""Runs a program of awk: walked over for each line. Every step is charged to the work budget, so an
+endless loop is stopped.
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
+from simulation.kernel.budget import charge, charge_characters
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
-    AWK_STEPS_MAX,
     RENDER_CHARACTERS_MAX,
 )
 from simulation.kubectl.shell.awk.reading import Node
@@ -46,7 +46,7 @@ class Awk:
         self.inside: set[int] = set()
         self.patterns: dict[str, Pattern] = {}
         self.out: list[str] = []
-        self.steps = self.printed = 0
+        self.printed = 0
 
     def run(self, program: list[tuple[Node | None, Node | None]], text: str) -> str:
         """Return what a program prints about a text."""
@@ -79,6 +79,7 @@ class Awk:
 
     def split(self, line: str, sign: str) -> list[str]:
         """Return the fields of a line."""
+        charge(4 + len(line) // 2 if sign else len(line) * 4)
         if sign == " ":
             return line.split()
         if (len(sign) == 1 and sign not in ".[]()*+?{}|^$\\") or not sign:
@@ -115,17 +116,11 @@ class Awk:
                 not_simulated(phrase("this-pattern", program="awk"), phrase("simpler-pattern")), 2
             ) from None
 
-    def count(self) -> None:
-        """Count a step; raise CommandError if there are too many."""
-        self.steps += 1
-        if self.steps > AWK_STEPS_MAX:
-            raise CommandError("awk: the program does more than this terminal waits for", 2)
-
     # --- statements
 
     def do(self, node: Node) -> None:
         """Carry out a statement."""
-        self.count()
+        charge(2)
         DO[node[0]](self, node)
 
     def all(self, node: Node) -> None:
@@ -148,7 +143,9 @@ class Awk:
 
     def go_through(self, node: Node) -> None:
         """Carry out a statement for each key of an array."""
-        for key in list(self.arrays.get(node[2][1], {})):
+        keys = list(self.arrays.get(node[2][1], {}))
+        charge(len(keys) // 8)
+        for key in keys:
             self.assign(node[1], key)
             self.do(node[3])
 
@@ -166,13 +163,17 @@ class Awk:
         if node[0] == "printf":
             text = self.printf(values)
         else:
-            text = self.text(self.variables["OFS"]).join(map(self.text, values)) + self.text(
-                self.variables["ORS"]
-            )
+            text = self.join(values) + self.text(self.variables["ORS"])
         self.printed += len(text)
         if self.printed > RENDER_CHARACTERS_MAX * 2:
             raise CommandError(message("output-too-large", program="awk"), 2)
         self.out.append(text)
+
+    def join(self, values: Sequence[Value]) -> str:
+        """Return values with the output field separator between them."""
+        separator = self.text(self.variables["OFS"])
+        charge_characters((len(separator) + 4) * len(values))
+        return separator.join(map(self.text, values))
 
     def printf(self, values: list[Value]) -> str:
         """Return a text with its places filled."""
@@ -180,6 +181,7 @@ class Awk:
 
         def filled(found: re.Match[str]) -> str:
             left, zero, width, exact, sort = found.groups()
+            charge(4 + int(width or 0) // 8)
             if sort == "%":
                 return "%"
             value = given.pop(0) if given else ""
@@ -199,8 +201,9 @@ class Awk:
     def text(self, value: Value) -> str:
         """Return a value as a text."""
         if isinstance(value, str):
+            charge(len(value) >> 3)
             return value
-        return str(int(value)) if value == int(value) and abs(value) < 1e16 else f"{value:.6g}"
+        return str(int(value)) if abs(value) < 1e16 and value == int(value) else f"{value:.6g}"
 
     def number(self, value: Value) -> float:
         """Return a value as a number: what a text begins with."""
@@ -217,7 +220,7 @@ class Awk:
 
     def value(self, node: Node) -> Value:
         """Work out a value."""
-        self.count()
+        charge(2)
         sort = node[0]
         if sort == "value":
             return node[1]
@@ -281,13 +284,14 @@ class Awk:
         if target[0] == "name":
             self.variables[target[1]] = value
         elif target[0] == "item":
+            charge(4)
             self.arrays.setdefault(target[1], {})[self.text(self.value(target[2]))] = value
         else:
             number = min(int(self.number(self.value(target[1]))), 1_000)
             self.fields += [""] * (number + 1 - len(self.fields))
             self.fields[number] = self.text(value)
             if number:
-                self.fields[0] = self.text(self.variables["OFS"]).join(self.fields[1:])
+                self.fields[0] = self.join(self.fields[1:])
             self.variables["NF"] = float(len(self.fields) - 1)
         return value
 
@@ -303,6 +307,7 @@ class Awk:
                 else self.text(self.variables["FS"])
             )
             parts = self.split(self.text(self.value(given[0])), sign)
+            charge(len(parts) * 6)
             self.arrays[given[1][1]] = {str(n): part for n, part in enumerate(parts, 1)}
             return float(len(parts))
         if name == "length" and given and given[0][0] == "name" and given[0][1] in self.arrays:
@@ -319,6 +324,7 @@ class Awk:
         done, at = "", 0
         for each in found:
             place = text.index(each, at)
+            charge_characters(len(new) + new.count("&") * len(each))
             done += text[at:place] + new.replace("&", each)
             at = place + len(each)
         if found:

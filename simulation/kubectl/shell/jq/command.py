@@ -2,8 +2,10 @@
 
 import json
 import re
+from collections.abc import Callable
 from typing import Any
 
+from simulation.kernel.budget import charge_text
 from simulation.kernel.messages import message, not_simulated
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.api.manifests.reading import Unreadable, values_in
@@ -94,7 +96,7 @@ def _run(
                 printed.append(made)
     except RecursionError:
         raise CommandError(message("nested-too-deeply", program="jq"), 5) from None
-    except (AttributeError, KeyError, TypeError, ValueError):
+    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
         # A function got a value of another type than it takes.
         raise CommandError(message("jq-wrong-type"), 5) from None
     status = 0 if "e" not in options or truth(last) else 1
@@ -104,20 +106,33 @@ def _run(
 def _json(value: Any, options: dict[str, str]) -> str:
     end = "" if "j" in options else "\n"
     if isinstance(value, str) and {"r", "j"} & set(options):
+        charge_text(value)
         return value + end
-    indent: int | str | None = 2
-    if re.fullmatch(r"[0-7]", options.get("indent", "")):
-        indent = int(options["indent"]) or None
-    indent = None if "c" in options else "\t" if "tab" in options else indent
-    separators = (",", ":") if indent is None else (",", ": ")
-    text = json.dumps(
-        value,
-        indent=indent,
-        separators=separators,
-        ensure_ascii="a" in options,
-        sort_keys="S" in options,
-    )
-    return text + end
+    width = options["indent"] if re.fullmatch(r"[0-7]", options.get("indent", "")) else "2"
+    indent = "" if "c" in options else "\t" if "tab" in options else " " * int(width)
+    encode = json.JSONEncoder(ensure_ascii="a" in options).encode
+    return _indented(value, indent, "\n" if indent else "", "S" in options, encode) + end
+
+
+def _indented(
+    value: Any, indent: str, margin: str, is_sorted: bool, encode: Callable[[Any], str]
+) -> str:
+    """Return JSON text. json.dumps can't be charged as it goes, and leaves cycles when it indents."""
+    inner = margin + indent
+    if not isinstance(value, dict | list) or not value:
+        text = encode(value)
+    elif isinstance(value, list):
+        items = [_indented(each, indent, inner, is_sorted, encode) for each in value]
+        text = f"[{inner}{f',{inner}'.join(items)}{margin}]"
+    else:
+        colon = ": " if indent else ":"
+        items = [
+            encode(key) + colon + _indented(value[key], indent, inner, is_sorted, encode)
+            for key in (sorted(value) if is_sorted else value)
+        ]
+        text = f"{{{inner}{f',{inner}'.join(items)}{margin}}}"
+    charge_text(text, 3 + len(margin) // 8)
+    return text
 
 
 def _yaml(value: Any, options: dict[str, str]) -> str:

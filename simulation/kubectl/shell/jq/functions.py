@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 from urllib.parse import quote
 
+from simulation.kernel.budget import charge, charge_characters, charged
 from simulation.kernel.messages import message
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell.jq.matching import match, places, replaced, scan, split
@@ -24,7 +25,9 @@ from simulation.kubectl.shell.jq.running import (
     dropped,
     further,
     inner,
+    json_of,
     kind_of,
+    made,
     order,
     put,
     reckoned,
@@ -40,9 +43,7 @@ def _plain(function: Callable[[Any], Any]) -> Call:
     """Return a function without arguments."""
 
     def call(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
-        if isinstance(pair[1], list | dict | str):
-            machine.count(len(pair[1]) // 10)
-        yield None, function(pair[1])
+        yield None, made(function(pair[1]))
 
     return call
 
@@ -65,7 +66,8 @@ def _each_given(
     function: Callable[..., Any],
 ) -> Iterator[Pair]:
     if not given:
-        yield None, function(value, *so_far)
+        charge(len(value) >> 6 if isinstance(value, str) else 0)
+        yield None, made(function(value, *so_far))
         return
     for each in machine.values(given[0], value, env):
         yield from _each_given(machine, value, given[1:], env, (*so_far, each), function)
@@ -102,12 +104,14 @@ def _length(value: Any) -> Any:
 def _keys(value: Any) -> list[Any]:
     if not isinstance(value, dict | list):
         raise Wrong(f"{kind_of(value)} ({compact(value)}) has no keys")
+    charge(len(value) * 2)
     return sorted(value) if isinstance(value, dict) else list(range(len(value)))
 
 
 def _sum(value: Any) -> Any:
     total: Any = None
     for _, each in inner(value):
+        charge(3)
         total = reckoned("+", total, each)
     return total
 
@@ -122,12 +126,12 @@ def _number(value: Any) -> Any:
 
 
 def _entries(value: Any) -> list[dict[str, Any]]:
-    return [{"key": key, "value": each} for key, each in inner(value)]
+    return [{"key": key, "value": each} for key, each in charged(inner(value), 6)]
 
 
 def _from_entries(value: Any) -> dict[str, Any]:
-    made = {}
-    for _, each in inner(value):
+    result = {}
+    for _, each in charged(inner(value), 3):
         key = next(
             (
                 each[name]
@@ -136,10 +140,10 @@ def _from_entries(value: Any) -> dict[str, Any]:
             ),
             None,
         )
-        made[text_of(key)] = next(
+        result[text_of(key)] = next(
             (each[name] for name in ("value", "v", "Value", "V") if name in each), None
         )
-    return made
+    return result
 
 
 def _with_entries(
@@ -160,18 +164,18 @@ def _map(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Ite
 
 
 def _map_values(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
-    made = [(key, list(machine.values(given[0], each, env))[:1]) for key, each in inner(pair[1])]
+    results = [(key, list(machine.values(given[0], each, env))[:1]) for key, each in inner(pair[1])]
     if isinstance(pair[1], dict):
-        yield None, {key: found[0] for key, found in made if found}
+        yield None, {key: found[0] for key, found in results if found}
     else:
-        yield None, [found[0] for _, found in made if found]
+        yield None, [found[0] for _, found in results if found]
 
 
 def _recurse(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
     waiting = [pair]
     while waiting:
         path, value = waiting.pop()
-        machine.count()
+        charge(3)
         yield path, value
         if given:
             below = list(machine.run(given[0], (path, value), env))
@@ -207,6 +211,7 @@ def _del(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Ite
 
 def _getpath(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
     for keys in machine.values(given[0], pair[1], env):
+        charge(len(keys))
         yield (None if pair[0] is None else (*pair[0], *keys)), at(pair[1], tuple(keys))
 
 
@@ -244,7 +249,7 @@ def _range(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> I
     begin, end = (0, numbers[0]) if len(numbers) == 1 else numbers[:2]
     step = numbers[2] if len(numbers) > 2 else 1
     while step and (begin < end if step > 0 else begin > end):
-        machine.count()
+        charge(3)
         yield None, begin
         begin += step
 
@@ -280,6 +285,7 @@ def _until(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> I
 
 def contains(value: Any, other: Any) -> bool:
     """Tell whether a value has all that another one has."""
+    charge(3 + (len(value) >> 6 if isinstance(value, str) else 0))
     if isinstance(value, dict) and isinstance(other, dict):
         return all(key in value and contains(value[key], each) for key, each in other.items())
     if isinstance(value, list) and isinstance(other, list):
@@ -301,14 +307,17 @@ def _has(value: Any, key: Any) -> bool:
 
 
 def _flat(value: Any, depth: Any = 60) -> list[Any]:
-    made: list[Any] = []
+    items: list[Any] = []
     for _, each in inner(value):
-        made += _flat(each, depth - 1) if isinstance(each, list) and depth > 0 else [each]
-    return made
+        items += _flat(each, depth - 1) if isinstance(each, list) and depth > 0 else [each]
+    charge(2 + len(items) // 16)
+    return items
 
 
 def _joined(value: Any, between: Any) -> str:
-    text = text_of(between).join("" if each is None else text_of(each) for _, each in inner(value))
+    separator, items = text_of(between), inner(value)
+    charge_characters(len(separator) * len(items))
+    text = separator.join("" if each is None else text_of(each) for _, each in items)
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
         raise Stopped(message("value-too-large", program="jq"), 5)
     return text
@@ -328,7 +337,7 @@ def _cells(value: Any, sign: str) -> str:
             f"{kind_of(value)} ({compact(value)}) cannot be {'csv' if sign == ',' else 'tsv'}-formatted, only an array can be"
         )
     cells = []
-    for each in value:
+    for each in charged(value, 2):
         if isinstance(each, dict | list):
             raise Wrong(f"{kind_of(each)} ({compact(each)}) is not valid in a csv row")
         text = "" if each is None else text_of(each)
@@ -352,7 +361,8 @@ def _of_kind(*kinds: str) -> Call:
 
 def _loaded(value: Any) -> Any:
     try:
-        return json.loads(string_of(value, "fromjson"))
+        charge(len(string_of(value, "fromjson")))
+        return json.loads(value)
     except (ValueError, RecursionError):
         raise Wrong(f"{compact(value)} (while parsing '{str(value)[:40]}')") from None
 
@@ -375,7 +385,7 @@ FUNCTIONS: dict[str, Call] = {
     "@html": _plain(
         lambda value: text_of(value).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
     ),
-    "@json": _plain(lambda value: json.dumps(value, separators=(",", ":"), ensure_ascii=False)),
+    "@json": _plain(json_of),
     "@sh": _plain(
         lambda value: " ".join(
             f"'{text_of(each)}'" for each in (value if isinstance(value, list) else [value])
@@ -383,7 +393,9 @@ FUNCTIONS: dict[str, Call] = {
     ),
     "@text": _plain(text_of),
     "@tsv": _plain(lambda value: _cells(value, "\t")),
-    "@uri": _plain(lambda value: quote(text_of(value), safe="~")),
+    "@uri": _plain(
+        lambda value: "".join(quote(each, safe="~") for each in charged(text_of(value)))
+    ),
     "add/0": _plain(_sum),
     "all/0": _any(False),
     "all/1": _any(False),
@@ -415,7 +427,7 @@ FUNCTIONS: dict[str, Call] = {
     "gsub/3": _given(replaced(True)),
     "has/1": _given(_has),
     "in/1": _given(lambda key, value: _has(value, key)),
-    "index/1": _given(lambda value, part: value.find(part) if part in value else None),
+    "index/1": _given(lambda value, part: index if (index := value.find(part)) >= 0 else None),
     "inside/1": _given(lambda value, other: contains(other, value)),
     "isvalid/1": _any(True),
     "iterables/0": _of_kind("array", "object"),
@@ -472,7 +484,7 @@ FUNCTIONS: dict[str, Call] = {
     "test/1": _given(lambda value, pattern: bool(places(value, pattern))),
     "test/2": _given(lambda value, pattern, flags: bool(places(value, pattern, flags))),
     "to_entries/0": _plain(_entries),
-    "tojson/0": _plain(lambda value: json.dumps(value, separators=(",", ":"), ensure_ascii=False)),
+    "tojson/0": _plain(json_of),
     "tonumber/0": _plain(_number),
     "tostring/0": _plain(text_of),
     "trim/0": _plain(lambda value: string_of(value, "trim").strip()),

@@ -3,7 +3,8 @@
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from simulation.kernel.captures import Marks, Search, program_of
+from simulation.kernel.budget import charge
+from simulation.kernel.captures import Marks, charged_search
 from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.patterns import Invalid, Unsupported
 from simulation.kubectl.shell.jq.reading import Node
@@ -25,9 +26,8 @@ def places(text: Any, pattern: Any, flags: Any = "") -> list[Marks]:
     spans: list[Marks] = []
     begin, whole = 0, string_of(text, "match")
     try:
-        program = program_of(string_of(pattern, "match"), "i" in (flags or ""))
         while begin <= len(whole):
-            marks = Search(program, whole, begin).run()
+            marks = charged_search(string_of(pattern, "match"), whole, "i" in (flags or ""), begin)
             if marks is None:
                 break
             spans.append(marks)
@@ -93,6 +93,7 @@ def split(value: Any, sign: Any, flags: Any = None) -> list[str]:
     """Return the parts of a text between signs; with flags between places of a pattern."""
     text = string_of(value, "split")
     if flags is None:
+        charge(len(text) * 2 if not sign else text.count(sign) * 3 + len(text) // 8)
         return text.split(sign) if sign else list(text)
     parts, begin = [], 0
     for marks in places(text, sign, f"{flags or ''}g"):

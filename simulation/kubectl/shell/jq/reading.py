@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import AWK_CHARACTERS_MAX, PROGRAM_DEPTH_MAX
@@ -45,6 +46,7 @@ def program_of(text: str) -> Node:
 class _Reader:
     def __init__(self, text: str) -> None:
         self.text, self.at, self.depth = text, 0, 0
+        charge(len(text) * 10)
 
     def peek(self) -> tuple[str, str, int]:
         """Return sort, text and end of what comes next."""
@@ -316,6 +318,8 @@ SIGNS: dict[str, Callable[[_Reader], Node]] = {
 def values_of(text: str) -> list[Any]:
     """Return all JSON values that a text holds; raise CommandError where it is none."""
     found: list[Any] = []
+    # Containers take far more memory than the characters that describe them.
+    charge(len(text) // 8 + 4 * (text.count("{") + text.count("[")) + text.count(","))
     decoder = json.JSONDecoder()
     at = BLANK.match(text).end()  # type: ignore[union-attr]
     while at < len(text):
@@ -325,6 +329,7 @@ def values_of(text: str) -> list[Any]:
             line = text.count("\n", 0, at) + 1
             shown = f"jq: parse error: Invalid numeric literal at line {line}, column {at + 1}"
             raise CommandError(shown, 5) from None
+        charge(2)
         found.append(value)
         at = BLANK.match(text, at).end()  # type: ignore[union-attr]
     return found

@@ -5,17 +5,21 @@ changes a part of a value (`|=`, `del`) is found by the same walk as what reads 
 """
 
 import json
+import sys
+from bisect import bisect_left
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from simulation.kernel.budget import charge, charge_characters, charge_text, charge_value, charged
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.limits import JQ_CALLS_MAX, JQ_STEPS_MAX, SHELL_VALUE_CHARACTERS_MAX
+from simulation.kubectl.limits import JQ_CALLS_MAX, SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell.jq.reading import Node
 
 Path = tuple[Any, ...] | None
 Pair = tuple[Path, Any]
+LARGEST = sys.float_info.max
 
 
 class Wrong(CommandError):
@@ -55,16 +59,10 @@ Call = Callable[["Machine", Pair, tuple[Node, ...], Env], Iterator[Pair]]
 
 
 class Machine:
-    """Runs one program; counts what it does."""
+    """Runs one program."""
 
     def __init__(self, functions: dict[str, Call]) -> None:
-        self.functions, self.steps, self.calls = functions, 0, 0
-
-    def count(self, number: int = 1) -> None:
-        """Count values; raise Stopped if they are too many."""
-        self.steps += number
-        if self.steps > JQ_STEPS_MAX:
-            raise Stopped("jq: the program does more than this terminal waits for", 5)
+        self.functions, self.calls = functions, 0
 
     def values(self, node: Node, value: Any, env: Env) -> Iterator[Any]:
         """Return what a part makes of a value, without the paths."""
@@ -73,7 +71,7 @@ class Machine:
 
     def run(self, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
         """Return what a part makes of a value."""
-        self.count()
+        charge(3)
         return RUN[node[0]](self, node, pair, env)
 
     def first(self, node: Node, value: Any, env: Env) -> Any:
@@ -101,6 +99,7 @@ def _comma(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]
 
 def further(path: Path, key: Any) -> Path:
     """Return the path to what lies in a value."""
+    charge(2 + len(path or ()) // 2)
     return None if path is None else (*path, key)
 
 
@@ -113,7 +112,7 @@ def item(value: Any, key: Any) -> Any:
         at = int(key)
         return value[at] if -len(value) <= at < len(value) else None
     if isinstance(value, list | str) and isinstance(key, dict):
-        return value[key.get("start") : key.get("end")]
+        return made(value[key.get("start") : key.get("end")])
     if value is None and (isinstance(key, str) or is_number):
         return None
     shown = f'"{key}"' if isinstance(key, str) else kind_of(key)
@@ -135,15 +134,14 @@ def _slice(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]
         if value is not None and not isinstance(value, list | str):
             raise Wrong(f"Cannot index {kind_of(value)} with object")
         key = {"start": begin, "end": end}
-        yield further(path, key), None if value is None else value[begin:end]
+        yield further(path, key), None if value is None else made(value[begin:end])
 
 
 def inner(value: Any) -> list[tuple[Any, Any]]:
     """Return the keys and values that lie in a value; raise Wrong if nothing can."""
-    if isinstance(value, list):
-        return list(enumerate(value))
-    if isinstance(value, dict):
-        return list(value.items())
+    if isinstance(value, list | dict):
+        charge(len(value) * 3)
+        return list(enumerate(value) if isinstance(value, list) else value.items())
     shown = f" ({compact(value)})" if value is not None else ""
     raise Wrong(f"Cannot iterate over {kind_of(value)}{shown}")
 
@@ -151,7 +149,6 @@ def inner(value: Any) -> list[tuple[Any, Any]]:
 def _each(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for path, value in machine.run(node[1], pair, env):
         for key, each in inner(value):
-            machine.count()
             yield further(path, key), each
 
 
@@ -167,15 +164,17 @@ def _list(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
 
 
 def _object(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
-    made: list[dict[str, Any]] = [{}]
+    objects: list[dict[str, Any]] = [{}]
     for key, value in node[1]:
         names = list(machine.values(key, pair[1], env))
         values = list(machine.values(value, pair[1], env))
         if any(not isinstance(each, str) for each in names):
             raise Wrong("Object keys must be strings")
-        machine.count(len(made) * len(names) * len(values))
-        made = [{**before, name: each} for before in made for name in names for each in values]
-    for each in made:
+        charge(len(objects) * len(names) * len(values) * (6 + len(node[1])))
+        objects = [
+            {**before, name: each} for before in objects for name in names for each in values
+        ]
+    for each in objects:
         yield None, each
 
 
@@ -190,6 +189,7 @@ def filled(
     texts = [
         part[1] if part[0] == "value" else shown(machine.first(part, value, env)) for part in parts
     ]
+    charge_characters(sum(map(len, texts)))
     text = "".join(texts)
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
         raise Stopped(message("value-too-large", program="jq"), 5)
@@ -328,8 +328,8 @@ def _assigned(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pa
         raise Wrong("Invalid path expression")
     if sign == "|=":
         for path in paths:
-            made = list(machine.values(node[3], at(value, path), env))
-            value = put(machine, value, path, made[0]) if made else dropped(value, [path])
+            results = list(machine.values(node[3], at(value, path), env))
+            value = put(machine, value, path, results[0]) if results else dropped(value, [path])
         yield None, value
         return
     for given in list(machine.values(node[3], pair[1], env)):
@@ -374,7 +374,7 @@ RUN: dict[str, Callable[[Machine, Node, Pair, Env], Iterator[Pair]]] = {
 
 def at(value: Any, path: Path) -> Any:
     """Return what lies at a path."""
-    for key in path or ():
+    for key in charged(path or ()):
         value = item(value, key)
     return value
 
@@ -384,14 +384,14 @@ def put(machine: Machine, value: Any, path: Path, new: Any) -> Any:
     if not path:
         return new
     key, *rest = path
-    machine.count()
+    charge(3 + len(path) // 2 + (len(value) if isinstance(value, dict | list) else 0) // 4)
     if isinstance(key, str) and (value is None or isinstance(value, dict)):
         held = value or {}
         return {**held, key: put(machine, held.get(key), tuple(rest), new)}
     if isinstance(key, int) and (value is None or isinstance(value, list)):
         found = list(value or [])
         if key > len(found):
-            machine.count(key)
+            charge(key)
         found += [None] * (key + 1 - len(found))
         found[key] = put(machine, found[key], tuple(rest), new)
         return found
@@ -409,6 +409,7 @@ def _without(value: Any, path: tuple[Any, ...]) -> Any:
     if not path:
         return None
     key, *rest = path
+    made(value)
     if isinstance(value, dict) and key in value:
         if rest:
             return {**value, key: _without(value[key], tuple(rest))}
@@ -435,6 +436,7 @@ def kind_of(value: Any) -> str:
 
 def order(value: Any) -> tuple[Any, ...]:
     """Return what sorts values as jq does: null, false, true, numbers, texts, lists, objects."""
+    charge(4 + (len(value) >> 6 if isinstance(value, str) else 0))
     rank = ("null", "boolean", "number", "string", "array", "object").index(kind_of(value))
     if isinstance(value, list):
         return (rank, [order(each) for each in value])
@@ -465,17 +467,33 @@ def reckoned(sign: str, one: Any, other: Any) -> Any:
     if sign == "+" and kinds[0] == kinds[1] and kinds[0] in ("string", "array"):
         if len(one) + len(other) > SHELL_VALUE_CHARACTERS_MAX:
             raise Stopped(message("value-too-large", program="jq"), 5)
-        return one + other
+        return made(one + other)
     if sign == "+" and kinds == ("object", "object"):
-        return {**one, **other}
+        return made({**one, **other})
     if sign == "-" and kinds == ("array", "array"):
-        return [each for each in one if each not in other]
+        removed = sorted(map(order, other))
+        return [each for each in one if not _is_among(order(each), removed)]
     if sign == "*" and kinds == ("object", "object"):
         return _merged(one, other)
     if sign == "/" and kinds == ("string", "string"):
+        charge(len(one) * 2)
         return one.split(other) if other else list(one)
     texts = f"{kinds[0]} ({compact(one)}) and {kinds[1]} ({compact(other)})"
     raise Wrong(f"{texts} cannot be {NAMED[sign]}")
+
+
+def _is_among(key: tuple[Any, ...], keys: list[tuple[Any, ...]]) -> bool:
+    index = bisect_left(keys, key)
+    return keys[index : index + 1] == [key]
+
+
+def made(value: Any) -> Any:
+    """Charge for a new string, array or object whose items existed before, and return it."""
+    if isinstance(value, str):
+        charge_text(value)
+    elif isinstance(value, list | dict):
+        charge(1 + len(value) // (4 if isinstance(value, list) else 1))
+    return value
 
 
 def _number(sign: str, one: Any, other: Any) -> Any:
@@ -491,26 +509,24 @@ def _number(sign: str, one: Any, other: Any) -> Any:
             if sign != "/"
             else one / other
         )
-    except OverflowError:
-        return 1.7976931348623157e308
-    if isinstance(found, int) and abs(found) >= 2**63:
-        found = float(found) if abs(found) < 2**1000 else 1.7976931348623157e308
-    return (
-        int(found)
-        if isinstance(found, float) and found == int(found) and abs(found) < 1e17
-        else found
-    )
+    except (OverflowError, ZeroDivisionError):
+        return LARGEST
+    # jq's numbers are doubles, and it prints infinity as the largest one.
+    if abs(found) >= 2**63:
+        return float(max(-LARGEST, min(found, LARGEST)))
+    return int(found) if abs(found) < 1e17 and found == int(found) else found
 
 
 def _merged(one: Any, other: Any) -> Any:
     if not isinstance(one, dict) or not isinstance(other, dict):
         return other
+    charge(2 + len(one) + len(other) * 2)
     return {**one, **{key: _merged(one.get(key), each) for key, each in other.items()}}
 
 
 def compact(value: Any) -> str:
     """Return the beginning of a value's JSON, as errors show it."""
-    text = json.dumps(value, separators=(",", ":"), ensure_ascii=False)
+    text = json_of(value)
     return text if len(text) <= 11 else f"{text[:10]}..."
 
 
@@ -523,6 +539,11 @@ def string_of(value: Any, function: str) -> str:
 
 def text_of(value: Any) -> str:
     """Return a value as a text: its JSON, if it is none."""
-    if isinstance(value, str):
-        return value
+    return made(value) if isinstance(value, str) else json_of(value)
+
+
+def json_of(value: Any) -> str:
+    """Return a value as compact JSON."""
+    charge(5)
+    charge_value([value])
     return json.dumps(value, separators=(",", ":"), ensure_ascii=False)

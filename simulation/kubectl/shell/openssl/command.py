@@ -6,6 +6,7 @@ The files are real ones. Compared with OpenSSL 3.0.
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import message, phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
@@ -54,6 +55,9 @@ SWITCHES = {
     "sha256": ("r",),
 }
 
+WORK = {"genrsa": 5_000, "req": 70_000, "rsa": 5_000, "verify": 5_000, "x509": 70_000}
+"""What each command costs. Signing with the largest key dominates."""
+
 REAL = (
     "base64",
     "ca",
@@ -99,6 +103,7 @@ def openssl(
             raise not_here(
                 f"openssl {verb} {word}", phrase("without", command=f"openssl {verb}", option=word)
             )
+    charge(WORK.get(verb, 500) + len(stdin) // 4)
     asked = Asked(verb, flags, tuple(plain), tuple(added), files, stdin)
     try:
         return VERBS[verb](world, asked, number)
