@@ -97,7 +97,7 @@ def test_a_lesson_can_be_played_whole_by_keyboard(visit: Visit) -> None:
     assert learner.focused() == "확실해요"
     learner.press("Enter")
     learner.lit()
-    assert learner.focused() == "worker-3 노드의 전원을 꺼 보세요."
+    assert learner.focused() == "worker-3의 전원을 꺼 보세요."
     learner.press("Tab")
     assert learner.focused() == "전원 끄기"
     learner.press("Enter")
@@ -168,7 +168,7 @@ def test_a_lesson_can_be_played_whole_by_keyboard(visit: Visit) -> None:
     learner.lit()
     learner.press("Enter")
     learner.at("run")
-    expect(learner.words).to_contain_text("그림에서 찾아보세요")
+    expect(learner.words).to_contain_text("그림에서 찾아 선택하면")
     learner.page.locator(".tiles-field").click(position={"x": 60, "y": 60})
     expect(learner.page.locator("#scene [data-kind=Node]")).to_have_count(1)
     expect(learner.page.locator("#scene .pod")).to_have_count(10)
@@ -207,7 +207,7 @@ def test_a_lesson_can_be_played_whole_with_a_finger(visit: Visit) -> None:
     switched("cp-2")
     learner.at("see")
     learner.tap_answer("c", ".main")
-    expect(words).to_contain_text("Count all four workers")
+    expect(words).to_contain_text("on all four workers")
     learner.tap_answer("a", ".main")
     expect(words.locator("input:checked")).to_have_count(0)
     learner.tap_answer("b", ".main")
@@ -220,7 +220,7 @@ def test_a_lesson_can_be_played_whole_with_a_finger(visit: Visit) -> None:
     learner.tap_on()
     learner.at("debrief")
     expect(words.locator(".verdicts li")).to_have_count(2)
-    expect(words).to_contain_text("the eighth pod was refused")
+    expect(words).to_contain_text("the request for an eighth pod was rejected")
     learner.tap_on()
     learner.at("rule")
     assert violations(learner.visitor) == []
@@ -309,10 +309,10 @@ def test_what_is_nearly_right_says_so_and_can_be_mended(visit: Visit) -> None:
     lab.goto(learner.visitor.site.url + address.replace("/ws/lab/", "/lab/"))
     lab.locator("#inspector .line", has_text="worker-2").locator("[data-do=power-off]").click()
 
-    expect(learner.words).to_contain_text("That was worker-2. Switch it on again")
+    expect(learner.words).to_contain_text("You powered off worker-2. Power it back on")
     page.get_by_role("button", name="Power on worker-2").click()
 
-    expect(learner.words).not_to_contain_text("That was worker-2")
+    expect(learner.words).not_to_contain_text("You powered off worker-2")
     expect(learner.words.locator(".phase.do")).to_be_visible()
 
 
@@ -336,5 +336,5 @@ def test_while_a_line_is_at_work_its_words_say_what_it_does(visit: Visit) -> Non
 
     learner.press("Tab", "Enter")
 
-    expect(learner.words.locator(".phase.do")).to_contain_text("becomes a layer")
+    expect(learner.words.locator(".phase.do")).to_contain_text("creates a layer")
     learner.at("after")

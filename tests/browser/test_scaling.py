@@ -75,7 +75,7 @@ def test_a_learner_takes_the_lesson_about_scaling_whole(visit: Visit):
     learner.at("do")
     learner.tab_to(".customers input")
     learner.press(*["ArrowRight"] * 3)
-    expect(words.locator(".near")).to_contain_text("고객을 조금 더 늘려 보세요")
+    expect(words.locator(".near")).to_contain_text("조금 더 늘려 보세요")
     assert violations(learner.visitor) == []
     learner.press(*["ArrowRight"] * 4)
     learner.at("run")
@@ -88,7 +88,7 @@ def test_a_learner_takes_the_lesson_about_scaling_whole(visit: Visit):
     reads("after")
 
     predicts("a")
-    expect(words).to_contain_text("오토스케일러가 기다리는 중이에요")
+    expect(words).to_contain_text("오토스케일러가 일부러 기다리는 중이에요")
     expect(scene).to_contain_text("부하가 다시 늘 수 있어서")
     learner.go_on()
     learner.at("see")

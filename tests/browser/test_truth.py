@@ -182,7 +182,7 @@ def test_like_lines_are_one_line_that_opens(visit: Visit) -> None:
 
 SILENCE = r"""() => {
   const said = [document.querySelector("[data-term=belief-clock] dd span"), document.querySelector("#scene")]
-    .map((place) => place?.textContent.match(/(?<=silent for )\d+|(\d+)초째 소식/i)?.[0] ?? "");
+    .map((place) => place?.textContent.match(/(?<=silent for |no heartbeat for )\d+|\d+(?=초째 (?:응답|하트비트))/i)?.[0] ?? "");
   const lines = (each) => each.getClientRects().length;
   const names = [...document.querySelectorAll("#lesson .story span.name")];
   return { said, names: names.length, broken: names.filter((each) => lines(each) > 1).length };

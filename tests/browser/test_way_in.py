@@ -57,7 +57,7 @@ def test_a_learner_takes_the_lesson_about_the_way_in_whole(visit: Visit) -> None
     # The colleague's rule is mended in the editor: it has the wrong path and the wrong port.
     learner.at("do")
     page.locator("#dock .apply").click()
-    expect(words.locator(".near")).to_contain_text("For which path is it written?")
+    expect(words.locator(".near")).to_contain_text("Check its path")
     page.locator("#editor .cm-content").click()
     page.keyboard.press("Control+a")
     page.keyboard.insert_text((LESSON / "own-right.yaml").read_text())

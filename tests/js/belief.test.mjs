@@ -36,7 +36,7 @@ test("several nodes count as silent when a heartbeat of theirs is missing", () =
   state.table("node")["worker-1"] = { ready: "True", heartbeat: 3_000 };
 
   assert.equal(belief(state, 10_000).said, "all 2 workers responding");
-  assert.equal(belief(state, 20_000).said, "2 workers are silent");
+  assert.equal(belief(state, 20_000).said, "2 workers not responding");
 });
 
 test("a node that says itself that it is not ready is not silent", () => {
