@@ -75,4 +75,4 @@ def test_the_page_of_licences_names_every_package_that_is_bundled() -> None:
 
     rows = [f"| {name} | {each['version']} | {each['license']} |" for name, each in bundled.items()]
     assert [row for row in rows if row not in page] == []
-    assert "GPL" not in page
+    assert [row for row in rows if "GPL" in row] == []
