@@ -1,33 +1,76 @@
-"""Write docs/limits.md: every bound of the project, with its reason, as the code has it.
+"""Generate docs/limits.md from the constants and docstrings in the limits.py files.
 
-Every ring names its bounds in its own limits.py; this reads them without importing them. With
-`--check` nothing is written: it fails if the page is out of date, if a bound says no reason, if
-nothing refers to it, or if what is named like a bound stands in another file.
+With `--check`, write nothing. Fail if the page is out of date, or if a limit has no reason, is
+unused, or is defined outside a limits.py.
 """
 
 import ast
 import re
+import runpy
 import sys
 from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
 PAGE = ROOT / "docs" / "limits.md"
-RINGS = ("simulation", "clusterlab")
-BOUND = re.compile(r"[A-Z0-9_]+_(MAX|KEPT)(_[A-Z]+)?")
-"""What a bound is called: SOMETHING_MAX, SOMETHING_KEPT, perhaps with its unit."""
-ELSEWHERE = ("limits.py", "settings.py")
-"""Files that may name one; settings are the operator's choice."""
-HEAD = """# Bounds
+PACKAGES = ("simulation", "clusterlab")
+LIMIT_NAME = re.compile(r"[A-Z0-9_]+_(MAX|KEPT)(_[A-Z]+)?")
+"""SOMETHING_MAX or SOMETHING_KEPT, with an optional unit."""
+LIMIT_FILES = ("limits.py", "settings.py")
+"""The files that may define a limit. The ones in settings.py are configurable."""
+HEAD = """# Limits
 
-Everything that a user, a socket or time could let grow has a bound, named in the code with its
-reason. This page is generated from those names by `python -m tools.limits`.
-"""
+ClusterLab limits everything that could otherwise grow without end. This page starts with the limits that you're most
+likely to meet when you teach or run a server. To change how long data is kept, how many free labs an address can open, or
+the largest cluster on offer, see [Settings](running.md#settings).
+
+`python -m tools.limits` generates this page from the code."""
+REFERENCE = """## All limits
+
+The rest of this page is for contributors. Each section lists the `limits.py` in one directory. Names that end in `_MS`, `_S`
+and `_H` are in milliseconds, seconds and hours."""
+COMMON = {
+    "Classes": (
+        ("Students in a class", "classroom.MEMBERS_MAX", ""),
+        ("Classes per instructor", "classroom.CLASSES_MAX", ""),
+        ("Time until an abandoned class's join code expires", "classroom.CODE_LASTS_H", "hours"),
+        ("Length of a student's name", "classroom.NAME_LETTERS_MAX", "characters"),
+        ("Length of a cue sheet", "classroom.SHEET_LETTERS_MAX", "characters"),
+        ("Cues in a cue sheet", "classroom.CUES_MAX", ""),
+    ),
+    "Lessons": (
+        ("Lessons that a school can add", "lessons.SCHOOL_LESSONS_MAX", ""),
+        ("Text of a lesson step in English", "lessons.TEXT_WORDS_MAX", "words"),
+        ("Text of a lesson step in Korean", "lessons.TEXT_LETTERS_MAX", "characters"),
+    ),
+    "Labs": (
+        ("Control plane nodes", "raft.MEMBERS_MAX", ""),
+        ("Worker nodes", "kube.WORKERS_MAX", ""),
+        ("Pods per namespace, unless the scenario sets a quota", "kube.PODS_PER_NAMESPACE_MAX", ""),
+        ("Pods per lab, unless the scenario sets a quota", "kube.PODS_MAX", ""),
+        ("Size of a manifest", "kube.MANIFEST_BYTES_MAX", "KiB"),
+        ("Length of a line in the terminal", "kubectl.LINE_CHARACTERS_MAX", "characters"),
+        ("Work for one line or manifest", "kernel.WORK_MAX", "seconds of CPU, roughly"),
+        ("Output of one command", "kubectl.OUTPUT_BYTES_MAX", "KB"),
+        ("Files in the terminal's home directory", "kubectl.HOME_FILES_MAX", ""),
+    ),
+    "Servers": (
+        ("Wrong passwords per IP address", "classroom.LOGINS_PER_HOUR", "per hour"),
+        ("Wrong join codes per IP address", "classroom.CODES_PER_HOUR", "per hour"),
+        ("Wrong transfer codes per IP address", "labs.CODES_PER_HOUR", "per hour"),
+        ("Lesson labs opened per IP address", "labs.LESSON_LABS_PER_HOUR", "per hour"),
+        ("Time until a lab with no viewers is unloaded", "runtime.IDLE_S", "seconds"),
+        ("Memory at which a long-running worker is replaced", "runtime.HOST_BYTES_MAX", "GiB"),
+    ),
+}
+"""The limits that teachers and operators meet, by topic: description, directory.NAME, unit."""
+SCALES = {"KB": 1_000, "KiB": 1024, "GiB": 1024**3, "seconds of CPU, roughly": 1_000_000}
+"""Divisors for the units that differ from the code's."""
 
 
 @dataclass
 class Limit:
-    """A bound, its value as written, and why it is what it is."""
+    """A limit's name, its value as written, and its reason."""
 
     name: str
     value: str
@@ -35,11 +78,11 @@ class Limit:
 
 
 def limits_of(source: str) -> list[Limit]:
-    """Return the bounds of a limits.py; one without a text of its own shares the next one's."""
+    """Parse a limits.py. A limit without a docstring shares the next one."""
     found: list[Limit] = []
     for node in ast.parse(source).body:
         if isinstance(node, ast.Assign | ast.AnnAssign) and node.value is not None:
-            found += [Limit(name, shown(node.value), "") for name in names_of(node)]
+            found += [Limit(name, format_value(node.value), "") for name in names_of(node)]
         elif isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant) and found:
             for limit in found:
                 limit.reason = limit.reason or " ".join(str(node.value.value).split())
@@ -54,66 +97,85 @@ def names_of(node: ast.stmt) -> list[str]:
 
 
 def strays() -> list[str]:
-    """Return what is named like a bound and stands outside the files for bounds."""
+    """Return a problem for each limit that is defined outside a limits.py."""
     found = []
-    for path in sorted(path for ring in RINGS for path in (ROOT / ring).rglob("*.py")):
-        if path.name in ELSEWHERE:
+    for path in sorted(path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
+        if path.name in LIMIT_FILES:
             continue
         names = [name for node in ast.parse(path.read_text()).body for name in names_of(node)]
         where = path.relative_to(ROOT)
         found += [
-            f"{where}: {name} belongs into a limits.py" for name in names if BOUND.fullmatch(name)
+            f"{where}: {name} belongs in a limits.py"
+            for name in names
+            if LIMIT_NAME.fullmatch(name)
         ]
     return found
 
 
-def shown(value: ast.expr) -> str:
-    """Return a value as a reader takes it in: 2_000 becomes 2,000."""
+def format_value(value: ast.expr) -> str:
+    """Format a value for readers: 2_000 becomes 2,000."""
     text = ast.unparse(value)
     return re.sub(r"\d+", lambda digits: f"{int(digits[0]):,}", text) if "." not in text else text
 
 
+def limit_files() -> list[Path]:
+    """Return every limits.py, the engine's first."""
+    return [path for package in PACKAGES for path in sorted((ROOT / package).rglob("limits.py"))]
+
+
 def pages() -> list[tuple[str, list[Limit]]]:
-    """Return every limits.py with what it holds, inner rings first."""
-    order = ("kernel", "raft", "machines", "kube", "kubectl", "lab", "scenarios", "runtime", "labs")
-    files = [path for ring in RINGS for path in sorted((ROOT / ring).rglob("limits.py"))]
-    files.sort(key=lambda path: order.index(path.parent.name) if path.parent.name in order else 99)
-    return [(str(path.parent.relative_to(ROOT)), limits_of(path.read_text())) for path in files]
+    """Return each directory that has a limits.py, with its limits."""
+    return [
+        (str(path.parent.relative_to(ROOT)), limits_of(path.read_text())) for path in limit_files()
+    ]
 
 
-def written(groups: list[tuple[str, list[Limit]]]) -> str:
+def common_tables() -> list[str]:
+    """Return a table for each topic in COMMON, with the current values."""
+    modules = {path.parent.name: runpy.run_path(str(path)) for path in limit_files()}
+    tables = []
+    for topic, entries in COMMON.items():
+        rows = [f"## {topic}", "", "| What | Limit |", "| --- | --- |"]
+        for description, source, unit in entries:
+            directory, name = source.split(".")
+            value = modules[directory][name] / SCALES.get(unit, 1)
+            rows.append(f"| {description} | {f'{value:,.10g} {unit}'.strip()} |")
+        tables.append("\n".join(rows))
+    return tables
+
+
+def render(groups: list[tuple[str, list[Limit]]]) -> str:
     """Return the page."""
-    parts = [HEAD]
+    parts = [HEAD, *common_tables(), REFERENCE]
     for folder, limits in groups:
         rows = [f"| `{each.name}` | {each.value} | {each.reason} |" for each in limits]
-        parts.append(
-            "\n".join([f"## {folder}", "", "| name | bound | why |", "|---|---|---|", *rows])
-        )
-    return "\n".join(parts[:1]) + "\n" + "\n\n".join(parts[1:]) + "\n"
+        head = [f"### {folder}", "", "| Name | Value | Purpose |", "| --- | --- | --- |"]
+        parts.append("\n".join([*head, *rows]))
+    return "\n\n".join(parts) + "\n"
 
 
 def complaints(groups: list[tuple[str, list[Limit]]]) -> list[str]:
-    """Return what is wrong with the bounds themselves."""
+    """Return a problem for each limit that is unused or has no reason."""
     sources = [
         path.read_text()
-        for ring in RINGS
-        for path in (ROOT / ring).rglob("*.py")
+        for package in PACKAGES
+        for path in (ROOT / package).rglob("*.py")
         if path.name != "limits.py"
     ]
     found = []
     for folder, limits in groups:
         for each in limits:
             if not each.reason:
-                found.append(f"{folder}: {each.name} says no reason")
+                found.append(f"{folder}: {each.name} has no reason")
             if not any(each.name in source for source in sources):
-                found.append(f"{folder}: nothing refers to {each.name}")
+                found.append(f"{folder}: {each.name} is unused")
     return found
 
 
 def main() -> int:
     """Write the page, or check it."""
     groups = pages()
-    page = written(groups)
+    page = render(groups)
     if "--check" not in sys.argv[1:]:
         PAGE.write_text(page)
         return 0

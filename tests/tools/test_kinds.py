@@ -1,4 +1,4 @@
-"""The page of kinds says what the code holds, and what is only kept says so."""
+"""docs/kinds.md matches the code, and the terminal points out kinds that are only stored."""
 
 from tests.simulation.kubectl.terminals import a_lab, typed
 from tools import kinds
@@ -10,16 +10,16 @@ metadata: {name: a}
 """
 
 
-def test_the_page_of_kinds_is_the_one_that_the_code_would_write() -> None:
+def test_the_kinds_page_is_up_to_date() -> None:
     assert kinds.PAGE.read_text(encoding="utf-8") == kinds.page()
 
 
-def test_a_kind_that_is_only_kept_says_so_and_one_that_is_unknown_is_refused() -> None:
+def test_a_stored_only_kind_gets_a_note_and_an_unknown_kind_is_rejected() -> None:
     lab = a_lab()
     unknown = KEPT.replace("ValidatingAdmissionPolicy", "Nonsense")
 
     kept = typed(lab, "kubectl apply -f f.yaml", {"f.yaml": KEPT})
     refused = typed(lab, "kubectl apply -f f.yaml", {"f.yaml": unknown})
 
-    assert "does not simulate a ValidatingAdmissionPolicy" in kept.stderr
+    assert "doesn't simulate ValidatingAdmissionPolicy objects" in kept.stderr
     assert 'no matches for kind "Nonsense"' in refused.stderr

@@ -1,17 +1,20 @@
-"""The page of bounds says what the code holds, and no bound is there for show."""
+"""docs/limits.md matches the code, and every limit is used and explained."""
 
+import pytest
+
+from simulation.kube.limits import MANIFEST_BYTES_MAX
 from tools import limits
 
 
-def test_the_page_of_bounds_is_the_one_that_the_code_would_write() -> None:
-    assert limits.PAGE.read_text() == limits.written(limits.pages())
+def test_the_limits_page_is_up_to_date() -> None:
+    assert limits.PAGE.read_text() == limits.render(limits.pages())
 
 
-def test_every_bound_has_a_reason_and_somebody_who_refers_to_it() -> None:
+def test_every_limit_is_used_and_has_a_reason() -> None:
     assert limits.complaints(limits.pages()) == []
 
 
-def test_a_bound_without_a_text_of_its_own_shares_the_next_one_s() -> None:
+def test_a_limit_without_a_docstring_shares_the_next_one() -> None:
     found = limits.limits_of('A_MAX = 2_000\nB_MAX = 0.5\n"""Because."""\n')
 
     assert [(each.name, each.value, each.reason) for each in found] == [
@@ -20,5 +23,13 @@ def test_a_bound_without_a_text_of_its_own_shares_the_next_one_s() -> None:
     ]
 
 
-def test_every_bound_stands_in_its_ring_s_limits() -> None:
+def test_common_limits_take_their_values_from_the_code(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(limits, "COMMON", {"Labs": [("Size", "kube.MANIFEST_BYTES_MAX", "KiB")]})
+
+    (table,) = limits.common_tables()
+
+    assert table.endswith(f"| Size | {MANIFEST_BYTES_MAX // 1024:,} KiB |")
+
+
+def test_limits_are_only_defined_in_limits_files() -> None:
     assert limits.strays() == []

@@ -1,0 +1,41 @@
+"""The manual's links resolve, and its list of licenses is complete."""
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PAGES = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
+
+
+def prose(page: Path) -> str:
+    return re.sub(r"(?ms)^```.*?^```", "", page.read_text("utf-8"))
+
+
+def anchors(page: Path) -> set[str]:
+    headings = re.findall(r"(?m)^#+ (.+)", prose(page))
+    return {re.sub(r"[^\w -]", "", each.lower()).replace(" ", "-") for each in headings}
+
+
+def resolves(page: Path, link: str) -> bool:
+    path, _, anchor = link.partition("#")
+    target = page.parent / path if path else page
+    return target.exists() and (not anchor or anchor in anchors(target))
+
+
+def test_every_relative_link_resolves() -> None:
+    links = [
+        (page, link)
+        for page in PAGES
+        for link in re.findall(r"\]\(([^):]+)\)", re.sub(r"`[^`\n]*`", "", prose(page)))
+    ]
+
+    assert links
+    assert [(page.name, link) for page, link in links if not resolves(page, link)] == []
+
+
+def test_the_licenses_page_names_every_python_requirement() -> None:
+    page = (ROOT / "docs" / "licences.md").read_text("utf-8")
+    names = re.findall(r"(?m)^([\w.-]+)==", (ROOT / "requirements.txt").read_text())
+
+    assert names
+    assert [name for name in names if f"`{name}`" not in page] == []
