@@ -79,7 +79,7 @@ def page(typed: str, verb: str = "") -> str:
     explained = [each for each in command.flags if each.fate == DOES]
     if explained:
         text += f"\nOptions:\n{_columns([(_left(each), each.does) for each in explained])}"
-    for fate, title in ((TAKEN, "Taken, without effect in a lab"), (MISSING, "Not simulated")):
+    for fate, title in ((TAKEN, "Accepted but ignored"), (MISSING, "Not simulated")):
         text += _listed(title, [f"--{each.name}" for each in command.flags if each.fate == fate])
     return text
 
@@ -97,7 +97,7 @@ def _page_of_group(group: str) -> str:
     text = f"Usage:  {line}\n\n{GROUPS[group][0]}\n"
     if rows:
         text += f"\nCommands:\n{_columns(rows)}"
-    text += _listed("With commands of their own", groups) + _listed("Not simulated", missing)
+    text += _listed("Management Commands", groups) + _listed("Not simulated", missing)
     see = f"docker {group}".strip()
     return f"{text}\nRun '{see} COMMAND --help' for more information on a command.\n"
 

@@ -75,7 +75,7 @@ WELCOME = """\
 <head><title>Welcome to nginx!</title></head>
 <body>
 <h1>Welcome to nginx!</h1>
-<p>This page comes with the image. Write another index.html, and that is served.</p>
+<p>This is the image's default page. Replace index.html to serve your own.</p>
 </body>
 </html>
 """

@@ -1,8 +1,8 @@
-# The lab that opens first: a small shop on four workers.
+# The default lab: a small shop on four workers.
 #
-# It fits on three workers and not on two. worker-3 carries the most pods, among them the only
-# replica of `pay` and the bare pod `report`, and no ingress controller: switching it off tells
-# three fates at once.
+# The shop fits on three workers, but not on two. worker-3 runs the most pods, including the only
+# replica of `pay` and the bare pod `report`, but no ingress controller. Powering it off shows
+# three different outcomes at once.
 title: A small shop
 controlPlane: [{zone: a}, {zone: b}, {zone: a}]
 workers:

@@ -1,8 +1,8 @@
-# Many machines: the same shop, and the same rules, on a hundred workers in three zones.
+# The same shop on 100 workers in three zones.
 #
-# Its pods run from the first, for real controllers would take their time to make so many. Machines of the
-# pool `spot` are a third of each zone. The clients of the control plane are as fast as those of a scale
-# test, so that thousands of pods come within seconds and not within an hour.
+# The pods are already running when the lab opens, because the controllers would take a long time to create
+# them. A third of each zone is in the `spot` pool. The control plane's clients use the rate limits of a
+# scale test, so thousands of pods start in seconds instead of an hour.
 title: A large cluster
 controlPlane: [{zone: a}, {zone: b}, {zone: c}]
 workers:

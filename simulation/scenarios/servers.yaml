@@ -1,7 +1,7 @@
-# A small shop before Kubernetes: two servers with docker, and nobody who looks after them.
+# A small shop before Kubernetes: two Docker servers, with nothing that manages them.
 #
-# `web` runs on one server only, and users come to whichever server answers on port 8080. The files are
-# those of an image that can be built at once.
+# `web` runs on only one server, and users reach whichever server responds on port 8080. The files
+# are ready for `docker build`.
 title: Two servers
 servers: [{name: server-a}, {name: server-b}]
 server: {cpu: "4", memory: 8Gi}

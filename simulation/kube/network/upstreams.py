@@ -114,7 +114,8 @@ def _asked(visit: Visit, backend: str, path: str, hops: list[Hop], spent: Durati
     options = rule.options
     targets = targets_of(cluster, visit.controller, visit.tables, backend)
     service = phrase("place-service", name=backend.partition(":")[0])
-    hops.append(Hop(spent, service, phrase("hop-endpoints", n=len(targets))))
+    count = phrase("hop-one-endpoint" if len(targets) == 1 else "hop-endpoints", n=len(targets))
+    hops.append(Hop(spent, service, count))
     if not targets:
         return Trace(UNAVAILABLE, "", spent, tuple(hops))
     first = cluster.dice.below(len(targets), "endpoint", *visit.key)

@@ -9,8 +9,8 @@ from simulation.kubectl.grammar.resources import Resource
 Json = dict[str, Any]
 
 OF_ALL: Json = {
-    "apiVersion": {"type": "string", "description": "The version of the schema of this object."},
-    "kind": {"type": "string", "description": "What the object is."},
+    "apiVersion": {"type": "string", "description": "The API group and version of this object."},
+    "kind": {"type": "string", "description": "The type of this object."},
     "metadata": {"type": "ObjectMeta", "description": "Standard object metadata."},
 }
 """Fields that a schema need not name."""

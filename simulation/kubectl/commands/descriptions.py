@@ -1,322 +1,346 @@
-"""What `kubectl explain` says of a field: one sentence each, in our own words.
+"""Descriptions for `kubectl explain`, in ClusterLab's own words.
 
-A line is `field: sentence` under the structure that it belongs to. What stands under * is said of a field
-wherever it has no line of its own.
+Each line is `field: description`, listed under its structure. Lines under * apply to any structure that
+has no line for that field.
 """
 
 from functools import cache
 
 DESCRIPTIONS = """
 *
-apiVersion: The group and version of the API that this object is written in.
-kind: What sort of object this is.
-metadata: Name, namespace, labels and annotations, and what the API server notes about the object.
-spec: The desired state: what you ask for.
-status: The observed state: what the cluster reports; controllers write it, you only read it.
-selector: Which pods belong to it, by their labels.
-template: What each new pod is made from.
-replicas: How many pods there should be.
-rules: What is allowed, or which hosts and paths lead where.
-ports: The ports that are offered.
+apiVersion: The API group and version of this object.
+kind: The type of this object.
+metadata: The object's name, namespace, labels and annotations, plus fields that the API server sets.
+spec: The desired state, which you specify.
+status: The observed state, which controllers report. Read-only.
+selector: Selects the pods that belong to this object by their labels.
+template: The template for new pods.
+replicas: The desired number of pods.
+rules: The permission rules or routing rules of this object.
+ports: The exposed ports.
 ObjectMeta
-annotations: Notes for people and tools; nothing is selected by them.
+annotations: Arbitrary metadata for people and tools. Selectors don't match annotations.
 creationTimestamp: When the API server created the object.
-deletionGracePeriodSeconds: How long the object may take to end after it was deleted.
-deletionTimestamp: Until when the object is to be gone; it is set by a deletion and cannot be taken back.
-finalizers: Who still has to do something before the object may disappear.
-generateName: The beginning of a name that the API server completes; used where name is empty.
-generation: How often the desired state has changed.
-labels: Keys and values by which objects are grouped and selected.
-managedFields: Who set which field; meant for tools.
-name: The name, unique for its kind within a namespace; it cannot be changed.
-namespace: The part of the cluster that the object lives in; empty means default.
-ownerReferences: The objects it belongs to; when all of them are gone, it is deleted, too.
-resourceVersion: The version of the last change; a write that names an older one is refused.
-uid: What tells this object from any other, also from one of the same name that was deleted.
+deletionGracePeriodSeconds: How long the object has to shut down after it is deleted.
+deletionTimestamp: The time by which the object should be gone. Deleting the object sets it, and it can't be unset.
+finalizers: Cleanup tasks that must finish before the object is removed.
+generateName: A prefix from which the API server generates a unique name. Only used if name is empty.
+generation: A counter that increases whenever the desired state changes.
+labels: Key-value pairs for grouping and selecting objects.
+managedFields: Records which client set each field. Intended for tools.
+name: The object's name, which is unique for its kind within a namespace. Can't be changed.
+namespace: The namespace that contains the object. Empty means default.
+ownerReferences: The object's owners. When all of them are deleted, the garbage collector deletes this object too.
+resourceVersion: The version of the latest change. The API server rejects updates based on an older version.
+uid: A unique ID that distinguishes this object from all others, including deleted objects with the same name.
 PodSpec
-activeDeadlineSeconds: How long the pod may run before it is stopped and counts as failed.
-affinity: Rules about nodes and other pods that draw the pod to a node or keep it away.
-automountServiceAccountToken: Whether the token of the service account is put into the containers.
-containers: The containers that run in the pod; at least one, and the list cannot change later.
-dnsPolicy: Where the containers look names up.
-enableServiceLinks: Whether Services of the namespace are told to the containers as variables.
-ephemeralContainers: Containers that were added to the running pod, mostly to look for a fault.
-hostAliases: Lines that are added to /etc/hosts.
-hostNetwork: Whether the pod uses the network of its node instead of an address of its own.
-hostname: The name that the pod takes itself to have.
-imagePullSecrets: Secrets with which images are pulled from a private registry.
-initContainers: Containers that run one after the other, each to its end, before the others start.
-nodeName: The node the pod runs on; the scheduler writes it; a pod that has one from the start passes the scheduler by.
-nodeSelector: Labels that a node must have for the pod to be placed there.
-os: The operating system that the containers are made for.
-overhead: What running the pod takes beyond its containers.
-preemptionPolicy: Whether pods of lower priority may have to go for this one.
-priority: The number that its priority class stands for; larger is more important.
-priorityClassName: The priority class, by which the pod may push others aside.
-readinessGates: Conditions that must be true besides the containers for the pod to be ready.
-restartPolicy: When containers that ended are started again.
-runtimeClassName: The RuntimeClass that says with what the containers are run.
-schedulerName: The scheduler that looks for a node.
-schedulingGates: What has to be removed before the pod may be scheduled.
-securityContext: User, group and rights of all containers.
-serviceAccount: The older name of serviceAccountName.
-serviceAccountName: Who the pod is to the API server.
-subdomain: The Service under whose name the pod's hostname can be looked up.
-terminationGracePeriodSeconds: How long the pod may take to end before it is killed; 30 if nothing is said.
-tolerations: Taints of nodes that the pod can live with.
-topologySpreadConstraints: How evenly pods are spread over zones or nodes.
-volumes: What containers of the pod may mount.
+activeDeadlineSeconds: How long the pod can run before it is stopped and marked as failed.
+affinity: Scheduling rules that attract the pod to some nodes or pods, or keep it away from them.
+automountServiceAccountToken: Whether to mount the service account's token in the containers.
+containers: The pod's containers. At least one is required, and you can't add or remove containers later.
+dnsPolicy: How the containers resolve DNS names.
+enableServiceLinks: Whether to add environment variables for the Services in the namespace.
+ephemeralContainers: Containers added to the running pod, usually for debugging.
+hostAliases: Entries to add to /etc/hosts.
+hostNetwork: Whether the pod uses the node's network instead of getting its own IP address.
+hostname: The pod's hostname.
+imagePullSecrets: Secrets for pulling images from private registries.
+initContainers: Containers that run to completion, one at a time, before the main containers start.
+nodeName: The node that runs the pod. The scheduler normally sets it. Setting it yourself bypasses the scheduler.
+nodeSelector: Labels that a node must have to run the pod.
+os: The operating system that the containers need.
+overhead: The resources that the pod uses in addition to its containers.
+preemptionPolicy: Whether this pod can preempt pods with a lower priority.
+priority: The value of the pod's priority class. Higher values are more important.
+priorityClassName: The pod's priority class, which decides whether it can preempt other pods.
+readinessGates: Extra conditions that must be true for the pod to be ready.
+restartPolicy: When to restart containers that exit.
+runtimeClassName: The RuntimeClass to run the containers with.
+schedulerName: The scheduler that places this pod.
+schedulingGates: Gates that block scheduling until they are removed.
+securityContext: The user, group and privileges for all containers in the pod.
+serviceAccount: A deprecated alias for serviceAccountName.
+serviceAccountName: The ServiceAccount that the pod uses to authenticate to the API server.
+subdomain: The Service under which the pod's hostname gets a DNS record.
+terminationGracePeriodSeconds: How long the pod has to shut down before it is killed. Defaults to 30.
+tolerations: The node taints that the pod tolerates.
+topologySpreadConstraints: Rules for spreading pods evenly across zones or nodes.
+volumes: The volumes that the pod's containers can mount.
 Container
-args: Arguments of the command; the image's own if nothing is said.
-command: What is run; the image's own entrypoint if nothing is said.
+args: The arguments to the command. Defaults to the image's CMD.
+command: The command to run. Defaults to the image's ENTRYPOINT.
 env: Environment variables.
-envFrom: ConfigMaps and Secrets whose every key becomes an environment variable.
-image: The container image, with its registry and tag.
-imagePullPolicy: When the image is pulled: Always for the tag latest, else if it is missing.
-lifecycle: What is done right after the start and right before the end.
-livenessProbe: A check whose failure restarts the container.
-name: The name of the container, unique in its pod.
-ports: Ports that the container listens on; the list informs and opens nothing.
-readinessProbe: A check that decides whether the pod gets traffic from Services.
-resources: What the container asks for and may use at most.
-restartPolicy: For init containers, Always: it keeps running beside the others, as a sidecar.
-securityContext: User, group and rights of this container; it outweighs that of the pod.
-startupProbe: A check that must succeed before the other two begin.
-stdin: Whether the container has an open standard input.
-terminationMessagePath: The file whose content is noted when the container ends.
-terminationMessagePolicy: Where that note comes from.
-tty: Whether the container has a terminal.
-volumeDevices: Block devices that the container sees.
-volumeMounts: Which volumes of the pod are mounted where.
-workingDir: The directory in which the command starts.
+envFrom: ConfigMaps and Secrets whose keys all become environment variables.
+image: The container image, including its registry and tag.
+imagePullPolicy: When to pull the image. Defaults to Always for the latest tag, and IfNotPresent otherwise.
+lifecycle: Hooks that run right after the container starts and right before it stops.
+livenessProbe: A health check. If it fails, the container is restarted.
+name: The container's name, which is unique within the pod.
+ports: The ports that the container listens on. This list is informational and doesn't open any ports.
+readinessProbe: A health check that decides whether the pod gets traffic from Services.
+resources: The container's resource requests and limits.
+restartPolicy: Set this to Always on an init container to keep it running as a sidecar.
+securityContext: The user, group and privileges for this container. Overrides the pod's settings.
+startupProbe: A health check that must succeed before the liveness and readiness probes start.
+stdin: Whether to keep the container's standard input open.
+terminationMessagePath: The file from which the container's termination message is read.
+terminationMessagePolicy: Whether the termination message comes only from that file, or can fall back to the logs.
+tty: Whether to allocate a TTY for the container.
+volumeDevices: The block devices available to the container.
+volumeMounts: The pod volumes to mount, and their paths in the container.
+workingDir: The container's working directory.
 ContainerPort
-containerPort: The port on the pod's own address.
-hostIP: The address of the node on which hostPort is bound.
-hostPort: A port of the node that leads here; only one pod of a node can have it.
-name: A name by which Services and probes may mean this port.
-protocol: The protocol; TCP if nothing is said.
+containerPort: The port on the pod's IP address.
+hostIP: The node IP address to bind hostPort to.
+hostPort: A port on the node that forwards to this port. Only one pod per node can use it.
+name: A name that Services and probes can use to refer to this port.
+protocol: The port's protocol. Defaults to TCP.
 EnvVar
 name: The name of the variable.
-value: Its value.
-valueFrom: A field of the pod, or a key of a ConfigMap or a Secret, to take the value from.
+value: The value of the variable.
+valueFrom: Reads the value from a pod field, or from a key in a ConfigMap or Secret.
 VolumeMount
-mountPath: Where in the container the volume appears.
+mountPath: The path in the container where the volume is mounted.
 name: The name of the volume.
-readOnly: Whether nothing can be written there.
-subPath: A path within the volume that is mounted instead of all of it.
+readOnly: Whether to mount the volume read-only.
+subPath: A path inside the volume to mount instead of its root.
 Probe
-exec: A command that is run in the container; status 0 is a success.
-failureThreshold: How many failures in a row count as one; 3 if nothing is said.
+exec: A command to run in the container. Exit code 0 means success.
+failureThreshold: The number of consecutive failures after which the probe fails. Defaults to 3.
 grpc: A gRPC health check.
-httpGet: A request whose answer from 200 to 399 is a success.
-initialDelaySeconds: How long after the start of the container the first check waits.
-periodSeconds: How often it is checked; every 10 seconds if nothing is said.
-successThreshold: How many successes in a row count after a failure; 1 if nothing is said.
-tcpSocket: A port that has to take a connection.
-terminationGracePeriodSeconds: How long the container may take to end when this check restarts it.
-timeoutSeconds: After how long without an answer a check has failed; 1 second if nothing is said.
+httpGet: An HTTP request. A status from 200 to 399 means success.
+initialDelaySeconds: How long to wait after the container starts before the first probe.
+periodSeconds: How often to run the probe. Defaults to 10 seconds.
+successThreshold: The number of consecutive successes needed after a failure. Defaults to 1.
+tcpSocket: A TCP port that must accept a connection.
+terminationGracePeriodSeconds: How long the container has to shut down when this probe fails.
+timeoutSeconds: How long to wait for a response before the probe fails. Defaults to 1 second.
 HTTPGetAction
-host: The host to ask; the pod's own address if nothing is said.
-httpHeaders: Headers of the request.
-path: The path to ask for.
-port: The port, by number or by name.
-scheme: How the host is asked.
+host: The host to connect to. Defaults to the pod's IP address.
+httpHeaders: Headers to send with the request.
+path: The path to request.
+port: The port's number or name.
+scheme: The scheme to connect with. Defaults to HTTP.
 ResourceRequirements
-claims: Claims of devices that the container uses.
-limits: The most it may use: beyond its CPU it is slowed down, beyond its memory it is killed.
-requests: What is set aside for it; the scheduler counts these and nothing else.
+claims: The resource claims that the container uses.
+limits: The most that the container can use. It is throttled above its CPU limit and killed above its memory limit.
+requests: The resources reserved for the container. The scheduler looks at requests, not at actual usage.
 DeploymentSpec
 minReadySeconds: How long a new pod must be ready before it counts as available.
-paused: Whether changes of the template wait.
-progressDeadlineSeconds: After how long without progress the rollout is said to have failed; 600 if nothing is said.
-replicas: How many pods there should be; 1 if nothing is said.
-revisionHistoryLimit: How many old ReplicaSets are kept to go back to; 10 if nothing is said.
-selector: Which pods belong to it; it must fit the labels of the template and cannot be changed.
-strategy: How old pods are replaced by new ones.
-template: What each new pod is made from; a change of it begins a rollout.
+paused: Whether rollouts are paused.
+progressDeadlineSeconds: How long a rollout can go without progress before it is reported as failed. Defaults to 600.
+replicas: The desired number of pods. Defaults to 1.
+revisionHistoryLimit: The number of old ReplicaSets to keep for rollbacks. Defaults to 10.
+selector: Selects the Deployment's pods. Must match the template's labels, and can't be changed.
+strategy: How to replace old pods with new ones.
+template: The template for new pods. Changing it starts a rollout.
 DeploymentStrategy
-rollingUpdate: How fast a rolling update goes.
-type: Whether all old pods go before new ones come, or step by step.
+rollingUpdate: Controls the pace of a rolling update.
+type: Whether to replace pods gradually, or delete all old pods before creating new ones.
 RollingUpdateDeployment
-maxSurge: How many pods there may be beyond the wanted number, as a number or in percent; 25% if nothing is said.
-maxUnavailable: How many of the wanted pods may be missing, as a number or in percent; 25% if nothing is said.
+maxSurge: The number or percentage of extra pods allowed during a rollout. Defaults to 25%.
+maxUnavailable: The number or percentage of pods that can be unavailable during a rollout. Defaults to 25%.
 ReplicaSetSpec
 minReadySeconds: How long a new pod must be ready before it counts as available.
-selector: Which pods belong to it; it cannot be changed.
+selector: Selects the ReplicaSet's pods. Can't be changed.
 DaemonSetSpec
 minReadySeconds: How long a new pod must be ready before it counts as available.
-revisionHistoryLimit: How many old revisions are kept to go back to.
-selector: Which pods belong to it; it cannot be changed.
-template: What the pod of each node is made from.
-updateStrategy: How old pods are replaced by new ones.
+revisionHistoryLimit: The number of old revisions to keep for rollbacks.
+selector: Selects the DaemonSet's pods. Can't be changed.
+template: The template for the pod on each node.
+updateStrategy: How to replace old pods with new ones.
 StatefulSetSpec
 minReadySeconds: How long a new pod must be ready before it counts as available.
-ordinals: From which number on pods are counted; 0 if nothing is said.
-persistentVolumeClaimRetentionPolicy: What becomes of the claims when the StatefulSet is deleted or shrinks.
-podManagementPolicy: Whether each pod waits for the one before it.
-replicas: How many pods there should be; 1 if nothing is said.
-revisionHistoryLimit: How many old revisions are kept; 10 if nothing is said.
-selector: Which pods belong to it; it cannot be changed.
-serviceName: The headless Service below whose name each pod has a name of its own.
-template: What each pod is made from.
-updateStrategy: How pods get a new template.
-volumeClaimTemplates: The claims that each pod gets for itself, and keeps.
+ordinals: The number of the first pod. Defaults to 0.
+persistentVolumeClaimRetentionPolicy: What happens to the claims when the StatefulSet is deleted or scaled down.
+podManagementPolicy: Whether pods start in order or in parallel.
+replicas: The desired number of pods. Defaults to 1.
+revisionHistoryLimit: The number of old revisions to keep. Defaults to 10.
+selector: Selects the StatefulSet's pods. Can't be changed.
+serviceName: The headless Service that gives each pod its own DNS name.
+template: The template for new pods.
+updateStrategy: How to update pods when the template changes.
+volumeClaimTemplates: Templates for the claims that each pod gets and keeps across restarts.
 RollingUpdateStatefulSetStrategy
-partition: The number from which on pods get a new template; those before it keep the old one.
+partition: Only pods with this ordinal or higher are updated. The others keep the old template.
 JobSpec
-activeDeadlineSeconds: How long the Job may take before its pods are stopped and it has failed.
-backoffLimit: How many pods may fail before the Job has failed; 6 if nothing is said.
-backoffLimitPerIndex: How many pods of each index may fail before the index is given up.
-completionMode: Whether each pod has a part of the work of its own, told by an index.
-completions: How many pods have to succeed; without it one success ends a work queue.
-manualSelector: Whether the selector is your own; else the Job selects by its uid.
-maxFailedIndexes: How many indexes may be given up before the Job has failed.
-parallelism: How many pods may run at once; 1 if nothing is said.
-podFailurePolicy: What follows from an exit code or a condition of a pod that failed.
-podReplacementPolicy: Whether a pod that is being deleted is replaced before it has ended.
-successPolicy: Which indexes have to succeed for the Job to be complete.
-suspend: Whether the Job has no pods for now.
-template: What each pod is made from; its restartPolicy is Never or OnFailure.
-ttlSecondsAfterFinished: How long after its end the Job is deleted; never if nothing is said.
+activeDeadlineSeconds: How long the Job can run before its pods are stopped and it is marked as failed.
+backoffLimit: The number of retries before the Job is marked as failed. Defaults to 6.
+backoffLimitPerIndex: The number of retries for each index before that index is marked as failed.
+completionMode: Whether each pod gets an index that identifies its share of the work.
+completions: The number of pods that must succeed. If unset, the Job is a work queue, and one success is enough.
+manualSelector: Whether you provide the selector yourself. By default, the Job selects pods by its UID.
+maxFailedIndexes: The number of indexes that can fail before the Job is marked as failed.
+parallelism: The number of pods that can run at the same time. Defaults to 1.
+podFailurePolicy: How to handle a failed pod, based on its exit code or conditions.
+podReplacementPolicy: Whether to replace a pod while it is still terminating.
+successPolicy: Which indexes must succeed for the Job to complete.
+suspend: Whether the Job is suspended. A suspended Job has no running pods.
+template: The template for new pods. Its restartPolicy must be Never or OnFailure.
+ttlSecondsAfterFinished: How long to keep the Job after it finishes. If unset, the Job isn't deleted automatically.
 CronJobSpec
-concurrencyPolicy: What happens if the last Job still runs when the next is due.
-failedJobsHistoryLimit: How many Jobs that failed are kept; 1 if nothing is said.
-jobTemplate: What each Job is made from.
-schedule: Minute, hour, day, month and day of the week at which a Job is created.
-startingDeadlineSeconds: How late a Job may still be created; without it however late.
-successfulJobsHistoryLimit: How many Jobs that succeeded are kept; 3 if nothing is said.
-suspend: Whether no new Jobs are created for now.
-timeZone: The time zone whose clock counts, such as Asia/Seoul; UTC if nothing is said.
+concurrencyPolicy: What to do if the previous Job is still running when the next one is due.
+failedJobsHistoryLimit: The number of failed Jobs to keep. Defaults to 1.
+jobTemplate: The template for new Jobs.
+schedule: The schedule in cron format: minute, hour, day, month and day of the week.
+startingDeadlineSeconds: How late a Job can start after its scheduled time. If unset, there is no deadline.
+successfulJobsHistoryLimit: The number of successful Jobs to keep. Defaults to 3.
+suspend: Whether to stop creating new Jobs.
+timeZone: The schedule's time zone, such as Asia/Seoul. Defaults to UTC.
 ServiceSpec
-allocateLoadBalancerNodePorts: Whether a load balancer's Service also gets ports of the nodes.
-clusterIP: The address of the Service; None means that names lead straight to the pods.
-clusterIPs: The addresses of the Service, one for each family.
-externalIPs: Addresses outside of the cluster's care whose traffic is taken, too.
-externalName: The name that the Service stands for, if its type is ExternalName.
-externalTrafficPolicy: Whether traffic from outside may be sent on to pods of other nodes.
-healthCheckNodePort: Where a load balancer asks whether a node has pods of the Service.
-internalTrafficPolicy: Whether traffic from inside may be sent on to pods of other nodes.
-ipFamilies: The families of its addresses, IPv4 or IPv6.
-ipFamilyPolicy: Whether it has an address of each family.
-loadBalancerClass: Who makes the load balancer.
-loadBalancerSourceRanges: From where the load balancer takes traffic.
-ports: The ports that the Service offers.
-publishNotReadyAddresses: Whether pods that are not ready get traffic, too.
-selector: Labels of the pods that get the traffic; without it the endpoints have to be written by hand.
-sessionAffinity: Whether a client stays with the pod that it reached first.
-trafficDistribution: Which pods are preferred: those of the same zone or the same node.
-type: From where the Service can be reached.
+allocateLoadBalancerNodePorts: Whether a LoadBalancer Service also gets node ports.
+clusterIP: The Service's IP address. None makes it headless, so its name resolves directly to the pods.
+clusterIPs: The Service's IP addresses, one for each IP family.
+externalIPs: Additional IP addresses, not managed by Kubernetes, on which the Service accepts traffic.
+externalName: The DNS name that an ExternalName Service points to.
+externalTrafficPolicy: Whether external traffic can be forwarded to pods on other nodes.
+healthCheckNodePort: The port where a load balancer checks whether a node has pods for this Service.
+internalTrafficPolicy: Whether internal traffic can be forwarded to pods on other nodes.
+ipFamilies: The Service's IP families: IPv4, IPv6 or both.
+ipFamilyPolicy: Whether the Service is single-stack or dual-stack.
+loadBalancerClass: The load balancer implementation to use.
+loadBalancerSourceRanges: The client IP ranges that the load balancer accepts.
+ports: The ports that the Service exposes.
+publishNotReadyAddresses: Whether pods get traffic even if they aren't ready.
+selector: The labels of the pods that receive the traffic. Without a selector, you manage the endpoints yourself.
+sessionAffinity: Whether to keep sending a client to the same pod.
+trafficDistribution: Whether to prefer pods in the same zone or on the same node.
+type: How the Service is exposed.
 ServicePort
-appProtocol: What is spoken on this port.
-name: The name of the port; needed where there are several.
-nodePort: The port of every node that leads here, 30000 to 32767; chosen if nothing is said.
-port: The port of the Service.
-protocol: The protocol; TCP if nothing is said.
-targetPort: The port of the pods, by number or by name; the same as port if nothing is said.
+appProtocol: The application protocol on this port.
+name: The port's name. Required if the Service has more than one port.
+nodePort: The port that exposes the Service on every node, from 30000 to 32767. Assigned automatically if unset.
+port: The port that the Service exposes.
+protocol: The port's protocol. Defaults to TCP.
+targetPort: The number or name of the port on the pods. Defaults to the value of port.
 IngressSpec
-defaultBackend: Where requests go that no rule is about.
-ingressClassName: Which controller serves it.
-rules: Hosts and paths, and the Services they lead to.
-tls: Hosts that are served over TLS, and the Secrets with their certificates.
+defaultBackend: The backend for requests that match no rule.
+ingressClassName: The IngressClass, which decides which controller serves this Ingress.
+rules: Rules that route hosts and paths to Services.
+tls: The hosts to serve over TLS, and the Secrets that hold their certificates.
 IngressRule
-host: The host the rule is about; all hosts if nothing is said.
-http: The paths of this host.
+host: The host that the rule applies to. If unset, the rule applies to all hosts.
+http: The paths for this host.
 HTTPIngressPath
-backend: The Service that the path leads to.
-path: The path of the request.
-pathType: How the path is compared: as a whole, or by its beginning, part by part.
+backend: The Service that receives requests for this path.
+path: The request path to match.
+pathType: Whether the path must match exactly or by prefix, one segment at a time.
 NodeSpec
-podCIDR: The range that the node's pods get their addresses from.
-podCIDRs: The ranges that the node's pods get their addresses from, one for each family.
-providerID: What the cloud calls the machine.
-taints: What keeps pods away that do not tolerate it.
-unschedulable: Whether new pods are kept away; kubectl cordon sets it.
+podCIDR: The IP range for the node's pods.
+podCIDRs: The IP ranges for the node's pods, one for each IP family.
+providerID: The cloud provider's ID for the machine.
+taints: Taints that keep pods off the node unless they tolerate them.
+unschedulable: Whether new pods are kept off the node. kubectl cordon sets this field.
 Taint
-effect: Whether pods are only kept away, or also evicted.
-key: The key of the taint.
-timeAdded: When a NoExecute taint was set.
-value: The value of the taint.
+effect: Whether the taint only blocks new pods, or also evicts running ones.
+key: The taint's key.
+timeAdded: When a NoExecute taint was added.
+value: The taint's value.
 Toleration
-effect: The effect that is tolerated; every effect if nothing is said.
-key: The key of the taint that is tolerated; every taint if nothing is said.
-operator: Whether the value counts.
-tolerationSeconds: How long a NoExecute taint is tolerated; forever if nothing is said.
-value: The value of the taint that is tolerated.
+effect: The taint effect to tolerate. If unset, all effects are tolerated.
+key: The taint key to tolerate. If unset, all taints are tolerated.
+operator: Whether the taint's value must match, or the key only has to exist.
+tolerationSeconds: How long to tolerate a NoExecute taint. If unset, the pod tolerates it forever.
+value: The taint value to tolerate.
 RuntimeClass
-handler: What the container runtime of a node calls this way to run containers; it cannot be changed.
-overhead: What running a pod takes beyond its containers.
-scheduling: Which nodes can run such pods.
+handler: The name of the container runtime configuration on the node. Can't be changed.
+overhead: The resources that a pod uses in addition to its containers.
+scheduling: Which nodes can run pods of this class.
 Overhead
-podFixed: The amounts that each pod takes, whatever its containers request.
+podFixed: The fixed overhead for each pod, on top of its containers' requests.
 Scheduling
-nodeSelector: Labels that a node must have; they are added to those that the pod asks for.
-tolerations: Taints of these nodes; pods of the class can live with them.
+nodeSelector: Labels that a node must have. They are merged with the pod's own nodeSelector.
+tolerations: Tolerations that are added to pods of this class.
 PodTemplateSpec
-metadata: Labels and annotations of the pods; their names are generated.
-spec: What each pod is to be.
+metadata: The labels and annotations for the pods. Their names are generated.
+spec: The desired state of each pod.
 LabelSelector
-matchExpressions: Rules about labels, all of which must hold.
-matchLabels: Labels that must be there with these values.
+matchExpressions: Label requirements, all of which must be met.
+matchLabels: Labels that must have exactly these values.
 PodDisruptionBudgetSpec
-maxUnavailable: How many of the pods an eviction may leave missing, as a number or in percent.
-minAvailable: How many of the pods an eviction must leave running, as a number or in percent.
+maxUnavailable: The number or percentage of pods that can be unavailable after an eviction.
+minAvailable: The number or percentage of pods that must still be available after an eviction.
 Secret
-data: Keys and values, the values in base64.
-immutable: Whether the values can never be changed.
-stringData: Keys and values in plain text; each write puts them into data, and they are never given back.
-type: What the Secret is for, which says what keys it must have.
+data: Key-value pairs with base64-encoded values.
+immutable: Whether to prevent changes to the data.
+stringData: Key-value pairs in plain text. Write-only: the API server merges them into data.
+type: The Secret's type, which determines its required keys.
 ConfigMap
-binaryData: Keys and values that are no text, in base64.
-data: Keys and values.
-immutable: Whether the values can never be changed.
+binaryData: Key-value pairs with base64-encoded binary values.
+data: Key-value pairs of configuration data.
+immutable: Whether to prevent changes to the data.
 PersistentVolumeClaimSpec
-accessModes: Who may use the volume at the same time.
-dataSource: What the new volume is filled from: a snapshot or another claim.
-resources: How much room is asked for, under requests.storage; it can grow if the class allows it.
-selector: Labels that a volume must have to be taken.
-storageClassName: By which class the volume is made; without it the default one, and an empty text means none.
-volumeMode: Whether a container gets a file system or the bare device.
-volumeName: The volume that belongs to the claim; named from the start, no other is taken.
+accessModes: How many nodes or pods can mount the volume, and whether they can write to it.
+dataSource: A snapshot or another claim to fill the new volume from.
+resources: The requested size, in requests.storage. You can increase it if the storage class allows expansion.
+selector: Labels that a volume must have to be bound to this claim.
+storageClassName: The storage class to use. If unset, the default class is used. An empty string means no class.
+volumeMode: Whether the container gets a file system or a raw block device.
+volumeName: The volume bound to this claim. If you set it yourself, the claim only binds to that volume.
 PersistentVolumeSpec
-accessModes: Who may use the volume at the same time.
-capacity: How much room there is.
-claimRef: The claim that it belongs to; it stays written here when the claim is gone, and then nobody else gets it.
-csi: A volume of a driver that somebody has installed.
-hostPath: A folder of whichever node the pod is on; meant for trying things out.
-local: A disk or folder of one node; nodeAffinity says of which.
-mountOptions: What the node is told when it mounts the volume.
-nfs: A folder of a file server.
-nodeAffinity: From which nodes the volume can be used; the scheduler heeds it.
-persistentVolumeReclaimPolicy: What becomes of volume and data when the claim is deleted.
-storageClassName: Claims of this class may take it.
-volumeMode: Whether a container gets a file system or the bare device.
+accessModes: How many nodes or pods can mount the volume, and whether they can write to it.
+capacity: The size of the volume.
+claimRef: The claim bound to this volume. It remains after the claim is deleted, which keeps other claims from binding.
+csi: A volume provided by a CSI driver.
+hostPath: A directory on whichever node runs the pod. Intended for testing.
+local: A disk or directory on the node that nodeAffinity selects.
+mountOptions: The options for mounting the volume.
+nfs: A directory on an NFS server.
+nodeAffinity: The nodes that can access the volume. The scheduler takes this into account.
+persistentVolumeReclaimPolicy: What happens to the volume and its data when its claim is deleted.
+storageClassName: The volume's storage class. Only claims of the same class can bind to it.
+volumeMode: Whether the container gets a file system or a raw block device.
 StorageClass
-allowVolumeExpansion: Whether claims may ask for more room later.
-allowedTopologies: Where volumes may be made.
-mountOptions: What nodes are told when they mount volumes of this class.
-parameters: What the provisioner is told; each has its own.
-provisioner: The program that makes the volumes.
-reclaimPolicy: What becomes of a volume when its claim is deleted.
-volumeBindingMode: Whether a volume is made at once, or where the first pod goes that uses it.
+allowVolumeExpansion: Whether claims can be resized later.
+allowedTopologies: The zones or nodes where volumes can be provisioned.
+mountOptions: The options for mounting volumes of this class.
+parameters: Settings for the provisioner. Each provisioner defines its own.
+provisioner: The provisioner that creates the volumes.
+reclaimPolicy: What happens to a volume when its claim is deleted.
+volumeBindingMode: Whether to provision a volume immediately, or wait until a pod that uses it is scheduled.
 """
 
 OF_KINDS = {
-    "CertificateSigningRequest": "Asks for a certificate, which somebody has to approve.",
-    "ClusterRole": "Says what may be done, in the whole cluster or wherever a RoleBinding names it.",
-    "ClusterRoleBinding": "Gives a ClusterRole to users, groups and accounts in the whole cluster.",
-    "ComponentStatus": "How a part of the control plane is; deprecated.",
-    "ControllerRevision": "An earlier state of a DaemonSet or a StatefulSet, kept to go back to.",
-    "CustomResourceDefinition": "Brings a kind of somebody's own into the API.",
-    "Endpoints": "The addresses behind a Service; EndpointSlices have taken its place.",
-    "LimitRange": "What containers, pods and claims of a namespace may ask for, and get if they do not.",
-    "NetworkPolicy": "Who may talk to the pods that it selects, and to whom they may.",
-    "PersistentVolume": "A piece of storage that outlives the pods that use it.",
-    "PriorityClass": "How important pods are that name it.",
-    "Role": "Says what may be done in one namespace.",
-    "RoleBinding": "Gives a Role or a ClusterRole to users, groups and accounts in one namespace.",
-    "StorageClass": "A sort of storage, and who makes volumes of it.",
+    "CertificateSigningRequest": "A request for a certificate, which someone has to approve.",
+    "ClusterRole": "A set of permissions that can be granted cluster-wide, or in one namespace by a RoleBinding.",
+    "ClusterRoleBinding": "Grants a ClusterRole to users, groups and service accounts across the cluster.",
+    "ComponentStatus": "The health of a control plane component. Deprecated.",
+    "ConfigMap": "Configuration data for pods.",
+    "ControllerRevision": "A saved revision of a DaemonSet or StatefulSet, used for rollbacks.",
+    "CronJob": "Creates Jobs on a schedule.",
+    "CustomResourceDefinition": "Adds a custom resource type to the API.",
+    "DaemonSet": "Runs one pod on every eligible node.",
+    "Deployment": "Keeps a set of identical pods running and rolls out changes to them.",
+    "EndpointSlice": "A group of a Service's endpoints, up to 100 by default.",
+    "Endpoints": "The addresses behind a Service. Replaced by EndpointSlice.",
+    "Event": "A report of something that happened to an object.",
+    "HorizontalPodAutoscaler": "Adjusts a workload's number of replicas to its load.",
+    "Ingress": "Routes external requests to Services by host and path.",
+    "IngressClass": "Identifies the controller that serves a class of Ingresses.",
+    "Job": "Runs pods until a task is complete.",
+    "Lease": "A lock that expires unless it is renewed. Used for node heartbeats and leader election.",
+    "LimitRange": "Sets the default, minimum and maximum resources for containers, pods and claims in a namespace.",
+    "Namespace": "A scope for resource names, which divides a cluster between teams or apps.",
+    "NetworkPolicy": "Controls which traffic is allowed to and from the selected pods.",
+    "Node": "A machine in the cluster.",
+    "PersistentVolume": "Storage that outlives the pods that use it.",
+    "PersistentVolumeClaim": "A request for storage.",
+    "Pod": "One or more containers that run together on a node. The smallest unit that Kubernetes schedules.",
+    "PodDisruptionBudget": "Limits how many pods can be unavailable because of voluntary disruptions, such as a drain.",
+    "PriorityClass": "A named scheduling priority for pods.",
+    "ReplicaSet": "Keeps a set number of identical pods running.",
+    "ReplicationController": "Keeps a set number of identical pods running. The predecessor of ReplicaSet.",
+    "ResourceQuota": "Limits the total resources that a namespace can use.",
+    "Role": "A set of permissions in one namespace.",
+    "RoleBinding": "Grants a Role or ClusterRole to users, groups and service accounts in one namespace.",
+    "RuntimeClass": "A container runtime configuration that pods can select.",
+    "Secret": "Sensitive data, such as passwords, tokens and keys.",
+    "Service": "A stable name and IP address for a set of pods.",
+    "ServiceAccount": "An identity that pods use to authenticate to the API server.",
+    "StatefulSet": "Runs pods that each keep a stable name and their own storage.",
+    "StorageClass": "A type of storage and the provisioner that creates its volumes.",
 }
-"""What the kinds are that have no structure of their own here."""
+"""The description of each kind."""
 
 
 def described(owner: str, field: str) -> str:

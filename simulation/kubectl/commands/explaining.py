@@ -7,8 +7,6 @@ import textwrap
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from simulation.kube.objects.config import Unsimulated
-from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.commands.custom_fields import custom_explained
 from simulation.kubectl.commands.descriptions import OF_KINDS, described
 from simulation.kubectl.commands.shapes import Field, at, shapes
@@ -74,9 +72,7 @@ def _told(resource: Resource, path: tuple[str, ...], found: Field) -> list[str]:
         lines.append("")
         text = described(owner.below if owner else "", path[-1])
     else:
-        struct = KINDS[resource.kind].struct if resource.kind in KINDS else None
-        own = struct.__doc__ if struct not in (None, Unsimulated) else ""
-        text = OF_KINDS.get(resource.kind) or (own or "").strip().partition("\n")[0]
+        text = OF_KINDS.get(resource.kind, "")
     return [*lines, "DESCRIPTION:", *_wrapped(text or "<empty>"), MARGIN]
 
 

@@ -1,185 +1,185 @@
-"""What kubectl's help says of flags: what each does, in our own words, and what it is without being given.
+"""Descriptions of kubectl's flags, in ClusterLab's own words.
 
-A line is `name=value: sentence`; the value is left out where it follows from the kind of flag. What
-stands behind a verb is said of its flag alone: `expose type`.
+Each line is `name=default: description`. The default is omitted when the flag's type implies it. A verb
+before the name, as in `expose type`, limits the line to that verb.
 """
 
 from functools import cache
 
 WORDS = """
-address=[localhost]: On which addresses of this machine it listens.
-aggregation-rule=: Which cluster roles, by their labels, are added up in this one.
-all: Take all objects of the kind in the namespace.
-all-containers: Print what all containers of a pod have written.
-all-namespaces: Look into every namespace.
-allow-missing-template-keys: Print nothing for a field that an object lacks, instead of an error.
-annotation: An annotation of the new object, written key=value.
-annotations: Annotations of the new pod, written key=value.
-api-group: Only kinds of this group.
-api-version: Which version of the API is meant.
-append-hash: Add letters to the name that follow from what the object holds.
-as: Act as this user.
-as-group: Act as a member of these groups.
-attach: Connect to the container as soon as it runs.
-cascade='background': What becomes of the objects that it owns: background, foreground or orphan.
-categories=[]: Only kinds of these categories.
-cert: The file with the certificate.
-chunk-size=500: How many objects are asked for at a time.
-class: The class of controllers that serve it.
-client: Ask no server.
-cluster-ip: The address of the Service; None for a headless one.
-clusterip: The address of the Service; None for a headless one.
-clusterrole: The cluster role whose rights are given.
-cluster: Which cluster of the kubeconfig is meant.
-command: Take what follows -- for the command, not for its arguments.
-container: Which container is meant, if there are several.
-containers: Show each container by itself.
-set env containers='*': Which containers are changed; * stands for any letters.
-set resources containers='*': Which containers are changed; * stands for any letters.
-context: Which context of the kubeconfig is meant.
-copy-to: Make a copy of the pod under this name, and look at that.
-cpu: How much CPU pods are to use: 80% of their request, or 500m.
-current: Change the context that is in use.
-current-replicas=-1: Change the size only if it is this one now.
-default-backend: The service that answers what no rule matches, written name:port.
-delete-emptydir-data: Go on if a pod keeps data in an emptyDir, which is lost with it.
-description: What it is meant for.
-disable-eviction: Delete pods, whatever disruption budgets say.
-docker-email: The mail address at the registry.
-docker-password: The password at the registry.
+address=[localhost]: The local addresses to listen on.
+aggregation-rule=: A label selector for the cluster roles to combine into this one.
+all: Select all resources of this type in the namespace.
+all-containers: Print the logs of all containers in the pod.
+all-namespaces: Include all namespaces.
+allow-missing-template-keys: Ignore missing fields in a template instead of failing.
+annotation: An annotation for the new resource, as key=value.
+annotations: Annotations for the new pod, as key=value.
+api-group: Only list resource types in this API group.
+api-version: The API version to use.
+append-hash: Append a hash of the contents to the name.
+as: The user to impersonate.
+as-group: The groups to impersonate.
+attach: Attach to the container as soon as it starts.
+cascade='background': How to delete dependent resources: background, foreground or orphan.
+categories=[]: Only list resource types in these categories.
+cert: The path to the certificate file.
+chunk-size=500: The number of resources to fetch per request.
+class: The ingress class to use.
+client: Only show the client version, without contacting the server.
+cluster-ip: The Service's IP address. Use None for a headless Service.
+clusterip: The Service's IP address. Use None for a headless Service.
+clusterrole: The ClusterRole to grant.
+cluster: The kubeconfig cluster to use.
+command: Use the arguments after -- as the container's command instead of its args.
+container: The container to use, if the pod has more than one.
+containers: Show usage for each container.
+set env containers='*': The containers to change. Accepts * as a wildcard.
+set resources containers='*': The containers to change. Accepts * as a wildcard.
+context: The kubeconfig context to use.
+copy-to: Debug a copy of the pod with this name.
+cpu: The target CPU usage, as a percentage of the request (80%) or an amount (500m).
+current: Change the current context.
+current-replicas=-1: Only scale if this is the current number of replicas.
+default-backend: The Service for requests that match no rule, as name:port.
+delete-emptydir-data: Continue even if pods use emptyDir volumes. Their data will be lost.
+description: A description of when to use this priority class.
+disable-eviction: Delete pods instead of evicting them, which bypasses disruption budgets.
+docker-email: The email address for the registry.
+docker-password: The password for the registry.
 docker-server: The address of the registry.
-docker-username: The name at the registry.
-dry-run='none': Only say what would happen: client asks no server, server does all but keep it.
+docker-username: The username for the registry.
+dry-run='none': Preview the change. With client, it isn't sent. With server, it is checked but not saved.
 duration=0s: How long the token is valid.
-env: Variables of the container, written NAME=value.
-expose: Also make a Service for the pod.
-external-ip: Another address at which the Service is reached.
-external-name: The name that the Service stands for.
-field-manager: Under which name the changed fields are noted.
-field-selector: Only objects whose fields have these values, such as status.phase=Running.
-filename: Files or addresses of manifests.
-follow: Go on printing what comes.
-for: Only events about this object.
-wait for: What is waited for: create, delete, condition=NAME or jsonpath='{…}'=value.
-force: Do not wait until it has ended well.
-create-annotation: Note what was applied where nothing is noted yet.
-force-conflicts: Take fields over that somebody else manages.
-from: Take it from this object.
-from-env-file: Take each line NAME=value of a file.
-from-file: Take the content of a file; its name is the key.
-from-literal: A key and its value, written key=value.
-global-default: Use it for all pods that name none.
-grace-period=-1: Seconds that a pod has to end; -1 leaves it to the pod.
-group: Groups that are given the rights.
-insecure-skip-tls-verify: Do not check who the server is.
-kubeconfig: Another kubeconfig file.
-hard: How much there may be of what, such as pods=10,cpu=4.
-ignore-daemonsets: Pass over the pods of DaemonSets, which would come back at once.
-ignore-not-found: Do not complain about what does not exist.
-image: The image that the container runs.
-create deployment image=[]: The images that the containers run.
-image-pull-policy: When the image is pulled: Always, IfNotPresent or Never.
-key: The file with the private key.
-keys=[]: Only these keys.
-kustomize: A folder with a kustomization.yaml.
-label-columns=[]: Labels that get a column of their own.
-labels: Labels of the new object, written key=value.
-limits: The most that containers may use, such as cpu=200m,memory=512Mi.
-list: Print the variables and change nothing.
-auth can-i list: Print all that may be done in the namespace.
-local: Change the manifest that is given, and ask no server.
-max=-1: The largest number of pods.
-max-unavailable: How many pods, or what part of them, may be missing.
-memory: How much memory pods are to use: 80% of their request, or 500Mi.
-merge: Add the files up that KUBECONFIG names.
-min=-1: The smallest number of pods.
-min-available: How many pods, or what part of them, must stay.
-minify: Only print what the current context uses.
-name: The name of the new object.
-namespace: Which namespace is meant.
-namespaced: Only kinds that live in a namespace, or with =false only the others.
-no-headers: Leave the titles of the columns out.
-node-port=0: The port at which each node offers the Service.
-non-resource-url: Paths of the API server that are no objects, such as /healthz.
-now: Give it one second to end.
-output: The form of the answer, such as wide, yaml, json, name or jsonpath='{…}'.
-overrides: A piece of a manifest in JSON that goes over the new one.
-overwrite=false: Change a value that is there.
-patch: The change, in JSON or YAML.
-patch-file: A file with the change.
-pod-running-timeout=1m0s: How long to wait until a pod runs.
-pod-selector: Only move pods with these labels.
-port: The port that the container offers, or at which the Service is reached.
-preemption-policy='PreemptLowerPriority': Whether its pods may take the place of others.
-prefix: Say of each line which pod and container it is from.
-set env prefix: What stands before the names of the variables.
-previous: Print what the container wrote before it was started again.
-privileged: Let the container do what its node may do.
+env: Environment variables for the container, as NAME=value.
+expose: Also create a Service for the pod.
+external-ip: An additional IP address for the Service.
+external-name: The DNS name that the Service points to.
+field-manager: The name to record as the manager of the changed fields.
+field-selector: Filter by field values, such as status.phase=Running.
+filename: Manifest files, directories or URLs.
+follow: Keep streaming new log lines.
+for: Only show events for this resource.
+wait for: The condition to wait for: create, delete, condition=NAME or jsonpath='{…}'=value.
+force: Force the operation instead of waiting for a graceful shutdown.
+create-annotation: Create the last-applied-configuration annotation if it is missing.
+force-conflicts: Take ownership of fields that have another manager.
+from: The resource to copy from.
+from-env-file: Read NAME=value lines from a file.
+from-file: Read a value from a file, using the file name as the key.
+from-literal: A key and its value, as key=value.
+global-default: Use this class for pods that don't specify one.
+grace-period=-1: The seconds that a pod gets to shut down. -1 uses the pod's own setting.
+group: The groups to grant the role to.
+insecure-skip-tls-verify: Don't verify the server's certificate.
+kubeconfig: The path to the kubeconfig file.
+hard: The limits to enforce, such as pods=10,cpu=4.
+ignore-daemonsets: Skip DaemonSet pods, which would be recreated immediately.
+ignore-not-found: Don't report an error if the resource doesn't exist.
+image: The container image to run.
+create deployment image=[]: The container images to run.
+image-pull-policy: When to pull the image: Always, IfNotPresent or Never.
+key: The path to the private key file.
+keys=[]: Only import these keys.
+kustomize: A directory that contains a kustomization.yaml file.
+label-columns=[]: Labels to show as columns.
+labels: Labels for the new resource, as key=value.
+limits: Resource limits for the containers, such as cpu=200m,memory=512Mi.
+list: Print the current values without changing them.
+auth can-i list: List all allowed actions in the namespace.
+local: Change the given manifest without contacting the server.
+max=-1: The maximum number of pods.
+max-unavailable: The number or percentage of pods that can be unavailable.
+memory: The target memory usage, as a percentage of the request (80%) or an amount (500Mi).
+merge: Merge the files listed in KUBECONFIG.
+min=-1: The minimum number of pods.
+min-available: The number or percentage of pods that must stay available.
+minify: Only show what the current context uses.
+name: The name of the new resource.
+namespace: The namespace to use.
+namespaced: Only list namespaced resource types. Use =false for cluster-scoped ones.
+no-headers: Don't print column headers.
+node-port=0: The port that exposes the Service on each node.
+non-resource-url: API server paths that aren't resources, such as /healthz.
+now: Shut down with a grace period of one second.
+output: The output format, such as wide, yaml, json, name or jsonpath='{…}'.
+overrides: Inline JSON that overrides fields of the generated manifest.
+overwrite=false: Allow existing values to be overwritten.
+patch: The patch to apply, in JSON or YAML.
+patch-file: A file that contains the patch.
+pod-running-timeout=1m0s: How long to wait for a running pod.
+pod-selector: Only evict pods with these labels.
+port: The port that the container or Service exposes.
+preemption-policy='PreemptLowerPriority': Whether these pods can preempt pods with a lower priority.
+prefix: Prefix each line with its pod and container name.
+set env prefix: A prefix to add to the variable names.
+previous: Print the logs from before the container's last restart.
+privileged: Run the container in privileged mode.
 protocol: TCP, UDP or SCTP.
-prune: Delete what was applied before and is missing now.
-quiet: Print less, or only end with a status.
-raw: Ask the API server for this path.
-config view raw: Also print certificates and passwords.
-record: Note the line as the cause of the change.
-recursive: Also take what lies in folders within the folder.
-explain recursive: Print all fields below, without what they mean.
-replicas=1: How many pods there are to be.
-scale replicas=0: How many pods there are to be.
-request-timeout='0': How long to wait for an answer; 0 for ever.
-requests: What containers are sure to get, such as cpu=100m,memory=256Mi.
-resource: The kinds that the rule is about.
-resource-name: Only objects with these names.
-resource-version: Change it only if this is its version.
-restart: When a container is started again: Always, OnFailure or Never.
-run restart='Always': When a container is started again: Always, OnFailure or Never.
-revision=0: Which revision is meant.
-rm: Delete the pod when its program has ended.
-role: The role whose rights are given.
-rule: Where a host and a path lead, written host/path=service:port[,tls=secret].
-save-config: Keep the manifest in an annotation, for a later apply.
-schedule: When it runs, as cron writes it: minute, hour, day, month, weekday.
-scopes: Only count pods of these sorts.
-selector: Only objects with these labels, such as app=web,tier!=back.
+prune: Delete previously applied resources that are no longer in the manifests.
+quiet: Print less, or only set the exit code.
+raw: Send a request to this API server path.
+config view raw: Include certificates and passwords.
+record: Record this command as the change cause.
+recursive: Also read manifests from subdirectories.
+explain recursive: List all nested fields, without descriptions.
+replicas=1: The desired number of pods.
+scale replicas=0: The desired number of pods.
+request-timeout='0': How long to wait for a response. 0 means no timeout.
+requests: Resource requests for the containers, such as cpu=100m,memory=256Mi.
+resource: The resource types that the rule applies to.
+resource-name: Limit the rule to resources with these names.
+resource-version: Only make the change if this is the current resource version.
+restart: The restart policy: Always, OnFailure or Never.
+run restart='Always': The restart policy: Always, OnFailure or Never.
+revision=0: The revision to use.
+rm: Delete the pod after it exits.
+role: The Role to grant.
+rule: A routing rule, as host/path=service:port[,tls=secret].
+save-config: Save the manifest in an annotation so that you can use apply later.
+schedule: The schedule in cron format: minute, hour, day, month and day of the week.
+scopes: Only count pods that match these scopes.
+selector: Filter by labels, such as app=web,tier!=back.
 server: The address of the API server.
-server-print: Let the server lay the table out.
-server-side: Let the server merge the manifest.
-serviceaccount: Service accounts that are given the rights, written namespace:name.
-session-affinity: Whether a client stays with one pod: None or ClientIP.
-show-events: Also print what happened to it.
-show-kind: Write the kind before each name.
+server-print: Let the server format the table.
+server-side: Merge the manifest on the server instead of in kubectl.
+serviceaccount: The service accounts to grant the role to, as namespace:name.
+session-affinity: Whether to keep sending a client to the same pod: None or ClientIP.
+show-events: Include the resource's events.
+show-kind: Prefix each name with its resource type.
 show-labels: Add a column with all labels.
-show-managed-fields: Also print who manages which field.
-since=0s: Only what was written in this time, such as 5m.
-since-time: Only what was written after this moment.
-sort-by: The field that brings the rows into order, written as a JSONPath.
-stdin: Send what is typed to the program.
-subresource: Which part of the object is meant, such as status or scale.
+show-managed-fields: Include managedFields in the output.
+since=0s: Only print logs newer than this duration, such as 5m.
+since-time: Only print logs after this timestamp.
+sort-by: The field to sort by, as a JSONPath expression.
+stdin: Pass stdin to the container.
+subresource: The subresource to use, such as status or scale.
 sum: Add a row with the totals.
-tail=-1: How many of the last lines are printed; -1 for all.
-target: The container whose processes are seen.
-target-port: The port of the pods.
-tcp: Ports, written port:targetPort.
-template: The template that -o go-template or jsonpath fills.
-timeout=0s: How long to wait; 0 for ever.
-wait timeout=30s: How long to wait; 0 looks once.
-timestamps: Say when each line was written.
-to-revision=0: To which revision; 0 is the one before.
-tty: Behave as a terminal.
-type: The type of the new object.
-expose type: How the Service is reached: ClusterIP, NodePort, LoadBalancer or ExternalName.
-patch type='strategic': How the change is merged: strategic, merge or json.
-types=[]: Only events of these types: Normal, Warning.
-options user: Which user of the kubeconfig asks.
-token: The token that says who asks.
-user: Users that are given the rights.
-v=0: How much kubectl says of its own work.
-validate='strict': What to do about unknown fields: strict, warn or ignore.
-value=0: The priority of its pods: the higher, the sooner they are placed.
-verb: What may be done, such as get,list,watch.
-verbs=[]: Only kinds with which this can be done.
-wait: Wait until it is gone.
-watch: Go on printing what changes.
-watch-only: Only print what changes.
+tail=-1: The number of recent lines to print. -1 prints all of them.
+target: The container whose processes you want to see.
+target-port: The port on the pods that receives the traffic.
+tcp: Port pairs, as port:targetPort.
+template: The template for -o go-template or -o jsonpath.
+timeout=0s: How long to wait. 0 means no timeout.
+wait timeout=30s: How long to wait. 0 checks once.
+timestamps: Add a timestamp to each line.
+to-revision=0: The revision to roll back to. 0 means the previous one.
+tty: Allocate a TTY.
+type: The type of the new resource.
+expose type: The Service type: ClusterIP, NodePort, LoadBalancer or ExternalName.
+patch type='strategic': The patch type: strategic, merge or json.
+types=[]: Only show events of these types: Normal or Warning.
+options user: The kubeconfig user to use.
+token: A bearer token for authentication.
+user: The users to grant the role to.
+v=0: The log verbosity level.
+validate='strict': How to handle unknown fields: strict, warn or ignore.
+value=0: The priority. Pods with higher values are scheduled first.
+verb: The allowed verbs, such as get,list,watch.
+verbs=[]: Only list resource types that support these verbs.
+wait: Wait until the resource is gone.
+watch: Keep watching for changes.
+watch-only: Watch for changes without listing the resources first.
 """
 
 

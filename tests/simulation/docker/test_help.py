@@ -25,7 +25,7 @@ def test_each_command_has_its_help(person: Person, command: str):
 def test_a_group_lists_what_can_be_done_and_what_not(person: Person):
     said = person.types("docker container")
 
-    assert "  ls        List the containers that run\n" in said
+    assert "  ls        List running containers\n" in said
     assert "Not simulated:\n  commit, cp, export, update\n" in said
 
 
