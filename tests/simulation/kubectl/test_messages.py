@@ -136,3 +136,23 @@ def test_every_key_in_the_source_is_in_the_catalog_and_gets_its_parameters() -> 
                 checked += 1
 
     assert checked > 100
+
+
+@pytest.mark.parametrize(
+    ("program", "expected"),
+    [
+        ("fromdate", ["jq-unsupported"]),
+        ("walk(.)", ["jq-unsupported"]),
+        ("@base32", ["jq-unsupported"]),
+        ("label $out | 1", ["jq-unsupported"]),
+        (". as [$a, $b] | $a", ["jq-destructuring"]),
+        ("reduce .[] as {a: $a} (0; 1)", ["jq-destructuring"]),
+        ("fromdat", []),
+        ("walk", []),
+    ],
+)
+def test_jq_tells_an_unsupported_feature_from_a_typo(program: str, expected: list[str]) -> None:
+    answer = ask(f"jq -n '{program}'")
+
+    assert (answer["status"], keys(answer)) == (3, expected)
+    assert ("compile error" in answer["stderr"]) == (not expected)

@@ -27,6 +27,7 @@ LEVELS = (
     (("*", "/", "%"), False),
 )
 """Operators from the loosest to the tightest, and whether their right side binds first."""
+UNSUPPORTED_KEYWORDS = ("import", "include", "label")
 BLANK = re.compile(r"\s*")
 ESCAPED = re.compile(r'\\(?:u([0-9a-fA-F]{4})|(["\\/bfnrt]))')
 LETTERS = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
@@ -86,6 +87,12 @@ class _Reader:
         self.at = end
         return text
 
+    def variable(self) -> str:
+        """Read the variable after `as`."""
+        if self.peek()[1] in ("[", "{"):
+            raise CommandError(message("jq-destructuring"), 3)
+        return self.name()
+
     def pipe(self) -> Node:
         """Read what stands between pipes."""
         self.depth += 1
@@ -95,7 +102,7 @@ class _Reader:
             return self.definition()
         value = self.comma()
         if self.take("as"):
-            name = self.name()
+            name = self.variable()
             self.need("|")
             value = ("as", value, name, self.pipe())
         elif self.take("|"):
@@ -217,10 +224,12 @@ class _Reader:
         if text == "try":
             body = self.after(self.single())
             return ("try", body, self.after(self.single()) if self.take("catch") else ("empty",))
+        if text in UNSUPPORTED_KEYWORDS:
+            raise CommandError(message("jq-unsupported", what=text), 3)
         if text in ("reduce", "foreach"):
             source = self.after(self.single())
             self.need("as")
-            name = self.name()
+            name = self.variable()
             self.need("(")
             parts = [self.pipe()]
             while self.take(";"):

@@ -15,6 +15,7 @@ from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import JQ_CALLS_MAX, SHELL_VALUE_CHARACTERS_MAX
+from simulation.kubectl.shell.jq.builtin_names import JQ_BUILTINS
 from simulation.kubectl.shell.jq.reading import Node
 
 Path = tuple[Any, ...] | None
@@ -198,6 +199,8 @@ def filled(
 
 def _format(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     shown = machine.functions.get(node[1])
+    if shown is None and node[1] in JQ_BUILTINS:
+        raise CommandError(message("jq-unsupported", what=node[1]), 3)
     if shown is None:
         raise CommandError(
             f"jq: error: {node[1][1:]} is not a valid format\njq: 1 compile error", 3
@@ -280,6 +283,8 @@ def _call(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
             machine.calls -= 1
         return
     run = machine.functions.get(typed)
+    if run is None and typed in JQ_BUILTINS:
+        raise CommandError(message("jq-unsupported", what=typed), 3)
     if run is None:
         raise CommandError(
             f"jq: error: {typed} is not defined at <top-level>, line 1:\njq: 1 compile error", 3
