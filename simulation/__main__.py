@@ -1,7 +1,6 @@
 """`python -m simulation play SCRIPT [--story] [--seed N]`: a lab without page, Django or network."""
 
 import argparse
-import codecs
 import sys
 from pathlib import Path
 
@@ -15,10 +14,15 @@ ENDINGS = (".yaml", ".yml", ".json")
 
 
 def _text(path: Path) -> str:
-    """Return what a file says, by the byte-order mark that Windows writes if it has one."""
+    """Return a file's text; raise NoText if its encoding is unsupported."""
     data = path.read_bytes()
-    marked = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return data.decode("utf-16" if marked else "utf-8-sig", errors="replace")
+    try:
+        return text_of(data)
+    except NoText as problem:
+        if b"\0" in data:
+            # A binary file, such as an image for --from-file, has no encoding to fix.
+            return data.decode(errors="replace")
+        raise NoText(problem.line, path.name) from None
 
 
 def files_beside(script: Path, name: str) -> dict[str, str] | None:
@@ -84,10 +88,12 @@ def main(program: str = "python -m simulation") -> int:
     """Read the command line of a program that is called so."""
     parser = argparse.ArgumentParser(prog=program)
     verbs = parser.add_subparsers(dest="verb", required=True)
-    playing = verbs.add_parser("play", help="play a script and print what happens")
-    playing.add_argument("script")
-    playing.add_argument("--story", action="store_true", help="tell what happens, with its causes")
-    playing.add_argument("--seed", type=int, help="the seed of the lab")
+    playing = verbs.add_parser("play", help="run a script in a simulated lab and print its output")
+    playing.add_argument("script", help="the path to the script")
+    playing.add_argument(
+        "--story", action="store_true", help="also print the cluster's events as they happen"
+    )
+    playing.add_argument("--seed", type=int, help="the random seed (overrides the script's)")
     return play(parser.parse_args())
 
 

@@ -1,4 +1,4 @@
-"""Text files as people save them: UTF-8 or UTF-16 with its mark, or what a Korean Windows calls ANSI."""
+"""Text file decoding: UTF-8, UTF-16 with a byte order mark, and CP949 ("ANSI" on Korean Windows)."""
 
 import codecs
 import re
@@ -11,15 +11,15 @@ MARKS = {
     codecs.BOM_UTF16_BE: "utf-16",
 }
 KOREAN = re.compile(r"[\x00-\x7f\u3000-\u303f\u3130-\u318f\uac00-\ud7a3\uff00-\uffef·…—‘’“”→←↑↓×]*")
-"""What Korean texts are written with. Western letters that are read as CP949 give other signs, or none."""
+"""The characters of Korean text. Most Western text fails this test when it is decoded as CP949."""
 
 
 class NoText(ValueError):
-    """A file is no text that can be read; line says where it begins to be none."""
+    """A file's encoding is unsupported. `line` is where decoding failed."""
 
-    def __init__(self, line: int) -> None:
-        super().__init__("the file is not UTF-8: save it as UTF-8")
-        self.line = line
+    def __init__(self, line: int, file: str = "") -> None:
+        super().__init__("the file's encoding is not UTF-8. Save it as UTF-8 and try again.")
+        self.line, self.file = line, file
 
 
 def print_in_any_terminal() -> None:
@@ -40,6 +40,14 @@ def text_of(content: bytes) -> str:
         korean = content.decode("cp949")
     except UnicodeDecodeError:
         raise NoText(line) from None
-    if not KOREAN.fullmatch(korean):
+    if not _is_korean(korean):
         raise NoText(line)
     return korean
+
+
+def _is_korean(text: str) -> bool:
+    # Windows-1252 pairs such as the ’s in it’s are valid CP949, but only as rare syllables outside
+    # of KS X 1001. Real Korean consists mostly of the common ones, whose bytes are both above 0xA0.
+    pairs = [each.encode("cp949") for each in text if not each.isascii()]
+    rare = sum(min(pair) <= 0xA0 for pair in pairs)
+    return KOREAN.fullmatch(text) is not None and rare * 2 <= len(pairs)

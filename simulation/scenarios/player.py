@@ -18,14 +18,15 @@ from simulation.kubectl.shell.home import named
 from simulation.kubectl.shell.lines import SHELL, following
 from simulation.lab import commands
 from simulation.lab.commands.base import CommandRecord
-from simulation.lab.commands.words import orders, understood
+from simulation.lab.commands.words import VERBS, orders, understood
 from simulation.lab.conditions import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab, RefusedCommand
 from simulation.lab.notable import level_of
 from simulation.scenarios.catalogue import content_of, with_control_plane
+from simulation.scenarios.encodings import NoText
 from simulation.scenarios.examples import with_examples
-from simulation.scenarios.script import MORE, PROMPT, TERMINAL, Mistake, Script, Statement, span
+from simulation.scenarios.script import MORE, PROMPT, Mistake, Script, Statement, span
 from simulation.scenarios.telling import clock, sentence
 
 BORN_AT = 1_763_942_400
@@ -84,7 +85,11 @@ class Player:
             while remarks and remarks[0][0] <= place:
                 self.say(remarks.pop(0)[1])
             self._echo(statement)
-            self._one(statement)
+            try:
+                self._one(statement)
+            except NoText as problem:
+                where = f"{problem.file}:{problem.line}"
+                raise Mistake(statement.line, f"{where}: {problem}") from None
             self._tell()
         for _, remark in remarks:
             self.say(remark)
@@ -97,8 +102,8 @@ class Player:
                 self.say(f"{MORE}{line}")
 
     def _one(self, statement: Statement) -> None:
-        if statement.verb in TERMINAL:
-            self._terminal(statement)
+        if statement.verb in VERBS:
+            self._act(statement)
         elif statement.verb == "wait":
             self._advance(self.lab.now + span(statement.words[1]))
         elif statement.verb == "settle":
@@ -106,7 +111,7 @@ class Player:
         elif statement.verb == "request":
             self._request(statement)
         else:
-            self._act(statement)
+            self._terminal(statement)
 
     def _act(self, statement: Statement) -> None:
         try:
@@ -136,7 +141,12 @@ class Player:
         if pipes.is_session(words):
             self._session(statement, words)
             return
-        output = terminal.read(self.lab.world, words)
+        sessions = self.lab.world.sessions
+        sessions.given = self._beside(words)
+        try:
+            output = terminal.read(self.lab.world, words)
+        finally:
+            sessions.given = {}
         if output.waits:
             self._session(statement, words)
             return
@@ -188,6 +198,15 @@ class Player:
         self.status = session.exit_code or 0
         del sessions.state.sessions[session.id]
 
+    def _beside(self, words: list[str]) -> dict[str, str]:
+        """Return the files next to the script that a shell command names and the lab doesn't have."""
+        world = self.lab.world
+        files: dict[str, str] = {}
+        for name in BESIDE.findall("" if world.servers() else terminal.line_of(world, words)):
+            if named(name) not in world.outside.files:
+                files |= self.file(name) or {}
+        return files
+
     def _files(self, statement: Statement, words: list[str]) -> dict[str, str]:
         """Return the files that a kubectl line names; raise Mistake if one is missing."""
         files = {"-": statement.stdin} if statement.stdin else {}
@@ -198,18 +217,21 @@ class Player:
             for name in BESIDE.findall(words[2]):
                 files |= self.file(name) or {}
             return files
+        files |= self._beside(words)
         for place, part in enumerate(pipes.pipeline(words)):
             for name in self._named(part):
                 # What comes through a pipe is no file.
                 if name in files or (name == "-" and place):
                     continue
                 if name == "-":
-                    raise Mistake(statement.line, "-f - needs <<EOF and what stands between")
+                    raise Mistake(
+                        statement.line, "-f - needs input from a pipe or a here-document (<<EOF)"
+                    )
                 if named(name) in self.lab.world.outside.files:
                     continue
                 found = None if name.startswith(("http://", "https://")) else self.file(name)
                 if found is None:
-                    raise Mistake(statement.line, f"there is no file {name}")
+                    raise Mistake(statement.line, f"file not found: {name}")
                 files.update(found)
         return files
 
@@ -235,7 +257,7 @@ class Player:
                 quiet_since, version = self.lab.now, self.lab.world.store.version
             elif self.lab.now >= quiet_since + CALM:
                 return
-        self.say(f"still unsettled after {longest // SECOND} s")
+        self.say(f"The cluster is still changing after {longest // SECOND} s.")
 
     def _request(self, statement: Statement) -> None:
         world, words = self.lab.world, list(statement.words)

@@ -11,15 +11,17 @@ from collections.abc import Iterator
 
 from simulation.docker import client as docker
 from simulation.docker import files
+from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.controllers import RECONCILERS
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl import pipes
+from simulation.kubectl import pipes, terminal
 from simulation.kubectl.grammar.durations import duration
 from simulation.kubectl.grammar.errors import CommandError, NotHere
 from simulation.kubectl.grammar.parse import parse
-from simulation.kubectl.shell import request
+from simulation.kubectl.shell import home, request
+from simulation.kubectl.shell.builtins import BUILTINS
 from simulation.lab.commands.words import VERBS, understood
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios.catalogue import DEFAULT, content_of, names
@@ -46,6 +48,8 @@ TELLABLE = (
 )
 """What happenings of the story are about: objects, and what lies below them."""
 PROMPT, MORE = "$ ", "> "
+DEFINITION = re.compile(r"\b(?:alias|function) +([\w.-]+)|(?<![\w.-])([\w.-]+) *\(\)")
+"""Finds the name of an alias or function, which later lines may use as a command."""
 
 
 class Mistake(Exception):
@@ -87,20 +91,19 @@ def read(text: str) -> Script:
     """Return the script that a text means; raise Mistake."""
     lines = text.splitlines()
     if len(lines) > LINES_MAX:
-        raise Mistake(LINES_MAX, f"a script has at most {LINES_MAX} lines")
+        raise Mistake(LINES_MAX, f"the script is too long: the limit is {LINES_MAX} lines")
     golden = any(line.startswith(PROMPT) for line in lines)
     statements: list[Statement] = []
     remarks: list[tuple[int, str]] = []
     settings: dict[str, tuple[int, str]] = {}
+    defined: set[str] = set()
     numbered = iter(enumerate(lines, 1))
     for number, line in numbered:
         if line.startswith("#") and not (golden and PROGRESS.match(line)):
             remarks.append((len(statements), line))
             name, value = _header(number, line, bool(statements))
             if name in settings:
-                raise Mistake(
-                    number, f"# {name}: stands there already, in line {settings[name][0]}"
-                )
+                raise Mistake(number, f'"# {name}:" is already set on line {settings[name][0]}')
             if name:
                 settings[name] = (number, value)
         elif golden and not line.startswith(PROMPT):
@@ -110,7 +113,8 @@ def read(text: str) -> Script:
             while command.endswith("\\") and not golden:
                 _, more = next(numbered, (number, ""))
                 command = f"{command[:-1].rstrip()} {more.strip()}"
-            statements.append(_statement(number, command, numbered, golden))
+            statements.append(_statement(number, command, numbered, golden, defined))
+            defined.update(map("".join, DEFINITION.findall(command)))
     return _script(statements, remarks, settings)
 
 
@@ -122,9 +126,9 @@ def _header(number: int, line: str, is_late: bool) -> tuple[str, str]:
     if not colon or name not in HEADERS:
         return "", ""
     if written != name:
-        raise Mistake(number, f"write # {name}: instead of # {written}:")
+        raise Mistake(number, f'write "# {name}:" instead of "# {written}:"')
     if is_late:
-        raise Mistake(number, f"# {name}: belongs before the first command")
+        raise Mistake(number, f'"# {name}:" must come before the first command')
     return name, value.strip()
 
 
@@ -135,29 +139,27 @@ def _script(
 ) -> Script:
     line, scenario = settings.get("scenario", (0, DEFAULT))
     if scenario not in names():
-        raise Mistake(line, f"there is no scenario called {scenario}")
+        raise Mistake(line, f'unknown scenario "{scenario}". Choose from: {", ".join(names())}')
     line, size = settings.get("control-plane", (0, ""))
     if line and not (WHOLE.fullmatch(size) and 1 <= int(size) <= MEMBERS_MAX):
-        raise Mistake(line, f"a control plane has 1 to {MEMBERS_MAX} nodes, not {size}")
+        raise Mistake(line, f'the control plane must have 1 to {MEMBERS_MAX} nodes, not "{size}"')
     if line and "controlPlane" not in content_of(scenario):
-        raise Mistake(line, f"the scenario {scenario} has no control plane")
+        raise Mistake(line, f'the "{scenario}" scenario has no control plane')
     line, seed = settings.get("seed", (0, str(SEED)))
     if not WHOLE.fullmatch(seed):
-        raise Mistake(line, f"the seed must be a whole number, not {seed}")
+        raise Mistake(line, f'the seed must be a whole number, not "{seed}"')
     line, story = settings.get("story", (0, ""))
     shown = tuple(each.strip().lower() for each in story.split(",") if each.strip())
     unknown = [each for each in shown if each not in TELLABLE]
     if line and (unknown or not shown):
         wanted = ", ".join(sorted(TELLABLE))
-        raise Mistake(
-            line,
-            f"no part of the story is called {', '.join(unknown) or 'nothing'}; there are: {wanted}",
-        )
+        problem = f'unknown story topic "{unknown[0]}"' if unknown else '"# story:" needs a topic'
+        raise Mistake(line, f"{problem}. Choose from: {wanted}")
     return Script(tuple(statements), tuple(remarks), scenario, int(seed), shown, int(size or "0"))
 
 
 def _statement(
-    number: int, command: str, numbered: Iterator[tuple[int, str]], golden: bool
+    number: int, command: str, numbered: Iterator[tuple[int, str]], golden: bool, defined: set[str]
 ) -> Statement:
     text, stdin = command, ""
     heredoc = re.search(r"\s*<<-?\s*['\"]?(\w+)['\"]?\s*(?=$|\|)", command)
@@ -170,8 +172,11 @@ def _statement(
                 break
             body.append(plain.removesuffix("\n"))
         else:
-            raise Mistake(number, f"{heredoc[1]} is missing at the end of what stands after <<")
+            raise Mistake(number, f"the here-document is missing its closing {heredoc[1]} line")
         stdin = "\n".join(body) + "\n"
+        if command.split()[0] not in (*pipes.NAMES, "cat", docker.NAME):
+            # Only those commands get the text as the file "-". For the others, the shell reads it.
+            text = f"{command}\n{stdin}{heredoc[1]}"
     try:
         words = tuple(pipes.split(text))
     except CommandError as problem:
@@ -181,11 +186,14 @@ def _statement(
     statement = Statement(number, command, verb, words, stdin, behind)
     if verb in TERMINAL:
         _check_kubectl(statement)
-    elif verb not in VERBS and verb not in OWN:
-        known = ", ".join(sorted([*VERBS, *OWN, "kubectl", "curl", "etcdctl"]))
-        raise Mistake(number, f'"{verb}" is not known here; a line begins with one of: {known}')
-    else:
+    elif verb in VERBS or verb in OWN:
         _check_words(statement)
+    elif verb not in defined:
+        known = ", ".join(sorted([*VERBS, *OWN]))
+        raise Mistake(
+            number,
+            f'unknown command "{verb}". Use a terminal command such as kubectl, or one of: {known}',
+        )
     return statement
 
 
@@ -202,11 +210,25 @@ def _check_kubectl(statement: Statement) -> None:
             raise Mistake(statement.line, problem.text) from None
 
 
-TERMINAL = (
-    "kubectl", "k", "curl", "etcdctl", "help", "watch", "bash", "date", "ssh", docker.NAME, *files.NAMES, "cp", "mv",
-)  # fmt: skip
-OWN = {"request": (1, 3), "settle": (0, 1), "wait": (1, 1)}
-"""What only scripts know, with the least and the most words behind it."""
+OWN = {
+    "request": (1, 3, request.USAGE),
+    "settle": (0, 1, "settle [DURATION]"),
+    "wait": (1, 1, "wait DURATION"),
+}
+"""Commands that the player runs itself, with their minimum and maximum argument counts and usage."""
+TERMINAL = tuple(
+    name
+    for name in (
+        *pipes.NAMES,
+        *terminal.PROGRAMS,
+        *home.PROGRAMS,
+        *BUILTINS,
+        docker.NAME,
+        *files.NAMES,
+    )
+    if name not in OWN
+)
+"""Commands that the terminal runs."""
 
 
 def _check_words(statement: Statement) -> None:
@@ -215,10 +237,9 @@ def _check_words(statement: Statement) -> None:
         if statement.verb not in OWN:
             understood(words)
             return
-        least, most = OWN[statement.verb]
+        least, most, usage = OWN[statement.verb]
         if not least <= len(words) - 1 <= most:
-            wanted = str(least) if least == most else f"{least} to {most}"
-            raise CommandError(f"{statement.verb} takes {wanted} words, not {len(words) - 1}")
+            raise CommandError(message("wrong-arguments", command=statement.verb, usage=usage))
         if statement.verb == "request":
             request.understood(words)
         elif len(words) > 1:
@@ -234,5 +255,5 @@ def span(text: str) -> Duration:
     except CommandError:
         length = -1
     if length < 0:
-        raise CommandError(f"{text} is no duration; write 50s, 2m or 1m30s")
+        raise CommandError(f'"{text}" is not a valid duration. Examples: 50s, 2m, 1m30s')
     return length

@@ -212,7 +212,9 @@ def test_what_korean_windows_calls_ansi_is_read_and_a_western_letter_is_named(
     assert content.of_school()["our-shop"].words["ko"].title in korean
 
     (folder / "en.md").write_bytes("# A café\n\n## Ça\n".encode("latin-1"))
-    assert told() == ["our-shop/en.md:1: the file is not UTF-8: save it as UTF-8"]
+    assert told() == [
+        "our-shop/en.md:1: the file's encoding is not UTF-8. Save it as UTF-8 and try again."
+    ]
 
 
 def test_a_link_out_of_the_folder_is_given_to_no_learner(school: Write, tmp_path: Path) -> None:

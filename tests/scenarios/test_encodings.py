@@ -6,7 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from simulation.__main__ import files_beside
 from simulation.scenarios.encodings import NoText, text_of
+from simulation.scenarios.player import Player
+from simulation.scenarios.script import Mistake, read
+from tests.simulation.kubectl.terminals import a_lab
 
 SAID = "note 노드 하나가 죽으면 → 파드는 어디로 갈까요?\n"
 
@@ -23,6 +27,35 @@ def test_what_cannot_be_read_for_sure_is_named_with_its_line(content: bytes) -> 
     with pytest.raises(NoText) as told:
         text_of(content)
     assert told.value.line == 2
+
+
+def apply_manifest(folder: Path, text: str, encoding: str) -> str:
+    """Apply a ConfigMap that is saved in an encoding, and return its text as the cluster has it."""
+    manifest = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\ndata:\n  text: {text}\n"
+    (folder / "a.yaml").write_bytes(manifest.encode(encoding))
+    script = read("kubectl apply -f a.yaml\nkubectl get cm a -o jsonpath='{.data.text}'")
+    output: list[str] = []
+    Player(
+        script, lambda name: files_beside(folder / "s.txt", name), output.append, lab=a_lab()
+    ).play()
+    return output[-1]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp949"])
+def test_a_korean_manifest_keeps_its_text(tmp_path: Path, encoding: str) -> None:
+    assert apply_manifest(tmp_path, "안녕하세요 똠양꿍", encoding) == "안녕하세요 똠양꿍"
+
+
+@pytest.mark.parametrize("text", ["café", "it’s", "Äpfel"])
+def test_a_windows_1252_manifest_is_rejected_for_its_encoding(tmp_path: Path, text: str) -> None:
+    with pytest.raises(Mistake, match=r"line 1: a\.yaml:5: the file's encoding is not UTF-8"):
+        apply_manifest(tmp_path, text, "cp1252")
+
+
+def test_a_binary_file_next_to_a_script_is_not_an_encoding_error(tmp_path: Path) -> None:
+    (tmp_path / "logo.png").write_bytes(b"\x89PNG\x00\xff")
+
+    assert "logo.png" in (files_beside(tmp_path / "s.txt", "logo.png") or {})
 
 
 def test_a_script_can_be_played_where_the_terminal_knows_no_korean(tmp_path: Path) -> None:

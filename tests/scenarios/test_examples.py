@@ -193,5 +193,5 @@ def test_the_journal_holds_the_text_behind_an_address():
 
 
 def test_an_address_that_is_not_bundled_is_a_mistake_of_a_script():
-    with pytest.raises(Mistake, match=r"there is no file https://example\.com/unknown\.yaml"):
+    with pytest.raises(Mistake, match=r"file not found: https://example\.com/unknown\.yaml"):
         played("kubectl apply -f https://example.com/unknown.yaml")

@@ -35,38 +35,42 @@ def a_script(folder: Path, text: str) -> Path:
 @pytest.mark.parametrize(
     ("text", "line", "wrong"),
     [
-        ("frobnicate worker-3", 1, '"frobnicate" is not known here'),
-        ("wait 5s\nwait soon", 2, "soon is no duration"),
+        ("frobnicate worker-3", 1, 'unknown command "frobnicate"'),
+        ("wait 5s\nwait soon", 2, '"soon" is not a valid duration'),
         ("wait 5s\n\nkubectl gte pods", 3, 'unknown command "gte" for "kubectl"'),
         ("kubectl get pods --foo", 1, "unknown flag: --foo"),
         ("power-off", 1, "power-off: wrong number of arguments"),
-        ("power-off worker-9", 1, "There is no machine called worker-9"),
-        ("power-off worker-3\npower-off worker-3", 2, "worker-3 is already off"),
+        ("power-off worker-9", 1, "There is no machine named worker-9"),
+        ("power-off worker-3\npower-off worker-3", 2, "worker-3 is already powered off"),
         ("load fast http://shop.local/", 1, "is not a request rate"),
         ("request ftp://shop.local/", 1, 'Protocol "ftp" not supported'),
-        ("kubectl apply -f nothing.yaml", 1, "there is no file nothing.yaml"),
-        ("kubectl apply -f - <<EOF\nkind: Pod", 1, "EOF is missing"),
+        ("kubectl apply -f nothing.yaml", 1, "file not found: nothing.yaml"),
+        ("kubectl apply -f - <<EOF\nkind: Pod", 1, "missing its closing EOF"),
         ("kubectl get pods 'x", 1, "unexpected EOF"),
-        ("kill-container nobody", 1, "Pod default/nobody does not exist"),
+        ("kill-container nobody", 1, "Pod default/nobody doesn’t exist"),
         (
             "kubectl delete pod report\nwait 5s\nkill-container report",
             3,
-            "Pod default/report does not exist; it was deleted at 00:00:02",
+            "Pod default/report no longer exists; it was deleted at 00:00:02",
         ),
         (
             "remove-worker worker-2\nwait 5s\ncut worker-2",
             3,
-            "There is no machine called worker-2 any more; it was removed at 00:00:00",
+            "worker-2 no longer exists; it was removed at 00:00:00",
         ),
-        ("# scenario: moon\nwait 5s", 1, "there is no scenario called moon"),
+        ("# scenario: moon\nwait 5s", 1, 'unknown scenario "moon"'),
         ("# seed: x\nwait 5s", 1, "the seed must be a whole number"),
-        ("# control-plane: 9\nwait 5s", 1, "a control plane has 1 to 7 nodes"),
-        ("# a remark: 1\n# control-plane: 0\nwait 5s", 2, "a control plane has 1 to 7 nodes"),
-        ("# control-plane: three\nwait 5s", 1, "a control plane has 1 to 7 nodes"),
-        ("# Control_Plane: 3\nwait 5s", 1, "write # control-plane:"),
-        ("wait 5s\n# seed: 4", 2, "# seed: belongs before the first command"),
-        ("# seed: 4\n# seed: 5", 2, "stands there already, in line 1"),
-        ("# story: nodes\nwait 5s", 1, "no part of the story is called nodes"),
+        ("# control-plane: 9\nwait 5s", 1, "the control plane must have 1 to 7 nodes"),
+        (
+            "# a remark: 1\n# control-plane: 0\nwait 5s",
+            2,
+            "the control plane must have 1 to 7 nodes",
+        ),
+        ("# control-plane: three\nwait 5s", 1, "the control plane must have 1 to 7 nodes"),
+        ("# Control_Plane: 3\nwait 5s", 1, 'write "# control-plane:"'),
+        ("wait 5s\n# seed: 4", 2, '"# seed:" must come before the first command'),
+        ("# seed: 4\n# seed: 5", 2, "is already set on line 1"),
+        ("# story: nodes\nwait 5s", 1, 'unknown story topic "nodes"'),
         ("wait 5s\nkubectl scale deploy web", 2, 'required flag(s) "replicas" not set'),
         ("kubectl logs", 1, "expected 'logs [-f] [-p]"),
     ],
@@ -120,6 +124,29 @@ def test_files_are_named_relative_to_the_script(tmp_path):
     assert "configmap/again created" in ended.stdout
 
 
+def test_a_line_can_start_with_any_command_that_the_terminal_has():
+    lines = {
+        "jq -n 1+1": "2",
+        "awk 'BEGIN {print 3}'": "3",
+        "basename /a/b": "b",
+        'jq .b <<EOF\n{"b": 7}\nEOF': "7",
+        "alias spaces='kubectl get ns -o name'\nspaces default": "namespace/default",
+        "greet() { echo hi; }\ngreet": "hi",
+    }
+
+    said = played("\n".join(lines))
+
+    assert [line for line in said if not line.startswith(("$ ", "> "))] == list(lines.values())
+
+
+def test_a_filter_reads_a_file_next_to_the_script_until_the_script_changes_it(tmp_path):
+    (tmp_path / "data.json").write_text('{"a": 5}')
+
+    ended = run(a_script(tmp_path, "jq .a data.json\nsed -i s/5/6/ data.json\njq .a data.json"))
+
+    assert [line for line in ended.stdout.splitlines() if line[0] != "$"] == ["5", "6"]
+
+
 def test_an_answer_in_json_or_yaml_starts_at_the_beginning_of_a_line():
     said = played("kubectl get node worker-3 -o json\nkubectl get node worker-3 -o yaml")
 
@@ -145,9 +172,9 @@ def test_the_story_is_told_when_asked_for(tmp_path):
 
     plain, told = run(script), run(script, "--story")
 
-    assert "switched off" not in plain.stdout
-    assert "  00:00:00  worker-3 was switched off" in told.stdout
-    assert "it is marked NotReady" in told.stdout
+    assert "powered off" not in plain.stdout
+    assert "  00:00:00  worker-3 was powered off" in told.stdout
+    assert "worker-3 was marked NotReady" in told.stdout
 
 
 def test_a_seed_gives_other_names_and_the_same_seed_the_same(tmp_path):
@@ -207,9 +234,7 @@ def test_load_that_no_rule_leads_anywhere_is_told(tmp_path):
     ended = run(script)
 
     told = [line.strip() for line in ended.stdout.splitlines() if "No Ingress" in line]
-    assert told == [
-        "00:00:00  No Ingress has a rule for nope.local/: requests there are answered with 404"
-    ]
+    assert told == ["00:00:00  No Ingress rule matches nope.local/, so those requests get a 404"]
 
 
 def test_a_script_asks_how_its_last_line_ended():
