@@ -1,5 +1,5 @@
-# The same steps as `make run`: a virtual environment, the requirements, the catalogues, the packages
-# of the browser.
+# Follows the same steps as `make run`: create a virtual environment, install the requirements,
+# compile the translations and bundle the browser packages.
 FROM python:3.13-slim-bookworm
 RUN useradd --create-home clusterlab
 WORKDIR /srv/clusterlab
@@ -7,9 +7,9 @@ COPY requirements.txt .
 RUN python -m venv .venv && .venv/bin/pip install --no-cache-dir -r requirements.txt
 COPY . .
 RUN .venv/bin/python -m tools.words && .venv/bin/python -m tools.vendor
-# With a state of its own, thrown away: settings write a secret into it, which must not be in a layer.
+# Use a temporary state folder: loading the settings writes a secret key, which must stay out of the image.
 RUN state=$(mktemp -d) && CLUSTERLAB_STATE=$state .venv/bin/python manage.py collectstatic --noinput && mkdir .run && mv $state/staticfiles .run/ && rm -r $state
-# The large clusters take seconds to create: hosts get them ready-made.
+# Large clusters take seconds to create, so build them into the image.
 RUN state=$(mktemp -d) && CLUSTERLAB_STATE=$state .venv/bin/python manage.py prepare && mv $state/new-labs .run/ && rm -r $state
 RUN chown -R clusterlab .
 USER clusterlab

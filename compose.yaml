@@ -1,13 +1,13 @@
-# For a school: web, host workers, helpers, Redis and Postgres.
+# A full deployment: web server, lab hosts, background workers, Valkey and Postgres. See docs/running.md.
 x-app: &app
   build: .
   environment: &env
     DATABASE_URL: postgres://clusterlab@postgres/clusterlab
-    # Not in the URL: there it could hold no slash.
+    # Kept out of the URL so that the password can contain characters such as a slash.
     PGPASSWORD: ${DB_PASSWORD:?set DB_PASSWORD}
     REDIS_URL: redis://redis:6379/0
     SECRET_KEY: ${SECRET_KEY:?set SECRET_KEY}
-    # Whom the published port lets in is Docker's to say.
+    # Listen on every interface in the container. The published port controls who can connect.
     HOST: 0.0.0.0
     ALLOWED_HOSTS: ${ALLOWED_HOSTS:-localhost}
     CSRF_TRUSTED_ORIGINS: ${CSRF_TRUSTED_ORIGINS:-}
@@ -25,24 +25,27 @@ x-app: &app
     EMAIL_FROM: ${EMAIL_FROM:-clusterlab@localhost}
     LOG_LEVEL: ${LOG_LEVEL:-WARNING}
     CLUSTERLAB_LESSONS: /srv/lessons
-  # The folder that CLUSTERLAB_LESSONS names on this machine; without one, an empty volume.
+  # Mounts the host folder in CLUSTERLAB_LESSONS, or an empty volume if that isn't set.
   volumes: ["${CLUSTERLAB_LESSONS:-lessons}:/srv/lessons:ro"]
   depends_on: [redis, postgres]
   restart: unless-stopped
-  # Hosts store their labs before they end.
+  # Gives lab hosts time to save their labs before they exit.
   stop_grace_period: 30s
+  # Each browser holds about eight connections.
+  ulimits:
+    nofile: 65536
 
 services:
   web:
     <<: *app
-    command: sh -c "python manage.py migrate && exec daphne -e tcp:8000:interface=0.0.0.0:backlog=1024 --no-server-name -v 0 --websocket-max-message-size 4194304 --websocket-max-frame-size 4194304 clusterlab.asgi:application"
+    command: sh -c "python manage.py migrate && python manage.py setup_link --port ${PORT:-8000} && exec daphne -e tcp:8000:interface=0.0.0.0:backlog=1024 --no-server-name -v 0 --websocket-max-message-size 4194304 --websocket-max-frame-size 4194304 clusterlab.asgi:application"
     ports: ["${PORT:-8000}:8000"]
     healthcheck:
       test: [CMD, python, -c, "import urllib.request; urllib.request.urlopen('http://127.0.0.1:8000/healthz')"]
       interval: 10s
   worker:
     <<: *app
-    # With a second one, the labs of one that dies go on at once.
+    # If one worker dies, the second takes over its labs immediately.
     scale: ${HOST_WORKERS:-2}
     command: sh -c "exec celery -A clusterlab worker -P threads -c 1 --without-gossip --without-mingle -Q host@$$HOSTNAME -n host@%h -l WARNING"
   replay:

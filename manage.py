@@ -1,5 +1,5 @@
 #!/usr/bin/env python
-"""Django's door."""
+"""Django's command-line utility."""
 
 import os
 import sys

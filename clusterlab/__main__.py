@@ -1,4 +1,4 @@
-"""The command `clusterlab`, for those who installed it and have no manage.py."""
+"""The `clusterlab` command, which replaces manage.py in an installed package."""
 
 import os
 import sys
@@ -7,17 +7,17 @@ from django.core.management import execute_from_command_line
 
 from simulation import __main__ as simulation
 
-USAGE = """usage: clusterlab up                                    start it, and print its address
-       clusterlab play SCRIPT [--story] [--seed N]      play a script without a browser
-       clusterlab createsuperuser                       make another account for those who teach
-       clusterlab lesson new FOLDER                     begin a lesson of your own
-       clusterlab lesson try FOLDER                     see it in the browser while you write
-       clusterlab lesson prove FOLDER                   play it, and tell what is wrong"""
+USAGE = """usage: clusterlab up                                    start the server and print its address
+       clusterlab play SCRIPT [--story] [--seed N]      run a script without a browser
+       clusterlab createsuperuser                       create an instructor account
+       clusterlab lesson new FOLDER                     create a lesson from a template
+       clusterlab lesson try FOLDER                     preview a lesson in the browser as you write
+       clusterlab lesson prove FOLDER                   play through a lesson and report any problems"""
 OF_DJANGO = ("up", "createsuperuser", "lesson")
 
 
 def main() -> int:
-    """Do what is asked for; return the status to end with."""
+    """Run the subcommand and return its exit status."""
     verb = sys.argv[1] if len(sys.argv) > 1 else ""
     if verb == "play":
         return simulation.main("clusterlab")

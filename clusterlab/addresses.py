@@ -1,7 +1,7 @@
 """The addresses of this machine, found without asking any other."""
 
 import contextlib
-import fcntl
+import re
 import socket
 import struct
 import sys
@@ -50,6 +50,9 @@ def of_this_machine() -> list[str]:
             told = socket.getaddrinfo(socket.gethostname(), None, socket.AF_INET)
             return sorted({str(each[4][0]) for each in told})
         return []
+    # Windows has no such module.
+    import fcntl
+
     found = {}
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asking:
         for _, name in socket.if_nameindex():
@@ -60,6 +63,12 @@ def of_this_machine() -> list[str]:
                 found[name] = socket.inet_ntoa(answer[20:24])
     outward = leading_out(ROUTES.read_text() if ROUTES.exists() else "")
     return [found[name] for name in sorted(found, key=lambda name: (name not in outward, name))]
+
+
+def looks_like_wsl_nat(url: str, kernel_release: str) -> bool:
+    """Return whether a URL is in 172.16.0.0/12 on WSL, which uses that range for its private network."""
+    is_private = re.search(r"//172\.(1[6-9]|2\d|3[01])\.\d", url)
+    return "microsoft" in kernel_release.lower() and is_private is not None
 
 
 def check_free(host: str, port: int) -> None:

@@ -1,4 +1,4 @@
-"""HTTP and WebSockets through one door."""
+"""The ASGI application: HTTP and WebSockets."""
 
 import os
 from typing import Any

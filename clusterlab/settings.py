@@ -41,8 +41,8 @@ try:
         raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
 except OSError as _problem:
     raise SystemExit(
-        f"Nothing can be kept in {STATE_DIR} ({_problem.strerror}). "
-        "Name another folder: CLUSTERLAB_STATE=/path/to/folder"
+        f"Can't write to the state folder {STATE_DIR} ({_problem.strerror}). "
+        "Choose another folder: CLUSTERLAB_STATE=/path/to/folder"
     ) from None
 
 
@@ -192,7 +192,7 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 REDIS_URL = os.environ.get("REDIS_URL") or "redis://127.0.0.1:6379/0"
 """redis://…, rediss://… or unix:///path."""
 if not REDIS_URL.startswith(("redis://", "rediss://", "unix://")):
-    raise SystemExit("REDIS_URL must begin with redis://, rediss:// or unix://.")
+    raise SystemExit("REDIS_URL must start with redis://, rediss:// or unix://.")
 REDIS_PREFIX = os.environ.get("REDIS_PREFIX", "")
 """Stands before every name in Redis; sites that share one need different ones."""
 CHANNEL_LAYERS = {
@@ -259,7 +259,10 @@ EMAIL_HOST = os.environ.get("EMAIL_HOST", "")
 EMAIL_PORT = _number("EMAIL_PORT", 25)
 EMAIL_HOST_USER = os.environ.get("EMAIL_HOST_USER", "")
 EMAIL_HOST_PASSWORD = os.environ.get("EMAIL_HOST_PASSWORD", "")
-EMAIL_USE_TLS = _is_on("EMAIL_USE_TLS")
+EMAIL_USE_SSL = EMAIL_PORT == 465
+"""On port 465, the server expects TLS from the first byte instead of STARTTLS (RFC 8314)."""
+EMAIL_USE_TLS = _is_on("EMAIL_USE_TLS") and not EMAIL_USE_SSL
+EMAIL_TIMEOUT = 10
 DEFAULT_FROM_EMAIL = os.environ.get("EMAIL_FROM", "clusterlab@localhost")
 
 LANGUAGE_CODE = "en"
@@ -284,6 +287,7 @@ SECURE_CONTENT_TYPE_NOSNIFF = True
 SECURE_REFERRER_POLICY = "same-origin"
 X_FRAME_OPTIONS = "DENY"
 CSRF_COOKIE_HTTPONLY = True
+CSRF_FAILURE_VIEW = "clusterlab.labs.views.csrf_failure"
 BEHIND_TLS = _is_on("BEHIND_TLS")
 """Visitors come by https, through a proxy that sets X-Forwarded-Proto itself. Cookies then travel by
 https only, and browsers are told to come no other way for a year."""

@@ -1,20 +1,21 @@
 """Accounts of instructors: Django's own, with pages of ours. Learners need none."""
 
-import ipaddress
 from typing import Any
 
 from django.conf import settings
-from django.contrib.auth import forms, get_user_model, login, views
+from django.contrib.auth import forms, login, views
 from django.contrib.auth.password_validation import MinimumLengthValidator
-from django.forms import PasswordInput
+from django.forms import Form, PasswordInput
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse_lazy
 from django.utils.translation import gettext, gettext_noop
+from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
+from django.views.generic import FormView
 
-from clusterlab.classroom import limits
-from clusterlab.labs.visitors import may
+from clusterlab.classroom import limits, setup
+from clusterlab.labs.visitors import TOO_MANY, TooManyAttempts, attempt
 
 BACKEND = "django.contrib.auth.backends.ModelBackend"
 # Django's forms say these. Its Korean is not in the voice of this site, whose catalogue goes first.
@@ -44,39 +45,33 @@ class Enter(views.LoginView):
     redirect_authenticated_user = True
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if may_be_first(request):
+        if setup.is_allowed(request):
             return redirect("teach-first")
         return super().get(request, *args, **kwargs)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """Passwords cannot be tried out."""
-        if not may(request, "enter", limits.LOGINS_PER_HOUR):
-            context = self.get_context_data(too_many=True)
-            return self.render_to_response(context, status=429)
-        return super().post(request, *args, **kwargs)
+        """Sign in, unless this address has sent too many wrong passwords."""
+        form = self.get_form()
+        try:
+            is_valid = attempt(request, "enter", limits.LOGINS_PER_HOUR, form.is_valid)
+        except TooManyAttempts as limit:
+            # Rendering the bound form would validate it, and so check the password.
+            blank = self.get_form_class()(request, initial={"username": form.data.get("username")})
+            return _too_many_attempts(self, blank, limit)
+        return self.form_valid(form) if is_valid else self.form_invalid(form)
 
     def get_context_data(self, **more: Any) -> dict[str, Any]:
-        return super().get_context_data(**more, can_reset=has_mail())
+        return super().get_context_data(**more, can_reset=has_mail(), needs_setup=setup.is_needed())
+
+
+def _too_many_attempts(view: FormView, form: Form, limit: TooManyAttempts) -> HttpResponse:
+    context = view.get_context_data(form=form, retry_minutes=limit.minutes)
+    return view.render_to_response(context, status=TOO_MANY)
 
 
 def has_mail() -> bool:
     """Tell whether this site can send a password's successor."""
     return bool(settings.EMAIL_HOST)
-
-
-def may_be_first(request: HttpRequest) -> bool:
-    """Tell whether somebody may make an account without having one.
-
-    Only on the machine itself, and not through a proxy that stands there: else the first to find a new
-    site would own it.
-    """
-    if "HTTP_X_FORWARDED_FOR" in request.META or settings.TRUSTED_PROXIES:
-        return False
-    try:
-        address = ipaddress.ip_address(request.META.get("REMOTE_ADDR", ""))
-    except ValueError:
-        return False
-    return address.is_loopback and not get_user_model().objects.exists()
 
 
 class Leave(views.LogoutView):
@@ -103,14 +98,19 @@ class First(forms.UserCreationForm):
         next(again).field.widget.attrs["autofocus"] = True
 
 
+@never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def first(request: HttpRequest) -> HttpResponse:
     """Make the first account, and log in with it."""
-    if not may_be_first(request):
+    if not setup.is_allowed(request):
         return redirect("teach-enter")
     form = First(request.POST or None)
     if request.method == "POST" and form.is_valid():
-        login(request, form.save(), backend=BACKEND)
+        # Hashing the password is slow, so do it before taking the lock.
+        user = form.save(commit=False)
+        if not setup.save_first_account(user):
+            return redirect("teach-enter")
+        login(request, user, backend=BACKEND)
         return redirect("teach")
     if form.is_bound:
         form.begin_at_mistake()
@@ -137,6 +137,14 @@ class Reset(Mail, views.PasswordResetView):
     email_template_name = "classroom/reset.txt"
     subject_template_name = "classroom/reset-subject.txt"
     success_url = reverse_lazy("password_reset_done")
+
+    def form_valid(self, form: Form) -> HttpResponse:
+        """Send the link. Every request counts, or the limit would show which accounts exist."""
+        try:
+            attempt(self.request, "reset", limits.LOGINS_PER_HOUR, lambda: False)
+        except TooManyAttempts as limit:
+            return _too_many_attempts(self, form, limit)
+        return super().form_valid(form)
 
 
 class Sent(Mail, views.PasswordResetDoneView):

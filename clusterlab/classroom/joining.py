@@ -15,7 +15,7 @@ from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.opened import sheet_of
 from clusterlab.classroom.rights import LEARNER, Visitor
 from clusterlab.labs import persons
-from clusterlab.labs.visitors import may
+from clusterlab.labs.visitors import TooManyAttempts, attempt
 from simulation.kernel.reasons import Refused
 
 INVISIBLE = ("Cc", "Cf", "Co", "Cs", "Zl", "Zp")
@@ -27,19 +27,21 @@ def join(request: HttpRequest) -> HttpResponse:
     """Take a class's code."""
     if request.method != "POST":
         return _ask(request, "")
-    typed = request.POST.get("code", "")[:40]
-    room, is_over = _found(request, typed)
-    if room is None:
-        return _ask(request, typed, 404, is_over=is_over, is_unknown=not is_over)
-    return redirect("join-class", room.code)
+    room = _find_class(request, request.POST.get("code", "")[:40])
+    return redirect("join-class", room.code) if isinstance(room, Classroom) else room
 
 
-def _found(request: HttpRequest, code: str) -> tuple[Classroom | None, bool]:
-    """Return the class that a code is for; else whether it was for one that is over."""
-    if not may(request, "join", limits.CODES_PER_HOUR):
-        return None, False
-    room = codes.room_of(code)
-    return room, room is None and codes.has_ended(code)
+def _find_class(request: HttpRequest, code: str) -> Classroom | HttpResponse:
+    """Return the open class with this code, or the page that asks for the code again."""
+    try:
+        room = attempt(request, "join", limits.CODES_PER_HOUR, lambda: codes.room_of(code))
+    except TooManyAttempts as limit:
+        # Clients rely on 404 for every code that is rejected.
+        return _ask(request, code, 404, retry_minutes=limit.minutes)
+    if room is not None:
+        return room
+    is_over = codes.has_ended(code)
+    return _ask(request, code, 404, is_over=is_over, is_unknown=not is_over)
 
 
 def _ask(request: HttpRequest, code: str, status: int = 200, **more: Any) -> HttpResponse:
@@ -50,9 +52,9 @@ def _ask(request: HttpRequest, code: str, status: int = 200, **more: Any) -> Htt
 @require_http_methods(["GET", "HEAD", "POST"])
 def name(request: HttpRequest, code: str) -> HttpResponse:
     """Take a name, and let its learner in; who is in already goes on."""
-    room, is_over = _found(request, code)
-    if room is None:
-        return _ask(request, code, 404, is_over=is_over, is_unknown=not is_over)
+    room = _find_class(request, code)
+    if not isinstance(room, Classroom):
+        return room
     person = persons.person_of(request)
     known = Member.objects.filter(room=room, person=person).first() if person else None
     if known is not None and not known.removed:

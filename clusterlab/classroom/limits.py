@@ -11,11 +11,12 @@ CUES_MAX = 200
 # --- joining
 
 CODES_PER_HOUR = 3_000
-"""Codes and names that one address may send: two hundred learners behind one router, all of whom mistype.
-There are 900 million codes: with a hundred open classes, so many guesses find one in four months."""
+"""Wrong join codes per address and hour. Enough for 200 students behind one router who all mistype. There are
+900 million codes, so with 100 open classes, guessing at this rate finds one in four months."""
 
 LOGINS_PER_HOUR = 60
-"""Passwords that one address may send: a school's instructors, and hopeless for guessing."""
+"""Wrong passwords per address and hour, and separately, requests for a password reset. Enough for a school's
+instructors, and far too few for guessing."""
 
 CODE_LASTS_H = 12
 """A class that was never ended cannot be joined the next day."""

@@ -140,8 +140,8 @@ def as_csv(room: Classroom, language: str) -> str:
     heads = [
         gettext("name"),
         gettext("seat"),
-        gettext("joined at"),
-        gettext("last seen"),
+        gettext("joined at") + " (UTC)",
+        gettext("last seen") + " (UTC)",
         gettext("minutes"),
         gettext("step"),
         gettext("total steps"),

@@ -41,6 +41,7 @@ from simulation.scenarios.script import Mistake
 @require_http_methods(["GET", "HEAD", "POST"])
 def teach(request: HttpRequest) -> HttpResponse:
     """Show one's classes, and open another."""
+    _extend_session(request)
     if request.method != "POST":
         return _teach(request)
     names = Classroom.REAL if request.POST.get("names") == Classroom.REAL else Classroom.MADE_UP
@@ -51,6 +52,11 @@ def teach(request: HttpRequest) -> HttpResponse:
     except Refused as refused:
         return _teach(request, 400, refused=refused.reason.key)
     return redirect("class-console", room.id)
+
+
+def _extend_session(request: HttpRequest) -> None:
+    """Restart the session's two weeks. Otherwise, it would expire just as a weekly class begins."""
+    request.session.modified = True
 
 
 def _sheet(request: HttpRequest) -> str:
@@ -146,10 +152,12 @@ def _room(request: HttpRequest, id: str, role: str, act: str) -> Classroom:
     raise Http404
 
 
+@login_required
 @require_safe
 def console(request: HttpRequest, id: str) -> HttpResponse:
     """Show the class to its instructor."""
     room = _room(request, id, INSTRUCTOR, "console")
+    _extend_session(request)
     if room.ended_at is not None:
         return redirect("class-results", id)
     return pages.screen(request, room, INSTRUCTOR)

@@ -23,13 +23,15 @@ def bounded(application: Application) -> Application:
     """Return an application that is handed no body above the bound."""
 
     async def bounds(scope: dict[str, Any], receive: Receive, send: Send) -> None:
-        if _is_too_large(dict(scope["headers"]).get(b"content-length", b"0")):
+        is_sheet = scope["path"] == "/teach"
+        limit = limits.CUE_SHEET_BODY_BYTES_MAX if is_sheet else limits.BODY_BYTES_MAX
+        if _is_too_large(dict(scope["headers"]).get(b"content-length", b"0"), limit):
             await _refuse(send)
             return
         # A form is small: it is here before Django begins, and Django's own handling of a body that
         # breaks off does not have to be right.
         try:
-            body = await _body(receive)
+            body = await _body(receive, limit)
         except TooLarge:
             await _refuse(send)
             return
@@ -39,11 +41,11 @@ def bounded(application: Application) -> Application:
     return bounds
 
 
-def _is_too_large(length: bytes) -> bool:
-    return not length.isdigit() or len(length) > 9 or int(length) > limits.BODY_BYTES_MAX
+def _is_too_large(length: bytes, limit: int) -> bool:
+    return not length.isdigit() or len(length) > 9 or int(length) > limit
 
 
-async def _body(receive: Receive) -> bytes | None:
+async def _body(receive: Receive, limit: int) -> bytes | None:
     """Return the whole body, or None if the client went away."""
     body = b""
     while True:
@@ -51,7 +53,7 @@ async def _body(receive: Receive) -> bytes | None:
         if message["type"] != "http.request":
             return None
         body += message.get("body", b"")
-        if len(body) > limits.BODY_BYTES_MAX:
+        if len(body) > limit:
             raise TooLarge
         if not message.get("more_body"):
             return body

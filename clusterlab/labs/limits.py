@@ -7,7 +7,10 @@ QUESTION_BYTES_MAX = 16 * 1024
 """A question is a line that a person types, and so is a command that carries no manifest."""
 
 BODY_BYTES_MAX = 64 * 1024
-"""The forms of the site hold a token and a language; Django would spool anything to the disk."""
+"""The size of a request body. Most forms hold only a few short fields, and Django would spool any body to disk."""
+
+CUE_SHEET_BODY_BYTES_MAX = 256 * 1024
+"""The size of a request to /teach, which can carry a cue sheet: 40,000 characters of up to four bytes each."""
 
 REQUESTS_AT_ONCE = 16
 """More only wait for each other: for the interpreter, and with SQLite for its one writer, who is chosen by chance."""
@@ -53,7 +56,7 @@ LESSON_LABS_PER_HOUR = 3_600
 """Labs of lessons one address may open an hour: four classes of thirty who go back, and begin again, thirty times each."""
 
 CODES_PER_HOUR = 120
-"""Transfer codes that one address may try an hour: enough for a class that mistypes, and hopeless for guessing among 31^8."""
+"""Wrong transfer codes per address and hour. Enough for a class that mistypes, and far too few to guess one of 31^8."""
 
 CODE_LASTS_S = 900
 """Long enough to find the other device."""

@@ -1,16 +1,19 @@
 """A visitor's identity: a cookie, and a code that takes it to another device."""
 
+import re
 import secrets
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 
 from clusterlab.labs import hangul, limits
-from clusterlab.labs.models import OwnedLab, Person
+from clusterlab.labs.models import OwnedLab, Person, digest
 from clusterlab.runtime import keys
 from clusterlab.runtime.models import Link
 
 COOKIE = "person"
+TOKEN = re.compile(r"[A-Za-z0-9_-]{32}")
+"""The format that Person.new generates."""
 AGE_S = 365 * 24 * 3_600
 ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 """Without 0, O, 1, I and L, which are read as each other."""
@@ -34,8 +37,11 @@ def person_of(request: HttpRequest) -> Person | None:
 def met(request: HttpRequest) -> tuple[Person, str]:
     """Return the person behind a request, created if need be, and their token."""
     token = request.COOKIES.get(COOKIE, "")
-    person = Person.of(token)
-    return (person, token) if person else Person.new()
+    if not TOKEN.fullmatch(token):
+        return Person.new()
+    # Cookies ignore the port, so an unknown token may belong to another site on this machine.
+    # Replacing it would lose the learner's progress there.
+    return Person.objects.get_or_create(token=digest(token))[0], token
 
 
 def remember(response: HttpResponse, token: str) -> HttpResponse:

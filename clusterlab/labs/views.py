@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
+from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import get_language, override
 from django.views.decorators.http import require_POST, require_safe
 
@@ -115,3 +116,10 @@ def _unkept(response: HttpResponse) -> HttpResponse:
 def gone(request: HttpRequest, exception: Exception | None = None) -> HttpResponse:
     """Say that there is nothing at an address, and where to go instead."""
     return render(request, "gone.html", status=404)
+
+
+def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
+    """Explain that a form has expired, and link back to the page that it was on."""
+    referer = request.headers.get("Referer", "")
+    back = referer if url_has_allowed_host_and_scheme(referer, request.get_host()) else "/"
+    return _unkept(render(request, "expired.html", {"back": back}, status=403))

@@ -1,13 +1,17 @@
 """Where a visitor comes from, as far as it can be believed."""
 
 import ipaddress
+import math
 import time
+from collections.abc import Callable
+from typing import TypeVar
 
 from django.conf import settings
 from django.http import HttpRequest
 
 from clusterlab.runtime import keys, ownership
 
+Result = TypeVar("Result")
 UNKNOWN = "unknown"
 HOUR_S = 3_600
 TOO_MANY, NO_ROOM = 429, 503
@@ -15,14 +19,47 @@ REFUSALS = {TOO_MANY: "too_many", NO_ROOM: "no_room"}
 """What pages call it: an address opened too many labs within this hour, or no host has time for another."""
 
 
+class TooManyAttempts(Exception):
+    """An address has failed too often this hour."""
+
+    def __init__(self, minutes: int) -> None:
+        super().__init__(minutes)
+        self.minutes = minutes
+        """How long until the address may try again."""
+
+
 def may(request: HttpRequest, what: str, per_hour: int) -> bool:
-    """Count something that a visitor does; tell whether their address may do it once more this hour."""
-    key = keys.opened(address_of(request), int(time.time() // HOUR_S), what)
-    # One act, so that no count is left without an end.
+    """Count an action; return whether the visitor's address is still within its hourly limit."""
+    return _add(keys.opened(address_of(request), int(time.time() // HOUR_S), what), 1) <= per_hour
+
+
+def attempt(request: HttpRequest, what: str, per_hour: int, check: Callable[[], Result]) -> Result:
+    """Check a password or code and return the result. A falsy result counts as a failure.
+
+    Past the limit, raise TooManyAttempts without calling `check`, so that neither the response nor its
+    timing shows whether the guess was right. Successes are free because a whole class shares one address.
+    """
+    hour, elapsed_s = divmod(int(time.time()), HOUR_S)
+    key = keys.opened(address_of(request), hour, what)
+    # Count first and refund afterward. Otherwise, parallel guesses would all see the same old count.
+    count, has_failed = _add(key, 1), False
+    try:
+        if count > per_hour:
+            raise TooManyAttempts(math.ceil((HOUR_S - elapsed_s) / 60))
+        result = check()
+        has_failed = not result
+        return result
+    finally:
+        if not has_failed:
+            _add(key, -1)
+
+
+def _add(key: str, amount: int) -> int:
+    # One transaction, so that no counter is left without an expiry.
     pipe = keys.connection().pipeline(transaction=True)
     pipe.set(key, 0, ex=HOUR_S, nx=True)
-    pipe.incr(key)
-    return bool(pipe.execute()[1] <= per_hour)
+    pipe.incrby(key, amount)
+    return int(pipe.execute()[1])
 
 
 def why_not(request: HttpRequest, what: str, per_hour: int) -> int:

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from clusterlab.labs import limits, persons
 from clusterlab.labs import views as labs
 from clusterlab.labs.models import OwnedLab, Person
-from clusterlab.labs.visitors import REFUSALS, TOO_MANY, may, why_not
+from clusterlab.labs.visitors import REFUSALS, TOO_MANY, TooManyAttempts, attempt, may, why_not
 from clusterlab.labs.words import AsWritten
 from clusterlab.lessons import home, incidents, page, progress, stages, trying
 from clusterlab.lessons import learned as learned_things
@@ -244,9 +244,11 @@ def code(request: HttpRequest) -> HttpResponse:
 def enter(request: HttpRequest) -> HttpResponse:
     """Go on as who made a code on another device."""
     given = request.POST.get("code", "")[:40]
-    token = ""
-    if may(request, "code", limits.CODES_PER_HOUR):
-        token = persons.token_for(given)
+    try:
+        token = attempt(request, "code", limits.CODES_PER_HOUR, lambda: persons.token_for(given))
+    except TooManyAttempts as limit:
+        # Clients rely on 404 for every code that is rejected.
+        return _home(request, status=404, unknown_code=given, retry_minutes=limit.minutes)
     if not token:
         return _home(request, status=404, unknown_code=given)
     return persons.remember(redirect("landing"), token)

@@ -1,6 +1,5 @@
 """The folder in which a start keeps everything: it is one start's at a time, with the files of its release."""
 
-import fcntl
 import hashlib
 import shutil
 import tempfile
@@ -25,6 +24,9 @@ def occupy(folder: Path, address: str) -> IO[str]:
     Two would have one database and two Redis, and take each other's labs away. The kernel lets go of the
     lock when the process is gone, however it ended.
     """
+    # Windows has no such module.
+    import fcntl
+
     lock = (folder / "lock").open("a+", encoding="utf-8")
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)

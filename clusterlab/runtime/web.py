@@ -1,12 +1,18 @@
-"""How the web server is started."""
+"""The web server: its command line, and the URLs that reach it."""
 
 import sys
 
+from django.conf import settings
+from django.http.request import validate_host
+
+from clusterlab.addresses import HERE
 from clusterlab.runtime import limits
+
+EVERYWHERE = ("0.0.0.0", "::")
 
 
 def daphne(host: str, port: int) -> list[str]:
-    """Return the command of a web server that listens to an address."""
+    """Return the command that starts a web server on this address."""
     # A colon separates the parts of an endpoint.
     interface = host.strip("[]").replace(":", r"\:")
     endpoint = f"tcp:{port}:interface={interface}:backlog={limits.CONNECTIONS_WAITING_MAX}"
@@ -14,3 +20,32 @@ def daphne(host: str, port: int) -> list[str]:
     return [sys.executable, "-m", "daphne", "-e", endpoint, "--no-server-name", "-v", "0",
             "--websocket-max-message-size", most, "--websocket-max-frame-size", most,
             "clusterlab.asgi:application"]  # fmt: skip
+
+
+def direct_url(host: str, port: int) -> str:
+    """Return the web server's own URL, preferring a name that other machines can reach."""
+    return f"http://{_direct_name(host)}:{port}/"
+
+
+def public_url(host: str, port: int) -> str:
+    """Return the URL that visitors open. Behind a proxy, that's the proxy's URL."""
+    name = _best_name()
+    is_proxied = (
+        settings.BEHIND_TLS
+        or settings.TRUSTED_PROXIES
+        or not validate_host(_direct_name(host), settings.ALLOWED_HOSTS)
+    )
+    if is_proxied and name not in HERE:
+        return f"{'https' if settings.BEHIND_TLS else 'http'}://{name}/"
+    return direct_url(host, port)
+
+
+def _direct_name(host: str) -> str:
+    if host in EVERYWHERE:
+        return _best_name()
+    return f"[{host}]" if ":" in host else host
+
+
+def _best_name() -> str:
+    names = [name for name in settings.ALLOWED_HOSTS if name[0] not in ".*"]
+    return min(names, key=lambda name: name in HERE, default="127.0.0.1")

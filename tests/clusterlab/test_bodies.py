@@ -6,16 +6,19 @@ from typing import Any
 import pytest
 
 from clusterlab.asgi import application
+from clusterlab.classroom.limits import SHEET_LETTERS_MAX
 from clusterlab.labs import limits
 
 
-async def asked(length: bytes | None, chunks: list[bytes]) -> tuple[int, int]:
+async def asked(
+    length: bytes | None, chunks: list[bytes], path: str = "/nowhere"
+) -> tuple[int, int]:
     """Post a body, and return the status and how many chunks of it were taken."""
     headers = [(b"host", b"localhost")]
     if length is not None:
         headers.append((b"content-length", length))
     scope = {
-        "type": "http", "method": "POST", "path": "/nowhere", "query_string": b"", "headers": headers,
+        "type": "http", "method": "POST", "path": path, "query_string": b"", "headers": headers,
         "server": ("localhost", 80), "client": ("127.0.0.1", 9),
     }  # fmt: skip
     left, sent = list(chunks), []
@@ -50,3 +53,12 @@ async def test_a_form_reaches_the_site() -> None:
 
     assert status != 413
     assert taken == 2
+
+
+async def test_the_longest_korean_cue_sheet_fits_into_a_request_to_teach_only() -> None:
+    sheet = "가".encode() * SHEET_LETTERS_MAX
+    length = str(len(sheet)).encode()
+
+    assert (await asked(length, [sheet], "/teach"))[0] != 413
+    assert (await asked(length, [sheet], "/join"))[0] == 413
+    assert (await asked(None, [sheet] * 3, "/teach"))[0] == 413

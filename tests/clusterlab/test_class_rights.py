@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from asgiref.sync import sync_to_async
+from django.contrib.sessions.models import Session
 from django.test import Client
 from django.utils import timezone
 
@@ -97,7 +98,31 @@ def test_pages_are_there_only_for_who_may_see_them(cast: Cast, act: str) -> None
     for who, browser in cast.browsers.items():
         if not may(who, act):
             address = f"/class/{cast.room.id}/{path}".rstrip("/") + f"?k={cast.secret(who)}"
-            assert getattr(browser, method)(address).status_code == 404, (who, act)
+            status = 302 if act == "console" and who != ANYBODY else 404
+            assert getattr(browser, method)(address).status_code == status, (who, act)
+
+
+def test_the_console_sends_a_signed_out_visitor_to_sign_in_whether_or_not_it_exists(
+    cast: Cast,
+) -> None:
+    for path in (f"/class/{cast.room.id}/console", "/class/unknown/console"):
+        assert a_browser().get(path).url == f"/teach/enter?next={path}"
+
+
+def test_opening_teach_or_the_console_extends_the_session(cast: Cast) -> None:
+    for path in ("/teach", f"/class/{cast.room.id}/console"):
+        Session.objects.update(expire_date=timezone.now() + timedelta(hours=1))
+
+        cookie = cast.browsers["instructor"].get(path).cookies["sessionid"]
+
+        assert cookie["max-age"] == 14 * 24 * 3_600
+        assert Session.objects.get(pk=cookie.value).expire_date > timezone.now() + timedelta(13)
+
+
+def test_the_csv_names_the_time_zone_in_its_headings(cast: Cast) -> None:
+    table = cast.browsers["instructor"].get(f"/class/{cast.room.id}/results.csv").content.decode()
+
+    assert all(heading.endswith(" (UTC)") for heading in table.split(",")[2:4])
 
 
 async def test_who_is_removed_while_the_page_is_open_can_do_nothing_more() -> None:

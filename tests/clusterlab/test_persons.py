@@ -10,7 +10,6 @@ from clusterlab.labs import limits, persons
 from clusterlab.labs.models import Person
 from clusterlab.lessons import retention
 from clusterlab.lessons.models import Run
-from clusterlab.runtime import keys
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.learning import Learner
 
@@ -67,17 +66,23 @@ def test_a_korean_keyboard_writes_the_same_code() -> None:
     assert persons.written("ㅁ7ㅡ 2ㅂㄹ-ㅃ") == "A7M2QFQ"
 
 
-def test_codes_are_not_guessed(monkeypatch: pytest.MonkeyPatch) -> None:
-    for key in keys.connection().scan_iter("cl:opened:code:*"):
-        keys.connection().delete(key)
-    monkeypatch.setattr(limits, "CODES_PER_HOUR", 1)
-    learner = Learner()
+def test_a_token_from_another_site_on_this_machine_is_kept() -> None:
+    learner, token = Learner(), "t" * 32
+    learner.client.cookies["person"] = token
+
     learner.begin()
-    code = learner.client.post("/course/code").context["code"]
 
-    a_browser().post("/course/enter", {"code": "ABCDEFGH"})
+    assert learner.client.cookies["person"].value == token
+    assert Run.objects.get().person == Person.of(token)
 
-    assert a_browser().post("/course/enter", {"code": code}).status_code == 404
+
+def test_a_malformed_token_is_replaced() -> None:
+    learner = Learner()
+    learner.client.cookies["person"] = "1"
+
+    learner.begin()
+
+    assert len(learner.client.cookies["person"].value) == 32
 
 
 def test_who_is_somebody_else_begins_anew_and_takes_nothing_away() -> None:

@@ -2,6 +2,7 @@
 
 import json
 import os
+import runpy
 import subprocess
 import sys
 import time
@@ -93,7 +94,7 @@ def test_readiness_says_what_is_missing(house: House) -> None:
         ("TRUSTED_PROXIES", "-1", "must be a whole number such as 0, not '-1'"),
         ("BEHIND_TLS", "nginx", "must be 1 or 0, not 'nginx'"),
         ("LOG_LEVEL", "loud", "must be DEBUG, INFO, WARNING or ERROR, not 'loud'"),
-        ("REDIS_URL", "127.0.0.1:6379", "must begin with redis://, rediss:// or unix://"),
+        ("REDIS_URL", "127.0.0.1:6379", "must start with redis://, rediss:// or unix://"),
         ("DATABASE_URL", "kim:secret@db", "must look like postgres://USER@SERVER/NAME"),
         ("LOG_LEVEL", "info", ""),
         ("LABS_PER_HOUR", "", ""),
@@ -185,3 +186,24 @@ def test_a_folder_may_have_any_name(tmp_path: Path) -> None:
     ).stdout.strip()
 
     assert said == str(state / "clusterlab.sqlite3")
+
+
+@pytest.mark.parametrize(("port", "is_implicit"), [("465", True), ("587", False)])
+def test_mail_uses_the_tls_mode_of_its_port_and_times_out(
+    port: str, is_implicit: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("EMAIL_PORT", port)
+    monkeypatch.setenv("EMAIL_USE_TLS", "1")
+
+    found = runpy.run_path(settings.__file__)
+
+    assert (found["EMAIL_USE_SSL"], found["EMAIL_USE_TLS"]) == (is_implicit, not is_implicit)
+    assert found["EMAIL_TIMEOUT"] == 10
+
+
+def test_the_private_address_of_wsl_is_recognized() -> None:
+    wsl = "5.15.167.4-microsoft-standard-WSL2"
+
+    assert addresses.looks_like_wsl_nat("http://172.22.5.9:8000/", wsl)
+    assert not addresses.looks_like_wsl_nat("http://192.168.0.24:8000/", wsl)
+    assert not addresses.looks_like_wsl_nat("http://172.22.5.9:8000/", "6.1.0-37-amd64")

@@ -2,6 +2,7 @@
 
 import errno
 import os
+import resource
 import signal
 import socket
 import subprocess
@@ -15,7 +16,8 @@ import pytest
 from django.test import override_settings
 
 from clusterlab.runtime import state_folder, supervisor
-from clusterlab.runtime.management.commands.up import _address, _for_visitors, _why_not
+from clusterlab.runtime.management.commands.up import _why_not
+from clusterlab.runtime.web import direct_url, public_url
 from tests.clusterlab.harm import wait_until
 from tests.clusterlab.running import PATIENCE_S, ROOT, free_port
 
@@ -42,13 +44,15 @@ def is_alive(pid: int) -> bool:
 
 
 PATIENTLY = """
-import runpy, sys
+import resource, runpy, sys
 from clusterlab.runtime import supervisor
 supervisor.STOP_GRACE_S = 3600
+resource.setrlimit(resource.RLIMIT_NOFILE, (256, 1000))
 sys.argv = ["manage.py", "up"]
 runpy.run_path("manage.py", run_name="__main__")
 """
-"""It kills no part that is slow to end: if it ends at all, each part ended by itself."""
+"""It kills no part that is slow to end: if it ends at all, each part ended by itself.
+It starts with the 256 open files that a Mac's terminal allows."""
 
 
 @pytest.fixture
@@ -110,6 +114,10 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     line = wait_for_address(process)
     with urllib.request.urlopen(f"http://127.0.0.1:{port}/readyz") as answer:
         ready = answer.status
+    link = wait_for_address(process).strip()
+    proxied = urllib.request.Request(link, headers={"X-Real-IP": "192.0.2.7"})
+    with urllib.request.urlopen(proxied) as answer:
+        setup_page = answer.read().decode()
     other = refused(PORT=str(free_port()), CLUSTERLAB_STATE=str(tmp_path / "state"))
     children = children_of(process.pid)
     process.send_signal(signal.SIGINT)
@@ -117,21 +125,23 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
 
     assert str(port) in line
     assert ready == 200
-    assert f"runs with this folder already: http://127.0.0.1:{port}/" in other
+    assert 'name="password2"' in setup_page
+    assert f"already using this state folder: http://127.0.0.1:{port}/" in other
     assert len(children) >= 4
     assert not any(map(is_alive, children))
 
 
-def test_nothing_is_left_behind_when_it_is_killed(up: tuple, tmp_path: Path) -> None:
+def test_children_get_more_open_files_and_die_when_it_is_killed(up: tuple, tmp_path: Path) -> None:
     process, _ = up
     wait_for_address(process)
     children = children_of(process.pid)
+    open_files = {resource.prlimit(pid, resource.RLIMIT_NOFILE)[0] for pid in children}
     folders = list(tmp_path.glob("clusterlab-*"))
 
     process.kill()
     process.wait()
 
-    assert children
+    assert open_files == {1000}
     assert len(folders) == 1
     wait_until(lambda: not any(map(is_alive, children)))
     wait_until(lambda: not list(tmp_path.glob("clusterlab-*")))
@@ -145,14 +155,14 @@ def test_a_port_that_is_taken_is_said_plainly(tmp_path: Path) -> None:
         said = refused(PORT=str(port), CLUSTERLAB_STATE=str(tmp_path))
 
     assert f"Port {port}" in said
-    assert "taken already" in said
+    assert "already in use" in said
 
 
 @pytest.mark.parametrize(
     ("name", "url", "said"),
     [
-        ("DATABASE_URL", "postgres://kim@127.0.0.1:1/labs", "The database does not answer."),
-        ("REDIS_URL", "redis://127.0.0.1:1/0", "Redis does not answer."),
+        ("DATABASE_URL", "postgres://kim@127.0.0.1:1/labs", "Can't connect to the database."),
+        ("REDIS_URL", "redis://127.0.0.1:1/0", "Can't connect to Redis."),
     ],
 )
 def test_a_server_that_is_not_there_is_named(
@@ -173,8 +183,8 @@ def test_how_many_processes_run_labs_is_a_number(number: str, tmp_path: Path) ->
 @pytest.mark.parametrize(
     ("number", "said"),
     [
-        (errno.EADDRINUSE, "Choose another one: PORT=81 make run"),
-        (errno.EACCES, "Choose one above 1023"),
+        (errno.EADDRINUSE, "Try another port: PORT=81 make run"),
+        (errno.EACCES, "Choose a port above 1023"),
         (errno.EADDRNOTAVAIL, "HOST must be an address of this machine, not 'here'"),
     ],
 )
@@ -188,19 +198,45 @@ def test_a_port_that_cannot_be_used_is_said_with_what_to_do(number: int, said: s
         ("127.0.0.1", [], "http://127.0.0.1:8000/"),
         ("::1", [], "http://[::1]:8000/"),
         ("0.0.0.0", ["localhost", "127.0.0.1", "10.0.0.5"], "http://10.0.0.5:8000/"),
+        ("0.0.0.0", ["localhost"], "http://localhost:8000/"),
         ("0.0.0.0", ["*"], "http://127.0.0.1:8000/"),
     ],
 )
 def test_the_address_can_be_typed_into_a_browser(host: str, names: list[str], address: str) -> None:
     with override_settings(ALLOWED_HOSTS=names):
-        assert _address(host, 8000) == address
+        assert direct_url(host, 8000) == address
 
 
-def test_behind_a_proxy_the_address_is_the_one_that_the_site_answers_to() -> None:
-    with override_settings(ALLOWED_HOSTS=["lab.school.example"], BEHIND_TLS=True):
-        said = _for_visitors("127.0.0.1", 8000)
+@pytest.mark.parametrize(
+    ("host", "more", "url"),
+    [
+        ("127.0.0.1", {"BEHIND_TLS": True}, "https://lab.example/"),
+        ("0.0.0.0", {"TRUSTED_PROXIES": 1}, "http://lab.example/"),
+        ("127.0.0.1", {}, "http://lab.example/"),
+        ("0.0.0.0", {}, "http://lab.example:8000/"),
+    ],
+)
+def test_the_public_url_is_one_that_the_site_accepts(host: str, more: dict, url: str) -> None:
+    with override_settings(ALLOWED_HOSTS=["localhost", "lab.example"], **more):
+        assert public_url(host, 8000) == url
 
-    assert said == "https://lab.school.example/, through the proxy before http://127.0.0.1:8000/"
+
+def test_windows_gets_one_sentence_instead_of_an_import_error() -> None:
+    code = """
+import django, sys
+django.setup()
+sys.modules["fcntl"] = sys.modules["resource"] = None
+from django.core.management import load_command_class
+load_command_class("clusterlab.lessons", "lesson")
+up = load_command_class("clusterlab.runtime", "up")
+up.check()
+sys.platform = "win32"
+up.run_from_argv(["clusterlab", "up"])
+"""
+    result = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True)
+
+    (line,) = result.stderr.splitlines()
+    assert "use WSL 2 or Docker Desktop" in line
 
 
 def test_a_redis_that_is_too_old_is_not_taken(

@@ -73,6 +73,11 @@ function draw() {
     isLeaving = true;
     return;
   }
+  if (room.connection === "gone" && !isLeaving) {
+    isLeaving = true;
+    // The socket also reports "gone" to an instructor who is signed out. In that case, this page redirects to sign-in.
+    fetch(location.href, { method: "HEAD" }).then((response) => response.redirected && location.replace(response.url), () => {});
+  }
   document.body.classList.toggle("at-door", !state.started);
   render(head(state), $("class-head"));
   if (state.started) {

@@ -1,4 +1,4 @@
-"""Creates the large clusters that home offers, once for each release: who opens one then gets a copy."""
+"""`manage.py prepare`: builds the large clusters once per release, so that opening one only copies it."""
 
 import gc
 import os
@@ -11,16 +11,16 @@ from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 
 IDLE = 19
-"""The priority of what nobody waits for."""
+"""The lowest priority, because nobody is waiting for the result."""
 
 
 class Command(BaseCommand):
-    """`prepare`: what a start does a moment later, or the build of an image."""
+    """`up` runs this shortly after startup, and the Dockerfile runs it during the build."""
 
-    help = __doc__
+    help = "Builds the large clusters ahead of time so that they open quickly."
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Create what is not there yet."""
+        """Build the clusters that are missing."""
         os.nice(IDLE)
         # As in a host: the collector would look through all objects of a lab again and again.
         gc.disable()

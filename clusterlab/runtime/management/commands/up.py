@@ -3,6 +3,7 @@
 import errno
 import hashlib
 import os
+import platform
 import signal
 import socket
 import sys
@@ -27,7 +28,7 @@ from clusterlab.runtime.supervisor import (
     valkey_binary,
     wait_for,
 )
-from clusterlab.runtime.web import daphne
+from clusterlab.runtime.web import daphne, direct_url, public_url
 
 READY_S = 180.0
 """An old machine that does much else takes two minutes; a part that ends is noticed at once."""
@@ -46,8 +47,17 @@ WORKER = [
     "-l",
     "WARNING",
 ]
-EVERYWHERE = ("0.0.0.0", "::")
-LOOPBACK = ("127.0.0.1", "localhost", "[::1]")
+OPEN_FILES = 10_240 if sys.platform == "darwin" else 65_536
+"""Each browser holds about eight connections, and a Mac's terminal allows only 256 open files by default.
+macOS rejects values above OPEN_MAX, which is 10,240."""
+NOT_ON_WINDOWS = (
+    "ClusterLab doesn't run directly on Windows, so use WSL 2 or Docker Desktop "
+    "as described in docs/running.md."
+)
+WSL_WARNING = (
+    "  Phones can't reach this address if it belongs to WSL's private network.\n"
+    '  To fix that, turn on mirrored networking (see "Windows" in docs/running.md).'
+)
 SELF_TEST = "self-test"
 """The lab that a start waits for; no link to it is given away."""
 
@@ -55,14 +65,19 @@ SELF_TEST = "self-test"
 class Command(BaseCommand):
     """Start Valkey, workers and web server, and keep them running."""
 
-    help = "Starts everything on one machine and prints the address when a lab really ticks."
+    help = "Starts ClusterLab on this machine and prints its address when it's ready."
 
     def add_arguments(self, parser: Any) -> None:
-        """Tell what may be asked for besides the settings."""
-        parser.add_argument("--open", metavar="/PAGE", help="open this page once it is there")
+        """Add the options that aren't environment variables."""
+        parser.add_argument(
+            "--open", metavar="/PAGE", help="open this page in a browser after startup"
+        )
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Run until Ctrl-C."""
+        if sys.platform == "win32":
+            raise CommandError(NOT_ON_WINDOWS)
+        _raise_open_file_limit()
         begun = float(os.environ.get("CLUSTERLAB_BEGUN", time.time()))
         host = os.environ.get("HOST", "127.0.0.1")
         port, hosts = _port(), _host_workers()
@@ -71,12 +86,12 @@ class Command(BaseCommand):
             os.environ["CLUSTERLAB_LESSONS"] = str(settings.LESSONS_DIR)
         has_own_redis = not os.environ.get("REDIS_URL")
         # Held until this process ends. With a Redis in common several starts work together.
-        lock = _occupy(_address(host, port)) if has_own_redis else None
+        lock = _occupy(direct_url(host, port)) if has_own_redis else None
         _check_port(host, port)
         for number in (signal.SIGTERM, signal.SIGINT):
             # In the background of a script SIGINT is ignored.
             signal.signal(number, _interrupt)
-        self.stdout.write("  ClusterLab is starting. Its address comes here when it is ready.")
+        self.stdout.write("  Starting ClusterLab. Its address will appear here when it's ready.")
         self.stdout.flush()
         folder = Path(tempfile.mkdtemp(prefix="clusterlab-"))
         supervisor = Supervisor(settings.BASE_DIR)
@@ -84,17 +99,16 @@ class Command(BaseCommand):
         try:
             site = self._start(supervisor, folder, host, port)
             if not wait_for(lambda: _is_up(host, port), READY_S, supervisor.watch):
-                raise CommandError("The web server did not start; see the messages above.")
+                raise CommandError("The web server didn't start. See the messages above.")
             if not _a_lab_ticks(supervisor):
-                raise CommandError("No lab ticks; see the messages above.")
+                raise CommandError("The workers couldn't start a lab. See the messages above.")
+            # Started last, because they would compete for the CPU with the parts that a lab needs.
+            self._add_background_workers(supervisor, folder)
             for number in range(2, hosts + 1):
                 self._add_host(supervisor, number)
-            self.stdout.write(
-                f"\n  ClusterLab is running: {_for_visitors(host, port)}"
-                f"   (ready after {time.time() - begun:.1f} s; Ctrl-C ends it)\n"
-            )
+            self._announce(host, port, time.time() - begun)
             if options["open"]:
-                page = _address(host, port).rstrip("/") + options["open"]
+                page = direct_url(host, port).rstrip("/") + options["open"]
                 self._open(page.replace("//127.0.0.1:", "//localhost:", 1))
             self.stdout.flush()
             self._watch(supervisor, site)
@@ -104,6 +118,19 @@ class Command(BaseCommand):
             supervisor.stop()
             if lock is not None:
                 lock.close()
+
+    def _announce(self, host: str, port: int, startup_s: float) -> None:
+        """Print the site's address, and the setup link if there is no account yet."""
+        direct, public = direct_url(host, port), public_url(host, port)
+        url = direct if public == direct else f"{public} through your proxy to {direct}"
+        self.stdout.write(
+            f"\n  ClusterLab is running: {url}"
+            f"   (ready after {startup_s:.1f} s; press Ctrl-C to stop)\n\n"
+        )
+        if addresses.looks_like_wsl_nat(public, platform.release()):
+            self.stdout.write(WSL_WARNING)
+        if not settings.LESSONS_ARE_TRIED:
+            call_command("setup_link", port=port, stdout=self.stdout)
 
     def _open(self, page: str) -> None:
         """Open a page where there is a screen; elsewhere its address has to do."""
@@ -127,7 +154,7 @@ class Command(BaseCommand):
                 sharing.go_on(site)
 
     def _start(self, supervisor: Supervisor, folder: Path, host: str, port: int) -> str:
-        """Start all parts but the other hosts; return the name of this site."""
+        """Start what the first lab needs, and return the name of this site."""
         url = os.environ.get("REDIS_URL", "")
         has_own_redis = not url
         if has_own_redis:
@@ -139,26 +166,30 @@ class Command(BaseCommand):
             site = sharing.name_of_this_site()
             is_ours = sharing.is_ours(site)
         except OperationalError as problem:
-            raise CommandError(f"The database does not answer. {_in_one_line(problem)}") from None
+            raise CommandError(f"Can't connect to the database. {_in_one_line(problem)}") from None
         except RedisError as problem:
-            raise CommandError(f"Redis does not answer. {_in_one_line(problem)}") from None
+            raise CommandError(f"Can't connect to Redis. {_in_one_line(problem)}") from None
         if not is_ours:
             raise CommandError(
-                "The Redis at REDIS_URL serves another ClusterLab, with a database of its own. "
-                f"Give this one another name there: REDIS_PREFIX=second {settings.START_COMMAND}"
+                "Another ClusterLab site with a different database is using the Redis at REDIS_URL. "
+                f"To share it, give this site a prefix: REDIS_PREFIX=second {settings.START_COMMAND}"
             )
         files = state_folder.collect_files(settings.STATE_DIR, has_own_redis)
         os.environ["CLUSTERLAB_STATIC"] = str(files)
+        # This process has already run Django's system checks, which import every view.
+        os.environ["CELERY_SKIP_CHECKS"] = "1"
         self._add_host(supervisor, 1)
-        # A long replay must not hold up a host, nor what else there is to do.
+        supervisor.add("web", daphne(host, port))
+        return site
+
+    def _add_background_workers(self, supervisor: Supervisor, folder: Path) -> None:
+        # Separate queues, so that a long replay blocks neither a host nor the other tasks.
         for queue, threads in (("replay", "1"), ("tasks", "2")):
             argv = [*WORKER, "-c", threads, "-Q", queue, "-n", f"{queue}{_own_name()}@%h"]
             supervisor.add(queue, argv)
-        # Not embedded in a worker: there it would be a process without supervision.
+        # Embedded in a worker, beat would be an unsupervised process.
         beat = [*CELERY, "beat", "-l", "WARNING", "--schedule", str(folder / "beat"), "--pidfile="]
         supervisor.add("beat", beat)
-        supervisor.add("web", daphne(host, port))
-        return site
 
     def _add_host(self, supervisor: Supervisor, number: int) -> None:
         name = f"{number}-{_own_name()}"
@@ -169,17 +200,30 @@ class Command(BaseCommand):
         binary = valkey_binary()
         if binary is None:
             raise CommandError(
-                "There is no Redis 6.2 or later here: set REDIS_URL, or install valkey-server."
+                "Can't find Valkey or Redis 6.2 or later. Install valkey-server, or set REDIS_URL."
             )
         path = folder / "valkey.sock"
         if len(str(path)) > limits.SOCKET_PATH_MAX:
-            raise CommandError(f"The path of the socket is too long: {path}")
+            raise CommandError(
+                f"The socket path {path} is too long. Set TMPDIR to a shorter path, such as /tmp."
+            )
         supervisor.add("valkey", valkey_argv(binary, path, folder), serves_others=True)
         if not wait_for(path.exists, 10.0, supervisor.watch):
             log = folder / VALKEY_LOG
             said = log.read_text("utf-8", "replace").strip() if log.exists() else ""
-            raise CommandError(f"{binary} did not start. {said}".strip())
+            raise CommandError(f"{binary} didn't start. {said}".strip())
         return f"unix://{path}"
+
+
+def _raise_open_file_limit() -> None:
+    """Raise the soft limit on open files. Child processes inherit it."""
+    # Windows has no such module.
+    import resource
+
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    wanted = OPEN_FILES if hard == resource.RLIM_INFINITY else min(OPEN_FILES, hard)
+    if soft != resource.RLIM_INFINITY and soft < wanted:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, hard))
 
 
 def _in_one_line(problem: Exception) -> str:
@@ -219,31 +263,13 @@ def _own_name() -> str:
     return hashlib.sha256(where.encode()).hexdigest()[:8]
 
 
-def _address(host: str, port: int) -> str:
-    """Return what to type into a browser; for others, if others can reach this machine."""
-    if host in EVERYWHERE:
-        named = (name for name in settings.ALLOWED_HOSTS if name[0] not in ".*")
-        host = next((name for name in named if name not in LOOPBACK), LOOPBACK[0])
-    elif ":" in host:
-        host = f"[{host}]"
-    return f"http://{host}:{port}/"
-
-
-def _for_visitors(host: str, port: int) -> str:
-    """Return the address to give away: behind a proxy the site answers to the proxy's name alone."""
-    name = next((name for name in settings.ALLOWED_HOSTS if name[0] not in ".*"), "")
-    if settings.BEHIND_TLS and name not in ("", *LOOPBACK):
-        return f"https://{name}/, through the proxy before {_address(host, port)}"
-    return _address(host, port)
-
-
 def _occupy(address: str) -> IO[str]:
     try:
         return state_folder.occupy(settings.STATE_DIR, address)
     except state_folder.Occupied as problem:
         raise CommandError(
-            f"ClusterLab runs with this folder already: {problem}\n"
-            "End it first, or keep another one's labs elsewhere: "
+            f"Another ClusterLab is already using this state folder: {problem}\n"
+            "Stop it first, or give this one its own folder and port: "
             f"CLUSTERLAB_STATE=~/second PORT=8001 {settings.START_COMMAND}"
         ) from None
 
@@ -258,11 +284,11 @@ def _check_port(host: str, port: int) -> None:
 def _why_not(host: str, port: int, problem: OSError) -> str:
     if problem.errno == errno.EADDRINUSE:
         return (
-            f"Port {port} on {host} is taken already ({problem.strerror}). "
-            f"Choose another one: PORT={port + 1 if port < 65535 else 8000} {settings.START_COMMAND}"
+            f"Port {port} on {host} is already in use ({problem.strerror}). "
+            f"Try another port: PORT={port + 1 if port < 65535 else 8000} {settings.START_COMMAND}"
         )
     if problem.errno == errno.EACCES:
-        return f"Port {port} is for administrators ({problem.strerror}). Choose one above 1023."
+        return f"Port {port} requires root ({problem.strerror}). Choose a port above 1023."
     return f"HOST must be an address of this machine, not {host!r} ({problem.strerror})."
 
 
