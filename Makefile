@@ -1,19 +1,34 @@
-# ClusterLab. `make run` starts it, `make test` tests it; both need Python 3.11 or later, nothing else.
-# Tests in a browser need Chromium: `make test` installs it where it may, and else says that it skipped them.
+# `make run` starts ClusterLab, and `make test` tests it. Both need only Python 3.11 or later.
+# Browser tests need Chromium. `make test` installs it if it can, and otherwise reports them as skipped.
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 ARGS ?=
 LOCK := --quiet --universal --python-version 3.11 --no-annotate --no-emit-index-url --no-emit-find-links
+PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 
-.PHONY: run dev test check fix fuzz bench golden lessons lock soak
+# ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
+unexport PYTHONDONTWRITEBYTECODE
+
+.PHONY: run run-python run-browser run-bytecode dev test check fix fuzz bench golden lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
 run:
-	@$(PYTHON) tools/environment.py requirements.txt
-	@$(BIN)/python -m tools.words
+	@$(MAKE) --no-print-directory -j3 run-python run-browser run-bytecode
 	@$(BIN)/python -m tools.vendor
 	@exec $(BIN)/python manage.py up
+
+run-python:
+	@$(PYTHON) tools/environment.py requirements.txt
+	@$(BIN)/python -m tools.words
+
+# These two only get a head start while the Python packages download. `run` repeats whatever fails here
+# and reports the error.
+run-browser:
+	@$(PYTHON) -m tools.vendor --system-node 2>/dev/null || true
+
+run-bytecode:
+	@$(PYTHON) -m compileall -qq simulation clusterlab >/dev/null 2>&1 || true
 
 dev:
 	@$(PYTHON) tools/environment.py requirements-dev.txt
@@ -51,9 +66,12 @@ fix: dev
 	$(BIN)/ruff check --fix .
 	$(BIN)/ruff format .
 
-# What is asked for stands in the .in files; what is installed, to the last package, in the .txt files.
+# The .in files list direct dependencies, and the .txt files pin every package. The last step checks that
+# each supported platform has a prebuilt wheel for all of them.
 lock: export UV_CUSTOM_COMPILE_COMMAND = make lock
 lock: dev
 	@$(BIN)/pip install --quiet --disable-pip-version-check uv
 	$(BIN)/uv pip compile $(LOCK) requirements.in --output-file requirements.txt
 	$(BIN)/uv pip compile $(LOCK) requirements-dev.in --constraints requirements.txt --output-file requirements-dev.txt
+	for platform in $(PLATFORMS); do MACOSX_DEPLOYMENT_TARGET=15.0 $(BIN)/uv pip install --quiet --dry-run \
+		--reinstall --python $(BIN)/python --python-platform $$platform --only-binary :all: -r requirements.txt || exit; done

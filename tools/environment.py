@@ -1,12 +1,16 @@
-"""Makes the virtual environment that everything runs in, and keeps it as the requirements say.
+"""Creates the virtual environment and keeps it in sync with a requirements file.
 
-`python3 tools/environment.py requirements.txt` works with any Python 3 that a machine has, so that one
-that is too old can be told what to do. An environment that is half made, or was moved here from another
-folder, is made anew.
+`python3 tools/environment.py requirements.txt` runs on any Python 3, so it can explain what to do when the
+version is too old. It recreates an environment that is incomplete or was moved from another folder.
+
+Packages are installed with uv, which is several times faster than pip, using pip's index settings. If uv
+can't follow those settings or fails for any reason, pip does the install.
 """
 
+import ast
 import hashlib
 import os
+import platform
 import re
 import shutil
 import subprocess
@@ -16,29 +20,71 @@ OLDEST = (3, 11)
 NEWER = ("python3.14", "python3.13", "python3.12", "python3.11")
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FOLDER = os.path.join(ROOT, ".venv")
+NOT_ON_WINDOWS = (
+    "ClusterLab doesn't run directly on Windows, so use WSL 2 or Docker Desktop "
+    "as described in docs/running.md."
+)
+PIP_INSTALL = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check")
+UV = "uv==0.13.15"
+PIP_TO_UV = {
+    "index-url": ("UV_INDEX_URL", None),
+    "extra-index-url": ("UV_EXTRA_INDEX_URL", " "),
+    "find-links": ("UV_FIND_LINKS", ","),
+    "trusted-host": ("UV_INSECURE_HOST", " "),
+    "constraint": ("UV_CONSTRAINT", " "),
+    "cert": ("SSL_CERT_FILE", None),
+    "client-cert": ("SSL_CLIENT_CERT", None),
+    "timeout": ("UV_HTTP_TIMEOUT", None),
+    "default-timeout": ("UV_HTTP_TIMEOUT", None),
+}
+"""For each pip setting, uv's environment variable and, if the value is a list, its separator."""
+IGNORED_PIP_SETTINGS = (
+    "break-system-packages", "cache-dir", "config-file", "disable-pip-version-check", "no-cache-dir",
+    "no-color", "no-input", "progress-bar", "quiet", "retries", "root-user-action",
+)  # fmt: skip
+"""These don't affect which packages are installed or where they come from."""
+BUILD_FAILED = re.compile(r"Failed (building wheel|to build)|subprocess-exited-with-error")
 
 
 class CannotMake(Exception):
-    """What is missing, and what to do."""
+    """The environment can't be set up. The message says why and what to do."""
+
+
+def output_of(*argv):
+    """Return a command's output, or an empty string if it can't run."""
+    try:
+        result = subprocess.run(argv, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
+    except OSError:
+        return ""
+    return result.stdout.decode(errors="replace").strip()
+
+
+def run(argv, env=None):
+    """Run a command in the checkout. Return whether it succeeded, and its output."""
+    try:
+        result = subprocess.run(
+            argv, cwd=ROOT, env=env, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
+        )
+    except OSError as error:
+        return False, str(error)
+    return result.returncode == 0, result.stdout.decode(errors="replace").strip()
 
 
 def version_of(python):
-    """Return which Python a file is, such as "3.11"; nothing if it does not run.
+    """Return a Python's version, such as "3.11", or an empty string if it doesn't run.
 
-    Version managers leave a stand-in on PATH for each Python, installed or not.
+    Version managers put a shim on PATH for every Python, whether it's installed or not.
     """
-    asked = "import sys; print('%d.%d' % sys.version_info[:2])"
-    try:
-        told = subprocess.run(
-            [python, "-S", "-c", asked], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
-        )
-    except OSError:
-        return ""
-    return told.stdout.decode().strip()
+    return output_of(python, "-S", "-c", "import sys; print('%d.%d' % sys.version_info[:2])")
+
+
+def pip_version(python):
+    """Return the version of a Python's pip, or an empty string if it has none."""
+    return output_of(python, "-c", "import pip; print(pip.__version__)")
 
 
 def on_path(name):
-    """Return where a Python is that runs."""
+    """Return the path of a working Python with this name."""
     found = shutil.which(name)
     return found if found and version_of(found) else None
 
@@ -53,16 +99,16 @@ def python_to_use(version=sys.version_info, find=on_path):
             return found
     (wanted, minor), (major, mine) = OLDEST, version[:2]
     raise CannotMake(
-        f"ClusterLab needs Python {wanted}.{minor} or later, and this one is {major}.{mine}. "
-        "Install one, or name it: make run PYTHON=/path/to/python3"
+        f"ClusterLab needs Python {wanted}.{minor} or later, but this is Python {major}.{mine}. "
+        "Install a newer version, or choose one: make run PYTHON=/path/to/python3"
     )
 
 
 def is_whole(folder):
-    """Tell whether an environment can be used here.
+    """Return whether an environment is usable.
 
-    Its scripts name the place where it was made, and its packages are for the Python of that day: after
-    an upgrade of the system that may be another one.
+    Its scripts contain the path where it was created, and its packages only work with that Python version,
+    which a system upgrade can replace.
     """
     try:
         with open(os.path.join(folder, "bin", "pip"), encoding="utf-8", errors="replace") as script:
@@ -75,7 +121,7 @@ def is_whole(folder):
         return False
     if version_of(os.path.join(folder, "bin", "python")) != version[1]:
         return False
-    # A path that is long or has spaces stands in the second line, behind /bin/sh.
+    # If the path is long or has spaces, the shebang is /bin/sh and the path is on the second line.
     words = text.replace('"', "\n").replace("#!", "\n").replace("'", "\n").splitlines()
     named = [word for word in words if word.startswith("/") and "/bin/python" in word]
     here = os.path.realpath(os.path.join(folder, "bin"))
@@ -83,31 +129,102 @@ def is_whole(folder):
 
 
 def make(python, folder):
-    """Make an environment; leave nothing behind if that fails."""
+    """Create an environment, and leave nothing behind if that fails."""
     if os.path.lexists(folder):
-        print(f"{folder} is not whole, or was made elsewhere: it is made anew", flush=True)
+        print(f"{folder} is incomplete or was moved. Recreating it.", flush=True)
         if os.path.islink(folder):
             os.unlink(folder)
         else:
             shutil.rmtree(folder)
-    made = subprocess.run(
-        [python, "-m", "venv", folder],
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-    )
-    said = made.stdout.decode(errors="replace")
-    if made.returncode:
+    # Bootstrapping pip takes as long as uv needs for all the packages, so borrow this Python's pip.
+    options = ["--without-pip"] if pip_version(python) else []
+    succeeded, output = run([python, "-m", "venv", folder, *options])
+    if not succeeded:
         shutil.rmtree(folder, ignore_errors=True)
-        if "ensurepip" in said or "No module named venv" in said:
-            raise CannotMake(
-                "This Python cannot make virtual environments. On Debian and Ubuntu: "
-                "apt install python3-venv"
-            )
-        raise CannotMake("The virtual environment cannot be made: " + said.strip()[-500:])
+        raise CannotMake(explain_venv_failure(output))
+
+
+def explain_venv_failure(output):
+    """Return the message for a failure of the venv or ensurepip module."""
+    if "ensurepip" in output or "No module named venv" in output:
+        return (
+            "This Python can't create virtual environments. On Debian and Ubuntu, run: "
+            "apt install python3-venv"
+        )
+    return "Can't create the virtual environment: " + output[-500:]
+
+
+def uv_settings(pip_config):
+    """Translate the output of `pip config list` into uv's environment variables.
+
+    Return None if there is a setting that uv wouldn't follow.
+    """
+    # Like pip, look for a version in every index instead of stopping at the first that has the package.
+    variables = {"UV_INDEX_STRATEGY": "unsafe-best-match", "UV_NO_CONFIG": "1"}
+    settings = {}
+    # In pip's order of precedence, lowest first.
+    for section in ("global", "install", ":env:"):
+        settings.update(re.findall(rf"^{section}\.([\w-]+)=(.*)$", pip_config, re.MULTILINE))
+    for name, quoted in settings.items():
+        if name in PIP_TO_UV:
+            (variable, separator), value = PIP_TO_UV[name], ast.literal_eval(quoted)
+            variables[variable] = separator.join(value.split()) if separator else value
+        elif name not in IGNORED_PIP_SETTINGS:
+            return None
+    return variables
+
+
+def install_with_uv(folder, requirements):
+    """Install the requirements and pip itself with uv. Return whether that worked."""
+    python = os.path.join(folder, "bin", "python")
+    has_pip = python if pip_version(python) else python_to_use()
+    has_config, config = run([has_pip, "-m", "pip", "config", "list"])
+    settings = uv_settings(config) if has_config else None
+    if settings is None:
+        return False
+    target = os.path.join(folder, "uv")
+    uv = shutil.which("uv") or os.path.join(target, "bin", "uv")
+    if not os.path.exists(uv):
+        run(
+            [
+                has_pip,
+                *PIP_INSTALL,
+                "--only-binary",
+                ":all:",
+                "--no-compile",
+                "--target",
+                target,
+                UV,
+            ]
+        )
+    # uv's own index variables would override pip's.
+    env = {name: value for name, value in os.environ.items() if not re.match("UV_.*INDEX", name)}
+    pip = "pip==" + pip_version(has_pip)
+    argv = [uv, "pip", "install", "--python", python, "-r", requirements, pip]
+    return run(argv, {**env, **settings})[0]
+
+
+def install_with_pip(folder, requirements):
+    """Install the requirements with pip, or raise CannotMake."""
+    python = os.path.join(folder, "bin", "python")
+    if not pip_version(python):
+        succeeded, output = run([python, "-m", "ensurepip", "--default-pip"])
+        if not succeeded:
+            raise CannotMake(explain_venv_failure(output))
+    succeeded, output = run([python, *PIP_INSTALL, "-r", requirements])
+    if succeeded:
+        return
+    advice = "Check your network connection and pip's index settings."
+    if BUILD_FAILED.search(output):
+        advice = (
+            f"A package has no prebuilt version for this machine ({platform.platform()}). "
+            "See docs/running.md for the supported systems, or use Docker."
+        )
+    raise CannotMake(f"{output}\n\npip couldn't install {requirements}. {advice}")
 
 
 def install(folder, requirements):
-    """Install what a file lists, unless it was installed before as it is now."""
+    """Install a requirements file, unless it's unchanged since the last install."""
     with open(os.path.join(ROOT, requirements), "rb") as listed:
         wanted = hashlib.sha256(listed.read()).hexdigest()
     stamp = os.path.join(folder, requirements + ".installed")
@@ -115,18 +232,18 @@ def install(folder, requirements):
         with open(stamp, encoding="utf-8") as found:
             if found.read() == wanted:
                 return
-    print("fetching the Python packages", flush=True)
-    pip = [os.path.join(folder, "bin", "python"), "-m", "pip", "install", "--quiet"]
-    told = subprocess.run([*pip, "--disable-pip-version-check", "-r", requirements], cwd=ROOT)
-    if told.returncode:
-        raise CannotMake(f"pip could not install {requirements}; see above. Is there a network?")
+    print("Installing Python packages...", flush=True)
+    if not install_with_uv(folder, requirements):
+        install_with_pip(folder, requirements)
     with open(stamp, "w", encoding="utf-8") as installed:
         installed.write(wanted)
 
 
 def main():
-    """Make and fill it; end with status 1 and one line when that is impossible."""
+    """Set up the environment. On failure, print the reason and return 1."""
     try:
+        if sys.platform == "win32":
+            raise CannotMake(NOT_ON_WINDOWS)
         if not is_whole(FOLDER):
             make(python_to_use(), FOLDER)
         install(FOLDER, sys.argv[1])

@@ -1,8 +1,7 @@
-"""Gets from the system's package manager what tests need and pip cannot bring: Chromium, Postgres.
+"""Installs the programs that tests need and pip can't provide: Chromium and Postgres.
 
-`python -m tools.machine` installs what is missing if it may, as root or through a sudo that asks
-nothing, and never fails: tests whose program is missing are skipped, and say so. NO_SETUP=1 keeps
-it from touching the machine.
+`python -m tools.machine` uses apt if it runs as root or has passwordless sudo. It never fails: tests that
+need a missing program are skipped with a notice. Set NO_SETUP=1 to prevent any installation.
 """
 
 import os
@@ -37,7 +36,7 @@ def postgres() -> Path | None:
 
 
 def _prefix() -> list[str] | None:
-    """Return what makes a command run as root, or None if nothing does."""
+    """Return the prefix that runs a command as root, or None if there is no way to."""
     if os.environ.get("NO_SETUP") or not shutil.which("apt-get"):
         return None
     if os.geteuid() == 0:
@@ -49,7 +48,7 @@ def _prefix() -> list[str] | None:
 
 
 def install(package: str) -> bool:
-    """Install a package, trying a few times; tell whether it is there now."""
+    """Install a package, with retries. Return whether that worked."""
     prefix = _prefix()
     if prefix is None:
         return False
@@ -69,7 +68,7 @@ def install(package: str) -> bool:
             return True
         except subprocess.SubprocessError as problem:
             told = (getattr(problem, "stderr", None) or b"").decode(errors="replace").strip()
-            print(f"installing {package}: {problem} {told[-300:]}", file=sys.stderr)
+            print(f"Failed to install {package}: {problem} {told[-300:]}", file=sys.stderr)
     return False
 
 
@@ -81,10 +80,10 @@ def main() -> int:
     )
     for package, find in wanted:
         if find() is None:
-            print(f"{package} is missing; asking the package manager for it")
+            print(f"{package} is missing. Trying to install it...")
             install(package)
             if find() is None:
-                print(f"{package} could not be installed: its tests will be skipped")
+                print(f"Couldn't install {package}, so the tests that need it will be skipped.")
     return 0
 
 

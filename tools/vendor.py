@@ -1,9 +1,14 @@
-"""Builds the packages that the page imports by name into static/vendor/, when something changed.
+"""Bundles the browser's npm packages into static/vendor/.
 
-`python -m tools.vendor` takes the machine's Node when it is new enough, else the one that pip brings
-(requirements-node.txt). What was built from the same lock and sources is left alone, so that only the
-first start, and the first after a change of packages, needs a network.
+`python -m tools.vendor` uses the system's Node if it's new enough, and otherwise installs one with pip
+(requirements-node.txt). It does nothing if the lock file and sources are unchanged, so only the first start
+and a start after a package update need the network.
+
+With --system-node, it does nothing unless Node is already there. That needs no virtual environment, so
+`make run` does it while the Python packages are being installed.
 """
+
+from __future__ import annotations
 
 import hashlib
 import os
@@ -13,21 +18,23 @@ import subprocess
 import sys
 from pathlib import Path
 
+from tools.environment import NOT_ON_WINDOWS
+
 ROOT = Path(__file__).resolve().parents[1]
 BUILT = ROOT / "static" / "vendor"
 STAMP = BUILT / ".stamp"
 SOURCES = ("package.json", "package-lock.json", "tools/vendor.mjs")
 NODE_MIN = 20
-"""The oldest major version that is still looked after and that esbuild and npm's lock files know."""
+"""The oldest major version that works with esbuild and our lock file."""
 INSTALL_TIMEOUT_S = 300
 
 
 class CannotBuild(Exception):
-    """A step failed; the text says which and what it said."""
+    """A step failed. The message names the step and includes its output."""
 
 
 def digest() -> str:
-    """Return what the bundles are made from, as one hash."""
+    """Return a hash of the bundles' sources."""
     whole = hashlib.sha256()
     for name in SOURCES:
         whole.update((ROOT / name).read_bytes())
@@ -35,7 +42,7 @@ def digest() -> str:
 
 
 def is_built() -> bool:
-    """Tell whether the bundles were made from what lies here now."""
+    """Return whether the bundles are up to date."""
     return STAMP.exists() and STAMP.read_text(encoding="utf-8") == digest()
 
 
@@ -60,7 +67,7 @@ def find_node() -> Path | None:
 
 
 def run(what: str, argv: list[str], path: str) -> None:
-    """Run one step, or say plainly which one failed."""
+    """Run one step, or raise CannotBuild with its name and output."""
     try:
         told = subprocess.run(
             argv,
@@ -83,35 +90,39 @@ def build() -> None:
     path = os.environ.get("PATH", os.defpath)
     folder = find_node()
     if folder is None:
-        print(f"no Node {NODE_MIN} or later here; fetching one with pip", flush=True)
+        print(f"Node {NODE_MIN} or later wasn't found. Installing it with pip...", flush=True)
         pip = [sys.executable, "-m", "pip", "install", "-q", "--disable-pip-version-check"]
-        run("fetching Node with pip", [*pip, "-r", "requirements-node.txt"], path)
+        run("Installing Node with pip", [*pip, "-r", "requirements-node.txt"], path)
         folder = find_node()
     if folder is None:
-        raise CannotBuild("Node was fetched with pip, but it does not run on this machine")
+        raise CannotBuild("The Node that pip installed doesn't run on this machine.")
     path = f"{folder}{os.pathsep}{path}"
     if not os.access(os.path.expanduser("~"), os.W_OK):
-        # npm keeps what it fetched there.
+        # npm's cache is in the home folder by default.
         os.environ.setdefault("npm_config_cache", str(ROOT / "node_modules" / ".cache"))
-    print("building the browser's packages", flush=True)
-    # No package's install script is needed, and none is trusted.
+    print("Building browser packages...", flush=True)
+    # We don't need or trust any package's install script.
     npm = [str(folder / "npm"), "ci", "--ignore-scripts", "--no-audit", "--no-fund"]
-    run("fetching the browser's packages with npm", npm, path)
-    run("bundling the browser's packages", [str(folder / "node"), "tools/vendor.mjs"], path)
+    run("Downloading packages with npm", npm, path)
+    run("Bundling packages with esbuild", [str(folder / "node"), "tools/vendor.mjs"], path)
     shutil.rmtree(ROOT / "node_modules", ignore_errors=True)
     STAMP.write_text(digest(), encoding="utf-8")
 
 
 def main() -> int:
-    """Build if needed; end with status 1 and the reason when that is impossible."""
-    if is_built():
+    """Build if needed. On failure, print the reason and return 1."""
+    if sys.platform == "win32":
+        print(NOT_ON_WINDOWS, file=sys.stderr)
+        return 1
+    if is_built() or ("--system-node" in sys.argv and find_node() is None):
         return 0
     try:
         build()
     except CannotBuild as problem:
-        print(f"The page cannot be built. {problem}", file=sys.stderr)
+        print(f"Can't build the browser packages. {problem}", file=sys.stderr)
         print(
-            "Is there a network? npm and pip use the registries they are set to.", file=sys.stderr
+            "Check your network connection and the registry settings of npm and pip.",
+            file=sys.stderr,
         )
         return 1
     return 0

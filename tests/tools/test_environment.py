@@ -1,11 +1,16 @@
 """The virtual environment: made once, made anew where it cannot be used, and one line when it cannot be made."""
 
+import os
 import re
+import subprocess
+import sys
+import zipfile
 from pathlib import Path
+from types import ModuleType, SimpleNamespace
 
 import pytest
 
-from tools import environment
+from tools import environment, vendor
 from tools.environment import CannotMake
 
 ROOT = Path(environment.ROOT)
@@ -70,7 +75,7 @@ def test_an_old_python_finds_a_newer_one_or_says_what_is_needed() -> None:
         return "/usr/bin/python3.12" if name == "python3.12" else None
 
     assert environment.python_to_use((3, 10, 2), only) == "/usr/bin/python3.12"
-    with pytest.raises(CannotMake, match=r"needs Python 3\.11 or later, and this one is 3\.10"):
+    with pytest.raises(CannotMake, match=r"needs Python 3\.11 or later, but this is Python 3\.10"):
         environment.python_to_use((3, 10, 2), lambda name: None)
 
 
@@ -99,6 +104,82 @@ def test_what_is_missing_is_said_and_nothing_is_left(tmp_path: Path, said: str, 
         environment.make(str(python), str(folder))
 
     assert not folder.exists()
+
+
+def test_uv_gets_the_index_settings_of_pip_in_their_order_of_precedence() -> None:
+    config = r"""
+:env:.index-url='https://env.example/simple'
+download.no-index='true'
+global.cert='/etc/school ca.pem'
+global.find-links='\n/a\n/b'
+global.index-url='https://global.example/simple'
+global.progress-bar='off'
+global.trusted-host='global.example'
+install.trusted-host='a.example b.example'
+"""
+    expected = {
+        "UV_INDEX_URL": "https://env.example/simple",
+        "UV_FIND_LINKS": "/a,/b",
+        "UV_INSECURE_HOST": "a.example b.example",
+        "SSL_CERT_FILE": "/etc/school ca.pem",
+    }
+
+    assert environment.uv_settings(config).items() >= expected.items()
+
+
+@pytest.mark.parametrize("setting", ["no-index='true'", "proxy='http://proxy.example'"])
+def test_uv_is_not_used_with_a_pip_setting_that_it_would_ignore(setting: str) -> None:
+    assert environment.uv_settings(f"global.{setting}") is None
+
+
+def test_pip_installs_the_packages_when_uv_fails(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with zipfile.ZipFile(tmp_path / "tiny-1-py3-none-any.whl", "w") as wheel:
+        wheel.writestr("tiny.py", "")
+        wheel.writestr("tiny-1.dist-info/METADATA", "Metadata-Version: 2.1\nName: tiny\nVersion: 1")
+        wheel.writestr("tiny-1.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true")
+        wheel.writestr("tiny-1.dist-info/RECORD", "")
+    (tmp_path / "requirements.txt").write_text("--no-index\n./tiny-1-py3-none-any.whl\n")
+    a_program(tmp_path / "uv", "echo > uv-ran; exit 2")
+    for name in [name for name in os.environ if name.startswith("PIP_")]:
+        monkeypatch.delenv(name)
+    monkeypatch.setenv("PIP_CONFIG_FILE", os.devnull)
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    monkeypatch.setattr(environment, "ROOT", str(tmp_path))
+    folder = str(tmp_path / "venv")
+
+    environment.make(sys.executable, folder)
+    environment.install(folder, "requirements.txt")
+
+    assert (tmp_path / "uv-ran").exists()
+    assert environment.is_whole(folder)
+    subprocess.run([f"{folder}/bin/python", "-c", "import tiny"], check=True)
+
+
+@pytest.mark.parametrize(
+    ("output", "advice"),
+    [
+        ("ERROR: Failed building wheel for cbor2", "no prebuilt version for this machine"),
+        ("ERROR: No matching distribution found for amqp", "Check your network"),
+    ],
+)
+def test_a_failed_install_names_the_likely_cause(tmp_path: Path, output: str, advice: str) -> None:
+    (tmp_path / "bin").mkdir()
+    a_program(tmp_path / "bin" / "python", f"echo {output}; exit 1")
+
+    with pytest.raises(CannotMake, match=f"(?s){output}.*{advice}"):
+        environment.install_with_pip(str(tmp_path), "requirements.txt")
+
+
+@pytest.mark.parametrize("tool", [environment, vendor])
+def test_windows_gets_one_sentence(
+    tool: ModuleType, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(tool, "sys", SimpleNamespace(platform="win32", stderr=sys.stderr))
+
+    assert tool.main() == 1
+    assert capsys.readouterr().err == f"{environment.NOT_ON_WINDOWS}\n"
 
 
 @pytest.mark.parametrize("name", ["requirements", "requirements-dev"])
