@@ -4,7 +4,7 @@ After every event: the consensus keeps its promises (judge.py), and belief chang
 member applies an entry. Between the acts: nothing runs on a machine that is off, a pod is bound
 once, no node is overfilled, versions never fall, no request is lost. When the faults end: a
 leader, every node Ready, every workload at its wish, every reader up to date; and the lab thawed
-from its checkpoint is the lab.
+from its checkpoint is the lab, and stays so when both delete an owner of a custom kind.
 """
 
 from collections import Counter
@@ -23,6 +23,7 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
 from simulation.machines.cables import Links
 from simulation.scenarios.catalogue import content_of
+from tests.fuzz import custom_kinds
 from tests.fuzz.judge import Judge
 
 ACTS = 12
@@ -57,6 +58,7 @@ class Adventure:
         masters = self.dice.between(1, 5, "masters")
         genesis = Genesis(seed, "fuzz", scenario(masters), 1_700_000_000)
         self.lab = Lab.create(genesis)
+        self.kind = self.dice.pick(custom_kinds.KINDS, "kind")
         self.judge = Judge(_members(self.lab.world))
         self.counts: Counter[str] = Counter()
         self.bound: dict[str, str] = {}
@@ -85,6 +87,15 @@ class Adventure:
         applied = isinstance(outcome, Applied)
         self.acted = self.lab.now
         self.counts[verb if applied else f"{verb} (refused)"] += 1
+
+    def use_custom_kind(self) -> None:
+        """Define a kind, and give one of its objects a status and a dependent."""
+        for number, line in enumerate(custom_kinds.setup(self.kind)):
+            self.lab.submit(commands.parse(custom_kinds.command(line)), f"setup-{number}", "")
+            self.acted = self.lab.now
+            self.advance(self.lab.now + SECOND)
+        statuses = [each.rest.get("status") for each in self.lab.world.store.list(self.kind)]
+        assert statuses == [{"ready": True}], f"a {self.kind} has the status {statuses}"
 
     def advance(self, until: int) -> None:
         """Let time pass, and judge after every event."""
@@ -190,6 +201,11 @@ class Adventure:
         """A checkpoint of the lab is the lab."""
         again = Lab.thaw(self.lab.genesis, self.lab.freeze())
         assert again.digest() == self.lab.digest()
+        line = self.dice.pick(custom_kinds.deletions(self.kind), "deletion")
+        for lab in (self.lab, again):
+            lab.submit(commands.parse(custom_kinds.command(line)), "deletion", "")
+            lab.advance(lab.now + 5 * SECOND)
+        assert again.digest() == self.lab.digest(), f"the thawed lab differs after: {line}"
 
 
 def mend(lab: Lab) -> None:
@@ -284,5 +300,6 @@ def live(seed: int, acts: int = ACTS) -> Adventure:
         adventure.act(number)
         adventure.cluster_holds()
     adventure.calm()
+    adventure.use_custom_kind()
     adventure.thaws()
     return adventure

@@ -4,6 +4,7 @@ import subprocess
 import sys
 from functools import cache
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -15,6 +16,7 @@ from simulation.lab.lab import Lab
 from simulation.projection.changes import apply, difference, merge, reverse
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
+from tests.fuzz import custom_kinds
 
 MACHINES = ["cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-3", "worker-4"]
 ACTS = st.one_of(
@@ -118,6 +120,22 @@ def test_a_thawed_lab_goes_on_as_if_it_had_never_been_frozen(
     play(thawed, after)
 
     assert straight.digest() == thawed.digest()
+
+
+@pytest.mark.parametrize("deletion", custom_kinds.deletions("Widget"))
+def test_it_does_so_with_custom_kinds_that_own_objects_and_have_a_status(deletion: str) -> None:
+    straight = opened(0)
+    play(straight, [(SECOND, custom_kinds.command(each)) for each in custom_kinds.setup("Widget")])
+    assert straight.world.store.list("Widget")[0].rest["status"] == {"ready": True}
+    assert straight.world.store.get("ConfigMap", "default/of-widget")
+    thawed = Lab.thaw(straight.genesis, straight.freeze())
+
+    for lab in (straight, thawed):
+        play(lab, [(SECOND, custom_kinds.command(deletion))])
+
+    assert straight.digest() == thawed.digest()
+    is_kept = straight.world.store.get("ConfigMap", "default/of-widget") is not None
+    assert is_kept == ("orphan" in deletion)
 
 
 def test_it_does_so_between_a_kubelets_report_and_the_news_of_it() -> None:

@@ -40,7 +40,8 @@ def delete(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
     if refused is not None:
         return refused
     # The garbage collector takes its marks away, and it looks after those that can own something.
-    if write.propagation in {"Foreground", "Orphan"} and KINDS[kind].owns and kind != "Pod":
+    can_own = kind in KINDS.defined or (bool(KINDS[kind].owns) and kind != "Pod")
+    if write.propagation in {"Foreground", "Orphan"} and can_own:
         marker = "foregroundDeletion" if write.propagation == "Foreground" else "orphan"
         if marker not in finalizers:
             finalizers = (*finalizers, marker)

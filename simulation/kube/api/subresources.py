@@ -23,7 +23,7 @@ from simulation.kube.api.scaling import scale_of
 from simulation.kube.api.updating import received
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR
 from simulation.kube.store.writes import Patch, Refused, invalid
@@ -61,6 +61,9 @@ def part_of(obj: AnyObject, name: str) -> AnyObject | Refused:
 
 def _has_status(obj: AnyObject) -> bool:
     if isinstance(obj, Unsimulated):
+        custom = KINDS.defined.get(obj.actual_kind)
+        if custom is not None and STATUS in (custom.definition.get("subresources") or ()):
+            return True
         return "status" in obj.rest or obj.actual_kind in DECIDED_UPON
     return hasattr(obj, "status")
 
@@ -131,6 +134,14 @@ def _reported(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Re
         return wanted
     whole: Any = live
     if isinstance(live, Unsimulated):
+        custom = KINDS.defined.get(kind)
+        found = (
+            custom.changed(before, {**before, "status": status})
+            if custom and custom.changed
+            else []
+        )
+        if found:
+            return invalid(kind, live.metadata.name, *(text for _, text in found))
         return replace(live, rest={**live.rest, "status": status})
     # JSON has whole seconds only: what was not changed stays as precise as it is.
     again: Any = received(cluster, kind, before, live)

@@ -5,13 +5,13 @@ first and its dependents follow; in the foreground it stays until the last of th
 is gone. Follows pkg/controller/garbagecollector.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 
 import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.hearing import of_fate
+from simulation.kube.controllers.hearing import CUSTOM_KINDS, of_fate
 from simulation.kube.controllers.manager import Outcome, Tools
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import ObjectMeta
@@ -20,7 +20,7 @@ from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
-OWNERS = tuple(kind for kind in sorted(KINDS) if KINDS[kind].owns)
+OWNERS = (*(kind for kind in sorted(KINDS.own) if KINDS[kind].owns), CUSTOM_KINDS)
 ORPHAN = "orphan"
 FOREGROUND = "foregroundDeletion"
 
@@ -52,11 +52,7 @@ class GarbageCollector:
     """Follows owners into deletion."""
 
     name = "garbage-collector"
-
-    @property
-    def watches(self) -> Mapping[str, Callable[[Change], Iterable[str]]]:
-        """Objects of custom kinds may own whatever there is."""
-        return WATCHES | dict.fromkeys(KINDS.defined, _owner_gone) if KINDS.defined else WATCHES
+    watches = WATCHES
 
     def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
         """Delete or set free the dependents of one owner."""

@@ -6,7 +6,7 @@ at the fate of pods need not be asked about those, and who looks after its own p
 
 from collections.abc import Callable, Iterable, Mapping
 
-from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_active
 from simulation.kube.store.store import Change
@@ -15,6 +15,9 @@ KeysOf = Callable[[Change], Iterable[str]]
 """Returns the keys that a change concerns."""
 Watching = list[tuple[str, KeysOf]]
 """Controllers by name, each with what it makes of a change."""
+
+CUSTOM_KINDS = "*"
+"""Watches every custom kind. Definitions come and go, so these can't be listed in advance."""
 
 _OF_FATE: set[KeysOf] = set()
 _OF_OWNER: dict[KeysOf, str] = {}
@@ -46,7 +49,7 @@ class Hearing:
 
     def of(self, change: Change) -> Watching:
         """Return the controllers that may have business with a change."""
-        watching = self._watching.get(change.kind)
+        watching = self._watching.get(change.kind if change.kind in KINDS.own else CUSTOM_KINDS)
         if watching is None:
             return []
         old, new = change.old, change.new
