@@ -67,15 +67,30 @@ MANIFEST_BYTES_MAX = 512 * 1024
 MANIFEST_NODES_MAX = 50_000
 """Values in one file, read or reached again: aliases of YAML can make billions of a few lines."""
 
-COMBINED_STEPS_MAX = 200_000
-"""Values of an object times the schemas that its definition combines by oneOf and the like: beyond it, as no real
-definition is, these are passed over."""
+RULE_WORK_MAX = 100_000
+"""Work for one CEL evaluation or regular expression match. These run in native code and can't be
+interrupted, so each must finish in a tenth of a second and 25 MB."""
 
-RULE_STEPS_MAX = 50_000
-"""Rounds that the loops of a rule in CEL may go: a tenth of a second. A rule that could go further is passed over."""
+RULES_WORK_MAX = 1_000_000
+"""Work for all CEL rules of one object. Kubernetes also allows ten times the cost of one call."""
 
 RULE_CHARACTERS_MAX = 4_000
-"""Of a rule in CEL: the longest of well-known definitions have a few hundred."""
+"""Length of a CEL expression. The longest rules in well-known CRDs have about a thousand characters."""
+
+RULE_BRACKETS_MAX = 32
+"""Nested brackets and conditionals in a CEL expression, as in Kubernetes. The native parser recurses on each."""
+
+RULE_DEPTH_MAX = 100
+"""Depth of a CEL syntax tree, and of the values that it builds. The native interpreter recurses on both."""
+
+REGEX_CHARACTERS_MAX = 10_000
+"""Length of a regular expression in a CRD. A full pattern for IPv6 addresses has about a thousand characters."""
+
+RULE_MESSAGE_CHARACTERS_MAX = 5 * 1024
+"""Length of a messageExpression's result (MaxEvaluatedMessageExpressionSizeBytes in Kubernetes)."""
+
+CACHED_RULE_CHARACTERS_MAX = 500
+"""Longer CEL rules are compiled again for each object, which keeps the cache under 50 MB."""
 
 RULES_COMPILED_MAX = 500
 """Rules in CEL that a process keeps compiled: as many as a few large definitions have."""

@@ -11,9 +11,9 @@ from functools import lru_cache, partial
 from math import isfinite
 from typing import TYPE_CHECKING, Any
 
-import cel
-
 from simulation.kernel.records import Record
+from simulation.kube.api.cel.cost import SCALAR, Estimator, Size, TooCostly
+from simulation.kube.api.cel.programs import CALLBACKS, Meter, Program, Runner
 from simulation.lab import facts, server_facts
 from simulation.lab.fields import Facts
 from simulation.lab.limits import EXPRESSIONS_COMPILED_MAX
@@ -43,6 +43,11 @@ CEL_FUNCTIONS = {
     "filter", "has", "int", "map", "matches", "size", "startsWith", "string", "type", "uint",
 }  # fmt: skip
 """CEL's own, as far as this interpreter has them."""
+SCANNING = {"curl", "pods", "recovered"}
+"""Functions that look at every pod, however little they return."""
+SMALL_RESULTS = dict.fromkeys(FUNCTIONS, Estimator().measure([{"name": "a"}] * 3))
+"""An expression that costs too much with results this small is rejected before any lab runs it."""
+TOO_COSTLY = "the expression exceeds the cost limit; use fewer nested loops or smaller lists"
 WORDS = {"true", "false", "null", "in"}
 
 _NO_CODE = re.compile(r"""r?("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|//[^\n]*""")
@@ -67,13 +72,26 @@ class Fault(Exception):
 class Expression:
     """A compiled expression, and what it reads."""
 
-    __slots__ = ("fields", "program", "reads")
+    __slots__ = ("fields", "program", "reads", "work")
 
     def __init__(self, source: str) -> None:
-        self.program = cel.compile(source)
+        self.program = Program(source)
+        try:
+            self.estimate(SMALL_RESULTS)
+            self.work = self.estimate({})
+            """The cost before any function has returned a value."""
+        except TooCostly:
+            raise ValueError(TOO_COSTLY) from None
         names = {name for _, name, _ in _NAME.findall(_NO_CODE.sub("", source))}
         self.fields = FIELDS & names
         self.reads = frozenset(topic for topic, readers in READS.items() if readers & names)
+
+    def estimate(self, results: dict[str, Size]) -> int:
+        """Return the work of an evaluation whose functions return these sizes. Raise TooCostly."""
+        called = self.program.calls & FUNCTIONS.keys()
+        estimator = Estimator(CALLBACKS, {name: results.get(name, SCALAR) for name in called})
+        estimator.estimate(self.program.tree, {})
+        return estimator.work
 
 
 @lru_cache(EXPRESSIONS_COMPILED_MAX)
@@ -82,22 +100,64 @@ def compiled(source: str) -> Expression:
     return Expression(source)
 
 
+class _Calls:
+    """The function calls of one evaluation.
+
+    The size of a result isn't known until the function has run. So whenever a result is larger than
+    the earlier ones, the expression is estimated again before the library gets to see that result.
+    """
+
+    def __init__(self, facts: Facts) -> None:
+        self.facts, self.meter = facts, Meter()
+
+    def start(self, expression: Expression) -> None:
+        self._expression, self._estimate = expression, expression.work
+        self._results: dict[str, tuple[Any, int]] = {}
+        self._sizes: dict[str, Size] = {}
+
+    def call(self, name: str, *arguments: Any) -> Any:
+        key = f"{name}{arguments}"
+        if key not in self._results:
+            self._results[key] = self._run(name, arguments)
+        result, work = self._results[key]
+        if not self.meter.spend(work):
+            raise TooCostly
+        return result
+
+    def _run(self, name: str, arguments: tuple[Any, ...]) -> tuple[Any, int]:
+        """Return a function's result, and the work of handing it to the library."""
+        pods = self.facts.world.store.state.objects.get("Pod", ())
+        if not self.meter.spend(30 + (len(pods) + len(str(arguments)) if name in SCANNING else 0)):
+            raise TooCostly
+        result = FUNCTIONS[name](self.facts, *arguments)
+        estimator = Estimator()
+        size = estimator.union((estimator.measure(result), self._sizes.get(name)))
+        if size != self._sizes.get(name, SCALAR):
+            self._sizes[name] = size
+            estimate = self._expression.estimate(self._sizes)
+            # Estimating again takes about as long as it did the first time.
+            self.meter.spend(max(0, estimate - self._estimate) + self._expression.work)
+            self._estimate = estimate
+        return result, estimator.work // 2
+
+
 class Evaluator:
     """Evaluates expressions on one lab."""
 
     def __init__(self, world: "World", marks: dict[str, Mark]) -> None:
-        self.facts = facts = Facts(world, marks)
-        functions: dict[str, Callable[..., Any]] = {
-            name: partial(function, facts) for name, function in FUNCTIONS.items()
-        }
-        self._context = cel.Context(functions=functions)
+        self.facts = Facts(world, marks)
+        self._calls = calls = _Calls(self.facts)
+        self._runner = Runner({name: partial(calls.call, name) for name in FUNCTIONS}, calls.meter)
 
     def value(self, source: str, at: int) -> Any:
         """Return a value at an instant, None if there is none yet; raise Fault if there never is."""
         try:
             expression = compiled(source)
             self.facts.at, self.facts.wanted = at, expression.fields
-            found = expression.program.execute(self._context)
+            self._calls.start(expression)
+            found = self._runner.run(expression.program, expression.work)
+        except TooCostly:
+            raise Fault(TOO_COSTLY) from None
         except (LookupError, ArithmeticError):
             # The first of no pods, or the share of no requests: there may be some later.
             return None
@@ -120,7 +180,7 @@ def _plain(value: Any) -> Any:
 def check(source: str) -> tuple[Wrong, ...]:
     """Return what is wrong with an expression, the first first; nothing if it can be evaluated."""
     try:
-        cel.compile(source)
+        Expression(source)
     except ValueError as problem:
         found = _SYNTAX.findall(str(problem))
         return tuple(Wrong(int(line), int(column), text) for line, column, text in found) or (

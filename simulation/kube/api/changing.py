@@ -13,6 +13,7 @@ from simulation.kube.api.mutating import fill_in
 from simulation.kube.api.subresources import patched_part
 from simulation.kube.api.updating import patched, updated
 from simulation.kube.api.warnings import warnings
+from simulation.kube.api.write_budget import within_budget
 from simulation.kube.cluster import Cluster
 from simulation.kube.limits import WRITTEN_FIELDS_MAX
 from simulation.kube.objects.config import Namespace
@@ -62,7 +63,10 @@ def guard(cluster: Cluster, write: Write) -> tuple[AnyObject | None, Refused | N
 
 def change(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Judge an update or a patch and carry it out; what would change nothing takes no version."""
-    current, new = changed(cluster, write)
+    outcome = within_budget(lambda: changed(cluster, write))
+    if isinstance(outcome, Refused):
+        return outcome
+    current, new = outcome
     if current is None or isinstance(new, Refused):
         assert isinstance(new, Refused), f"{key_of(write.object)} is not there"
         return new

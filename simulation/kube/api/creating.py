@@ -29,6 +29,7 @@ from simulation.kube.api.mutating import (
 from simulation.kube.api.namespaces import refused_by_namespace
 from simulation.kube.api.structured import structured
 from simulation.kube.api.warnings import warnings
+from simulation.kube.api.write_budget import within_budget
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta
@@ -74,8 +75,10 @@ def create(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
         return made
     if by == CLIENT:
         # What the API server itself fills in belongs to nobody.
-        managers = noted(obj, None, write, cluster.calendar, cluster.now).metadata.managers
-        made = replace(made, metadata=replace(made.metadata, managers=managers))
+        managed = within_budget(lambda: noted(obj, None, write, cluster.calendar, cluster.now))
+        if isinstance(managed, Refused):
+            return managed
+        made = replace(made, metadata=replace(made.metadata, managers=managed.metadata.managers))
     # Controllers make most of all objects, and none of them reads a warning.
     told = warnings(made, cluster.store, cluster.calendar) if by == CLIENT else ()
     charged = resource_quotas.charged(made, cluster.store, cluster.now)

@@ -14,7 +14,6 @@ from simulation.kube.api.manifests import rules, schemas
 from simulation.kube.api.manifests.decoding import strict
 from simulation.kube.api.manifests.definition_checks import definition
 from simulation.kube.cluster import Cluster
-from simulation.kube.limits import COMBINED_STEPS_MAX
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
@@ -43,7 +42,7 @@ def defined_in(store: Store) -> dict[str, KindInfo]:
 def _kind_of(obj: AnyObject) -> KindInfo | None:
     assert isinstance(obj, Unsimulated), "definitions are kept as they were written"
     content = {"metadata": {"name": obj.metadata.name}, **obj.rest}
-    if strict(DEFINITION, content) or definition(content):
+    if strict(DEFINITION, content) or definition(content, is_stored=True):
         # Releases that brought no kinds took any text for a definition.
         return None
     spec = obj.rest["spec"]
@@ -79,11 +78,10 @@ def _kind_of(obj: AnyObject) -> KindInfo | None:
 
 def _checking(schema: Json) -> Callable[[Json], Found]:
     """Return what holds an object against a schema and its rules."""
-    weight, has_rules = schemas.weight(schema), rules.has_any(schema)
+    has_rules = rules.has_any(schema)
 
     def check(content: Json) -> Found:
-        combines = 0 < weight <= COMBINED_STEPS_MAX // max(1, schemas.size(content))
-        found = schemas.problems(schema, content, combines=combines)
+        found = schemas.problems(schema, content)
         if has_rules and any(BLOCKING.search(text) for _, text in found):
             return [*found, ("", UNCHECKED)]
         return found + (rules.broken(schema, _seen(content)) if has_rules else [])

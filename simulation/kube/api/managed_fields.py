@@ -78,7 +78,8 @@ def noted(
     part = (patch.subresource if patch is not None else "") or write.part
     me = Manager(name, APPLY if is_apply else UPDATE, new.api_version, now, {}, part)
     before = _taken_over(managers_of(old), name) if is_apply and not part else managers_of(old)
-    left = {_who(each): _losing(each, set(touched) | gone) for each in before}
+    lost = set(touched) | gone
+    left = {_who(each): _losing(each, lost) for each in before}
     mine = next((each for each in before if _who(each) == _who(me)), me)
     had = set(paths(mine.fields))
     if patch is not None and is_apply:
@@ -141,7 +142,10 @@ def kept(live: AnyObject, content: Json, patch: Patch) -> Json:
     }
     gone = mine - named(kind, patch.body) - theirs
     # What is around a field that stays has to stay, too.
-    around = {path[:end] for path in theirs | named(kind, patch.body) for end in range(len(path))}
+    around: set[Path] = set()
+    for path in theirs | named(kind, patch.body):
+        while path and (path := path[:-1]) not in around:
+            around.add(path)
     return without(kind, content, gone - around) if gone else content
 
 

@@ -13,6 +13,7 @@ from simulation.kube.api import managed_fields
 from simulation.kube.api.manifests.codec import Malformed, from_json, to_json
 from simulation.kube.api.manifests.defaults import with_defaults
 from simulation.kube.api.manifests.ephemeral_checks import brought_along
+from simulation.kube.api.manifests.sizes import charge_for
 from simulation.kube.api.manifests.updates import changed_selector, prepared, refused_changes
 from simulation.kube.api.manifests.validation import Found, invalid, strict, without_unknown
 from simulation.kube.api.manifests.versions import converted, is_served
@@ -44,12 +45,13 @@ def received(
 
     live: what it takes the place of.
     """
+    charge_for(content, per_value=10, bytes_per_unit=10)
     version = str(content.get("apiVersion") or KINDS[kind].version).rpartition("/")[2]
     content = converted(content)
     handled = f'{kind} in version "{version}" cannot be handled as a {kind}: '
     wrong = strict(kind, content)
     unknown = [each for each in wrong if each[1].startswith("unknown field")]
-    typed = [each for each in wrong if each not in unknown]
+    typed = [each for each in wrong if not each[1].startswith("unknown field")]
     if typed:
         return _bad_request(handled + typed[0][1], wrong)
     if unknown:

@@ -2,7 +2,8 @@
 
 import pytest
 
-from simulation.lab.expressions import check
+from simulation.lab.expressions import TOO_COSTLY, Evaluator, Fault, check, compiled
+from tests.simulation.kubectl.terminals import a_lab
 
 
 @pytest.mark.parametrize(
@@ -37,3 +38,37 @@ def test_what_is_wrong_is_told_with_its_place(
 
     assert (wrong.line, wrong.column) == (line, column)
     assert text in wrong.text
+
+
+@pytest.mark.parametrize(
+    ("expression", "text"),
+    [
+        ("['a']" + ".map(x, x+x+x+x)" * 13 + ".size() > 0", "cost limit"),
+        ("nodes().all(n, " * 12 + "true" + ")" * 12, "cost limit"),
+        ("1" + "+1" * 1_500, "recursion limit"),
+    ],
+    ids=("doubling", "loops", "depth"),
+)
+def test_an_expression_that_is_costly_in_any_lab_is_rejected(expression: str, text: str) -> None:
+    assert text in check(expression)[0].text
+    with pytest.raises(ValueError, match=text):
+        compiled(expression)
+
+
+def test_an_expression_that_is_costly_in_this_lab_is_a_fault() -> None:
+    lab = a_lab()
+    evaluator = Evaluator(lab.world, {})
+    doubling = "[file('a')]" + ".map(x, x+x)" * 10 + ".size() == 1 || true"
+    assert evaluator.value(doubling, lab.now) is True
+
+    lab.world.outside.files["a"] = "a" * 30_000
+
+    with pytest.raises(Fault, match=TOO_COSTLY):
+        evaluator.value(doubling, lab.now)
+    assert evaluator.value("file('a').size()", lab.now) == 30_000
+
+
+def test_conditions_have_bool_and_count_characters() -> None:
+    lab = a_lab()
+
+    assert Evaluator(lab.world, {}).value("bool('true') && size('파드') == 2", lab.now) is True

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kube.api.manifests import rules, schemas
 from simulation.kube.objects.wording import Found, bad, dns_1035, one_of, required, subdomain
 
@@ -18,8 +19,11 @@ TYPES: dict[str, tuple[type, ...]] = {
 """Of what type a schema's own fields have to be, as far as they are read."""
 
 
-def definition(content: Json) -> Found:
-    """Return what is wrong with a definition."""
+def definition(content: Json, is_stored: bool = False) -> Found:
+    """Return what is wrong with a definition.
+
+    is_stored: check only its structure, which charges no budget. Loading a lab must not fail.
+    """
     spec = content.get("spec") or {}
     names, versions = spec.get("names") or {}, spec.get("versions") or []
     found: Found = []
@@ -40,11 +44,11 @@ def definition(content: Json) -> Found:
         text = "must have exactly one version marked as storage version"
         found.append(bad("spec.versions", [each.get("name") for each in versions], text))
     for number, each in enumerate(versions):
-        found += _version(f"spec.versions[{number}]", each)
+        found += _version(f"spec.versions[{number}]", each, is_stored)
     return found
 
 
-def _version(path: str, version: Json) -> Found:
+def _version(path: str, version: Json, is_stored: bool) -> Found:
     found = [] if version.get("name") else [required(f"{path}.name")]
     for number, column in enumerate(version.get("additionalPrinterColumns") or ()):
         where = f"{path}.additionalPrinterColumns[{number}]"
@@ -53,11 +57,16 @@ def _version(path: str, version: Json) -> Found:
         ]
     schema = (version.get("schema") or {}).get("openAPIV3Schema")
     where = f"{path}.schema.openAPIV3Schema"
-    return found + (_schema(where, schema) if schema else [required(where, "schemas are required")])
+    if not schema:
+        return [*found, required(where, "schemas are required")]
+    return found + _schema(where, schema, is_stored)
 
 
-def _schema(path: str, schema: Any) -> Found:
+def _schema(path: str, schema: Any, is_stored: bool) -> Found:
     """Return where a schema is none: whatever is let through here is read without a further look."""
+    if not is_stored:
+        # Any error below repeats the path.
+        charge(10 + len(path) // 30)
     if not isinstance(schema, dict):
         return [bad(path, schema, "must be an object")]
     for field, sorts in TYPES.items():
@@ -68,6 +77,18 @@ def _schema(path: str, schema: Any) -> Found:
             return [bad(f"{path}.{field}", given, f"must be of type {wanted}")]
     if not all(isinstance(each, str) for each in schema.get("required") or ()):
         return [bad(f"{path}.required", schema["required"], "must be a list of names")]
+    found: Found = []
+    for name, each in _subschemas(schema).items():
+        found += _schema(f"{path}.{name}", each, is_stored)
+    if is_stored:
+        return found
+    found += _rules(f"{path}.{rules.RULES}", schema.get(rules.RULES) or ())
+    if not found and schema.get("default") is not None:
+        found = schemas.problems(schema, schema["default"], f"{path}.default")
+    return found
+
+
+def _subschemas(schema: Json) -> dict[str, Any]:
     inner = {f"properties[{name}]": each for name, each in (schema.get("properties") or {}).items()}
     for field in schemas.COMBINED:
         for number, each in enumerate(schema.get(field) or ()):
@@ -75,17 +96,14 @@ def _schema(path: str, schema: Any) -> Found:
     for field in ("additionalProperties", "items", "not"):
         if isinstance(schema.get(field), dict):
             inner[field] = schema[field]
-    found = [problem for name, each in inner.items() for problem in _schema(f"{path}.{name}", each)]
-    found += _rules(f"{path}.{rules.RULES}", schema.get(rules.RULES) or ())
-    if not found and schema.get("default") is not None:
-        found = schemas.problems(schema, schema["default"], f"{path}.default")
-    return found
+    return inner
 
 
 def _rules(path: str, given: Any) -> Found:
     """Return which rules in CEL cannot be read."""
     found: Found = []
     for number, rule in enumerate(given):
+        charge(len(path) // 30)
         text = rule.get("rule") if isinstance(rule, dict) else None
         if not text or not isinstance(text, str):
             found.append(required(f"{path}[{number}].rule", "rule is not specified"))

@@ -1,77 +1,108 @@
-"""Rules in CEL that the schema of a CustomResourceDefinition has: x-kubernetes-validations.
+"""CEL validation rules in a CustomResourceDefinition's schema (x-kubernetes-validations).
 
-Follows validateExpressions of apiextensions-apiserver (pkg/apiserver/schema/cel/validation.go). Nothing stops
-an expression once it runs, so it is estimated before how far its loops go; one that would go too far is passed
-over, as is one that calls what is not known here.
+Follows validateExpressions in apiextensions-apiserver (pkg/apiserver/schema/cel/validation.go). A rule
+that would cost too much makes the object invalid. A rule that needs a feature we lack is skipped, and
+`unread` lists those so that kubectl can warn about them.
 """
 
-import contextlib
 import re
 from collections.abc import Callable, Iterator
 from functools import lru_cache
 from typing import Any
 
-import cel
-
+from simulation.kernel.budget import charge
+from simulation.kube.api.cel.cost import Estimator, TooCostly
+from simulation.kube.api.cel.parser import TooComplex, count_tokens
+from simulation.kube.api.cel.programs import CALLBACKS, Meter, Program, Runner
 from simulation.kube.api.manifests import schemas
-from simulation.kube.limits import RULE_CHARACTERS_MAX, RULE_STEPS_MAX, RULES_COMPILED_MAX
-from simulation.kube.objects.wording import Found, bad, duplicate, forbidden, required
+from simulation.kube.limits import (
+    CACHED_RULE_CHARACTERS_MAX,
+    RULE_MESSAGE_CHARACTERS_MAX,
+    RULE_WORK_MAX,
+    RULES_COMPILED_MAX,
+    RULES_WORK_MAX,
+)
+from simulation.kube.objects.wording import Found, bad, duplicate, forbidden, required, shown
 
 Json = dict[str, Any]
 
 RULES = "x-kubernetes-validations"
 TRANSITION = re.compile(r"\boldSelf\b")
-LOOP = re.compile(r"\.\s*(?:all|exists|exists_one|existsOne|filter|map)\s*\(")
-CALLED = re.compile(r"\b([A-Za-z_]\w*)\s*\(")
-QUOTED = re.compile(r"""r?("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')""")
-CHARACTERS_A_STEP = 5_000
-"""Each round of a loop copies what the expression can see: so many characters count as one more round."""
+
+
+def _listed(value: Any) -> list[Any]:
+    """Return a list unchanged. Python would also iterate over a string, at a cost nobody estimated."""
+    if not isinstance(value, list):
+        raise TypeError("no such overload")
+    return value
+
+
+def _split(text: str, separator: str) -> list[str]:
+    if not isinstance(text, str):
+        raise TypeError("no such overload")
+    return text.split(separator) if separator else list(text)
+
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
-    "isSorted": lambda given: list(given) == sorted(given),
-    "join": lambda given, between="": between.join(given),
-    "lowerAscii": lambda text: text.lower(),
-    "split": lambda text, between: text.split(between) if between else list(text),
-    "sum": sum,
+    "isSorted": lambda given: given == sorted(_listed(given)),
+    "join": lambda given, between="": between.join(_listed(given)),
+    "lowerAscii": lambda text: text.encode().lower().decode(),
+    "max": lambda given: max(_listed(given)),
+    "min": lambda given: min(_listed(given)),
+    "replace": lambda text, old, new, limit=-1: text.replace(old, new, limit),
+    "split": _split,
+    "sum": lambda given: sum(_listed(given)),
     "trim": lambda text: text.strip(),
-    "upperAscii": lambda text: text.upper(),
+    "upperAscii": lambda text: text.encode().upper().decode(),
 }
-"""Functions that Kubernetes adds to CEL, as far as they are known here."""
+"""The functions that Kubernetes adds to CEL and that we implement."""
 KNOWN = {
-    *("all", "bool", "contains", "double", "duration", "dyn", "endsWith", "exists", "exists_one"),
-    *("filter", "has", "in", "int", "map", "matches", "max", "min", "size", "startsWith", "string"),
-    *("timestamp", "type", "uint", *FUNCTIONS),
+    *("contains", "double", "duration", "dyn", "endsWith", "has", "int", "startsWith", "string"),
+    *("timestamp", "type", "uint", *CALLBACKS, *FUNCTIONS),
 }
+CALL_LIMIT = "no further validation rules will be run due to call cost exceeds limit for"
+OUT_OF_BUDGET = (
+    "validation failed due to running out of cost budget, no further validation rules will be run"
+)
 
 
-def is_read(text: str) -> bool:
-    """Tell whether all that a rule says is known here."""
-    plain = QUOTED.sub("''", text)
-    if len(text) > RULE_CHARACTERS_MAX or "__" in plain or not set(CALLED.findall(plain)) <= KNOWN:
-        return False
-    return compiled(text) is not None
+class _Stop(Exception):
+    """No further rules will be run. The argument is the message."""
+
+
+def _compile(text: str) -> Program | ValueError:
+    """Return a program or the reason why there is none. The charge is the same if it was cached."""
+    charge(100 + 30 * count_tokens(text))
+    is_short = len(text) <= CACHED_RULE_CHARACTERS_MAX
+    return _cached(text) if is_short else _cached.__wrapped__(text)
 
 
 @lru_cache(RULES_COMPILED_MAX)
-def compiled(text: str) -> Any:
-    """Return an expression, None if it cannot be read."""
+def _cached(text: str) -> Program | ValueError:
     try:
-        return cel.compile(text)
-    except ValueError:
-        return None
+        return Program(text)
+    except ValueError as error:
+        # A traceback would keep the caller's lab alive in the cache.
+        return (TooComplex if isinstance(error, TooComplex) else ValueError)(str(error))
+
+
+def _is_supported(program: Program | ValueError) -> bool:
+    if isinstance(program, ValueError) or not program.calls <= KNOWN:
+        return False
+    # Kubernetes escapes some property names with double underscores, and we don't.
+    return not any("__" in name for name in program.names)
 
 
 def syntax_error(text: str) -> str:
-    """Return what the parser says of a text that is no expression, an empty text if it is one."""
-    if len(text) > RULE_CHARACTERS_MAX or compiled(text) is not None:
+    """Return why a text is not an acceptable expression, or an empty string."""
+    error = _compile(text)
+    if isinstance(error, TooComplex):
+        return f"ERROR: <input>:-1:0: {error}"
+    if isinstance(error, Program):
         return ""
-    try:
-        cel.compile(text)
-    except ValueError as trouble:
-        said = f"ERROR: {str(trouble).partition('ERROR: ')[2]}"
-        # What is right in Kubernetes and not known here is no error.
-        return said if "Syntax error:" in said else ""
-    return ""
+    message = f"ERROR: {str(error).partition('ERROR: ')[2]}"
+    # Syntax that Kubernetes has and the library lacks is not an error.
+    return message if "Syntax error:" in message else ""
 
 
 def has_any(schema: Any) -> bool:
@@ -90,7 +121,7 @@ def unread(schema: Any) -> Iterator[str]:
             yield from unread(each)
     elif isinstance(schema, dict):
         texts = (str(each.get("rule")) for each in _rules(schema))
-        yield from (text for text in texts if not is_read(text))
+        yield from (text for text in texts if not _is_supported(_compile(text)))
         for each in schema.values():
             yield from unread(each)
 
@@ -101,75 +132,127 @@ def _rules(schema: Json) -> list[Json]:
 
 
 def broken(schema: Json, value: Any, old: Any = None) -> Found:
-    """Return which rules an object breaks.
+    """Return the rules that an object violates.
 
-    old: what it takes the place of; then only the rules are looked at that compare the two.
+    old: the object that it replaces. If given, only transition rules run.
     """
-    return list(_broken(schema, value, old, old is not None, ""))
+    validator = _Validator(is_update=old is not None)
+    validator.visit(schema, _with_number_types(schema, value), _with_number_types(schema, old), "")
+    return validator.errors
 
 
-def _broken(schema: Json, value: Any, old: Any, is_change: bool, path: str) -> Found:
-    found: Found = []
-    if value is None or (is_change and old is None):
-        return found
-    for rule in _rules(schema):
-        text = str(rule.get("rule"))
-        if bool(TRANSITION.search(text)) == is_change and is_read(text):
-            found += _judged(schema, rule, value, old, path)
-    for step, key, inner, each in schemas.inner(schema, value):
-        if path or key not in schemas.IMPLICIT:
-            # Items of a list have no names by which they could be found again.
-            before = old.get(key) if isinstance(old, dict) else None
-            found += _broken(inner, each, before, is_change, f"{path}{step}".lstrip("."))
-    return found
+def _with_number_types(schema: Json, value: Any) -> Any:
+    """Return a value whose numbers have the schema's types, since CEL doesn't mix int and double."""
+    charge(2)
+    if isinstance(value, dict | list):
+        typed: Any = value.copy()
+        for _, key, inner, each in schemas.inner(schema, value):
+            typed[key] = _with_number_types(inner, each)
+        return typed
+    if schema.get("type") == "number" and type(value) is int and abs(value) < 2**63:
+        return float(value)
+    if schema.get("type") == "integer" and type(value) is float and value.is_integer():
+        return int(value)
+    return value
 
 
-def _judged(schema: Json, rule: Json, value: Any, old: Any, path: str) -> Found:
-    """Return what one rule says of a value."""
-    text, message = str(rule["rule"]).strip(), str(rule.get("message") or "").strip()
-    if _steps(text, value) > RULE_STEPS_MAX:
-        return []
-    where, sort = path or "<nil>", str(schema.get("type") or "")
-    try:
-        answer = _value_of(text, value, old)
-    except (KeyError, IndexError, ZeroDivisionError) as trouble:
-        why = f"no such key: {trouble.args[0]}" if isinstance(trouble, KeyError) else str(trouble)
-        return [bad(where, sort, f"{why} evaluating rule: {message or text}")]
-    except (RuntimeError, TypeError, ValueError):
-        # It compares what this interpreter cannot compare.
-        return []
-    if answer is not False:
-        return []
-    said = message or f"failed rule: {text}"
-    worked_out = str(rule.get("messageExpression") or "")
-    if worked_out and is_read(worked_out):
-        with contextlib.suppress(LookupError, ArithmeticError, RuntimeError, TypeError, ValueError):
-            said = str(_value_of(worked_out, value, old)).strip() or said
-    where += str(rule.get("fieldPath") or "")
-    reasons = {
-        "FieldValueDuplicate": lambda: duplicate(where, sort),
-        "FieldValueForbidden": lambda: forbidden(where, said),
-        "FieldValueRequired": lambda: required(where, said),
-    }
-    return [reasons.get(str(rule.get("reason")), lambda: bad(where, sort, said))()]
+class _Validator:
+    """Runs the rules for one object within RULES_WORK_MAX."""
+
+    def __init__(self, is_update: bool) -> None:
+        self.errors: Found = []
+        self._is_update, self._is_stopped, self._work = is_update, False, 0
+        self._programs: dict[str, Program | ValueError] = {}
+        self._runner = Runner(FUNCTIONS, Meter())
+
+    def visit(self, schema: Json, value: Any, old: Any, path: str) -> None:
+        if value is None or (self._is_update and old is None):
+            return
+        charge(3 + len(path) // 100)
+        variables = {"self": value} if old is None else {"self": value, "oldSelf": old}
+        where, sort = path or "<nil>", str(schema.get("type") or "")
+        for rule in _rules(schema):
+            if self._is_stopped:
+                return
+            try:
+                errors = self._check(rule, variables, where, sort)
+            except _Stop as stop:
+                errors, self._is_stopped = [bad(where, sort, str(stop))], True
+            self.errors += schemas.charged(errors)
+        for step, key, inner, each in schemas.inner(schema, value):
+            if path or key not in schemas.IMPLICIT:
+                # List items have no identity, so they have no old value.
+                before = old.get(key) if isinstance(old, dict) else None
+                self.visit(inner, each, before, f"{path}{step}".lstrip("."))
+
+    def _check(self, rule: Json, variables: Json, where: str, sort: str) -> Found:
+        source = str(rule.get("rule"))
+        charge(2 + len(source) // 50)
+        if bool(TRANSITION.search(source)) != self._is_update:
+            return []
+        text, message = source.strip(), str(rule.get("message") or "").strip()
+        try:
+            if self._evaluate(source, variables) is not False:
+                return []
+        except TooComplex as error:
+            raise _Stop(f"rule compile error: {error}") from None
+        except TooCostly:
+            why = "'operation cancelled: actual cost limit exceeded'"
+            raise _Stop(f"{why}: {CALL_LIMIT} rule: {message or text}") from None
+        except (LookupError, ArithmeticError) as error:
+            return [bad(where, sort, f"{_describe(error)} evaluating rule: {message or text}")]
+        except (RuntimeError, TypeError, ValueError):
+            # The library lacks an overload that Kubernetes may have.
+            return []
+        said = self._message(rule, variables) or message or f"failed rule: {text}"
+        where += str(rule.get("fieldPath") or "")
+        reasons = {
+            "FieldValueDuplicate": lambda: duplicate(where, sort),
+            "FieldValueForbidden": lambda: forbidden(where, said),
+            "FieldValueRequired": lambda: required(where, said),
+        }
+        return [reasons.get(str(rule.get("reason")), lambda: bad(where, sort, said))()]
+
+    def _message(self, rule: Json, variables: Json) -> str:
+        """Return the result of a rule's messageExpression, or an empty string."""
+        source = rule.get("messageExpression")
+        try:
+            message = self._evaluate(source, variables) if isinstance(source, str) else None
+        except TooCostly:
+            raise _Stop(f"{CALL_LIMIT} messageExpression: {shown(source)}") from None
+        except (LookupError, ArithmeticError, RuntimeError, TypeError, ValueError):
+            return ""
+        is_usable = isinstance(message, str) and len(message) <= RULE_MESSAGE_CHARACTERS_MAX
+        return str(message).strip() if is_usable else ""
+
+    def _evaluate(self, source: str, variables: Json) -> Any:
+        """Return an expression's value, or None if we don't support the expression."""
+        if source not in self._programs:
+            self._programs[source] = _compile(source)
+        program = self._programs[source]
+        if isinstance(program, TooComplex):
+            raise TooComplex(str(program))
+        if isinstance(program, ValueError) or not _is_supported(program):
+            return None
+        estimator = Estimator((*CALLBACKS, *FUNCTIONS))
+        try:
+            sizes = {name: estimator.measure(each) for name, each in variables.items()}
+            estimator.estimate(program.tree, sizes)
+        except TooCostly:
+            # The estimator may have worked up to the limit itself.
+            charge(RULE_WORK_MAX)
+            raise
+        estimate = min(RULE_WORK_MAX, estimator.work + 30)
+        if self._work + estimate > RULES_WORK_MAX:
+            raise _Stop(OUT_OF_BUDGET)
+        try:
+            return self._runner.run(program, estimate, variables)
+        finally:
+            self._work += self._runner.meter.work
 
 
-def _value_of(text: str, value: Any, old: Any) -> Any:
-    variables = {"self": value} if old is None else {"self": value, "oldSelf": old}
-    return compiled(text).execute(cel.Context(variables=variables, functions=FUNCTIONS))
-
-
-def _steps(text: str, value: Any) -> int:
-    """Estimate how many rounds the loops of a rule go, if each is within the one before."""
-    longest, characters, unseen = 1, 0, [value]
-    while unseen:
-        each = unseen.pop()
-        if isinstance(each, dict | list):
-            longest = max(longest, len(each))
-            unseen += each.values() if isinstance(each, dict) else each
-        else:
-            characters += len(each) if isinstance(each, str) else 1
-    loops = len(LOOP.findall(text))
-    return int(min(longest, RULE_STEPS_MAX + 1) ** min(loops, 8)) * (
-        1 + characters // CHARACTERS_A_STEP
-    )
+def _describe(error: Exception) -> str:
+    """Return cel-go's wording for an evaluation error."""
+    if isinstance(error, KeyError):
+        return f"no such key: {error.args[0]}"
+    return "integer overflow" if isinstance(error, OverflowError) else str(error)

@@ -6,9 +6,11 @@ Follows apiextensions-apiserver and the words of kube-openapi's validation. Rule
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from simulation.kernel.captures import search
-from simulation.kernel.patterns import Invalid, Unsupported
-from simulation.kube.objects.wording import Found, bad, one_of, required
+from simulation.kernel.budget import charge
+from simulation.kube.api.cel import regexes
+from simulation.kube.api.manifests.sizes import charge_for
+from simulation.kube.limits import RULE_WORK_MAX
+from simulation.kube.objects.wording import Found, bad, forbidden, one_of, required
 
 Json = dict[str, Any]
 
@@ -59,6 +61,13 @@ def inner(schema: Json, value: Any) -> Iterator[tuple[str, str | int, Json, Any]
                 yield f".{key}", key, others, each
 
 
+def charged(errors: Found) -> Found:
+    """Charge for keeping error messages: each can repeat a long path, value or pattern."""
+    for _, text in errors:
+        charge(20 + len(text))
+    return errors
+
+
 def is_open(schema: Json) -> bool:
     """Tell whether an object may have fields that its schema does not name."""
     is_described = bool(schema.get("properties")) or schema.get("type") == "object"
@@ -67,9 +76,13 @@ def is_open(schema: Json) -> bool:
 
 def unknown(schema: Json, value: Any, path: str = "") -> Iterator[str]:
     """Return the paths of the fields that a schema does not know."""
+    charge(2 + len(path) // 100)
     if isinstance(value, dict) and not is_open(schema):
-        known = (*(schema.get("properties") or ()), *(() if path else IMPLICIT))
-        yield from (f"{path}.{key}".lstrip(".") for key in value if key not in known)
+        known = schema.get("properties") or {}
+        for key in value:
+            if key not in known and (path or key not in IMPLICIT):
+                charge(5 + len(path))
+                yield f"{path}.{key}".lstrip(".")
     for step, key, below, each in inner(schema, value):
         if path or key not in IMPLICIT:
             yield from unknown(below, each, f"{path}{step}".lstrip("."))
@@ -77,16 +90,20 @@ def unknown(schema: Json, value: Any, path: str = "") -> Iterator[str]:
 
 def pruned(schema: Json, value: Any, is_top: bool = True) -> Any:
     """Return a value without the fields that its schema does not know, and with its defaults."""
+    charge(2)
     if not isinstance(value, dict | list):
         return value
     known = schema.get("properties") or {}
+    charge(5 + len(value) + len(known) // 5)
     if isinstance(value, list):
         made: Any = list(value)
     else:
-        kept = (*known, *(IMPLICIT if is_top else ()))
+        kept = {*known, *(IMPLICIT if is_top else ())}
         made = {key: each for key, each in value.items() if is_open(schema) or key in kept}
         for key, each in known.items():
             if "default" in each and made.get(key) is None:
+                # A default is repeated in every item of a list, and may contain more such lists.
+                charge_for({key: each["default"]}, per_value=10, bytes_per_unit=1)
                 made[key] = each["default"]
     for _, key, below, each in inner(schema, made):
         if not is_top or key not in IMPLICIT:
@@ -94,17 +111,9 @@ def pruned(schema: Json, value: Any, is_top: bool = True) -> Any:
     return made
 
 
-def size(value: Any) -> int:
-    """Return how many values there are in one."""
-    inside = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
-    return 1 + sum(map(size, inside))
-
-
-def problems(schema: Json, value: Any, path: str = "", combines: bool = True) -> Found:
-    """Return where a value is not as its schema wants it.
-
-    combines: whether to look at what it combines by oneOf and the like.
-    """
+def problems(schema: Json, value: Any, path: str = "") -> Found:
+    """Return where a value is not as its schema wants it."""
+    charge(6 + len(path) // 100)
     found: Found = []
     sort = schema.get("type")
     if value is None and schema.get("nullable"):
@@ -112,20 +121,29 @@ def problems(schema: Json, value: Any, path: str = "", combines: bool = True) ->
     if sort in SORTS and not schema.get(INT_OR_STRING) and not SORTS[sort](value):
         given = next((name for name, fits in SORTS.items() if fits(value)), "null")
         text = f'{path} in body must be of type {sort}: "{given}"'
-        return [(path, f'{path}: Invalid value: "{given}": {text}')]
-    if schema.get("enum") and value not in schema["enum"]:
-        found += one_of(path, value, [str(each) for each in schema["enum"]])
-    found += _bounds(schema, value, path)
-    if combines and not schema.keys().isdisjoint((*COMBINED, "not")):
-        found += _combined(schema, value, path)
+        return charged([(path, f'{path}: Invalid value: "{given}": {text}')])
+    found += charged(_enum(schema.get("enum") or [], value, path) + _bounds(schema, value, path))
+    if not schema.keys().isdisjoint((*COMBINED, "not")):
+        found += charged(_combined(schema, value, path))
     if isinstance(value, dict):
         for key in schema.get("required") or ():
+            charge(1)
             if key not in value:
-                found.append(required(f"{path}.{key}".lstrip(".")))
+                found += charged([required(f"{path}.{key}".lstrip("."))])
+        charge(len(value) // 5)
     for step, key, below, each in inner(schema, value):
         if path or key not in IMPLICIT:
-            found += problems(below, each, f"{path}{step}".lstrip("."), combines)
+            found += problems(below, each, f"{path}{step}".lstrip("."))
     return found
+
+
+def _enum(allowed: list[Any], value: Any, path: str) -> Found:
+    if isinstance(value, dict | list):
+        charge_for(allowed)
+    charge(len(allowed) // 20)
+    if not allowed or value in allowed:
+        return []
+    return one_of(path, value, [str(each) for each in allowed])
 
 
 def _combined(schema: Json, value: Any, path: str) -> Found:
@@ -148,22 +166,6 @@ def _combined(schema: Json, value: Any, path: str) -> Found:
     return found
 
 
-def weight(schema: Json) -> int:
-    """Return how many schemas are combined in one: each is held against every value that it speaks of."""
-    own = sum(len(schema.get(each) or ()) for each in COMBINED) + ("not" in schema)
-    return own + sum(map(weight, _parts(schema)))
-
-
-def _parts(schema: Json) -> Iterator[Json]:
-    """Yield the schemas that are part of one."""
-    yield from (schema.get("properties") or {}).values()
-    for field in COMBINED:
-        yield from schema.get(field) or ()
-    for field in ("additionalProperties", "items", "not"):
-        if isinstance(schema.get(field), dict):
-            yield schema[field]
-
-
 def _bounds(schema: Json, value: Any, path: str) -> Found:
     found: Found = []
     said = f"{path} in body should"
@@ -173,9 +175,8 @@ def _bounds(schema: Json, value: Any, path: str) -> Found:
             found.append(bad(path, value, f"{said} be at least {shortest} chars long"))
         if len(value) > longest:
             found.append((path, f"{path}: Too long: may not be more than {longest} bytes"))
-        pattern = schema.get("pattern")
-        if pattern and not _matches(str(pattern), value):
-            found.append(bad(path, value, f"{said} match '{pattern}'"))
+        if pattern := schema.get("pattern"):
+            found += _pattern(str(pattern), value, path)
     elif isinstance(value, int | float) and not isinstance(value, bool):
         least, most = schema.get("minimum", value), schema.get("maximum", value)
         if value < least or (value == least and schema.get("exclusiveMinimum")):
@@ -193,9 +194,15 @@ def _bounds(schema: Json, value: Any, path: str) -> Found:
     return found
 
 
-def _matches(pattern: str, text: str) -> bool:
-    """Tell whether a text has a pattern in it; one that nobody can read asks for nothing."""
+def _pattern(pattern: str, text: str, path: str) -> Found:
+    """Return an error unless the text matches. An invalid pattern accepts everything."""
+    cost = regexes.cost(text, pattern)
+    charge(min(cost, RULE_WORK_MAX))
+    if cost > RULE_WORK_MAX:
+        why = "checking this value against its pattern exceeds the cost limit"
+        return [forbidden(path, f"{why}; shorten the value or simplify the pattern")]
     try:
-        return search(pattern, text).groups is not None
-    except (Invalid, Unsupported):
-        return True
+        is_match = regexes.matches(text, pattern)
+    except ValueError:
+        return []
+    return [] if is_match else [bad(path, text, f"{path} in body should match '{pattern}'")]

@@ -9,6 +9,7 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from simulation.kernel.budget import charge
 from simulation.kube.api.patches.strategy import type_below
 
 Json = dict[str, Any]
@@ -68,6 +69,7 @@ def _below(of: str, value: Json, path: Path) -> Iterator[tuple[Path, Any]]:
 
 
 def _at(of: str, name: str, value: Any, path: Path) -> Iterator[tuple[Path, Any]]:
+    charge(3 + len(path) // 4)
     below = type_below(of, name)
     if isinstance(value, dict) and value and below not in WHOLE_TYPES and name not in WHOLE_FIELDS:
         yield path, INNER
@@ -86,6 +88,7 @@ def _at(of: str, name: str, value: Any, path: Path) -> Iterator[tuple[Path, Any]
 
 
 def _key(item: Json, names: tuple[str, ...]) -> str:
+    charge(5)
     found = {name: item.get(name, MISSING.get(name)) for name in names}
     return f"k:{json.dumps(found, separators=(',', ':'))}"
 
@@ -100,6 +103,7 @@ def nested(paths: set[Path]) -> Json:
     """Return fields as FieldsV1: {"f:spec": {"f:replicas": {}}}."""
     found: Json = {}
     for path in sorted(paths):
+        charge(4 + len(path) // 3)
         place = found
         for step in path:
             place = place.setdefault(step, {})
@@ -116,6 +120,7 @@ def _without_dots(given: Json) -> Json:
 
 def paths(given: Json, path: Path = ()) -> Iterator[Path]:
     """Return the fields that FieldsV1 names."""
+    charge(1 + len(path) // 4)
     if not given and path:
         yield path
     for step, inner in given.items():
@@ -127,6 +132,7 @@ def paths(given: Json, path: Path = ()) -> Iterator[Path]:
 
 def printed(path: Path) -> str:
     """Return a field as error texts name it: .spec.containers[name="a"].image."""
+    charge(sum(map(len, path)) // 2)
     return "".join(map(_printed, path))
 
 

@@ -5,6 +5,8 @@ from typing import Any
 
 import msgspec
 
+from simulation.kernel.budget import charge
+from simulation.kube.api.manifests.sizes import charge_for
 from simulation.kube.limits import MANIFEST_BYTES_MAX, MANIFEST_DEPTH_MAX
 
 INDEX = re.compile(r"[0-9]{1,9}")
@@ -16,6 +18,7 @@ def json_merge(live: Any, patch: Any) -> Any:
     if not isinstance(patch, dict):
         return patch
     merged = dict(live) if isinstance(live, dict) else {}
+    charge(1 + len(patch) + len(merged) // 20)
     for key, value in patch.items():
         if value is None:
             merged.pop(key, None)
@@ -36,6 +39,10 @@ def json_patch(live: Any, operations: list[Any]) -> Any:
         if verb in ("copy", "move"):
             source = _path(operation.get("from", ""))
             value = _at(live, source)
+        # Each operation could nest the result of the one before it.
+        if len(path) + charge_for(value) > MANIFEST_DEPTH_MAX:
+            raise ValueError("the result is nested too deeply")
+        if verb in ("copy", "move"):
             # Twenty copies of a whole into a part of itself would be a million times as much.
             copied += len(msgspec.json.encode(value))
             if copied > MANIFEST_BYTES_MAX:
@@ -75,6 +82,7 @@ def _operated(target: Any, path: list[str], verb: str, value: Any) -> Any:
             raise ValueError("testing value failed")
         return target if verb == "test" else value
     head, *tail = path
+    charge(3 + (len(target) // 10 if isinstance(target, dict | list) else 0))
     if isinstance(target, list):
         place = len(target) if head == "-" else int(head) if INDEX.fullmatch(head) else -1
         if not 0 <= place <= len(target) or (place == len(target) and (tail or verb != "add")):

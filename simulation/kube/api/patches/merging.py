@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
+from simulation.kube.api.manifests.sizes import charge_for
 from simulation.kube.api.manifests.validation import strict
 from simulation.kube.api.manifests.versions import is_served
 from simulation.kube.api.patches.json_patches import json_merge, json_patch
@@ -33,6 +34,7 @@ def merged(kind: str, live: Json, patch: Patch) -> Json | Refused:
     except ValueError:
         # It does not say which operation could not be done, nor why.
         return Refused(422, "Invalid", REJECTED)
+    charge_for(content, per_value=5, bytes_per_unit=10)
     if not isinstance(content, dict):
         return Refused(422, "Invalid", f"{REJECTED}: nothing is left of the object")
     is_typed = {"apiVersion": live["apiVersion"], "kind": kind}

@@ -8,6 +8,8 @@ are `$patch` (replace, delete), `$retainKeys`, `$deleteFromPrimitiveList/FIELD` 
 
 from typing import Any
 
+from simulation.kernel.budget import charge
+from simulation.kube.api.manifests.sizes import charge_for
 from simulation.kube.api.patches.strategy import REPLACED, merge_key, type_below
 
 Json = dict[str, Any]
@@ -27,17 +29,17 @@ def strategic(of: str, live: Json, patch: Json) -> Json:
 
     of: the structure's type in the table of fields; for a whole object, its kind.
     """
+    charge(3 + 2 * len(patch) + len(live) // 20)
     verb = patch.get(DIRECTIVE)
     if verb == "delete":
         return {}
     if verb == "replace":
         return {key: value for key, value in patch.items() if key != DIRECTIVE}
     retained = patch.get(RETAIN)
-    merged = (
-        {key: value for key, value in live.items() if key in retained}
-        if isinstance(retained, list)
-        else dict(live)
-    )
+    merged = dict(live)
+    if isinstance(retained, list):
+        names = {each for each in retained if isinstance(each, str)}
+        merged = {key: value for key, value in live.items() if key in names}
     for key, value in patch.items():
         if key.startswith("$"):
             continue
@@ -67,10 +69,14 @@ def _list(of: str, field: str, live: list[Any], items: list[Any], patch: Json) -
     if key is None:
         return items
     order = patch.get(f"{ORDER}{field}")
+    charge(3 * (len(live) + len(items)))
     if not key:
-        gone = patch.get(f"{REMOVED}{field}") or []
-        kept = [each for each in live if each not in gone]
-        merged = kept + [each for each in items if each not in kept]
+        removed = patch.get(f"{REMOVED}{field}")
+        charge_for([live, items, removed])
+        gone = set(map(repr, removed if isinstance(removed, list) else ()))
+        kept = [each for each in live if repr(each) not in gone]
+        present = set(map(repr, kept))
+        merged = kept + [each for each in items if repr(each) not in present]
         return _ordered(merged, order if isinstance(order, list) else items, live, "")
     for each in (*live, *items):
         _check_key(each, key)
@@ -135,7 +141,8 @@ def _places(items: list[Any], key: str) -> dict[Any, int]:
 
 
 def _name(item: Any, key: str) -> Any:
-    return item.get(key) if key and isinstance(item, dict) else str(item)
+    name = item.get(key) if key and isinstance(item, dict) else str(item)
+    return str(name) if isinstance(name, dict | list) else name
 
 
 def as_go_prints(value: Any) -> str:

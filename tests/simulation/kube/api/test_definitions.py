@@ -7,7 +7,6 @@ import pytest
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.kube.api.definitions import DEFINITION
-from simulation.kube.api.manifests.rules import broken
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.lab.lab import Lab
@@ -302,14 +301,6 @@ def test_a_rule_that_is_no_expression_is_refused():
     assert "compilation failed: ERROR: <input>:1:9: Syntax error" in said
 
 
-def test_a_rule_that_could_take_for_ever_is_passed_over():
-    loops = "self.names.all(a, self.names.all(b, self.names.all(c, self.names.all(d, false))))"
-    schema = {"x-kubernetes-validations": [{"rule": loops}]}
-
-    assert broken(schema, {"names": ["a"]}) != []
-    assert broken(schema, {"names": ["a"] * 1_000}) == []
-
-
 def test_a_definition_remembers_in_which_versions_objects_were_stored():
     lab = a_lab_with_cron_tabs()
 
@@ -320,7 +311,10 @@ def test_a_definition_remembers_in_which_versions_objects_were_stored():
     assert said == '["v1","v2"]'
 
 
-def test_what_an_object_of_its_kind_owns_goes_with_it():
+@pytest.mark.parametrize("deleted", ["ct nightly", "crd crontabs.stable.example.com"])
+def test_what_an_object_of_its_kind_owns_goes_with_it(deleted: str):
+    # A lab that is opened after another one must not depend on that lab's kinds.
+    typed(a_lab(), "kubectl get ns")
     lab = a_lab_with_cron_tabs()
     applied(lab, cron_tab())
     uid = typed(lab, "kubectl get ct nightly -o jsonpath={.metadata.uid}").stdout
@@ -335,8 +329,37 @@ def test_what_an_object_of_its_kind_owns_goes_with_it():
     for kind, rest in (("Pod", {"spec": only}), ("ConfigMap", {})):
         applied(lab, json.dumps({"apiVersion": "v1", "kind": kind, **owned, **rest}))
 
-    typed(lab, "kubectl delete ct nightly")
+    typed(lab, f"kubectl delete {deleted}")
     lab.advance(lab.now + 10 * SECOND)
 
     assert typed(lab, "kubectl get pod owned").status == 1
     assert typed(lab, "kubectl get configmap owned").status == 1
+
+
+def set_phase(lab: Lab, phase: object) -> Typed:
+    body = json.dumps({"status": {"phase": phase}})
+    return typed(lab, f"kubectl patch ct nightly --subresource=status --type=merge -p '{body}'")
+
+
+def test_a_custom_object_gets_its_first_status_and_later_ones_are_validated():
+    lab = a_lab()
+    rule = "{rule: oldSelf != 'Done' || self == 'Done', message: it is over}"
+    phase = f"{{type: string, x-kubernetes-validations: [{rule}]}}"
+    status = f"          status: {{type: object, properties: {{phase: {phase}}}}}\n"
+    columns = "    additionalPrinterColumns:"
+    applied(lab, CRD.replace(columns, f"{status}    subresources: {{status: {{}}}}\n{columns}"))
+    applied(lab, cron_tab())
+
+    assert set_phase(lab, "Done").status == 0
+
+    assert "must be of type string" in set_phase(lab, 1).stderr
+    assert "it is over" in set_phase(lab, "Running").stderr
+    asked = "kubectl get ct nightly -o jsonpath='{.status.phase} {.metadata.generation}'"
+    assert typed(lab, asked).stdout == "Done 1"
+
+
+def test_a_kind_without_a_status_subresource_does_not_serve_one():
+    lab = a_lab_with_cron_tabs()
+    applied(lab, cron_tab())
+
+    assert "NotFound" in set_phase(lab, "Done").stderr

@@ -1,0 +1,107 @@
+"""Regular expressions for CEL's matches() and for schema patterns.
+
+Kubernetes uses Go's RE2 syntax. The CEL library's engine also runs in linear time, but it compiles
+the pattern on every call, and a short pattern such as `(a{100}){100}` compiles to a large program.
+So callers check `cost` before they call `matches`.
+"""
+
+import re
+from collections.abc import Iterator
+
+import cel
+
+from simulation.kube.limits import REGEX_CHARACTERS_MAX
+
+TOKEN = re.compile(
+    r"""\\[pPx]\{[^}]{0,40}\}|\\[pP].|\\.|\[:\^?[a-z]{1,6}:\]|\{[0-9]{1,9}(?:,[0-9]{0,9})?\}|.""",
+    re.DOTALL,
+)
+ASCII = {
+    **{f"\\{name[0]}": f"[[:{name}:]]" for name in ("digit", "space", "word")},
+    **{f"\\{name[0].upper()}": f"[[:^{name}:]]" for name in ("digit", "space", "word")},
+    "\\b": r"(?-u:\b)",
+    "\\B": r"(?-u:\B)",
+    "\\<": "<",
+    "\\>": ">",
+    "{": r"\{",
+}
+"""Where the library differs from Go, whose shorthand classes are ASCII only."""
+IGNORE_CASE = re.compile(r"\(\?[a-zA-Z]{0,9}i")
+VERBOSE = re.compile(r"\(\?[a-zA-Z]{0,9}x")
+WIDE, UNICODE = 10, 500
+"""States for a class that includes non-ASCII characters, and for a class such as \\pL."""
+WIDE_TOKENS = (".", "[:^", *(f"\\{letter}" for letter in "DSWxuU"))
+FOLDING_WORK = 15_000
+"""Ignoring case visits every character of a class, and there can be a million."""
+UNAFFORDABLE = 10**9
+
+_MATCHES = cel.compile("text.matches(pattern)")
+
+
+def _states(token: str) -> int:
+    """Return how many states the engine needs for one character or shorthand class."""
+    if token[:2] in ("\\p", "\\P"):
+        return UNICODE
+    return WIDE if token.startswith(WIDE_TOKENS) or not token.isascii() else 1
+
+
+def _atoms(pattern: str) -> Iterator[list[str]]:
+    """Yield each token as a list of one, and each bracket expression as a list of its tokens."""
+    atom: list[str] = []
+    for token in TOKEN.findall(pattern):
+        # These start nested classes and set operations in the library, and are literals in Go.
+        atom.append(f"\\{token}" if atom and token in ("[", "&", "~") else token)
+        if atom[0] != "[" or (token == "]" and len(atom) > 2 + (atom[1] == "^")):
+            yield atom
+            atom = []
+    if atom:
+        yield atom
+
+
+def _measure(pattern: str) -> tuple[int, int]:
+    """Return the states of the compiled pattern, and the work to parse it."""
+    groups, last, parsing = [0], 0, 6 * len(pattern)
+    folds = bool(IGNORE_CASE.search(pattern))
+    for atom in _atoms(pattern):
+        first = atom[0]
+        if first == "(":
+            groups.append(2)
+        elif first == ")" and len(groups) > 1:
+            last = groups.pop()
+            groups[-1] += last
+        elif first[0] == "{" and len(first) > 1:
+            count = max(int(each or 0) for each in first[1:-1].split(","))
+            groups[-1] += (last + 1) * count
+            last = min(UNAFFORDABLE, (last + 1) * (count + 1))
+        elif first in ("*", "+", "?"):
+            groups[-1] += 1
+            last += 1
+        elif first == "[":
+            wide = [_states(each) for each in atom if each != "." and _states(each) > 1]
+            last = 2 + len(atom) // 8 + sum(wide) + WIDE * (atom[1:2] == ["^"])
+            groups[-1] += last
+            parsing += FOLDING_WORK * (folds and bool(wide)) + sum(wide) * (1 + 10 * folds)
+        else:
+            last = _states(first)
+            groups[-1] += last
+            parsing += FOLDING_WORK * (folds and last == UNICODE)
+    return sum(groups), parsing
+
+
+def cost(text: str, pattern: str) -> int:
+    """Return an upper bound on the work of `matches`."""
+    if len(pattern) > REGEX_CHARACTERS_MAX or VERBOSE.search(pattern):
+        # Go has no verbose mode, in which spaces and comments would hide repetitions from us.
+        return UNAFFORDABLE
+    states, parsing = _measure(pattern)
+    length = len(text) * (1 if text.isascii() else 4)
+    return 100 + parsing + 2 * states + length * (states + 5) // 100
+
+
+def matches(text: str, pattern: str) -> bool:
+    """Return whether the pattern occurs in the text. Raise ValueError if it is invalid."""
+    native = "".join(ASCII.get(token, token) for atom in _atoms(pattern) for token in atom)
+    try:
+        return bool(_MATCHES.execute({"text": text, "pattern": native}))
+    except RuntimeError:
+        raise ValueError(f"invalid regular expression: {pattern[:100]}") from None

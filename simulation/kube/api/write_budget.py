@@ -1,0 +1,29 @@
+"""The work budget for one write that the API server applies.
+
+A write is applied in an event handler, long after the line that sent it was charged. So it gets a
+new budget, and its result doesn't depend on who is advancing the lab.
+"""
+
+from collections.abc import Callable
+from typing import TypeVar
+
+from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kube.store.writes import Refused
+
+T = TypeVar("T")
+
+TOO_COSTLY = Refused(
+    413,
+    "RequestEntityTooLarge",
+    "Request entity too large: processing this request exceeds the cost budget; "
+    "use a smaller object, patch or schema",
+)
+
+
+def within_budget(step: Callable[[], T]) -> T | Refused:
+    """Return the result of a step, or a refusal if it costs too much. It must not change the store."""
+    try:
+        with limited(Budget()):
+            return step()
+    except BudgetExceeded:
+        return TOO_COSTLY
