@@ -76,15 +76,14 @@ def refused_changes(kind: str, old: Json, new: Json) -> Found:
 
 def changed_selector(kind: str, old: Json, new: Json) -> Found:
     """Return what is wrong with a new selector, which can be told before defaults are filled in."""
-    found = _selector(old, new)
-    if found and kind == "StatefulSet":
+    if kind == "StatefulSet" and _selector(old, new):
         return [forbidden("spec", STATEFULSET_TEXT)]
-    return found if _CHECKS.get(kind) is _selector else []
+    return _selector(old, new) if _CHECKS.get(kind) is _selector else []
 
 
 def _finalizers(old: Json, new: Json) -> Found:
     """What is being deleted may lose what holds it, and gets nothing new that does."""
-    had = old.get("finalizers") or ()
+    had = set(old.get("finalizers") or ())
     added = [each for each in new.get("finalizers") or () if each not in had]
     if not added or not old.get("deletionTimestamp"):
         return []

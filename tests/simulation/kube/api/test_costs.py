@@ -6,10 +6,14 @@ from typing import Any
 import pytest
 
 from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kernel.reasons import Reason
+from simulation.kube.api.admission import commit
 from simulation.kube.api.manifests import rules, schemas
 from simulation.kube.api.patches import field_sets
 from simulation.kube.api.patches.json_patches import json_patch
 from simulation.kube.api.patches.strategic import strategic
+from simulation.kube.api.write_budget import TOO_COSTLY
+from simulation.kube.store.writes import Patch, Write
 from simulation.lab.lab import Lab
 from tests.simulation.kube.api.test_definitions import CRD, applied, cron_tab
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -196,9 +200,23 @@ def test_kubectl_prints_one_error_for_a_doubling_rule():
 def test_the_api_server_refuses_a_patch_that_exceeds_its_budget():
     lab = lab_with_field({"items": {"properties": {"a": {"default": "a" * 50_000}}}})
     applied(lab, cron_tab())
-    patch = json.dumps({"spec": {"extra": [{}] * 100}})
+    [live] = lab.world.store.list("CronTab")
+    patch = Patch("merge", {"spec": {"extra": [{}] * 100}})
 
-    result = typed(lab, f"kubectl patch ct nightly --type=merge -p '{patch}'")
+    result = commit(
+        lab.world, Write("patch", live, Reason("written-as-asked"), patch=patch), "", ()
+    )
 
-    assert "exceeds the cost budget" in result.stderr
-    assert "extra" not in typed(lab, "kubectl get ct nightly -o jsonpath={.spec}").stdout
+    assert result == TOO_COSTLY
+    assert lab.world.store.list("CronTab") == [live]
+
+
+def test_an_invalid_update_of_a_spec_that_is_a_list_gets_an_ordinary_error():
+    lab = a_lab()
+    head, _ = CRD.split("            type: object\n            required")
+    applied(lab, f"{head}            {{type: array, items: {{minimum: 1}}}}")
+    applied(lab, json.dumps({**json.loads(cron_tab()), "spec": [1]}))
+
+    result = typed(lab, """kubectl patch ct nightly --type=merge -p '{"spec":[0]}'""")
+
+    assert "should be greater than or equal to 1" in result.stderr
