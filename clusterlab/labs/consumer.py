@@ -16,6 +16,7 @@ from typing import Any
 from urllib.parse import parse_qs
 
 import redis
+from autobahn.exception import Disconnected
 from django.db import DatabaseError
 from django.utils import timezone
 
@@ -65,7 +66,9 @@ class LabConsumer(InTurn):
         self.scope, self.base_send, self.wire = scope, send, Wire(send)
         self._begin_counting()
         try:
-            await self.take_all(receive)
+            # The browser may close the tab while a reply is on its way.
+            with contextlib.suppress(Disconnected):
+                await self.take_all(receive)
         finally:
             if self.joined:
                 await hub().leave(self.lab, self)
@@ -95,7 +98,7 @@ class LabConsumer(InTurn):
         try:
             link = await find_link(self.lab, query.get("k", [""])[0])
         except DatabaseError as problem:
-            log.warning("database: %s", problem)
+            log.warning("Closing a lab socket because the database is unavailable: %s", problem)
             await self.close(OUT_OF_REACH)
             return
         if link is None or link.lab_id != self.lab:

@@ -16,6 +16,7 @@ from typing import Any, Protocol
 
 import msgspec
 import redis
+from autobahn.exception import Disconnected
 from channels.layers import get_channel_layer
 
 from clusterlab.labs import limits
@@ -248,16 +249,16 @@ class Hub:
             try:
                 message = await self.layer.receive(self.channel)
             except Exception:
-                log.exception("cannot receive")
+                log.exception("Could not read from the channel layer, retrying")
                 await asyncio.sleep(0.2)
                 continue
             try:
                 await self._receive(message)
             except redis.RedisError as problem:
-                log.warning("redis: %s", problem)
+                log.warning("Redis is unavailable: %s", problem)
             except Exception:
                 # One lab's message must not delay another lab's.
-                log.exception("a message cannot be handed on")
+                log.exception("Could not forward a message to viewers")
 
     async def _receive(self, message: dict[str, Any]) -> None:
         watched = self.labs.get(message.get("lab", ""))
@@ -305,11 +306,14 @@ class Hub:
         """Send to one socket; if that fails it is closed, and the others go on."""
         try:
             await sending
+        except Disconnected:
+            # The browser closed the tab, and Daphne hasn't told the consumer yet.
+            watched.sockets.discard(socket)
         except redis.RedisError as problem:
             # It waits for a snapshot, and the next heartbeat asks again.
-            log.warning("redis: %s", problem)
+            log.warning("Redis is unavailable: %s", problem)
         except Exception:
-            log.exception("cannot send to socket %s", socket.name)
+            log.exception("Could not send to socket %s, closing it", socket.name)
             watched.sockets.discard(socket)
             with contextlib.suppress(Exception):
                 await socket.close(CANNOT_BE_TOLD)
@@ -329,9 +333,9 @@ class Hub:
                 try:
                     await self._pulse(lab, watched, now, renew)
                 except (redis.RedisError, OSError) as problem:
-                    log.warning("redis: %s", problem)
+                    log.warning("Redis is unavailable: %s", problem)
                 except Exception:
-                    log.exception("pulse of %s", lab)
+                    log.exception("Could not send heartbeats for lab %s", lab)
 
     async def _pulse(self, lab: str, watched: Watched, now: float, renew: bool) -> None:
         if not watched.sockets:

@@ -15,7 +15,7 @@ import msgspec
 from django.db import DataError, IntegrityError, transaction
 from django.db.models import F, QuerySet
 
-from clusterlab.runtime import jobs, keys, limits, models, sparse
+from clusterlab.runtime import crashes, jobs, keys, limits, models, sparse
 from clusterlab.runtime.new_labs import new_lab
 from simulation.lab import commands, migrations
 from simulation.lab.genesis import ENGINE, STATE, Genesis
@@ -105,7 +105,7 @@ def _append_to(lab: tuple[str, int], rows: dict[str, Row]) -> dict[str, int]:
             return _written({lab: rows})
     except UNWRITABLE as problem:
         if len(rows) == 1:
-            log.warning("a row of %s cannot be written: %s", lab[0], problem)
+            log.warning("The database rejected a command for lab %s: %s", lab[0], problem)
             return {f"{lab[0]} {id}": 0 for id in rows}
     numbers = {}
     for id, row in rows.items():
@@ -286,7 +286,7 @@ def restore(lab: models.Lab, reached: int = 0, stored: Stored | None = None) -> 
     if universe.update_engine():
         begun = -math.inf
     _submit(universe, rows)
-    universe.advance(max(universe.now, reached, lab.reached, int(told or 0)))
+    _advance(universe, max(reached, lab.reached, int(told or 0)))
     return Restored(universe, jobs.cpu_time() - begun)
 
 
@@ -297,9 +297,21 @@ def replay(universe: Lab, lab: str, after: int) -> int:
 
 def _submit(universe: Lab, rows: list[models.JournalEntry]) -> int:
     for row in rows:
-        universe.advance(max(universe.now, row.at))
+        _advance(universe, row.at)
+        jobs.work_on(crashes.Suspect(crashes.COMMAND, row.command_id))
         resubmit(universe, row)
     return len(rows)
+
+
+def _advance(universe: Lab, until: int) -> None:
+    until = max(universe.now, until)
+    while suspect := crashes.running_session(universe):
+        # In steps, so that a command is only a suspect while it runs.
+        jobs.work_on(suspect)
+        if universe.advance(until, limits.SLICE_STEP_EVENTS).done:
+            break
+    jobs.work_on(None)
+    universe.advance(until)
 
 
 def resubmit(universe: Lab, row: models.JournalEntry) -> None:

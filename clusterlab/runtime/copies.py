@@ -66,7 +66,7 @@ def write(name: str, copy: bytes) -> None:
         for old in files[: -limits.COPY_FILES_MAX]:
             old.unlink(missing_ok=True)
     except OSError as problem:
-        log.warning("the copy of a new lab cannot be kept: %s", problem)
+        log.warning("Could not cache a new lab in the state folder: %s", problem)
         # A full disk has taken some of it.
         with contextlib.suppress(OSError):
             part.unlink(missing_ok=True)

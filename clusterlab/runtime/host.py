@@ -95,6 +95,7 @@ class Host(Keeper):
 
     def _turn(self) -> None:
         clock = time.monotonic()
+        self.watchdog.allow(limits.LONG_TURN_CPU_S)
         self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
         if clock >= self.next_look:
             # Set first: after a look that failed, labs are served before the next one.
@@ -166,14 +167,15 @@ class Host(Keeper):
         for hosted in due:
             if hosted.is_stale:
                 replay = partial(self._replay, hosted)
-                self._run(LabJob(hosted.id, hosted.epoch, replay, is_restore=True))
+                self._run(LabJob(self, hosted.id, hosted.epoch, replay, is_restore=True))
         due = [hosted for hosted in due if hosted.id in self.labs and not hosted.is_stale]
+        self._end_work()
         self._collect(due)
         rows = [row for hosted in due for row in hosted.commands()]
         numbers = self._journal(rows) if rows else {}
         for hosted in due:
             play = partial(self._play, hosted, rows, numbers)
-            self._run(LabJob(hosted.id, hosted.epoch, play, is_restore=False))
+            self._run(LabJob(self, hosted.id, hosted.epoch, play, is_restore=False))
         self._finish([hosted.id for hosted in due])
 
     def _resume(self) -> None:

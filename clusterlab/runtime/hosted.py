@@ -9,7 +9,7 @@ import redis
 from kombu.exceptions import OperationalError
 from msgspec.structs import replace
 
-from clusterlab.runtime import actors, jobs, limits, lookback, pacer
+from clusterlab.runtime import actors, crashes, jobs, limits, lookback, pacer
 from clusterlab.runtime.archive import Restored, Row
 from clusterlab.runtime.frames import Frames
 from clusterlab.runtime.mailbox import Message, refusal, refusal_of
@@ -74,11 +74,17 @@ class Hosted(Played):
         self.is_stale = False
         """The journal holds a row that this lab has not taken: it must be replayed."""
         self.slow_answer: SlowAnswer | None = None
+        self.bans = crashes.Bans(row.id)
         self.typed, self.reporter = Typed(), Reporter(row.id)
+
+    @property
+    def machines(self) -> int:
+        """How many machines the lab simulates."""
+        return len(self.universe.world.machines)
 
     def is_slow(self) -> bool:
         """Tell whether one event, or storing this lab, may keep its host busy for long."""
-        return len(self.universe.world.machines) >= limits.SLOW_MACHINES
+        return self.machines >= limits.SLOW_MACHINES
 
     # --- messages
 
@@ -108,6 +114,7 @@ class Hosted(Played):
             try:
                 self.check_hold(message)
                 body = commands.to_json(with_bundled(commands.parse(message.body)))
+                self._check_bans(message.id, body)
             except Refused as refused:
                 self.refusals.append(refusal(message, refused.reason))
             except Exception:
@@ -118,6 +125,10 @@ class Hosted(Played):
                     self.id, self.epoch, now, message.id, message.actor, body, self.seq
                 )
         return list(rows.values())
+
+    def _check_bans(self, id: str, body: dict[str, Any]) -> None:
+        if self.bans.cover(id, body):
+            raise Refused(crashes.BANNED.key)
 
     def hold(
         self, messages: list[Message], commands: set[str], is_away: bool
@@ -149,7 +160,9 @@ class Hosted(Played):
         begun = jobs.cpu_time()
         # Parsing needs the lab's custom kinds, which each job has to load into its own context.
         KINDS.are_also(self.universe.world.kinds)
+        jobs.work_on(crashes.Suspect(crashes.COMMAND, row.id))
         outcome = self.universe.submit(commands.parse(row.command), row.id, row.actor)
+        jobs.work_on(None)
         self.replay_s += jobs.cpu_time() - begun
         self.pace.seen_at = time.monotonic()
         self.pace.current = 1.0
@@ -166,6 +179,8 @@ class Hosted(Played):
     def answer(self, message: Message) -> dict[str, Any]:
         """Answer a question; questions change nothing and are not journaled."""
         try:
+            self._check_bans(message.id, message.body)
+            jobs.work_on(crashes.Suspect(crashes.QUERY, message.id, crashes.digest(message.body)))
             if message.body.get("ask") == "moment":
                 return self._look_back(message)
             if message.body.get("ask") == "history":
@@ -183,6 +198,8 @@ class Hosted(Played):
             # Questions change nothing: the lab is as well as before.
             log.exception("Lab %s failed to answer a query", self.id)
             return refusal(message, Reason("message-malformed"))
+        finally:
+            jobs.work_on(None)
         return {"t": "answer", "id": message.id, "body": body}
 
     def deal_with(self, messages: list[Message]) -> list[dict[str, Any]]:

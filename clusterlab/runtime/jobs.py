@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable
 from greenlet import GreenletExit, getcurrent, greenlet
 
 from clusterlab.runtime import limits
+from clusterlab.runtime.crashes import Suspect
 from simulation.kernel import budget
 
 
@@ -48,6 +49,9 @@ class Job(greenlet):
         running_s = time.thread_time() - self._resumed_cpu_s if getcurrent() is self else 0.0
         return self._cpu_s + running_s
 
+    def work_on(self, suspect: Suspect | None) -> None:
+        """Note the message that the following work belongs to. Only hosts keep track of it."""
+
     def _pause_if_due(self) -> None:
         if self._is_canceled:
             # Cleanup code may charge work too, and nobody would resume it.
@@ -61,6 +65,13 @@ def cpu_time() -> float:
     """Return a CPU clock in seconds that stops while the calling job is suspended."""
     job = getcurrent()
     return job.cpu_s if isinstance(job, Job) else time.thread_time()
+
+
+def work_on(suspect: Suspect | None) -> None:
+    """Tell the calling job, if there is one, which message the following work belongs to."""
+    job = getcurrent()
+    if isinstance(job, Job):
+        job.work_on(suspect)
 
 
 def waiting_for_room(jobs: Iterable[Job]) -> list[Job]:

@@ -16,6 +16,7 @@ from django.db import DatabaseError
 from clusterlab.runtime import (
     ageing,
     archive,
+    crashes,
     keeping,
     keys,
     limits,
@@ -29,6 +30,7 @@ from clusterlab.runtime.jobs import Job
 from clusterlab.runtime.models import Lab as LabRow
 from clusterlab.runtime.pulse import Pulse
 from clusterlab.runtime.storage import Storage
+from clusterlab.runtime.watchdog import Watchdog
 
 log = logging.getLogger(__name__)
 
@@ -43,11 +45,28 @@ OUTAGE = (redis.RedisError, DatabaseError, OSError)
 class LabJob(Job):
     """A job on one lab. While it's suspended, the lab is here instead of in `Keeper.labs`."""
 
-    def __init__(self, lab: str, epoch: int, work: Callable[[], None], is_restore: bool) -> None:
+    def __init__(
+        self, keeper: "Keeper", lab: str, epoch: int, work: Callable[[], None], is_restore: bool
+    ) -> None:
         super().__init__(work)
-        self.lab, self.epoch, self.is_restore = lab, epoch, is_restore
+        self.keeper, self.lab, self.epoch, self.is_restore = keeper, lab, epoch, is_restore
         self.hosted: Hosted | None = None
         """None until the lab has been restored for the first time."""
+        self.suspect: crashes.Suspect | None = None
+        self._step_cpu_s = 0.0
+
+    def work_on(self, suspect: crashes.Suspect | None) -> None:
+        """Announce the message that the following work belongs to."""
+        self._step_cpu_s = self.cpu_s
+        if suspect != self.suspect:
+            self.suspect = suspect
+            self.keeper._begin_work(self.lab, self.is_restore, suspect)
+
+    def is_endless(self) -> bool:
+        """Return whether the current step has outlasted anything that the work budget allows."""
+        is_message = self.suspect is not None and self.suspect.kind != crashes.SESSION
+        limit_s = limits.MESSAGE_CPU_S if is_message else limits.ADVANCE_CPU_S
+        return self.cpu_s - self._step_cpu_s > limit_s
 
     def is_slow(self) -> bool:
         """Return whether the lab needs the longer lease."""
@@ -73,6 +92,7 @@ class Keeper:
         self.is_restoring = False
         """What it works on is being restored."""
         self.pulse = Pulse(self._beat)
+        self.watchdog = Watchdog()
         self.storage = Storage()
         self.is_tidy = False
         self.begun_at = time.monotonic()
@@ -87,6 +107,7 @@ class Keeper:
         self._renew()
         self._check_leases()
         self.is_late = False
+        self._update_watchdog()
         if self.is_going or ageing.is_too_heavy(self.begun_at):
             self.is_going = ageing.may_go(self.name)
             if self.is_going:
@@ -106,6 +127,14 @@ class Keeper:
                 # It may be this lab's alone: the next one is tried.
                 log.warning("Could not take over lab %s: %s", lab, problem)
         return True
+
+    def _update_watchdog(self) -> None:
+        labs = [*self.labs.values(), *(job.hosted for job in self.suspended.values())]
+        for_labs = sum(each.machines for each in labs if each) * limits.HOST_EXIT_BYTES_PER_MACHINE
+        # Python rarely returns memory to the system, so the limit doesn't drop when labs leave.
+        allowed = max(self.watchdog.memory_bytes, limits.HOST_EXIT_BYTES + for_labs)
+        self.watchdog.memory_bytes = allowed
+        self.watchdog.keep_running()
 
     def _say_away(self, labs: list[str]) -> None:
         """Tell who waits for a lab that it cannot be had without the database."""
@@ -146,9 +175,11 @@ class Keeper:
     def _end_work(self) -> None:
         self.announcer.say("")
         self.working_on, self.is_restoring = "", False
-        self.pulse.rest()
+        self.watchdog.allow(limits.LONG_TURN_CPU_S)
 
-    def _begin_work(self, lab: str, is_replaying: bool = False) -> None:
+    def _begin_work(
+        self, lab: str, is_replaying: bool = False, suspect: crashes.Suspect | None = None
+    ) -> None:
         """Say whose turn it is; the pulse keeps the leases of all while it lasts.
 
         A host that stood still for longer than its leases hold says nothing until it has looked which
@@ -156,22 +187,37 @@ class Keeper:
         """
         waited = time.monotonic() - self.renewed_at
         self.is_late = self.is_late or waited * 1000 > limits.LEASE_MS
-        self.announcer.say("" if self.is_late else lab)
+        self.announcer.say("" if self.is_late else crashes.announcement(lab, suspect))
         self.working_on, self.is_restoring = lab, is_replaying
         takes_long = is_replaying or (lab in self.labs and self.labs[lab].is_slow())
-        self.pulse.begin_work(limits.LONG_TURN_CPU_S if takes_long else limits.TURN_CPU_S)
+        self.watchdog.allow(limits.LONG_TURN_CPU_S if takes_long else limits.TURN_CPU_S)
 
     def _run(self, job: LabJob) -> None:
         """Give a job one slice. If it doesn't finish, put its lab out of reach until the next one."""
         self.suspended.pop(job.lab, None)
         if job.hosted is not None:
             self.labs[job.lab], job.hosted = job.hosted, None
-        self._begin_work(job.lab, job.is_restore)
+        self._begin_work(job.lab, job.is_restore, job.suspect)
         begun = time.monotonic()
         if not job.resume(begun + min(limits.JOB_SLICE_S, self.slices_left_s)):
             self.suspended[job.lab] = job
             job.hosted = self.labs.pop(job.lab, None)
             self.slices_left_s -= time.monotonic() - begun
+            if job.is_endless():
+                self._give_up(job)
+
+    def _give_up(self, job: LabJob) -> None:
+        """Cancel a job that keeps pausing but never ends. The host itself is fine."""
+        lab, suspect = job.lab, job.suspect
+        log.error("Canceling work on lab %s after %.0f s of CPU", lab, job.cpu_s)
+        self._drop(lab)
+        if suspect is None:
+            self._stop(lab, job.epoch, "Advancing the lab's time took too long")
+            return
+        try:
+            self.storage.do(partial(ownership.give_up, lab, self.name, job.epoch, suspect))
+        except OUTAGE as problem:
+            _log_outage(lab, problem)
 
     def _drop(self, lab: str) -> None:
         """Forget a lab without storing it. Its journal has every command that was acknowledged."""
@@ -216,7 +262,7 @@ class Keeper:
         if row is None:
             return
         self._drop(lab)
-        self._run(LabJob(lab, row.epoch, partial(self._restore, row), is_restore=True))
+        self._run(LabJob(self, lab, row.epoch, partial(self._restore, row), is_restore=True))
 
     def _restore(self, row: LabRow) -> None:
         lab = row.id

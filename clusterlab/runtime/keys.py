@@ -32,8 +32,18 @@ def wake_ups(host: str) -> str:
 
 
 def serving(host: str) -> str:
-    """The lab that a host is working on right now; nothing between turns."""
+    """The lab and the message that a host is working on right now. Empty between turns."""
     return f"{_OURS}serving:{host}"
+
+
+def verdict(host: str) -> str:
+    """What a host's watchdog found."""
+    return f"{_OURS}verdict:{host}"
+
+
+def banned(lab: str) -> str:
+    """The IDs and digests of messages that stopped a lab's host."""
+    return f"{_OURS}banned:{lab}"
 
 
 def turn(host: str) -> str:

@@ -12,15 +12,18 @@ for half a second at a time, and on a busy machine the pulse comes seconds late 
 dead would begin with the lab one after the other, and none would come to an end."""
 
 TURN_CPU_S = 3.0
-"""A turn of one lab takes a hundredth of this. Beyond it the lab has no end, and its host lets its
-leases run out."""
+"""CPU time that a host may spend on one lab without a pause, about a hundred times a normal turn. Past
+that the host is stuck, and its watchdog ends it."""
 
 LONG_TURN_CPU_S = 15.0
-"""The same for a lab that is restored, as a long journal is replayed in five seconds, and for one of many machines:
-to store 5,000 of them takes two and a half."""
+"""The same for restoring a lab, for a lab with many machines, and for the host's own work between labs.
+Replaying a long journal takes five seconds, and storing 5,000 machines takes two and a half."""
 
 WORK_S = 60.0
-"""The same by the clock, for work that waits for something that never comes."""
+"""The same in wall time, for a host that is blocked and uses no CPU."""
+
+WATCHDOG_WAITS_S = 1.0
+"""How long the watchdog waits for Redis, and for a host to print its stacks and exit."""
 
 FORGET_S = 3_600
 """What is not asked for disappears from Redis after an hour."""
@@ -76,6 +79,14 @@ CRASHES_WITHIN_S = 60
 SERVING_S = 60
 """What a host was working on when it crashed is asked within seconds of that."""
 
+SUSPECT_FOR_MS = 10_000
+"""If a host gets stuck while lab time passes, a kubectl command that is still running is blamed only if it
+started within this much lab time. Older ones are just watching or waiting."""
+
+BANNED_S = 600
+"""How long a lab refuses a message that stopped its host. Pages stop resending after 30 seconds, and the
+rest of the time catches people who type the same line again."""
+
 RESTARTS_PER_HOUR = 6
 """A stopped lab may be restarted so often: each time may crash a host."""
 
@@ -87,6 +98,11 @@ IDLE_S = 60.0
 HOST_BYTES_MAX = 2 * 1024**3
 """A host of 400 labs takes 1 GB, and one of a lab with 5,000 machines 1.2 GB while it stores it. One that
 is heavier has grown for another reason, and its process ends."""
+
+HOST_EXIT_BYTES = 3 * 1024**3
+HOST_EXIT_BYTES_PER_MACHINE = 512 * 1024
+"""The watchdog ends a host that uses more than 3 GiB plus 512 KiB for each simulated machine in its labs.
+That is well above what labs need, so only runaway work gets there."""
 
 HOST_LIVES_S = 3_600
 """One that is so heavy after less than an hour is so because of its labs, and so would the next one be."""
@@ -131,6 +147,14 @@ LONG_JOB_S = 0.25
 LONG_JOBS_MAX = 4
 """Only this many jobs per host run on past a quarter of a second of CPU, oldest first, because each may
 grow to 100 MB. The others wait. Ordinary lines finish sooner and never wait for a long job."""
+
+MESSAGE_CPU_S = 20.0
+"""A query or command that is still running after this much CPU has escaped the work budget, which stops a
+line within five seconds. It's canceled and banned."""
+
+ADVANCE_CPU_S = 300.0
+"""The same for one step of lab time, in which fifty containers may each use up their budget. The lab is
+stopped unless a running command can be blamed."""
 
 BUSY_EVERY_S = 1.0
 """How often viewers of a suspended lab are told that it's busy. A page that hears nothing resends its

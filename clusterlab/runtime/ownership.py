@@ -7,8 +7,10 @@ from collections.abc import Sequence
 from typing import Any
 
 import redis
+from django.db import transaction
 
-from clusterlab.runtime import keys, limits, models, publishing
+from clusterlab.runtime import crashes, keys, limits, models, publishing
+from clusterlab.runtime.watchdog_process import ENDED, PENDING
 from simulation.kernel.reasons import Reason
 from simulation.lab.genesis import ENGINE, STATE
 
@@ -55,17 +57,28 @@ def _move_epoch(lab: str, host: str) -> models.Lab | None:
     if needs_newer_release(found):
         # A newer host may be there: it is still wanted.
         return None
-    as_found = models.Lab.objects.filter(id=lab, epoch=found.epoch)
-    crashes = _crashes_with(found, host)
-    epoch = found.epoch + 1
-    if len(crashes) >= limits.CRASHES_MAX:
-        # The epoch moves here too: a host that was only slow is fenced, and does not go on with it.
-        if as_found.update(epoch=epoch, trouble="quarantined", falls=crashes, host=""):
-            log.warning("lab %s is quarantined: two hosts crashed while they worked on it", lab)
-            keys.connection().zrem(keys.WANTED, lab)
-            publishing.publish([publishing.trouble(lab, "lab-stopped")])
+    worked_on, suspect, verdict = _last_work(found, host)
+    if worked_on and verdict == PENDING:
+        # The host is alive and may be stuck in this lab. Taking the lab now could stop this host too.
         return None
-    if not as_found.update(epoch=epoch, host=host, falls=crashes):
+    falls = [at for at in found.falls if at > time.time() - limits.CRASHES_WITHIN_S]
+    if worked_on:
+        log.warning("Host %s crashed while it was working on lab %s", found.host, lab)
+        falls.append(time.time())
+    is_quarantined = len(falls) >= limits.CRASHES_MAX
+    # A quarantine moves the epoch too, which fences a host that was only slow.
+    change = {"trouble": "quarantined", "host": ""} if is_quarantined else {"host": host}
+    epoch = found.epoch + 1
+    with transaction.atomic():
+        as_found = models.Lab.objects.filter(id=lab, epoch=found.epoch)
+        if not as_found.update(epoch=epoch, falls=falls, **change):
+            return None
+        if suspect is not None:
+            crashes.ban(lab, suspect, is_certain=is_quarantined or verdict == ENDED)
+    if is_quarantined:
+        log.warning("Lab %s crashed its host twice and is stopped until its owner restarts it", lab)
+        keys.connection().zrem(keys.WANTED, lab)
+        publishing.publish([publishing.trouble(lab, "lab-stopped")])
         return None
     return models.Lab.objects.filter(id=lab, epoch=epoch).first()
 
@@ -82,20 +95,25 @@ def standstill(lab: models.Lab) -> Reason | None:
     return Reason("lab-stopped") if lab.trouble else None
 
 
-def _crashes_with(lab: models.Lab, host: str) -> list[float]:
-    """Return the recent crashes of this lab's hosts, the last one included if this lab was the reason.
+def _last_work(lab: models.Lab, host: str) -> tuple[bool, crashes.Suspect | None, bytes | None]:
+    """Return whether the previous host stopped in this lab, its suspect, and its watchdog's verdict.
 
-    A host that takes its own lab again did not crash, and of all labs of a host that crashed or
-    froze only the one it was working on can be the reason.
+    A host that takes its own lab again didn't crash.
     """
-    crashes = [at for at in lab.falls if at > time.time() - limits.CRASHES_WITHIN_S]
-    if lab.host in ("", host):
-        return crashes
-    worked_on = keys.connection().get(keys.serving(lab.host))
-    if worked_on != lab.id.encode():
-        return crashes
-    log.warning("host %s crashed while it worked on lab %s", lab.host, lab.id)
-    return [*crashes, time.time()]
+    if lab.host not in ("", host):
+        serving, verdict = keys.connection().mget(keys.serving(lab.host), keys.verdict(lab.host))
+        worked_on, suspect = crashes.read_announcement(serving)
+        if worked_on == lab.id:
+            return True, suspect, verdict
+    return False, None, None
+
+
+def give_up(lab: str, host: str, epoch: int, suspect: crashes.Suspect) -> None:
+    """Ban a message that a host canceled, and free its lab to be restored from the journal."""
+    with transaction.atomic():
+        if models.Lab.objects.filter(id=lab, epoch=epoch).update(host=""):
+            crashes.ban(lab, suspect, is_certain=True)
+    release(lab, host)
 
 
 class Announcer:

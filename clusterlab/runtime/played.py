@@ -4,7 +4,7 @@ import time
 from collections import deque
 from typing import Any, NamedTuple
 
-from clusterlab.runtime import jobs, limits, pacer
+from clusterlab.runtime import crashes, jobs, limits, pacer
 from clusterlab.runtime.archive import Restored
 from clusterlab.runtime.mailbox import Message, refusal
 from clusterlab.runtime.models import Lab as LabRow
@@ -66,6 +66,7 @@ class Played:
         events, notable = 0, False
         while True:
             step = min(limits.SLICE_STEP_EVENTS, limits.SLICE_EVENTS_MAX - events)
+            jobs.work_on(crashes.running_session(self.universe))
             progress = self.universe.advance(until, step, stop_at, self.watching.observer)
             events += progress.events
             has_to_pause = self.watching.has_to_pause(progress.came)
@@ -74,6 +75,7 @@ class Played:
             notable = notable or has_to_pause or bool(progress.notable)
             is_spent = events >= limits.SLICE_EVENTS_MAX or time.monotonic() >= ends
             if progress.done or has_to_pause or is_spent or (stop_at and notable):
+                jobs.work_on(None)
                 self.replay_s += jobs.cpu_time() - begun
                 return Progress(progress.done, notable)
 

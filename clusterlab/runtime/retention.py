@@ -58,5 +58,5 @@ def forget_labs() -> None:
     """Delete until there is nothing left to delete."""
     while count := forget(timezone.localdate()):
         log.warning(
-            "%s labs were deleted: they had no visit for %s days", count, settings.LABS_KEPT_DAYS
+            "Deleted %s labs that nobody had visited for %s days", count, settings.LABS_KEPT_DAYS
         )

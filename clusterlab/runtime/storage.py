@@ -72,14 +72,14 @@ class Storage:
         if self._thread is None:
             return _done(act)
         if not self.answers:
-            raise Away("the database does not answer")
+            raise Away("the database is not responding")
         self._begin(act)
         under_way = self._under_way
         try:
             result: T = under_way.result(patience_s or self._patience_s)  # type: ignore[union-attr]
         except TimeoutError:
             if not under_way.done():  # type: ignore[union-attr]
-                raise Away("the database does not answer in time") from None
+                raise Away("the database did not respond in time") from None
             raise
         finally:
             # An error holds the frame that it came through, and that must not hold the error.
@@ -127,9 +127,11 @@ class Storage:
         problem = ended.exception()
         has_failed = isinstance(problem, OperationalError | InterfaceError)
         if has_failed and not self._failed:
-            log.warning("the database fails, and commands wait: %s", problem)
+            log.warning(
+                "The database is unavailable. Commands will wait until it is back: %s", problem
+            )
         elif self._failed and not has_failed:
-            log.warning("the database takes writes again")
+            log.warning("The database is available again")
         self._failed, self._ask_at = has_failed, time.monotonic() + limits.PROBE_S
         if not has_failed:
             self._silent_since = 0.0

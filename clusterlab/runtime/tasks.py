@@ -14,9 +14,10 @@ from typing import Any
 import redis
 from celery import bootsteps, shared_task
 from celery.signals import worker_shutting_down
+from django.conf import settings
 
 from clusterlab.celery import app
-from clusterlab.runtime import mailbox
+from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime.host import Host, new_name
 
 log = logging.getLogger(__name__)
@@ -35,9 +36,13 @@ def host_labs() -> None:
     host = Host(new_name())
     _running[host.name] = host
     try:
-        host.run()
+        with host.watchdog.watching(settings.REDIS_URL, keys.verdict(host.name)):
+            host.run()
         if host.is_going:
-            log.warning("host %s has grown too heavy and makes room for a new one", host.name)
+            log.warning(
+                "Host %s is using too much memory. It handed over its labs and will now exit",
+                host.name,
+            )
             # As if it came from outside: Celery ends the worker in order.
             os.kill(os.getpid(), signal.SIGTERM)
             _ending.wait()
@@ -86,7 +91,7 @@ class HostStep(bootsteps.StartStopStep):
                     host_labs.apply_async(queue=self.queue, expires=ASKED_EXPIRES_S)
                     asked = REVIVE_PERIOD
                 except Exception as problem:
-                    log.warning("could not start a host: %s", problem)
+                    log.warning("Could not start the host task, will retry: %s", problem)
             else:
                 asked += REVIVE_PERIOD
 

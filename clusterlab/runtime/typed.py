@@ -57,11 +57,13 @@ def _commands(universe: Lab, line: Message) -> list[dict[str, Any]]:
     try:
         said = taken(universe, line.body["line"])
     except Refused as refused:
-        log.warning("%s is no line for a lab: %s", line.body["line"], refused.reason.key)
+        log.warning(
+            "The lab refused the scripted line %r: %s", line.body["line"], refused.reason.key
+        )
         return []
     if said["waits"]:
         files = {name: text for name, text in line.body["files"].items() if name in said["argv"]}
         return [{"do": "kubectl", "argv": said["argv"], "files": files}]
     if said["status"]:
-        log.warning("%s: %s", line.body["line"], said["stderr"])
+        log.warning("The scripted line %r failed: %s", line.body["line"], said["stderr"])
     return list(said.get("orders", []))

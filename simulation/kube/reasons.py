@@ -343,6 +343,8 @@ WEB: dict[str, str] = {
     "pace-malformed": "That time setting isn’t valid: {field}",
     "question-closed": "This question is closed, so you can’t change your answer",
     "question-unknown": "Unknown query: {ask}",
+    "request-too-costly": "That took too much time or memory, so ClusterLab canceled it and restored "
+    "your lab. Try something smaller",
     "too-frequent": "Too many requests; wait a moment and try again",
 }
 

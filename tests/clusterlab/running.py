@@ -90,11 +90,16 @@ class House:
         self.web.wait()
         self.start_web()
 
-    def start_worker(self, **bounds: float) -> None:
-        """Start one more host worker; with other bounds of the runtime, if some are named."""
+    def start_worker(self, setup: str = "", **bounds: float) -> None:
+        """Start one more host worker, after running some setup code and changing some limits."""
         name = f"t{uuid.uuid4().hex[:8]}"
         lines = [f"limits.{bound} = {value}" for bound, value in bounds.items()]
-        code = ["from clusterlab.runtime import limits", *lines, "import celery.__main__ as celery"]
+        code = [
+            "from clusterlab.runtime import limits",
+            *lines,
+            setup,
+            "import celery.__main__ as celery",
+        ]
         self.workers.append(
             start(
                 ["-c", "\n".join([*code, "celery.main()"]), "-q", "-A", "clusterlab", "worker", "-P", "threads", "-c", "1",

@@ -38,6 +38,7 @@ class Rig:
     def open(self) -> str:
         lab = open_lab().lab_id
         self.host._take(lab)
+        self.host._look()
         self.settle()
         return lab
 
@@ -235,3 +236,33 @@ def test_a_job_is_not_billed_for_what_runs_between_its_slices() -> None:
 
     assert job.resume(0.0)
     assert billed[0] < 0.2
+
+
+def test_a_command_that_pauses_but_never_ends_is_canceled_and_its_lab_resumes(
+    rig: Rig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lab = rig.open()
+    monkeypatch.setattr(limits, "MESSAGE_CPU_S", 0.0)
+    post(lab, command("slow"))
+    rig.turn()
+
+    rig.host._look()
+    post(lab, command("slow"))
+    rig.settle()
+
+    assert not is_off(rig.host, lab)
+    reasons = [each["reason"]["key"] for each in rig.sent if each["t"] == "refused"]
+    assert reasons == ["request-too-costly"] * 2
+
+
+def test_a_lab_whose_time_pauses_but_never_advances_is_stopped(
+    rig: Rig, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lab = rig.open()
+    monkeypatch.setattr(limits, "ADVANCE_CPU_S", 0.0)
+    monkeypatch.setattr(rig.host.labs[lab], "advance", work_in_slices)
+
+    rig.turn()
+
+    assert not rig.host.suspended
+    assert "took too long" in Lab.objects.get(id=lab).trouble

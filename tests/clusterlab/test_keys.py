@@ -11,6 +11,7 @@ from clusterlab.classroom import presence
 from clusterlab.labs import persons, views
 from clusterlab.runtime import (
     ageing,
+    crashes,
     keeping,
     keys,
     limits,
@@ -21,6 +22,7 @@ from clusterlab.runtime import (
     ownership,
     reporting,
     sharing,
+    watchdog_process,
 )
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.mailbox import Message
@@ -51,6 +53,8 @@ def a_short_life() -> None:
     lookback.ask(lab, hosted.universe.now, "q", "socket")
     lookback._stop(lab, hosted.universe, hosted.seq)
     opening.restart(lab)
+    crashes.ban(lab, crashes.Suspect(crashes.QUERY, "q"), is_certain=False)
+    watchdog_process._record(keys.connection(), keys.verdict(host.name), b"ended", 60)
     persons.code_for("token")
     ageing.may_go("short-lived")
     sharing.is_ours(sharing.name_of_this_site())

@@ -1,4 +1,4 @@
-"""A host keeps its labs while it works, however slow the machine, unless what it works on has no end."""
+"""A host keeps its labs while it works, however slow the machine."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -48,13 +48,6 @@ def beat_until(host: Host, what: Callable[[], bool]) -> None:
         return what()
 
     wait_until(beaten)
-
-
-def burn(seconds: float) -> None:
-    """Use so much CPU."""
-    end = time.process_time() + seconds
-    while time.process_time() < end:
-        pass
 
 
 def test_a_host_that_is_slow_at_one_lab_keeps_all_of_its_labs(host: Host) -> None:
@@ -121,35 +114,6 @@ def test_a_lab_of_many_machines_is_kept_though_the_pulse_comes_late(
     assert is_leased(large)
 
 
-@pytest.mark.parametrize(
-    ("bound", "is_replaying"), [("TURN_CPU_S", False), ("LONG_TURN_CPU_S", True)]
-)
-def test_work_without_an_end_costs_the_leases(
-    host: Host, monkeypatch: pytest.MonkeyPatch, bound: str, is_replaying: bool
-) -> None:
-    endless, other = (open_lab().lab_id for _ in range(2))
-    host._take(endless)
-    host._take(other)
-    monkeypatch.setattr(limits, bound, 0.3)
-
-    host._begin_work(endless, is_replaying)
-    burn(0.4)
-
-    wait_until(lambda: not is_leased(endless) and not is_leased(other))
-
-
-def test_work_that_waits_for_ever_costs_the_leases(
-    host: Host, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    lab = open_lab().lab_id
-    host._take(lab)
-    monkeypatch.setattr(limits, "WORK_S", 0.2)
-
-    host._begin_work(lab)
-
-    wait_until(lambda: not is_leased(lab))
-
-
 def test_a_pulse_that_was_interrupted_is_not_taken_up_before_a_look(calm: Host) -> None:
     lab = open_lab().lab_id
     calm._take(lab)
@@ -159,19 +123,6 @@ def test_a_pulse_that_was_interrupted_is_not_taken_up_before_a_look(calm: Host) 
     calm._look()
     looked = time.monotonic()
     beat_until(calm, lambda: time.monotonic() > looked + LONGER_S)
-    assert is_leased(lab)
-
-
-def test_a_host_that_rests_is_not_stuck(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
-    lab = open_lab().lab_id
-    host._take(lab)
-    monkeypatch.setattr(limits, "TURN_CPU_S", 0.1)
-    host._begin_work(lab)
-    host._end_work()
-
-    burn(0.2)
-    time.sleep(LONGER_S)
-
     assert is_leased(lab)
 
 

@@ -11,6 +11,8 @@ from daphne.ws_protocol import WebSocketProtocol
 from twisted.internet.tcp import Connection
 from twisted.internet.testing import MemoryReactor
 
+from clusterlab.labs.consumer import LabConsumer
+from clusterlab.labs.hub import Hub, Watched
 from clusterlab.labs.wire import Send, Wire, text_message
 
 HELLO = text_message({"t": "hello"})
@@ -28,7 +30,8 @@ class Line:
         self.protocol.state, self.protocol.send_queue = WebSocketProtocol.STATE_OPEN, []
         self.protocol.transport = Connection(left, self.protocol, MemoryReactor())
         self.protocol.transport.connected = 1
-        self.wire = Wire(self._given())
+        self.send = self._given()
+        self.wire = Wire(self.send)
 
     def _given(self) -> Any:
         """Return what an application sends with, as Daphne gives it."""
@@ -83,3 +86,19 @@ async def test_what_is_no_open_connection_of_daphne_goes_the_usual_way(line: Lin
     assert not line.wire.write(HELLO)
     assert not Wire(partial(print, "no connection")).write(HELLO)
     assert not Wire(print).write(HELLO)
+
+
+async def test_a_tab_that_was_just_closed_is_dropped_without_an_error(
+    line: Line, caplog: pytest.LogCaptureFixture
+) -> None:
+    line.protocol.state, line.protocol.client_addr = WebSocketProtocol.STATE_CLOSING, None
+    viewer, hub, watched = LabConsumer(), Hub(), Watched()
+    viewer.base_send, viewer.wire = line.send, line.wire
+    viewer._begin_counting()
+    watched.sockets.add(viewer)
+    hub.labs["lab"] = watched
+
+    await hub._receive({"t": "busy", "lab": "lab", "text": "{}"})
+
+    assert not watched.sockets
+    assert [record for record in caplog.records if record.levelname == "ERROR"] == []
