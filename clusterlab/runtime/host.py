@@ -102,7 +102,8 @@ class Host(Keeper):
             self.next_look = clock + LOOK_PERIOD_S
             if not self._look():
                 self.next_look = clock
-        due = [lab for lab in self.labs.values() if lab.due <= clock]
+        now = time.monotonic()
+        due = [lab for lab in self.labs.values() if lab.due <= now]
         if due:
             self._serve(due)
         if self.suspended:

@@ -250,6 +250,12 @@ LOOK_EXPIRES_S = 15
 LOOK_BUDGET_S = 1.0
 """Work on one lab's past before another lab's has its turn; it goes on where it stopped."""
 
+LOOK_OVERTIME_S = 0.25
+"""A costly line that is still being replayed this long after that is suspended until the lab's next turn."""
+
+LOOKS_SUSPENDED_MAX = 4
+"""Suspended replays in one worker, which may hold 100 MB each. Further ones finish their line first."""
+
 LOOKERS_MAX = 500
 """Viewers of a lab who look back at the same time, each at one instant."""
 

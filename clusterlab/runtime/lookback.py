@@ -17,7 +17,7 @@ from collections import OrderedDict
 from collections.abc import Iterator
 from functools import lru_cache
 from math import inf
-from threading import Lock
+from threading import Lock, local
 from typing import Any, NamedTuple
 
 import msgspec
@@ -26,6 +26,7 @@ from django.db import close_old_connections
 
 from clusterlab.runtime import archive, keys, limits, models, publishing
 from clusterlab.runtime.forking import keeper_of
+from clusterlab.runtime.jobs import Job
 from clusterlab.runtime.new_labs import new_lab
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, Instant
@@ -42,6 +43,7 @@ GIST = {"machine": ("power", "cut"), "office": ("holder",), "pod": ("node",)}
 rest, as in times and rates, most engines differ a little."""
 CHUNK_EVENTS = 1_000
 """Work between two looks at the clock."""
+PAGE_ROWS = 200
 
 Trail = OrderedDict[Instant, tuple[int, bytes]]
 """Instant to (latest journal row in it, checkpoint)."""
@@ -144,7 +146,7 @@ def _work(lab: str, deadline: float) -> None:
         wish = next((wish for _, _, wish in _wishes(lab)), None)
         if wish is None:
             return
-        told = moment(lab, wish.at, deadline)
+        told = _moment_in_slices(lab, wish.at, deadline)
         # Looked up again: others joined meanwhile, and some wish for something else by now.
         same = [each for each in _wishes(lab) if each[2].at == wish.at]
         if told is None:
@@ -163,6 +165,41 @@ def _work(lab: str, deadline: float) -> None:
             return
 
 
+class _Replay(NamedTuple):
+    """A call of `moment` that can be suspended in the middle of a costly line."""
+
+    at: Instant
+    job: Job
+    result: list[dict[str, Any] | None]
+
+
+class _Suspended(local):
+    """Replays by lab, with when they last ran. A job can only resume in the thread that started it."""
+
+    def __init__(self) -> None:
+        self.replays: dict[str, tuple[float, _Replay]] = {}
+
+
+_suspended = _Suspended()
+
+
+def _moment_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] | None:
+    """Like `moment`, but one costly line can't keep other labs waiting long past the deadline."""
+    replays, result = _suspended.replays, list[dict[str, Any] | None]()
+    for other, (ran_at, _) in list(replays.items()):
+        if time.monotonic() - ran_at > limits.LOOK_FORGOTTEN_S:
+            replays.pop(other)[1].job.cancel()
+    if lab in replays:
+        _, replay = replays.pop(lab)
+    else:
+        replay = _Replay(at, Job(lambda: result.append(moment(lab, at, deadline))), result)
+    has_room = len(replays) < limits.LOOKS_SUSPENDED_MAX
+    if not replay.job.resume(deadline + limits.LOOK_OVERTIME_S if has_room else inf):
+        replays[lab] = time.monotonic(), replay
+        return None
+    return replay.result[0] if replay.at == at else None
+
+
 # --- the past
 
 
@@ -177,8 +214,7 @@ def moment(lab: str, at: Instant, deadline: float = inf) -> dict[str, Any] | Non
     universe, seq, can_go_on = _nearest(row, at)
     if not can_go_on:
         return _picture(universe)
-    rows = models.JournalEntry.objects.filter(lab_id=lab, seq__gt=seq, at__lte=at).order_by("seq")
-    for entry in rows.iterator(chunk_size=200):
+    for entry in _journal(lab, seq, at):
         if not _advance(lab, universe, max(universe.now, entry.at), seq, at, deadline):
             return None
         archive.resubmit(universe, entry)
@@ -189,6 +225,14 @@ def moment(lab: str, at: Instant, deadline: float = inf) -> dict[str, Any] | Non
     if not _advance(lab, universe, at, seq, at, deadline):
         return None
     return _picture(universe)
+
+
+def _journal(lab: str, seq: int, until: Instant) -> Iterator[models.JournalEntry]:
+    """Yield the rows after `seq` page by page. A cursor wouldn't survive a suspension."""
+    rows = models.JournalEntry.objects.filter(lab_id=lab, at__lte=until).order_by("seq")
+    while page := list(rows.filter(seq__gt=seq)[:PAGE_ROWS]):
+        yield from page
+        seq = page[-1].seq
 
 
 def _picture(universe: Lab) -> dict[str, Any]:

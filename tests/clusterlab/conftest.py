@@ -19,6 +19,7 @@ def by_hand(monkeypatch: pytest.MonkeyPatch) -> None:
     # Nor is a job suspended just because the machine is busy.
     monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
     monkeypatch.setattr(limits, "JOB_SLICES_PER_TURN_S", 60.0)
+    monkeypatch.setattr(limits, "LOOK_OVERTIME_S", 60.0)
     keys.connection().delete(keys.WANTED)
 
 

@@ -178,9 +178,11 @@ def seconds_of_blame() -> int:
 
 def deaths_remembered() -> int:
     """Return how many deaths count, one of which was 40 seconds ago."""
-    lab = Lab(id="lab", host="dead", falls=[time.time() - 40])
-    keys.connection().set(keys.serving("dead"), "lab")
-    return len(ownership._crashes_with(lab, "a"))
+    lab = open_lab().lab_id
+    Lab.objects.filter(id=lab).update(host="dead", falls=[time.time() - 40])
+    keys.connection().set(keys.serving("dead"), lab)
+    ownership.claim(lab, "a")
+    return len(Lab.objects.get(id=lab).falls)
 
 
 def idle_s() -> float:

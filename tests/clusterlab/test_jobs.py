@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from clusterlab.runtime import archive, jobs, keys, limits, publishing
+from clusterlab.runtime import archive, jobs, keys, limits, lookback, publishing
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, Lab
@@ -38,7 +38,6 @@ class Rig:
     def open(self) -> str:
         lab = open_lab().lab_id
         self.host._take(lab)
-        self.host._look()
         self.settle()
         return lab
 
@@ -266,3 +265,23 @@ def test_a_lab_whose_time_pauses_but_never_advances_is_stopped(
 
     assert not rig.host.suspended
     assert "took too long" in Lab.objects.get(id=lab).trouble
+
+
+@pytest.mark.parametrize(("room", "is_suspended"), [(1, True), (0, False)])
+def test_looking_back_suspends_a_costly_line_if_there_is_room(
+    rig: Rig, monkeypatch: pytest.MonkeyPatch, room: int, is_suspended: bool
+) -> None:
+    lab = rig.open()
+    post(lab, command("slow"))
+    rig.settle()
+    Checkpoint.objects.filter(lab_id=lab).delete()
+    at = rig.host.labs[lab].universe.now
+    monkeypatch.setattr(limits, "LOOK_OVERTIME_S", -600.0)
+    monkeypatch.setattr(limits, "LOOKS_SUSPENDED_MAX", room)
+
+    tries = 1
+    while (picture := lookback._moment_in_slices(lab, at, time.monotonic() + 600)) is None:
+        tries += 1
+
+    assert (tries > SLICES) == is_suspended
+    assert picture == lookback.moment(lab, at)
