@@ -92,10 +92,11 @@ class Screen:
         self.staying.cancel()
 
     async def _stay(self) -> None:
-        attempt, origin = 0, f"http://127.0.0.1:{self.browser.port}"
+        attempt = 0
         headers = {"Cookie": self.browser.cookie}
         while True:
             url = f"ws://127.0.0.1:{self.browser.port}{self.address}"
+            origin = f"http://127.0.0.1:{self.browser.port}"
             with contextlib.suppress(OSError, ConnectionClosed, InvalidHandshake, TimeoutError):
                 async with connect(
                     url,

@@ -1,5 +1,6 @@
 """The tests of the runtime and of the course again, on a real Postgres that is started for them."""
 
+import asyncio
 import contextlib
 import os
 import signal
@@ -13,11 +14,22 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from clusterlab.runtime import keys
 from clusterlab.runtime.supervisor import die_with_parent
 from tests.clusterlab.composed import Composed
+from tests.clusterlab.crowd import (
+    SHEET,
+    TASK,
+    ClassScreen,
+    Instructor,
+    LabScreen,
+    Learner,
+    on_their_own,
+)
 from tests.clusterlab.documented import commands
+from tests.clusterlab.harm import until_it_takes_labs, wait_until
 from tests.clusterlab.postgres import a_database
-from tests.clusterlab.running import PATIENCE_S, QUIET, ROOT, House
+from tests.clusterlab.running import PATIENCE_S, QUIET, ROOT, House, Viewer
 from tools.machine import postgres
 
 BINARIES = postgres()
@@ -176,3 +188,75 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(database_url: str, tmp_pat
         for each in parts:
             each.kill()
             each.wait()
+
+
+def test_a_class_on_two_web_servers_and_two_workers_survives_losing_one_of_each(
+    tmp_path: Path,
+) -> None:
+    # Like two machines: they share the database, Valkey and the secret key, but no folder.
+    doomed, spare = (House(tmp_path / name, os.environ["REDIS_URL"]) for name in "ab")
+    with a_database() as url:
+        try:
+            for machine in (doomed, spare):
+                machine.environ |= {"DATABASE_URL": url, "SECRET_KEY": "the same on both"}
+            doomed.migrate()
+            for machine in (doomed, spare):
+                machine.start_worker()
+                machine.start_web()
+                until_it_takes_labs(machine.workers[0])
+            teacher = Instructor(doomed.port, SHEET)
+            students, _ = on_their_own(spare.port, teacher, 4)
+            for student in students[:2]:
+                student.port = doomed.port
+
+            asyncio.run(lose_one_of_each(doomed, spare, teacher, students))
+
+            assert {student.place()["at"] for student in students} == {TASK}
+        finally:
+            doomed.end()
+            spare.end()
+
+
+async def lose_one_of_each(
+    doomed: House, spare: House, teacher: Instructor, students: list[Learner]
+) -> None:
+    """Vote and click, kill a web server and a worker that has labs, and check that nothing is lost."""
+    console = ClassScreen(teacher, teacher.ws)
+    screens = [ClassScreen(each, f"/ws/class/{each.room}?as=learner") for each in students]
+    labs = [LabScreen(each, each.lab) for each in students]
+    await console.until(lambda: console.state)
+    await console.say(do="ask", text="What comes next?", answers=["This", "That"])
+    for screen in screens:
+        await screen.until(lambda screen=screen: screen.state and screen.state["question"])
+    asked = console.state["question"]
+    vote = {"do": "vote", "question": asked["id"], "round": asked["round"]}
+    for screen in screens[::2]:
+        await screen.say(**vote, choice="a")
+    for lab in labs:
+        await lab.say(do="power-off", node="worker-1")
+
+    lab_id = urllib.parse.urlparse(students[0].lab).path.rpartition("/")[2]
+    wait_until(lambda: keys.connection().exists(keys.lease(lab_id)))
+    os.kill(int(keys.connection().get(keys.lease(lab_id)).split(b"-")[-2]), signal.SIGKILL)
+    assert doomed.web is not None
+    doomed.web.kill()
+    # What a load balancer does.
+    for browser in (teacher, *students):
+        browser.port = spare.port
+
+    for screen in screens[1::2]:
+        await screen.say(**vote, choice="b")
+    for student, lab in zip(students, labs, strict=True):
+        await lab.say(do="power-off", node="worker-2")
+        lab.leave()
+        address = urllib.parse.urlparse(student.lab)
+        secret = urllib.parse.parse_qs(address.query)["k"][0]
+        viewer = Viewer(spare, address.path.rpartition("/")[2], secret)
+        await asyncio.to_thread(viewer.advances_within)
+        machines = viewer.state["machine"]
+        assert [machines[name]["power"] for name in ("worker-1", "worker-2")] == ["off", "off"]
+    await console.say(do="close")
+    await console.until(lambda: "spread" in console.state["question"])
+    assert console.state["question"]["spread"] == {"a": 2, "b": 2}
+    for screen in (console, *screens):
+        screen.leave()
