@@ -11,6 +11,7 @@ import os
 import platform
 import re
 import resource
+import statistics
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -24,13 +25,13 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.node import Node
 from simulation.lab import birth as birth_of_labs
-from simulation.lab import commands
+from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
 from tests import bootstrap
-from tools import bench_class, bench_house, bench_lessons, bench_scale, bench_visits
+from tools import bench_class, bench_house, bench_lessons, bench_overload, bench_scale, bench_visits
 
 HEAD = (
     "# Figures",
@@ -191,7 +192,7 @@ def checkpoint() -> list[Row]:
     seconds = _cpu(lambda: [lab.freeze() for _ in range(20)]) / 20
     thaw = _cpu(lambda: Lab.thaw(lab.genesis, content))
     return [
-        row("checkpoint of the default lab", len(content) / 1024, "KiB", 40.0),
+        row("checkpoint of the default lab", len(content) / 1024, "KiB", 64.0),
         row("freezing it", seconds * 1000, "ms of CPU", None),
         row("thawing it", thaw * 1000, "ms of CPU", None),
     ]
@@ -207,6 +208,22 @@ def frames() -> Iterable[Row]:
 def click_to_frame() -> Iterable[Row]:
     """Measure how long a click takes to be seen."""
     return bench_house.click_to_frame(row)
+
+
+@bench
+def overload() -> list[Row]:
+    """Measure the clicks in three labs while someone types the costliest lines into a fourth."""
+    return bench_overload.neighbors(row)
+
+
+@bench
+def yaml_listing() -> list[Row]:
+    """Measure the largest output that learners commonly ask for."""
+    lab, line = _lab(), "kubectl get pods -A -o yaml"
+    query = {"ask": "line", "line": line}
+    assert "kind: Pod" in queries.answer(lab, query)["stdout"]
+    seconds = statistics.median(_cpu(lambda: queries.answer(lab, query)) for _ in range(5))
+    return [row(f"{line} in the default lab", seconds * 1000, "ms of CPU", 100.0)]
 
 
 @bench

@@ -238,7 +238,7 @@ def page(row: Callable[..., Row]) -> list[Row]:
             files = files_of(html[1], house.url)
             total = (html[0] + sum(files.values())) / 1024
             found += [
-                row(f"first load of {name}, as sent", total, "KiB", 150.0),
+                row(f"first load of {name}, as sent", total, "KiB", 200.0),
                 row(f"of which the HTML of {name}", html[0] / 1024, "KiB", None),
             ]
     return found

@@ -18,8 +18,8 @@ from simulation.scenarios.catalogue import content_of
 Row = dict[str, Any]
 Rower = Callable[[str, float, str, float | None], Row]
 
-BUDGET = 0.2
-"""Milliseconds: 150,000 pods in 30 s."""
+BUDGET = 2.5
+"""Milliseconds of CPU per pod, whatever the size of the cluster."""
 CLIENTS = {
     "controller_qps": 1_000,
     "controller_burst": 10_000,

@@ -1,0 +1,64 @@
+"""Measures how the costliest lines, typed into a real server, affect the other labs on their host."""
+
+import time
+import uuid
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from typing import Any
+
+from tools.bench_house import Row, a_house, clicks, percentile
+
+NEIGHBORS = 3
+CLICKS_PER_ROUND = 5
+POLL_S = 0.25
+REPLIES = ("answer", "applied", "refused")
+
+
+def neighbors(row: Callable[..., Row]) -> list[Row]:
+    """Type each set of lines into a new lab while three other labs on the same host keep clicking."""
+    from tests.fuzz.costly import LINES
+
+    with a_house() as house, ThreadPoolExecutor(NEIGHBORS + 1) as threads:
+        others = [house.open_lab() for _ in range(NEIGHBORS)]
+        for viewer in others:
+            viewer.until(lambda message: message["t"] == "snapshot")
+        typing = threads.submit(lambda: [_type(house, lines) for lines in LINES.values()])
+        clicking = [threads.submit(_click_during, viewer, typing) for viewer in others]
+        figures = [ms for each in clicking for ms in each.result()]
+        typing.result()
+        assert house.workers[0].poll() is None, "the host exited"
+    return [
+        row(
+            "a neighbor's click during the costliest lines, p99", percentile(figures, 99), "ms", 500
+        ),
+        row("the slowest of those clicks", max(figures), "ms", None),
+    ]
+
+
+def _click_during(viewer: Any, typing: Future[Any]) -> list[float]:
+    figures = clicks(viewer, CLICKS_PER_ROUND)
+    while not typing.done():
+        figures += clicks(viewer, CLICKS_PER_ROUND)
+    return figures
+
+
+def _type(house: Any, lines: tuple[str, ...]) -> None:
+    """Type lines into a new lab the way the page's terminal does, and wait for each to finish."""
+    viewer = house.open_lab()
+    for line in lines:
+        body = _request(viewer, {"ask": "line", "line": line}).get("body", {})
+        if not body.get("waits"):
+            continue
+        started = _request(viewer, {"do": "kubectl", "argv": body["argv"], "files": {}})
+        poll = {"ask": "session", "session": started["id"], "from": 0}
+        while (output := _request(viewer, poll).get("body")) and not output["done"]:
+            poll["from"] = output["next"]
+            time.sleep(POLL_S)
+    viewer.connection.close()
+
+
+def _request(viewer: Any, message: dict[str, Any]) -> dict[str, Any]:
+    id = uuid.uuid4().hex
+    viewer.send({**message, "id": id})
+    # A message that is too large is refused before its ID is read.
+    return dict(viewer.until(lambda reply: reply["t"] in REPLIES and reply["id"] in (id, "")))
