@@ -1,10 +1,9 @@
 """Docker commands that look at images: what they print."""
 
-import fnmatch
-
 from simulation.docker import texts
 from simulation.docker.finding import image, names_of, server_of, short
 from simulation.docker.grammar import Call
+from simulation.kernel.globs import fnmatchcase
 from simulation.machines import engine
 from simulation.machines.containers import Image, Step
 from simulation.machines.machines import Machine
@@ -64,16 +63,14 @@ def _named(call: Call, row: dict[str, str]) -> bool:
     repository, _, tag = (
         wanted.partition(":") if "/" not in wanted.rpartition(":")[2] else (wanted, "", "")
     )
-    if wanted and not (
-        fnmatch.fnmatchcase(row["Repository"], repository) and tag in ("", row["Tag"])
-    ):
+    if wanted and not (fnmatchcase(row["Repository"], repository) and tag in ("", row["Tag"])):
         return False
     for text in call.every("filter"):
         name, _, value = text.partition("=")
         is_dangling = row["Repository"] == "<none>"
         if name == "dangling" and is_dangling != (value in ("true", "1")):
             return False
-        if name == "reference" and not fnmatch.fnmatchcase(
+        if name == "reference" and not fnmatchcase(
             f"{row['Repository']}:{row['Tag']}", value if ":" in value else f"{value}:*"
         ):
             return False

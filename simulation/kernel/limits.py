@@ -4,6 +4,9 @@ WORK_MAX = 2_000_000
 """Work that one line, manifest or container script may do. A unit is about a microsecond of CPU,
 so a line that goes over is stopped within five seconds even on a slow machine."""
 
+SCRIPT_WORK_MAX = 1_000_000
+"""Work that a container's script may do. Every replica runs it, and so does every read of its log."""
+
 SLICE_WORK = 2_000
 """Work between two chances for a host to serve its other labs."""
 

@@ -1,8 +1,5 @@
 """Bounds of the command line, each with its reason."""
 
-SCRIPT_WORK_MAX = 1_000_000
-"""Work that a container's script may do. Every replica runs it, and so does every read of its log."""
-
 WORK_EARNED_PER_MS = 200
 """Work that a line earns back for each millisecond of lab time that it waits, so that `watch` and
 loops with `sleep` can run for hours."""

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 
 import msgspec
 
+from simulation.kernel.budget import charge_text
 from simulation.machines.listing import FOLDERS, is_folder, names_in
 from simulation.machines.place import Place, Said
 
@@ -74,6 +75,7 @@ class Work:
 
     def put(self, path: str, text: str) -> None:
         """Write a file, or make a folder."""
+        charge_text(path, 10)
         self.files[path] = self.written[path] = text
 
     def remove(self, whole: str) -> None:

@@ -10,13 +10,16 @@ from typing import Any
 
 import msgspec
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.dice import Dice
+from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import MILLISECOND, SECOND, Bytes, Duration, Instant
 from simulation.machines import dockerfile
 from simulation.machines.containers import Config, Image, Layer, Step, digest
 from simulation.machines.dockerfile import Instruction, Wrong
 from simulation.machines.hub import KB, MB, listed
+from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 from simulation.machines.registries import MISSING_WORDS
 
 COPY_TIME: Duration = 60 * MILLISECOND
@@ -96,6 +99,9 @@ def added(
         if instruction.name != "RUN"
         else instruction.rest
     )
+    allow_slice(len(rest))
+    if len(rest) + sum(map(len, stage.config.env)) > ENVIRONMENT_CHARACTERS_MAX:
+        raise Wrong(message("value-too-large", program=f"Dockerfile:{instruction.line}"))
     if instruction.name not in ("COPY", "ADD", "RUN", "WORKDIR"):
         return _set(stage, instruction, rest, now)
     files = _copied(stage, rest, folder) if instruction.name in ("COPY", "ADD") else {}

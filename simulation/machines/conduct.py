@@ -20,6 +20,7 @@ from simulation.machines.images import (
     profile_of,
 )
 from simulation.machines.inside import Place
+from simulation.machines.limits import LOG_LINES_MAX
 from simulation.machines.shell import Said
 from simulation.machines.well_known import missing
 
@@ -237,7 +238,7 @@ def _command(words: tuple[str, ...], image: Image, place: Place, dice: Dice) -> 
 
 
 def _said(said: inside.Said) -> Conduct:
-    lines = (said.stdout + said.stderr).splitlines()
+    lines = (said.stdout + said.stderr).splitlines()[-LOG_LINES_MAX:]
     return msgspec.structs.replace(_ended(tuple(lines), said.exit_code), written=said.written)
 
 

@@ -6,6 +6,7 @@ import shlex
 import msgspec
 
 from simulation.kernel.records import Record
+from simulation.machines.substitution import substitute
 
 INSTRUCTIONS = (
     "ADD", "ARG", "CMD", "COPY", "ENTRYPOINT", "ENV", "EXPOSE", "FROM", "HEALTHCHECK", "LABEL", "MAINTAINER",
@@ -110,4 +111,4 @@ def pairs(rest: str) -> dict[str, str]:
 
 def expanded(text: str, known: dict[str, str]) -> str:
     """Return a text with its variables filled in."""
-    return VARIABLE.sub(lambda found: known.get(found[1] or found[3], found[2] or ""), text)
+    return substitute(VARIABLE, lambda found: known.get(found[1] or found[3], found[2] or ""), text)

@@ -11,6 +11,7 @@ from functools import lru_cache
 
 import msgspec
 
+from simulation.kernel.budget import allow_slice
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
 from simulation.kernel.units import MIB, MILLISECOND, SECOND, Bytes, Duration, MilliCpu
@@ -375,6 +376,7 @@ def _script_of(words: tuple[str, ...]) -> str | None:
 
 
 def _of_script(text: str, profile: Profile) -> Behaviour:
+    allow_slice(len(text) * 5)
     waits = waiting.read(text)
     if waits is not None:
         return Behaviour(0, None, ports=(), waits=waits)

@@ -11,11 +11,15 @@ from collections.abc import Callable, Mapping
 
 import msgspec
 
+from simulation.kernel.budget import Budget, BudgetExceeded, charge, limited
+from simulation.kernel.limits import SCRIPT_WORK_MAX
+from simulation.kernel.messages import message
 from simulation.kernel.units import MIB
 from simulation.machines import arranging, zeros
 from simulation.machines.limits import FILE_BYTES_MAX
 from simulation.machines.listing import is_folder, ls
 from simulation.machines.place import Place, Said
+from simulation.machines.substitution import substitute
 
 KERNEL = "6.12.48+deb13-amd64"
 """Of every machine of a lab."""
@@ -28,9 +32,8 @@ SYSTEMS = {
     "ubuntu": ("Ubuntu", "ubuntu", "24.04", "Ubuntu 24.04.3 LTS"),
 }
 EXIT = re.compile(r"exit(?:\s+(\d{1,9}))?")
-STEP = re.compile(r"\s*(&&|\|\||;)\s*")
-
-
+STEP = re.compile(r"(?:(?<!\s)\s+)?(&&|\|\||;)\s*")
+VARIABLE = re.compile(r"\$\{?(\w+)\}?")
 SUBSTITUTED = re.compile(r"\$\(([^()]+)\)")
 Program = Callable[[Place, list[str]], Said]
 OWN = ("/etc/hostname", "/etc/os-release", "/proc/version")
@@ -39,7 +42,18 @@ OWN = ("/etc/hostname", "/etc/os-release", "/proc/version")
 
 def run(place: Place, words: tuple[str, ...]) -> Said | None:
     """Return what a command does in a place; None if the place has no such program."""
+    if words[0].rpartition("/")[2] not in ("sh", "bash", "ash"):
+        return _run(place, words)
+    try:
+        with limited(Budget(SCRIPT_WORK_MAX)):
+            return _run(place, words)
+    except (BudgetExceeded, RecursionError):
+        return Said("", message("over-budget") + "\n", FAILED)
+
+
+def _run(place: Place, words: tuple[str, ...]) -> Said | None:
     name = words[0].rpartition("/")[2]
+    charge(20 + len(place.files) * 2)
     if name in ("sh", "bash", "ash"):
         if not place.has(name):
             return None
@@ -94,6 +108,7 @@ def _with(place: Place, written: Mapping[str, str | None]) -> Place:
 
 
 def _step(place: Place, text: str) -> Said:
+    charge(len(text) * 2 + len(text) ** 2 // 20_000)
     try:
         words = shlex.split(text)
     except ValueError:
@@ -101,7 +116,7 @@ def _step(place: Place, text: str) -> Said:
     words = [_expanded(place, word) for word in words]
     target = next((n for n, word in enumerate(words) if word in (">", ">>")), 0)
     path = place.whole(words[target + 1]) if target and target + 1 < len(words) else ""
-    said = run(place, tuple(words[:target] if target else words))
+    said = _run(place, tuple(words[:target] if target else words))
     if said is None:
         return Said("", f"sh: {words[0]}: not found\n", NOT_FOUND)
     if not path:
@@ -113,7 +128,9 @@ def _step(place: Place, text: str) -> Said:
 
 def _expanded(place: Place, word: str) -> str:
     known = dict(each.partition("=")[::2] for each in place.env)
-    return re.sub(r"\$\{?(\w+)\}?", lambda found: known.get(found[1], ""), word)
+    text = substitute(VARIABLE, lambda found: known.get(found[1], ""), word)
+    charge(2 + len(known) + len(text) // 4)
+    return text
 
 
 def release_of(system: str) -> str:
@@ -135,6 +152,7 @@ def _cat(place: Place, words: list[str]) -> Said:
     stdout = stderr = ""
     for path in words:
         text = _text(place, place.whole(path))
+        charge(2 + len(text or "") // 8)
         stdout += text or ""
         stderr += "" if text is not None else f"cat: {path}: No such file or directory\n"
     return Said(stdout, stderr, FAILED if stderr else 0)

@@ -30,6 +30,10 @@ CACHE_STEPS_MAX = 500
 FOLDER_FILES_MAX = 40
 """Files of the folder in which the terminal stands: a program, not a project."""
 
+ENVIRONMENT_CHARACTERS_MAX = 128 * 1024
+"""What variable references may expand to in one container or Dockerfile. Linux doesn't start a
+program with a single variable or argument that is longer."""
+
 FILE_BYTES_MAX = 64 * 1024
 """One file of it: a source that somebody reads."""
 

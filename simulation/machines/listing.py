@@ -3,6 +3,7 @@
 Every folder counts as 4 KiB, as on ext4. BusyBox pads its columns, GNU's `ls` makes them as wide as needed.
 """
 
+from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
 from simulation.machines.place import Folder, Place, Said
 from simulation.machines.zeros import size_of
@@ -87,6 +88,7 @@ def names_in(place: Place, whole: str) -> set[str] | None:
     One that somebody has made stands among the files, with a slash at its end.
     """
     there = (*place.files, *(folder.path for folder in place.folders))
+    charge(len(there) * (1 + len(whole) // 256) // 4)
     inner = {
         path[len(whole) + 1 :].partition("/")[0] for path in there if path.startswith(f"{whole}/")
     }

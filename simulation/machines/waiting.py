@@ -69,7 +69,9 @@ class Waiting(Record):
 
 def read(text: str) -> Waiting | None:
     """Return the first loop of a script that waits for something, None if there is none."""
-    line = re.sub(r"\s*\n\s*", "; ", text.strip())
+    # The patterns below take quadratic time on a long run of spaces.
+    text = re.sub(r"[^\S\n]{80,}", " ", text)
+    line = "; ".join(filter(None, map(str.strip, text.split("\n"))))
     line = re.sub(r"\b(do|then|else)\s*;", r"\1", line)
     found = UNTIL.search(line) or DIFFERS.search(line)
     if found is not None:

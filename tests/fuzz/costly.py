@@ -17,7 +17,10 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kubectl.commands.session import DONE
 from simulation.lab import commands, queries
+from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
+from simulation.scenarios.catalogue import content_of
+from tests.fuzz import costly_manifests
 from tests.simulation.kubectl.terminals import a_lab
 
 CPU_S_MAX = 5.0
@@ -117,7 +120,7 @@ SHELL_BODIES = (
     *('read a b <<< "$x"', 'echo "$x" | while read l; do :; done', 'diff <(seq 900) <(seq 2 2 1800)'),
     *("openssl genrsa 4096", "openssl req -x509 -newkey rsa:4096 -nodes -keyout k -subj /CN=a"),
     *("curl -s shop.local/", "kubectl get all -A", "kubectl describe nodes", "kubectl get ev -A"),
-    *("kubectl logs deploy/web", "kubectl exec deploy/web -- ls -R /", "kubectl explain pod --recursive"),
+    *("mkdir -p d; touch d/a; cp -r d e; mv e d/$i", "kubectl logs deploy/web", "kubectl exec deploy/web -- ls -R /", "kubectl explain pod --recursive"),
     *("kubectl api-resources", "kubectl top pods -A", "kubectl cluster-info dump", "etcdctl get / --prefix"),
     *("ssh worker-1 journalctl", "kubectl get --raw /api/v1/pods", "kubectl auth can-i --list", "help"),
     *("curl -s 'shop.local/[1-100]'", "kubectl label pods --all a=$i --overwrite", "find / -name '*a*'"),
@@ -155,6 +158,52 @@ PROGRAM_NESTS = (
     ("kubectl patch ns default -p '%s'", '{"a":', "1", "}"),
     ("echo a | grep -E '%s'", "(", "a", ")*"),
     ("echo a | sed -E 's/%s/b/'", "", "a", "*"),
+)  # fmt: skip
+RUNS = (
+    " ",
+    "a",
+    "1",
+    ",",
+    "{,",
+    "*",
+    "a/",
+    "../",
+    "[",
+    "(",
+    "\\\\",
+    "a=",
+    "{{",
+    ".",
+    "-",
+    ";",
+    "$",
+    "\n",
+    "&",
+)
+"""Repeated many times, these make a backtracking regular expression or a careless loop quadratic."""
+RUN_PLACES = (
+    *("echo a%sb", "echo {%s", "echo '%s'x", "ls ./%s*", "curl 'shop.local/%s'", "cd '%s'", "nslookup '%s'"),
+    *("kubectl get pods -l '%sx'", "kubectl get ns -o 'jsonpath={%sx}'", "kubectl get ns -o 'jsonpath={.a[?(%sx)]}'"),
+    *("kubectl get ns -o 'custom-columns=%s'", "kubectl get ns -o 'go-template=%s'", "kubectl taint node cp-1 '%s'"),
+    *("kubectl wait pod --all '--for=jsonpath=%s' --timeout=0", "kubectl '%s'", "kubectl get '%s'", "date '+%s'"),
+    *("kubectl apply -f - <<'END'\na: %sx\nEND", "mkdir -p '%s'", "echo a | sed '%s'", "echo a | tr '%s' b"),
+    *("read a b <<< 'x%sx'", "printf '%%%sz'", "find . -name '%s'", "seq '%s'", "expr '%s'", "basename '%s'"),
+    *("kubectl run p --image='%s'; sleep 9", "kubectl run p --image=busybox -- sh -c 'a%sb'; sleep 9"),
+    *("kubectl run p --image=busybox -- sh -c 'until nc a 1%s; do sleep 1; done'; sleep 9", "ssh worker-1 '%s'"),
+    *("kubectl exec deploy/web -- sh -c 'a%sb'", "openssl req -new -subj '/%s' -newkey rsa -nodes -keyout k"),
+)  # fmt: skip
+DOCKER = "docker version"
+"""As the first line, this asks for a lab with Docker servers."""
+DOCKER_PLACES = (
+    *("docker run busybox sh -c 'echo a%sb'", "docker ps --format '{{%s'", "docker images '%s'", "docker run '%s'"),
+    *("docker inspect -f '{{range .a}}%s' a", "echo 'FROM alpine%sx' > Dockerfile; docker build ."),
+    "printf 'FROM alpine\\nRUN a%sb' > Dockerfile; docker build .",
+)  # fmt: skip
+DOCKER_GROWTH = (
+    ("docker run busybox sh -c 'echo ab > f; ", "cat f f f > f; ", "cat " + "f " * 900 + "'"),
+    ("docker run busybox sh -c 'echo ab > f; ", "echo $(cat f)$(cat f) > f; ", "echo " + "$(cat f)" * 400 + "'"),
+    ("docker run busybox sh -c 'mkdir a; touch a/f; echo 1 > n; ", "cp -r a b; mv b a/$(cat n); echo 1$(cat n) > n; ", "'"),
+    ("printf 'FROM alpine\\nENV A=ab\\n", "ENV A=$A$A\\n", "' > Dockerfile; docker build -t a .; docker run a env"),
 )  # fmt: skip
 LOOPS = (
     "for i in $(seq 1000); do %s; done",
@@ -199,9 +248,36 @@ def _shell(random):
     return f"x={seed}; echo a > f; {doubled}{random.choice(LOOPS) % body}"
 
 
+def _long_run(random):
+    run = random.choice(RUNS)
+    place = random.choice((*RUN_PLACES, *DOCKER_PLACES))
+    first = (DOCKER,) if place in DOCKER_PLACES else ()
+    if "'%s'" in place and random.random() < 0.3:
+        return *first, f"x='{run}'; {'x=$x$x; ' * 16}" + place.replace("'%s'", '"$x"')
+    return *first, place % (run * (random.choice((1_900, 7_000, 60_000)) // len(run)))
+
+
+def doubling_environment(count):
+    """Return a pod whose variables each repeat the one before."""
+    values = ("ab", *(f"$(V{n})" * 2 for n in range(count)))
+    env = ", ".join(f"{{name: V{n}, value: '{value}'}}" for n, value in enumerate(values))
+    spec = f"{{containers: [{{name: a, image: nginx, env: [{env}]}}]}}"
+    pod = _apply(f"apiVersion: v1\nkind: Pod\nmetadata: {{name: p}}\nspec: {spec}")
+    return pod, "sleep 20", "kubectl exec p -- env | wc -c"
+
+
 def compose(random: Random) -> tuple[str, ...]:
     """Return lines to type in order."""
-    kind = random.randrange(12)
+    kind = random.randrange(20)
+    if kind > 17:
+        return costly_manifests.compose(random)
+    if kind > 13:
+        return _long_run(random)
+    if kind == 13:
+        start, step, end = random.choice(DOCKER_GROWTH)
+        return DOCKER, start + step * random.choice((12, 40)) + end
+    if kind == 12:
+        return doubling_environment(random.choice((16, 40)))
     if kind == 0:
         levels = random.randint(2, 9)
         return _overlays(levels, "abcdefgh"[: 36 // levels]), f"kubectl kustomize l{levels} | wc -l"
@@ -218,6 +294,11 @@ def compose(random: Random) -> tuple[str, ...]:
 
 
 # --- typing them
+
+
+def servers_lab() -> Lab:
+    """Return a new lab with Docker servers."""
+    return Lab.create(Genesis(1, "servers", content_of("servers"), 0))
 
 
 def enter(lab: Lab, line: str) -> str:
@@ -250,7 +331,7 @@ class Cost:
 
 def _measure(lab, lines, results):
     resource.setrlimit(resource.RLIMIT_AS, (2 << 30, 2 << 30))
-    resource.setrlimit(resource.RLIMIT_CPU, (30, 30))
+    resource.setrlimit(resource.RLIMIT_CPU, (10, 10))
     # As in a host.
     gc.disable()
     cost, last = Cost(), time.process_time()
@@ -280,7 +361,8 @@ def measure(lines: tuple[str, ...]) -> Cost:
     """Type lines into a new lab in a separate process, and return what they cost."""
     context = multiprocessing.get_context("fork")
     ours, theirs = context.Pipe(duplex=False)
-    process = context.Process(target=_measure, args=(a_lab(), lines, theirs))
+    lab = servers_lab() if lines[0] == DOCKER else a_lab()
+    process = context.Process(target=_measure, args=(lab, lines, theirs))
     process.start()
     theirs.close()
     try:
@@ -301,7 +383,9 @@ def check(first: int, last: int) -> list[str]:
     for seed in range(first, last):
         lines = compose(Random(seed))
         if problems := measure(lines).problems:
-            found.append(f"costly seed {seed}: {'; '.join(problems)}: {lines[0]:.300}")
+            found.append(
+                f"costly seed {seed}: {'; '.join(problems)}: {lines[lines[0] == DOCKER]!r:.200}"
+            )
     return found
 
 

@@ -15,8 +15,10 @@ from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.store.view import View
+from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 from simulation.machines.machines import Machine
 from simulation.machines.quantities import milli, whole
+from simulation.machines.substitution import substitute
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 EXPANDED = re.compile(r"\$\$|\$\(([^()]+)\)")
@@ -84,11 +86,12 @@ def variables(
 
     taken: what ConfigMaps and Secrets said when it started.
     """
-    found = dict(taken)
+    found, room = dict(taken), ENVIRONMENT_CHARACTERS_MAX
     for variable in container.env:
         chosen = variable.rest.get("valueFrom") or {}
         if not chosen:
-            found[variable.name] = expanded(variable.value, found)
+            found[variable.name] = expanded(variable.value, found, room)
+            room -= len(found[variable.name]) - len(variable.value)
         elif "fieldRef" in chosen:
             path = str(chosen["fieldRef"].get("fieldPath") or "")
             found[variable.name] = field_of(pod, path, ip, machine.address)
@@ -134,10 +137,19 @@ def addresses(services: Iterable[Service], pod: Pod) -> dict[str, str]:
     return found
 
 
-def expanded(text: str, known: Mapping[str, str]) -> str:
+def is_too_large(container: Container, values: Mapping[str, str]) -> bool:
+    """Return whether references made a container's variables too large to start its program."""
+    growth = sum(len(values.get(each.name, "")) - len(each.value) for each in container.env)
+    return growth > ENVIRONMENT_CHARACTERS_MAX
+
+
+def expanded(text: str, known: Mapping[str, str], room: int = ENVIRONMENT_CHARACTERS_MAX) -> str:
     """Return a text with $(NAME) replaced, where that is known before; $$ is a dollar sign."""
-    return EXPANDED.sub(
-        lambda found: "$" if found[0] == "$$" else known.get(found[1], found[0]), text
+    return substitute(
+        EXPANDED,
+        lambda found: "$" if found[0] == "$$" else known.get(found[1], found[0]),
+        text,
+        room,
     )
 
 

@@ -6,7 +6,8 @@ every server that its settings name.
 
 import re
 
-from simulation.kube.kubelet import files
+from simulation.kernel.messages import message
+from simulation.kube.kubelet import environment, files
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pages import ports_of
 from simulation.kube.kubelet.stages import Answer, ContainerRun, KubeletState, PodRun
@@ -41,6 +42,12 @@ def obstacle(
     container: Container,
 ) -> Answer | None:
     """Return how a container's program ends that cannot begin to serve, None if nothing keeps it from that."""
+    if any("$(" in variable.value for variable in container.env):
+        machine = cluster.machines[kubelet.node]
+        values = environment.variables(run.pod, container, each.given, run.ip, machine)
+        if environment.is_too_large(container, values):
+            text = message("value-too-large", program="env")
+            return Answer(text, 255, EXIT_SOON, (0,), is_script=True)
     reference = parse_reference(container.image)
     if (
         reference is None

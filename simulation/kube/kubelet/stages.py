@@ -16,6 +16,7 @@ from simulation.kube.kubelet.resize_state import Resize
 from simulation.kube.limits import PULL_BACKOFF_MAX
 from simulation.kube.objects.pod import Container, EnvVar, Pod, PodStatus, ResourceRequirements
 from simulation.kube.rules import backoff
+from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 from simulation.machines.logs import Line
 
 PULL_BACKOFF_FIRST: Duration = 10 * SECOND
@@ -371,8 +372,9 @@ def _filled(container: Container) -> Container:
     if not any("$(" in word or "$$" in word for word in words):
         return container
     known = {one.name: one.value for one in container.env if not one.rest}
+    room = ENVIRONMENT_CHARACTERS_MAX // sum("$" in word for word in words)
     command, arguments = (
-        tuple(expanded(word, known) for word in part)
+        tuple(expanded(word, known, room) for word in part)
         for part in (container.command, container.args)
     )
     return msgspec.structs.replace(container, command=command, args=arguments)

@@ -21,6 +21,7 @@ from simulation.kube.rules.programs import program_of
 from simulation.machines import runtime
 from simulation.machines.images import EXIT_SOON
 from simulation.machines.machines import process_key
+from simulation.machines.substitution import substitute
 from simulation.machines.waiting import FILES, Waiting, Words, checks_of
 
 NAMESPACE = re.compile(r"(?:\$\(|`)\s*cat\s+\S*serviceaccount/namespace\s*(?:\)|`)")
@@ -85,7 +86,9 @@ def _expanded(
     machine = cluster.machines[kubelet.node]
     known = environment.variables(run.pod, definition_of(run, each), each.given, run.ip, machine)
     text = NAMESPACE.sub(run.pod.metadata.namespace, text)
-    return VARIABLE.sub(lambda found: known.get(found[1] or found[2] or found[3], found[0]), text)
+    return substitute(
+        VARIABLE, lambda found: known.get(found[1] or found[2] or found[3], found[0]), text
+    )
 
 
 def _answer(

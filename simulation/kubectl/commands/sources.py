@@ -4,11 +4,11 @@ Everything that is wrong with a manifest is said twice: in kubectl's words, and 
 file, line and column, at which an editor can point.
 """
 
-from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant

@@ -256,6 +256,8 @@ def not_here(command: Text, instead: Text = "") -> CommandError:
 
 def _is_near(known: str, typed: str) -> bool:
     """Tell whether cobra would suggest a command: few edits away, or begun as it was typed."""
+    if len(typed) > len(known) + SUGGESTED_UP_TO:
+        return False
     return known.startswith(typed.lower()) or _edits(known, typed.lower()) <= SUGGESTED_UP_TO
 
 

@@ -6,13 +6,14 @@ The kubelets ask when a container starts, and whoever reads its log.
 from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.stages import Answer, Played
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError, fault_of, internal
-from simulation.kubectl.limits import ANSWER_BYTES_MAX, SCRIPT_WORK_MAX
+from simulation.kubectl.limits import ANSWER_BYTES_MAX
 from simulation.kubectl.output.sizes import fitting
 from simulation.kubectl.shell import entrypoint, inside
 from simulation.kubectl.shell.urls import split_url

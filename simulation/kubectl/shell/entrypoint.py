@@ -16,6 +16,7 @@ import msgspec
 from msgspec import UNSET
 
 from simulation.kernel.budget import Budget, BudgetExceeded, charge, charge_text, limited
+from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.kubelet import files
@@ -25,7 +26,6 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
     ENTRYPOINT_ROUNDS_MAX,
     ENTRYPOINT_ROUNDS_SHOWN,
-    SCRIPT_WORK_MAX,
     SHELL_ROUNDS_AT_ONCE_MAX,
 )
 from simulation.kubectl.output.forms import Output

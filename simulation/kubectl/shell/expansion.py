@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Protocol
 
 from simulation.kernel.budget import charge, charge_characters, charge_text, charged
+from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
@@ -13,7 +14,7 @@ from simulation.kubectl.limits import (
     TRIMMED_CHARACTERS_MAX,
 )
 from simulation.kubectl.shell.braces import braced
-from simulation.kubectl.shell.globbing import WILD, fnmatchcase
+from simulation.kubectl.shell.globbing import WILD
 from simulation.kubectl.shell.sums import total
 from simulation.kubectl.shell.tree import Part, Script, Word
 

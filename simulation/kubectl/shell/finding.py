@@ -3,10 +3,10 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 
+from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.shell.globbing import fnmatchcase
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Input, Streams
 

@@ -1,20 +1,12 @@
 """Which files a pattern such as *.yaml or ../*/base means, from the folder in which a shell stands."""
 
-import fnmatch
 import re
 from collections.abc import Iterable
 
-from simulation.kernel.budget import charge
+from simulation.kernel.globs import fnmatchcase
 from simulation.machines.place import joined
 
 WILD = re.compile(r"[*?\[]")
-
-
-def fnmatchcase(text: str, pattern: str) -> bool:
-    """Return whether a text matches a shell pattern."""
-    # Compiling dominates for a long pattern, and rescanning the text for a pattern with many stars.
-    charge(2 + len(pattern) * 8 + len(text) * len(pattern) // 200)
-    return fnmatch.fnmatchcase(text, pattern)
 
 
 def matching(pattern: str, folder: str, names: Iterable[str]) -> list[str]:

@@ -6,6 +6,7 @@ the journals of labs. All else becomes `bash -c LINE`.
 
 import re
 
+from simulation.kubectl.limits import LINE_CHARACTERS_MAX
 from simulation.kubectl.shell.builtins import BUILTINS
 from simulation.kubectl.shell.signs import RESERVED
 from simulation.kubectl.shell.syntax import parsed
@@ -13,9 +14,9 @@ from simulation.kubectl.shell.tree import Redirect, Simple
 
 SHELL = ("bash", "-c")
 LEADING = re.compile(r"\s*(?:[A-Za-z_][A-Za-z0-9_]*\+?=|~)")
-BRACES = re.compile(r"(?<![$\w.])[\w./-]*\{[^{}\s'\"]*(?:,|\.\.)[^{}\s'\"]*\}")
+BRACES = re.compile(r"(?<![$\w.])[\w./-]*+\{(?=[^{}\s'\"]*+\})[^}]*?(?:,|\.\.)")
 HOME = re.compile(r"(?<=\s)~(?=[/\s]|$)")
-PATTERN = re.compile(r"(?<=\s)[\w./-]*\*[\w./-]*(?=\s|$)")
+PATTERN = re.compile(r"(?<=\s)[\w./-]*+\*[\w./-]*+(?=\s|$)")
 STANDS_FOR = re.compile(r"\$(?:[({?$!@#]|[A-Za-z_])|`")
 MANIFESTS = (".yaml", ".yml", ".json")
 OWN = ("alias", "cd", "declare", "export", "let", "local", "printenv", "printf", "seq", "set", "source", "test", "type",
@@ -29,6 +30,7 @@ def wraps(line: str) -> bool:
     first = re.split(r"[\s;]", stripped, maxsplit=1)[0]
     if (
         "\n" in stripped
+        or len(line) > LINE_CHARACTERS_MAX
         or LEADING.match(line)
         or first in RESERVED
         or first in OWN
@@ -40,7 +42,7 @@ def wraps(line: str) -> bool:
     # A quote is left as "_", so this is $'…', whose signs only a shell reads.
     if STANDS_FOR.search(bare) or "$_" in plain:
         return True
-    plain = re.sub(r"\s*&\s*$", "", plain)
+    plain = plain.rstrip().removesuffix("&")
     return bool(
         re.search(r"[;<>()&]|\|\||(?<=\s)[{}](?=\s)", plain)
         or BRACES.search(plain)

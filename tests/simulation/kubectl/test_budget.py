@@ -10,7 +10,7 @@ from simulation.kubectl import terminal
 from simulation.kubectl.commands.session import DONE
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from tests.fuzz.costly import LINES, PODS, enter
+from tests.fuzz.costly import DOCKER_GROWTH, LINES, PODS, doubling_environment, enter, servers_lab
 from tests.simulation.kubectl.terminals import a_lab
 
 STOPPED = CATALOG["over-budget"] + "\n"
@@ -33,6 +33,8 @@ def start(lab, line):
         (HUGE + "while :; do [[ $x =~ (a|b)*c ]]; done",),
         (HUGE + 'echo "${x:0:20000}" | sed "s/.*/$(printf "&%.0s" {1..900} {1..99})$(printf "&%.0s" {1..900})/" | wc -c',),
         (HUGE + 'echo "$x" | xargs -I{} echo {}{,,,,,,,,,}{,,,,,,,,,}{,,,,,,,,}',),
+        (f"find . -name '{'[' * 7000}'",),
+        (f"mkdir -p {'a/' * 3500}",),
         ("echo a | xxd -c 999999999",),
         ("kubectl get ns -o go-template='{{range 999999999}}{{end}}'",),
         ("for i in {1..99}; do openssl req -x509 -newkey rsa:2048 -nodes -keyout k -subj /CN=a -out c; done",),
@@ -143,3 +145,26 @@ def test_output_without_line_breaks_does_not_pile_up_in_the_lab():
     lab.advance(lab.now + 10 * SECOND)
 
     assert len(session.script.rest) < 2**17
+
+
+@pytest.mark.parametrize(("start", "step", "end"), DOCKER_GROWTH, ids=lambda text: text[:25])
+def test_a_docker_script_or_build_that_doubles_its_data_is_stopped(start, step, end):
+    output = enter(servers_lab(), start + step * 40 + end)
+
+    assert STOPPED in output or "a value is too large" in output
+
+
+def test_a_pod_whose_variables_double_fails_and_logs_why():
+    lab = a_lab()
+    for line in doubling_environment(40)[:2]:
+        enter(lab, line)
+
+    assert "a value is too large" in enter(lab, "kubectl logs p")
+
+
+def test_a_pod_whose_variables_refer_to_each_other_a_few_times_runs():
+    lab = a_lab()
+    for line in doubling_environment(3)[:2]:
+        enter(lab, line)
+
+    assert enter(lab, "kubectl exec p -- printenv V3") == "ab" * 8 + "\n"

@@ -75,6 +75,11 @@ class _Loader(yaml.SafeLoader):
     count = 0
     node_work = 60
 
+    def fetch_more_tokens(self) -> None:
+        # The scanner reads ahead of the nodes, and checks each open bracket for every token.
+        charge(self.flow_level)
+        super().fetch_more_tokens()
+
     def compose_node(self, parent: Any, index: Any) -> Any:
         charge(self.node_work)
         self.depth += 1
