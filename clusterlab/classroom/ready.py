@@ -5,14 +5,17 @@ from typing import Any
 
 from django.conf import settings
 
-from clusterlab.classroom import sheets
+from clusterlab.classroom import headers, sheets
 
 FOLDER = Path(settings.BASE_DIR) / "classes"
 
 
 def texts() -> dict[str, str]:
     """Return the text of each ready class by its name."""
-    return {path.stem: path.read_text(encoding="utf-8") for path in sorted(FOLDER.glob("*.txt"))}
+    return {
+        path.stem: headers.normalize(path.read_text(encoding="utf-8"))
+        for path in sorted(FOLDER.glob("*.txt"))
+    }
 
 
 def listed() -> list[dict[str, Any]]:

@@ -34,7 +34,7 @@ def test_a_saved_file_renews_the_page_at_the_same_step(browser: Browser, tmp_pat
 
         (folder / "en.md").write_text(words.replace("### do", "### doo"), "utf-8")
         wrong = page.locator("#wrong")
-        expect(wrong).to_contain_text("our-shop/en.md:21: lesson.yaml has no phase doo here")
+        expect(wrong).to_contain_text('our-shop/en.md:21: lesson.yaml has no phase "doo" here')
         expect(question).to_contain_text("a moment later")
 
         (folder / "en.md").write_text(words, "utf-8")

@@ -4,7 +4,10 @@ import pytest
 
 from clusterlab.classroom import headers, sheets
 from clusterlab.classroom.cues import Sheet
+from clusterlab.classroom.models import Classroom
+from clusterlab.classroom.opened import sheet_of
 from simulation.scenarios.script import Mistake
+from tests.clusterlab.teaching import an_instructor
 
 CUES = "cue 0\nnote hi\n"
 CAPITALIZED = f"# Title: Mine\n# Minutes: 20\n# Lesson: a-node-dies\n# Scenario: servers\n{CUES}"
@@ -14,15 +17,19 @@ def read_new(text: str) -> Sheet:
     return sheets.read(headers.normalize(text))
 
 
-def test_capitalized_headers_apply_to_a_new_sheet() -> None:
-    sheet = read_new(CAPITALIZED)
+@pytest.mark.django_db(transaction=True)
+def test_capitalized_headers_apply_to_a_new_class() -> None:
+    _, browser = an_instructor()
+
+    browser.post("/teach", {"what": "file", "text": CAPITALIZED})
+    sheet = sheet_of(Classroom.objects.get())
 
     assert (sheet.title["en"], sheet.minutes) == ("Mine", 20)
     assert (sheet.lesson, sheet.scenario) == ("a-node-dies", "servers")
 
 
 def test_a_stored_sheet_keeps_ignoring_its_capitalized_headers() -> None:
-    sheet = sheets.read(CAPITALIZED)
+    sheet = sheet_of(Classroom(sheet=CAPITALIZED))
 
     assert (sheet.title, sheet.minutes, sheet.lesson, sheet.scenario) == ({}, 0, "", "default")
 
