@@ -13,7 +13,7 @@ def copied(to: Path) -> Path:
     """Copy lesson 7 into a folder, without its last step: that has a lab which takes long to play."""
     folder = Path(shutil.copytree(MODEL, to / MODEL.name))
     for file, last, kept in (
-        ("lesson.yaml", r"\n  # The same death, .*", "    simplified: {}\n"),
+        ("lesson.yaml", r"\n  # The same failure .*", "    simplified: {}\n"),
         ("en.md", r"## hundreds\n.*?(?=### simplified)", ""),
         ("ko.md", r"## hundreds\n.*?(?=### simplified)", ""),
     ):
