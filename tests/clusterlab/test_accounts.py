@@ -153,6 +153,6 @@ def test_a_forgotten_password_is_replaced_by_mail_where_there_is_a_server_for_it
     assert browser.post(address, {"new_password1": NEW, "new_password2": NEW}).status_code == 302
 
     assert browser.get("/teach/reset/done").status_code == 200
-    assert "used already" in a_browser().get(link[1], follow=True).content.decode()
+    assert "already been used" in a_browser().get(link[1], follow=True).content.decode()
     user.refresh_from_db()
     assert user.check_password(NEW)
