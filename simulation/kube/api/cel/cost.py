@@ -18,7 +18,7 @@ from simulation.kube.limits import RULE_DEPTH_MAX, RULE_WORK_MAX
 NS_PER_UNIT = 1_000
 BYTE, VALUE, MAP = 4, 150, 500
 """The weight of a byte of text, of any value, and of an empty map."""
-STEP, CALLBACK = 100, 2_000
+STEP, CALLBACK = 140, 2_000
 """Nanoseconds to evaluate one node, and to call a Python function."""
 CONVERSION = 4
 """Converting a value to or from Python takes as long as this many copies."""

@@ -48,11 +48,13 @@ class BadSyntax(ValueError):
         self.offset = offset
 
 
-def count_tokens(source: str) -> int:
-    """Return how many tokens the parser would read, which is what compiling costs."""
+def compile_work(source: str) -> int:
+    """Return the work of compiling an expression."""
     if len(source) > RULE_CHARACTERS_MAX:
-        return 0
-    return sum(each.lastgroup != "space" for each in TOKEN.finditer(source))
+        return 100
+    tokens = [each[0] for each in TOKEN.finditer(source) if each.lastgroup != "space"]
+    # A minus sign is ambiguous in the grammar, which makes the library's parser look ahead.
+    return 100 + len(source) // 4 + 13 * len(tokens) + 100 * tokens.count("-")
 
 
 class Node:
@@ -182,7 +184,7 @@ class Parser:
         return Node("call", name, *receiver, *arguments)
 
     def _items(self, closing: str) -> list[Node]:
-        items = []
+        items: list[Node] = []
         while not self._accept(closing):
             if not items and self._accept(","):
                 continue

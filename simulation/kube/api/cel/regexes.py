@@ -31,7 +31,7 @@ VERBOSE = re.compile(r"\(\?[a-zA-Z]{0,9}x")
 WIDE, UNICODE = 10, 500
 """States for a class that includes non-ASCII characters, and for a class such as \\pL."""
 WIDE_TOKENS = (".", "[:^", *(f"\\{letter}" for letter in "DSWxuU"))
-FOLDING_WORK = 15_000
+FOLDING_WORK = 20_000
 """Ignoring case visits every character of a class, and there can be a million."""
 UNAFFORDABLE = 10**9
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from simulation.kernel.budget import charge
 from simulation.kube.api.cel.cost import Estimator, TooCostly
-from simulation.kube.api.cel.parser import TooComplex, count_tokens
+from simulation.kube.api.cel.parser import TooComplex, compile_work
 from simulation.kube.api.cel.programs import CALLBACKS, Meter, Program, Runner
 from simulation.kube.api.manifests import schemas
 from simulation.kube.limits import (
@@ -72,7 +72,7 @@ class _Stop(Exception):
 
 def _compile(text: str) -> Program | ValueError:
     """Return a program or the reason why there is none. The charge is the same if it was cached."""
-    charge(100 + 30 * count_tokens(text))
+    charge(compile_work(text))
     is_short = len(text) <= CACHED_RULE_CHARACTERS_MAX
     return _cached(text) if is_short else _cached.__wrapped__(text)
 
@@ -115,15 +115,18 @@ def has_any(schema: Any) -> bool:
 
 
 def unread(schema: Any) -> Iterator[str]:
-    """Return the rules of a schema that are passed over."""
+    """Return the rules of a schema that are skipped, each once."""
+    return (text for text in dict.fromkeys(_sources(schema)) if not _is_supported(_compile(text)))
+
+
+def _sources(schema: Any) -> Iterator[str]:
     if isinstance(schema, list):
         for each in schema:
-            yield from unread(each)
+            yield from _sources(each)
     elif isinstance(schema, dict):
-        texts = (str(each.get("rule")) for each in _rules(schema))
-        yield from (text for text in texts if not _is_supported(_compile(text)))
+        yield from (str(each.get("rule")) for each in _rules(schema))
         for each in schema.values():
-            yield from unread(each)
+            yield from _sources(each)
 
 
 def _rules(schema: Json) -> list[Json]:
