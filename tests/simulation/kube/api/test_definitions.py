@@ -67,7 +67,7 @@ def test_a_definition_brings_its_kind():
 
     made = applied(lab, cron_tab())
     assert made.stdout == "crontab.stable.example.com/nightly created\n"
-    assert "no controller here acts upon a CronTab" in made.stderr
+    assert "no controller in this lab acts on CronTab objects" in made.stderr
     for name in ("ct", "crontab", "crontabs.stable.example.com"):
         said = typed(lab, f"kubectl get {name}").stdout
         assert said == "NAME      SPEC\nnightly   0 1 * * *\n"
@@ -189,7 +189,7 @@ def test_a_name_that_is_taken_brings_no_kind_and_that_is_said():
 
     said = applied(lab, CRD.replace("CronTab", "Service")).stderr
 
-    assert "there is a Service: this definition brings none" in said
+    assert "The kind Service already exists" in said
     asked = "kubectl get crd -o jsonpath='{.items[0].status.conditions[0].reason}'"
     assert typed(lab, asked).stdout == "KindConflict"
     assert typed(lab, "kubectl get svc").status == 0
