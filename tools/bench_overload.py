@@ -21,6 +21,9 @@ def neighbors(row: Callable[..., Row]) -> list[Row]:
     with a_house() as house, ThreadPoolExecutor(NEIGHBORS + 1) as threads:
         others = [house.open_lab() for _ in range(NEIGHBORS)]
         for viewer in others:
+            # Nobody read from this socket while the other labs opened, so it may have been closed.
+            viewer.connection.close()
+            viewer.connect()
             viewer.until(lambda message: message["t"] == "snapshot")
         typing = threads.submit(lambda: [_type(house, lines) for lines in LINES.values()])
         clicking = [threads.submit(_click_during, viewer, typing) for viewer in others]
@@ -60,5 +63,11 @@ def _type(house: Any, lines: tuple[str, ...]) -> None:
 def _request(viewer: Any, message: dict[str, Any]) -> dict[str, Any]:
     id = uuid.uuid4().hex
     viewer.send({**message, "id": id})
-    # A message that is too large is refused before its ID is read.
-    return dict(viewer.until(lambda reply: reply["t"] in REPLIES and reply["id"] in (id, "")))
+    while True:
+        reply: dict[str, Any] = viewer.until(lambda each: each["t"] in (*REPLIES, "heartbeat"))
+        if reply["t"] == "heartbeat":
+            # A busy lab sends no frames, and the server closes a socket that stays silent.
+            viewer.send({"ack": viewer.seq})
+        elif reply["id"] in (id, ""):
+            # A message that is too large is refused before its ID is read.
+            return reply
