@@ -391,7 +391,7 @@ def test_a_class_that_went_back_by_mistake_goes_on_where_it_was(visit: Visit, si
     expect(room.page.locator("#next")).to_have_text("End class")
 
     room.page.get_by_text("Go back or replay").click()
-    room.press("Go back here")
+    room.press("Go back to this point")
     expect(room.page.locator(".left")).to_contain_text("Three")
     room.press("Resume here")
 

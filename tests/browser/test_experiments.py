@@ -6,11 +6,17 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Visit, Visitor
 
 TITLES = {
-    "en": ["Lose quorum", "Pull a cable", "Break a rollout", "Run out of room", "Kill a kubelet"],
+    "en": [
+        "Lose quorum",
+        "Cut a cable",
+        "Break a rollout",
+        "Run out of capacity",
+        "Kill a kubelet",
+    ],
     "ko": [
-        "정족수 깨기",
+        "정족수 잃게 하기",
         "케이블 뽑기",
-        "롤아웃 망가뜨리기",
+        "롤아웃 실패시키기",
         "노드 꽉 채우기",
         "kubelet 종료하기",
     ],
@@ -46,7 +52,7 @@ def test_no_experiment_runs_before_an_answer_was_chosen(visit: Visit, lang: str)
 def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(visit: Visit) -> None:
     learner = visit(beside="machines")
     page = at_experiments(learner)
-    page.get_by_role("button", name="Run out of room").click()
+    page.get_by_role("button", name="Run out of capacity").click()
     page.locator("#experiment .opt").first.focus()
     page.keyboard.press("ArrowUp")
     expect(page.locator("#experiment .opt[aria-checked=true]")).to_contain_text(
@@ -62,12 +68,12 @@ def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(vis
     expect(came).to_contain_text("Pending: 5.")
     page.reload()
     learner.arrived()
-    page.get_by_role("button", name="Pull a cable").click()
+    page.get_by_role("button", name="Cut a cable").click()
     way = page.locator("#lesson .ways .act")
     expect(way).to_contain_text("Scale cart back to 4")
     way.click()
     expect(way).to_have_count(0)
-    page.get_by_role("button", name="Run out of room").click()
+    page.get_by_role("button", name="Run out of capacity").click()
     expect(came).to_contain_text("That’s not what you predicted.")
 
 
@@ -81,6 +87,6 @@ def test_a_double_click_does_not_take_back_what_it_began(visit: Visit) -> None:
     back = page.locator("#experiment .act")
     expect(back.locator("code")).to_have_text("start-process worker-3 kubelet")
     expect(page.locator("#lesson .clocks")).to_contain_text("kubelet stopped")
-    expect(page.locator("#experiment .came")).to_contain_text("You predicted it.")
+    expect(page.locator("#experiment .came")).to_contain_text("Your prediction was right.")
     back.click()
     expect(page.locator("#lesson .clocks.calm")).to_be_visible()

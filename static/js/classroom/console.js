@@ -123,13 +123,13 @@ function door(state) {
     h("p", { class: "links" },
       h("a", { class: "small", href: state.projector, target: "_blank", rel: "noopener" }, t("Open projector")),
       h("a", { class: "small", href: `/class/${data.id}/notes`, target: "_blank", rel: "noopener" }, t("All speaker notes"))),
-    toSay(t("Say before you continue"), state.next.note),
+    toSay(t("What to say before you continue"), state.next.note),
     h("p", { class: "go" }, h("button", { type: "button", class: "main", id: "next", onclick: () => room.next() }, room.isAsked("next") ? t("Sending…") : t("Start class")), h("span", null, t("Students can still join after you start."))),
   ], $("wall"));
   render([
     h("div", { class: "poster" }, poster(state, data.join)),
     h("ul", { class: "chips" }, rows.map((row) => h("li", { key: row.id }, h("b", null, row.name), h("span", null, row.seat)))),
-    rows.length > 0 && h("p", { class: "aside" }, many("{n} student", "{n} students", rows.length), rows.some((row) => row.seat) && [". ", t("The numbers are seat numbers.")]),
+    rows.length > 0 && h("p", { class: "aside" }, many("{n} student", "{n} students", rows.length), rows.some((row) => row.seat) && [". ", t("Numbers indicate seats.")]),
   ], $("now"));
 }
 

@@ -16,7 +16,7 @@ export async function cause({ room, board: { picture } }, line, to) {
   const wrong = (!said?.waits && said?.stderr?.trim()) || missing(lab, orders);
   if (wrong && (to === "shared" || doubted !== line)) {
     doubted = line;
-    room.refuse(null, to === "shared" ? wrong : `${wrong} ${t("If this will work in the students’ labs, submit it again.")}`);
+    room.refuse(null, to === "shared" ? wrong : `${wrong} ${t("To run it in the students’ labs anyway, submit it again.")}`);
     return false;
   }
   // A frozen lab takes it from the class alone.

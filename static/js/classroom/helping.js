@@ -38,7 +38,7 @@ const notice = (look, text) => h("p", { class: `notice ${look}`, role: "status" 
 /** What the learner reads: their task, and what went wrong with it. */
 function onTheirScreen({ screen, near, need }) {
   const words = (text, values, step) => paragraphs({ run: { told: { values, step } } }, text ?? []);
-  const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("This goal is now out of reach. Try the step again.");
+  const wrong = near ? words(said(near.text), near.values, near.step) : need === "failed" && t("You can’t reach the goal from here. Try the step again.");
   const task = said(screen.text) ?? said(room.state.task);
   return [
     task?.length > 0 && h("div", { class: "notice theirs" }, h("b", null, t("On their screen:")), words(task, screen.values, screen.step)),

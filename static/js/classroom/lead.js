@@ -15,8 +15,8 @@ export function now(page) {
   const { state } = room;
   return [
     h("div", { class: "when" }, minute(room), minutes(state, passedOf(room)), modes(page)),
-    toSay(t("Say now"), state.note),
-    toSay(t("Say before you continue"), state.next.note),
+    toSay(t("What to say now"), state.note),
+    toSay(t("What to say before you continue"), state.next.note),
     next(page),
   ];
 }
@@ -112,8 +112,8 @@ function tools(page) {
     tool(isPaused ? t("Start the clock") : t("Stop the clock"), t("in the shared lab"), () => room.act("run", { on: Boolean(isPaused) })),
     lead
       ? tool(t("Take back the shared lab"), t("{name} has control", { name: lead.name }), () => room.act("lead", { member: null }), true)
-      : h("a", { class: "tool-button", href: lab?.page, target: "_blank", rel: "noopener" }, h("b", null, t("Open the shared lab")), h("small", null, t("select a student to hand it over"))),
-    mode === "own" && until && tool(t("Let students finish"), t("they now stop at the next group step"), () => room.act("until", { place: "" })));
+      : h("a", { class: "tool-button", href: lab?.page, target: "_blank", rel: "noopener" }, h("b", null, t("Open the shared lab")), h("small", null, t("select a student to give them control"))),
+    mode === "own" && until && tool(t("Let students finish"), t("students will stop at the next group step"), () => room.act("until", { place: "" })));
 }
 
 /** Draw what comes later, and the ways back: each cue begins as it did. */
@@ -131,7 +131,7 @@ export function later(page) {
     coming.length > 0 && h("section", { class: "cues" }, h("h3", null, t("Coming up")), h("ol", null, coming.map((cue) => line(cue)))),
     visited.length > 0 && h("details", { class: "cues back" }, h("summary", null, t("Go back or replay")),
       h("ol", null, cues.filter((cue) => cue.cue <= at && visited.includes(cue.cue)).reverse().map((cue) =>
-        line(cue, h("button", { type: "button", class: "small", onclick: () => room.go(cue.cue) }, cue.cue === at ? t("Try again") : t("Go back here")))))),
+        line(cue, h("button", { type: "button", class: "small", onclick: () => room.go(cue.cue) }, cue.cue === at ? t("Try again") : t("Go back to this point")))))),
     told.length > 0 && !isOpen && h("details", { class: "cues back" }, h("summary", null, t("Review earlier answers")),
       h("ol", null, told.map(({ key, text }) => h("li", { key }, h("span", null, pressed(firstOf({ about: text }))),
         h("button", { type: "button", class: "small", "aria-pressed": String(recalled === key), onclick: () => room.act("recall", { question: recalled === key ? null : key }) }, recalled === key ? t("Hide") : t("Show")))))),

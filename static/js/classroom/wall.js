@@ -47,7 +47,7 @@ function needs(page, rows) {
     hasShape
       ? [title(t("Everyone"), rows.length, t("one square per student; amber means stuck")), shape(rows), h("details", { class: "by-name" }, h("summary", null, t("List by name")), chips(page, rest))]
       : [title(t("Everyone else"), rest.length), chips(page, rest)],
-    h("p", { class: "aside" }, state.mode === "together" ? t("Together: the blue button moves everyone forward.") : t("Self-paced: students move forward on their own."), rows.some(hasSeat) && [" ", t("The numbers are seat numbers.")]),
+    h("p", { class: "aside" }, state.mode === "together" ? t("Together: the blue button moves everyone forward.") : t("Self-paced: students move forward on their own."), rows.some(hasSeat) && [" ", t("Numbers indicate seats.")]),
   ];
 }
 
@@ -128,7 +128,7 @@ function acts(page, row) {
     row.help && button(row.help === "taken" ? t("Return control") : t("Stop watching"), () => room.act("give-back", { member: row.id })),
     row.hand !== null && button(t("Mark answered"), () => room.act("lower", { member: row.id })),
     button(t("Hint"), () => page.ask("hint", [row.id])),
-    lead?.id === row.id ? button(t("Take back the shared lab"), () => room.act("lead", { member: null })) : button(t("Hand over the shared lab"), () => room.act("lead", { member: row.id })),
+    lead?.id === row.id ? button(t("Take back the shared lab"), () => room.act("lead", { member: null })) : button(t("Hand off the shared lab"), () => room.act("lead", { member: row.id })),
     button(t("Remove student"), () => page.ask("remove", [row.id]), "bad"));
 }
 

@@ -33,7 +33,7 @@ export function quorumSentence(state) {
   const q = quorumOf(state);
   const params = { up: q.up, all: q.all, quorum: q.quorum, spare: q.spare };
   if (!q.has && q.up >= q.quorum) {
-    return t("{up}/{all} members up, but no {quorum} connected · writes blocked", params);
+    return t("{up}/{all} members up, fewer than {quorum} connected · writes blocked", params);
   }
   if (!q.has) return t("{up}/{all} members up · quorum {quorum} · writes blocked", params);
   return t("{up}/{all} members up · quorum {quorum} · can lose {spare}", params);

@@ -154,9 +154,9 @@ function verdict(autoscaler, live, pods) {
   if (!live || live.trouble) {
     return pods.some(([, pod]) => !pod.cpu) ? t("These pods have no CPU request to compare usage against.") : t("No metrics yet.");
   }
-  if (autoscaler.held_until) return t("It waits until {time} to scale down, in case the load returns.", { time: clock(autoscaler.held_until) });
+  if (autoscaler.held_until) return t("It won’t scale down until {time}, in case the load returns.", { time: clock(autoscaler.held_until) });
   if (live.replicas > autoscaler.max) return t("The maximum is {n} pods.", { n: autoscaler.max });
   if (live.unready) return many("{n} new pod counts as idle until it’s ready.", "{n} new pods count as idle until they’re ready.", live.unready);
   if (live.kept) return t("Usage is within 10% of the target, so nothing changes.");
-  return live.replicas > 2 * pods.length ? t("The pod count can at most double in one step.") : t("The autoscaler recalculates every 15 s.");
+  return live.replicas > 2 * pods.length ? t("Only a limited number of pods can be added in one step.") : t("The autoscaler recalculates every 15 s.");
 }

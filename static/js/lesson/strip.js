@@ -38,7 +38,7 @@ function paceWords({ run, lab }) {
   const { pace } = lab.store;
   if (!pace) return "";
   if (run.isQuestion && !run.told.recall?.after) return t("Paused until you answer");
-  if (pace.paused) return run.told.stop ? t("Paused at this moment") : t("Paused");
+  if (pace.paused) return run.told.stop ? t("Paused here") : t("Paused");
   return speedWord(pace.running_at || 1);
 }
 

@@ -42,7 +42,7 @@ function near(page) {
 
 /** The goal is out of reach: the step can begin anew. */
 function retry(page) {
-  const said = near(page) ?? h("p", { class: "near" }, t("This goal is now out of reach. Try the step again."));
+  const said = near(page) ?? h("p", { class: "near" }, t("You can’t reach the goal from here. Try the step again."));
   return [said, onward(page, t("Try again"), () => page.back(page.run.told.step))];
 }
 

@@ -29,7 +29,7 @@ function verdict(found) {
   if (found.looked_at === null) return t("The autoscaler hasn’t checked the metrics yet.");
   if (found.trouble) return found.trouble;
   if (found.held_until) return t("The autoscaler uses its highest recommendation from the last 5 minutes, so it won’t scale down until {time}.", { time: clock(found.held_until) });
-  if (found.limited_by === "ScaleUpLimit") return t("The autoscaler can at most double the pod count in one step.");
+  if (found.limited_by === "ScaleUpLimit") return t("The autoscaler limits how many pods it adds in one step.");
   if (found.limited_by === "TooManyReplicas") return t("The autoscaler can’t go above its maximum of {n}.", { n: found.max });
   if (found.limited_by === "TooFewReplicas") return t("The autoscaler can’t go below its minimum of {n}.", { n: found.min });
   if (found.sums.some((each) => each.kept === "tolerated")) return t("Usage is within 10% of the target, so the autoscaler changes nothing.");

@@ -19,7 +19,7 @@ export function ending(store, actions) {
   const found = [];
   if (here.some((pod) => pod.deleting !== null && pod.ghost)) {
     found.push([t("Why are the old pods still Terminating?"),
-      t("Only the kubelet on {name} can confirm that they’ve stopped, and it isn’t responding. The pods stay listed until the node comes back or someone deletes it.", { name: fault.machine })]);
+      t("Only the kubelet on {name} can confirm that they’ve stopped, and it isn’t responding. The pods stay listed until the node comes back or is deleted.", { name: fault.machine })]);
   }
   if (isWell(machine) && node?.ready === "True" && here.length === 0 && fault.evicted_at !== null) {
     found.push([t("Why is {name} still empty?", { name: fault.machine }),

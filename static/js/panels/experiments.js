@@ -67,7 +67,7 @@ function trialOf(store, { key, text, asks, options, says, act: begin, back, plac
     choice(options, said, choose, { label: t("What will happen?"), isClosed: isRunning || Boolean(came && back) }),
     back || begin, places.map((each) => outcome(store, each)),
     h("p", { key: "came", class: "came", role: "status" }, at !== undefined && (came
-      ? [h("b", null, came.answer === said ? t("You predicted it.") : t("That’s not what you predicted.")), " ", explained(says(came))]
+      ? [h("b", null, came.answer === said ? t("Your prediction was right.") : t("That’s not what you predicted.")), " ", explained(says(came))]
       : t("Watch the diagram…"))),
   ];
 }
@@ -121,7 +121,7 @@ function quorum(store, actions) {
       return errors < FAILS ? { answer: "a", n: ok + slow } : { answer: ok + slow < FAILS ? "c" : "b", n: errors };
     },
     says: ({ answer, n }) => (answer === "a"
-      ? t("The shop is serving {n} requests per second, and none are failing. Now try scaling a Deployment. That change will have to wait.", { n: number(n) })
+      ? t("The shop is serving {n} requests per second, and none are failing. Now try scaling a Deployment. The cluster can’t accept the change.", { n: number(n) })
       : t("{n} requests per second are failing.", { n: number(n) })),
     act: powerAll(store, actions, "power-off", doomed, t("Power off {n} of {all} control plane nodes", params), tried(store, "quorum")),
     back: off.length > 0 && powerAll(store, actions, "power-on", off, off.length > 1 ? t("Power them back on") : t("Power {name} back on", { name: off[0] }), undone(store)),
@@ -168,7 +168,7 @@ function network(store, actions) {
   const { name, treated, isFree } = victim(store, (machine) => machine.cut);
   const place = `try cut ${name}`;
   return {
-    key: "network", title: t("Pull a cable"),
+    key: "network", title: t("Cut a cable"),
     text: t("Disconnect {name} from the network while it and its pods keep running. (To cut just one cable, drag between two machines in the diagram.)", { name }),
     asks: t("How will the cluster see this node a minute later?"),
     options: [["a", t("Running, but disconnected")], ["b", t("Down, as if it had lost power")], ["c", t("Healthy, because its pods are running")]],
@@ -220,7 +220,7 @@ function crowd(store, actions) {
     body: { do: "scale", kind: "Deployment", key: CROWDED, replicas } });
   const isCrowded = w.wanted >= CROWD;
   return {
-    key: "crowd", title: t("Run out of room"),
+    key: "crowd", title: t("Run out of capacity"),
     text: t("Scale {name} to {n} pods, which is more than the nodes can fit.", { name, n: CROWD }),
     asks: t("How many pods will be scheduled?"),
     options: [["a", t("All of them, with fewer resources each")], ["b", t("As many as will fit")], ["c", t("None, until they all fit")]],

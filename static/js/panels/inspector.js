@@ -160,8 +160,8 @@ function node(store, actions, name, now) {
       member && [t("etcd"), `${roleWord(member.role)} · ${t("term")} ${member.term}`, "etcd"],
       member && [t("Log"), t("last index {n}, committed through {commit}", { n: member.last, commit: member.commit }), "log"],
       member && [t("Voted for"), member.vote ? t("{name} in term {term}", { name: member.vote, term: member.term }) : t("no one in term {term}", { term: member.term }), "vote"],
-      member && [t("Current leader"), member.leader || t("none known"), "role-leader"],
-      member?.timer && [t("Election after"), !member.leader
+      member && [t("Current leader"), member.leader || t("unknown"), "role-leader"],
+      member?.timer && [t("Starts election after"), !member.leader
         ? t("{n} ms, unless it hears from a leader", { n: Math.max(0, Math.round(member.timer.from + member.timer.timeout - now)) })
         : t("{n} ms without a heartbeat", { n: member.timer.timeout }), "election-timer"],
       member && [t("Quorum"), quorumSentence(store), "quorum"],
@@ -383,7 +383,7 @@ function ingress(store, actions, key) {
     h("header", null, h("b", { class: "mono" }, key.split("/")[1]), h("small", { "data-term": "ingress" }, `${t("Ingress")} · ${row.class}`)),
     h("table", { class: "rules" }, h("tbody", null, row.rules.map((rule) => h("tr", null,
       h("td", { class: "mono" }, `${rule.host || "*"}${rule.path}`), h("td", null, rule.path_type), h("td", { class: "mono" }, `→ ${rule.service}`))))),
-    !row.served && h("p", { class: "explain" }, t("No ingress controller in this lab handles this Ingress class, so users get a 404.")),
+    !row.served && h("p", { class: "explain" }, t("No ingress controller in this lab handles this Ingress class, so customers get a 404.")),
     row.canary !== null && h("p", { class: "explain" }, t("This is a canary. It receives {n}% of another Ingress’s requests.", { n: number(row.canary) })),
     Object.entries(row.tls).map(([host, secret]) => h("p", { class: "explain", key: `tls ${host}` }, secret
       ? t("https://{host} uses the certificate in the {secret} Secret.", { host, secret })

@@ -46,12 +46,12 @@ export function courses(store, actions, name, route) {
     h("summary", null, t("Load patterns")),
     h("div", { class: "acts" },
       one("ramp", 300, "5m", t("Double over 5 minutes")),
-      one("wave", 600, "10m", t("Double and drop back every 10 minutes")),
+      one("wave", 600, "10m", t("Double, then return to normal, every 10 minutes")),
       one("spike", 60, "1m", t("Double for 1 minute")),
       act(store, actions, {
         place, label: route.keeps ? t("Use a new connection per request") : t("Keep connections open"),
         command: `load ${present}/s ${name}${route.keeps ? "" : " --keep"}`,
         body: { do: "load", route: name, rps: present, ...(route.keeps ? {} : { keeps: true }) },
       })),
-    route.keeps && h("p", { class: "explain" }, t("Users keep their connections open, so a new pod gets no requests until a connection closes.")));
+    route.keeps && h("p", { class: "explain" }, t("Customers keep their connections open, so a new pod gets no requests until someone reconnects.")));
 }

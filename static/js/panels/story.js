@@ -82,7 +82,7 @@ function manyWord(key, params) {
     "pod-evicted": t("{n} pods were evicted from {node}", params),
     "node-not-ready": t("{n} nodes sent no heartbeat for more than {limit} s and were marked NotReady", params),
     "node-ready-again": t("{n} nodes are Ready again", params),
-    "node-tainted-no-execute": t("{n} nodes got the NoExecute taint, so their pods will be evicted when tolerationSeconds runs out", params),
+    "node-tainted-no-execute": t("{n} nodes were tainted NoExecute, so their pods will be evicted when their tolerations expire", params),
     "pod-not-ready-with-node": params.node ? t("{n} pods on {node} were marked not ready", params) : t("{n} pods on unreachable nodes were marked not ready", params),
     "pod-scheduled": t("{n} pods were scheduled to nodes", params),
     "pod-unschedulable": t("{n} pods couldn’t be scheduled on any node", params),

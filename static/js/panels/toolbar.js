@@ -87,7 +87,7 @@ export function paceSentence(store, now) {
   if (pace.paused) parts.push(t("Paused"));
   else if (pace.mode === "auto") parts.push(t("Auto {speed}", { speed: speedWord(pace.running_at) }));
   else parts.push(t("Lab speed {speed}", { speed: speedWord(pace.speed) }));
-  if (pace.behind) parts.push(t("running at this server’s top speed"));
+  if (pace.behind) parts.push(t("running as fast as this server allows"));
   parts.push(waitingSentence(pace.waiting, now), stuckSentence(store));
   return parts.filter(Boolean).join(" · ");
 }

@@ -62,7 +62,7 @@ function nodes(state, now) {
   const [name, node] = silent[0] ?? lost.find(([each]) => each === state.clocks?.machine) ?? lost[0] ?? [];
   if (!name) return "";
   const machine = machines[name];
-  if (machine?.power === "booting") return t("{name} is starting, {left} left", { name, left: left(machine.ready_at, now) });
+  if (machine?.power === "booting") return t("{name} is starting ({left} remaining)", { name, left: left(machine.ready_at, now) });
   if (node.ready === "True") {
     return node.judged_at !== null && node.judged_at !== undefined
       ? t("{name} isn’t responding but is still listed as Ready. It becomes NotReady in {left}", { name, left: left(node.judged_at, now) })
@@ -147,7 +147,7 @@ function news(state, now) {
 function unwhole(state) {
   const q = quorumOf(state);
   if (q.up < q.all) return t("{up} of {all} members are up: the cluster can afford to lose {spare} more", q);
-  return Object.keys(state.table("link")).length ? t("A cable is faulty, but users aren’t affected") : "";
+  return Object.keys(state.table("link")).length ? t("A cable is faulty, but customers aren’t affected") : "";
 }
 
 /** The same seconds as those of the clocks beside it. */

@@ -25,7 +25,7 @@ export function group(store, actions, key) {
     outcome(store, `power ${key}`),
     moves(store, actions, key, `${LABELS[kind]}=${name}`, all),
     outcome(store, `nodes ${key}`),
-    h("p", { class: "explain" }, t("Draining evicts the pods gracefully, one by one. Powering off kills them all at once, and the cluster only finds out when heartbeats stop arriving.")),
+    h("p", { class: "explain" }, t("Draining evicts the pods gracefully, one by one. Powering off kills them all immediately, and the cluster only finds out when heartbeats stop arriving.")),
     h("dl", { class: "kv" },
       h("dt", null, t("Workers")), h("dd", null, [...STANDINGS].reverse().map((standing) => [standing, all.filter((each) => each.standing === standing).length])
         .filter(([, count]) => count).map(([standing, count]) => `${standingWord(standing)} ${number(count)}`).join(", ")),
