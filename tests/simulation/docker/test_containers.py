@@ -110,7 +110,7 @@ def test_more_than_its_limit_ends_a_container(person: Person):
         ("docker ps --filter foo=bar", 1, "invalid filter 'foo'"),
         ("docker push shop", 1, "An image does not exist locally with the tag: shop\n"),
         ("docker rmi nope", 1, "No such image: nope:latest\n"),
-        ("ssh server-b", 1, "try: docker -c SERVER ps"),
+        ("ssh server-b", 1, "Try: docker -c SERVER ps"),
         ("kubectl get pods", 1, "The connection to the server localhost:8080 was refused"),
     ],
 )  # fmt: skip

@@ -119,7 +119,7 @@ def test_what_is_too_large_for_a_message_is_cut_and_the_answer_says_so():
     )
 
     assert size_of(body["stdout"]) <= OUTPUT_BYTES_MAX
-    assert "the rest was left out" in body["stderr"]
+    assert "Output truncated" in body["stderr"]
 
 
 def test_of_a_long_list_whole_rows_are_shown_and_the_others_are_counted(
@@ -216,7 +216,7 @@ def test_no_more_is_printed_than_anybody_is_shown(form: str, monkeypatch: pytest
 
     assert 20_000 < len(printed.stdout) < 40_000
     assert (form == "json") or int(counted.stdout) < int(whole)
-    assert "the rest was left out" in counted.stderr
+    assert "Output truncated" in counted.stderr
 
 
 @pytest.mark.parametrize(

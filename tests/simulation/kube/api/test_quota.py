@@ -66,8 +66,8 @@ def test_a_quota_can_be_looked_at_and_who_scales_beyond_it_is_told() -> None:
     small.advance(small.now + MINUTE)
 
     assert came.stderr == (
-        "Note: deployment.apps/web wants 1000000000 pods, more than the quota of 20 pods: "
-        "see kubectl describe quota -n default\n"
+        "Note: deployment.apps/web asks for 1000000000 pods, but the quota allows only 20. "
+        "See kubectl describe quota -n default\n"
     )
     assert typed(small, "kubectl describe quota -n default").stdout.split()[-3:] == [
         "pods",

@@ -30,7 +30,7 @@ def test_kubectl_alone_prints_its_overview(line):
         "kubectl controls the Kubernetes cluster manager.\n\n"
         " Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n"
         "Basic Commands (Beginner):\n"
-        "  create          Make an object that is not there yet, from a file or from words\n"
+        "  create          Create a resource from a file or from command-line arguments\n"
     )
     assert "\nNot simulated in ClusterLab: alpha\n" in shown.text
 
@@ -56,8 +56,8 @@ def test_a_group_shows_lines_of_its_commands_and_lists_them_as_kubectl_does():
 
     assert "\n  # List the revisions of web\n  kubectl rollout history deployment/web\n" in page
     assert (
-        "\nAvailable Commands:\n  history       List the versions that a workload has had\n"
-        "  pause         Stop a rollout where it is\n" in page
+        "\nAvailable Commands:\n  history       List a workload's revisions\n"
+        "  pause         Pause a rollout\n" in page
     )
 
 

@@ -130,7 +130,7 @@ def test_who_interrupts_a_line_ends_the_command_that_runs_and_those_behind_it():
         ("$(echo '(' ; echo )" + "(" * 300, "syntax error"),
         ("echo a | jq -n '[range(1e12)]'", "more than this terminal waits for"),
         ("jq -n 'def f: f; f'", "the nesting is too deep"),
-        ("jq -n '[limit(9; repeat(1))]'", "repeat/1 is not defined"),
+        ("jq -n '[limit(9; repeat(1))]'", "repeat/1 is valid jq, but"),
         ("echo a | awk '{while (1) x++}'", "more than this terminal waits for"),
         ("echo aaaaaaaaaaaaaaaaaaaaaaaaaaaa | sed -E 's/(a*)*b/x/'", ""),
         ("kubectl get deploy -o go-template='{{range .items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}x{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}'", "more values than this terminal looks at"),

@@ -83,7 +83,7 @@ def test_documents_of_one_file_share_its_bound_of_values():
 def test_values_are_counted_while_the_text_is_read():
     problem = refused(f"a: [{'a,' * (MANIFEST_NODES_MAX * 2)}]")
 
-    assert problem.text == f"yaml: the file holds more than {MANIFEST_NODES_MAX} values"
+    assert problem.text == f"yaml: the file contains more than {MANIFEST_NODES_MAX} values"
     assert problem.column < MANIFEST_NODES_MAX * 2 + 10
 
 
