@@ -79,7 +79,8 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
     3. One that answers is asked for each name of the search list until one exists.
     """
     name, resolver, guard = name.lower(), resolver_of(pod), Guard(cluster, pod)
-    spent, why = 0, ""
+    spent = 0
+    why: Text = ""
     names = resolver.candidates(name)
     for attempt in range(ATTEMPTS):
         for address in resolver.servers:
