@@ -46,7 +46,7 @@ def test_home_shows_where_one_was_in_a_sentence_about_the_present_state() -> Non
     assert home["here"]["name"] == "a-node-dies"
     assert (home["here"]["step"], home["here"]["steps"]) == (2, 8)
     assert home["here"]["minutes_left"] == 8
-    assert "전원을 끌 차례예요" in home["here"]["sentence"]
+    assert "전원을 꺼 볼 차례예요" in home["here"]["sentence"]
 
 
 def test_a_code_takes_a_person_to_another_device_once() -> None:
