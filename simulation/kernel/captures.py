@@ -7,6 +7,7 @@ after the other would have found first.
 
 from functools import lru_cache
 
+from simulation.kernel.budget import charge, allow_slice
 from simulation.kernel.budget import allow_slice, charge
 from simulation.kernel.limits import CAPTURE_STATES_MAX, CAPTURE_STEPS_MAX
 from simulation.kernel.patterns import (
@@ -55,6 +56,7 @@ class Program:
         parser = Parser(text.removeprefix("(?i)"), ignore_case, is_perl=True)
         pattern = parser.pattern()
         self.steps: list[Step] = []
+        self._visits = 0
         self.marks = 2 * (parser.groups + 1)
         self.end = self._add(Step())
         closed = self._add(Step((self.end,), mark=1))
@@ -68,6 +70,10 @@ class Program:
 
     def _built(self, node: Node, then: int) -> int:
         """Return the step at which a node begins that goes on at another one."""
+        # Repeating an empty group adds no steps, so the limit on steps wouldn't stop it.
+        self._visits += 1
+        if self._visits > CAPTURE_STATES_MAX * 10:
+            raise Unsupported
         if node.sort == "sign":
             return self._add(Step((then,), test=node.test))
         if node.sort == "assert":

@@ -9,6 +9,7 @@ import multiprocessing
 import resource
 import sys
 import time
+from contextlib import suppress
 from dataclasses import dataclass, field
 from random import Random
 
@@ -157,6 +158,7 @@ PROGRAM_NESTS = (
     ("kubectl get ns -o jsonpath='%s'", "{range .items[0]}", "a", "{end}"),
     ("kubectl patch ns default -p '%s'", '{"a":', "1", "}"),
     ("echo a | grep -E '%s'", "(", "a", ")*"),
+    ("echo a | grep -E '%s'", "(", "", "){99}"),
     ("echo a | sed -E 's/%s/b/'", "", "a", "*"),
 )  # fmt: skip
 RUNS = (
@@ -330,7 +332,8 @@ class Cost:
 
 
 def _measure(lab, lines, results):
-    resource.setrlimit(resource.RLIMIT_AS, (2 << 30, 2 << 30))
+    with suppress(ValueError):
+        resource.setrlimit(resource.RLIMIT_AS, (2 << 30, 2 << 30))
     resource.setrlimit(resource.RLIMIT_CPU, (10, 10))
     # As in a host.
     gc.disable()

@@ -12,6 +12,7 @@ import re
 from itertools import chain
 
 from simulation.kernel.budget import charge
+from simulation.kernel.budget import charge
 from simulation.kernel.patterns import (
     ASSERTIONS,
     EDGE,
@@ -151,6 +152,7 @@ class Pattern:
 
     def _built(self, node: Node, then: int) -> int:
         """Return the state at which a node begins that goes on at another one."""
+        charge(1)
         if node.sort == "sign":
             return self._state(node.test, (then,))
         if node.sort == "assert":
