@@ -22,7 +22,12 @@ STUDENTS = {
     "en": ("Alex", "Priya", "Marco"),
     "ko": ("민준", "서연", "도윤"),
 }
-FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-dev-shm-usage"]
+FLAGS = [
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-background-networking",
+    "--disable-dev-shm-usage",
+]
 PASSWORD = "only for the screenshots"
 RECOVERED_AT = "00:06:05"
 """The lab clock passes this time before the replacement pods are ready."""
