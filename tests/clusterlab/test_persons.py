@@ -9,7 +9,9 @@ from django.utils import timezone
 from clusterlab.labs import limits, persons
 from clusterlab.labs.models import Person
 from clusterlab.lessons import retention
+from clusterlab.lessons.content import lessons
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.texts import plain
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.learning import Learner
 
@@ -46,7 +48,8 @@ def test_home_shows_where_one_was_in_a_sentence_about_the_present_state() -> Non
     assert home["here"]["name"] == "a-node-dies"
     assert (home["here"]["step"], home["here"]["steps"]) == (2, 8)
     assert home["here"]["minutes_left"] == 8
-    assert "전원을 꺼 볼 차례예요" in home["here"]["sentence"]
+    words = lessons()["a-node-dies"].words["ko"].steps[Run.objects.get().step]
+    assert home["here"]["sentence"] == plain(words.text[0])
 
 
 def test_a_code_takes_a_person_to_another_device_once() -> None:
