@@ -33,14 +33,8 @@ from simulation.scenarios.catalogue import content_of
 from tests import bootstrap
 from tools import bench_class, bench_house, bench_lessons, bench_overload, bench_scale, bench_visits
 
-HEAD = (
-    "# Figures",
-    "",
-    "Measured by `make bench`, with nothing else running; a budget is what must hold on two cores.",
-    "Servers, browsers' sockets and the measurement itself share them.",
-)
-TABLE = "| what | figure | budget | measured on |"
-RULE = "| --- | ---: | ---: | --- |"
+OTHER = "## Other\n\n| Measurement | Result | Budget | Date |\n| --- | ---: | ---: | --- |\n"
+"""The section for rows that the page doesn't have yet."""
 Row = dict[str, Any]
 Measure = Callable[[], Iterable[Row]]
 BENCHES: dict[str, Measure] = {}
@@ -93,7 +87,7 @@ def _busy_hour(lab: Lab) -> None:
 @bench
 def birth() -> list[Row]:
     """Measure how long a new lab takes to be created and to settle."""
-    return [row("creating the default lab", _cpu(_lab), "s of CPU", None)]
+    return [row("Create the default lab", _cpu(_lab), "s of CPU", None)]
 
 
 @bench
@@ -104,8 +98,8 @@ def replay() -> list[Row]:
     seconds = _cpu(lambda: _busy_hour(again))
     same = lab.digest() == again.digest()
     return [
-        row("60 lab minutes of the default lab, replayed", seconds, "s of CPU", 1.0),
-        row("the replay's digest differs", float(not same), "labs", 0.0),
+        row("Replay one lab hour", seconds, "s of CPU", 1.0),
+        row("Replays with a different digest", float(not same), "labs", 0.0),
     ]
 
 
@@ -114,7 +108,7 @@ def idle() -> list[Row]:
     """Measure an hour in which nothing happens."""
     lab = _lab()
     seconds = _cpu(lambda: lab.advance(lab.now + 60 * MINUTE))
-    return [row("idle default lab, per lab hour", seconds * 1000, "ms of CPU", 50.0)]
+    return [row("Idle default lab, per lab hour", seconds * 1000, "ms of CPU", 50.0)]
 
 
 def _large_lab(workers: int) -> Lab:
@@ -144,9 +138,9 @@ def idle_large() -> list[Row]:
     )
     seconds = _cpu(lambda: lab.advance(lab.now + 60 * MINUTE))
     return [
-        row("5,000 nodes, set up and calm", created, "s of CPU", None),
-        row("5,000 nodes that are not Ready", float(len(nodes) - ready), "nodes", 0.0),
-        row("idle lab of 5,000 nodes, per lab hour", seconds * 1000, "ms of CPU", 50.0),
+        row("5,000 idle nodes: setup", created, "s of CPU", None),
+        row("5,000 idle nodes: not Ready", float(len(nodes) - ready), "nodes", 0.0),
+        row("5,000 idle nodes: per lab hour", seconds * 1000, "ms of CPU", 50.0),
     ]
 
 
@@ -161,7 +155,7 @@ def scale_up() -> list[Row]:
 def watched() -> list[Row]:
     """Measure how many labs one core runs: ten slices and frames a second, a fault every lab minute."""
     rows = []
-    for speed, budget in ((1, 250), (12, 100)):
+    for speed, budget in ((1, 2_000), (12, 200)):
         lab = _lab()
         folder = FrameFolder(lab)
         folder.snapshot()
@@ -178,7 +172,7 @@ def watched() -> list[Row]:
         cpu = _cpu(minute)
         labs = 60 / cpu
         verdict = "ok" if labs >= budget else "over"
-        figure = row(f"running default labs on one core at {speed}×", labs, "labs", None)
+        figure = row(f"Running default labs per core at {speed}×", labs, "labs", None)
         rows.append({**figure, "budget": budget, "verdict": verdict})
     return rows
 
@@ -192,9 +186,9 @@ def checkpoint() -> list[Row]:
     seconds = _cpu(lambda: [lab.freeze() for _ in range(20)]) / 20
     thaw = _cpu(lambda: Lab.thaw(lab.genesis, content))
     return [
-        row("checkpoint of the default lab", len(content) / 1024, "KiB", 64.0),
-        row("freezing it", seconds * 1000, "ms of CPU", None),
-        row("thawing it", thaw * 1000, "ms of CPU", None),
+        row("Checkpoint of the default lab", len(content) / 1024, "KiB", 64.0),
+        row("Write that checkpoint", seconds * 1000, "ms of CPU", None),
+        row("Load that checkpoint", thaw * 1000, "ms of CPU", None),
     ]
 
 
@@ -304,24 +298,26 @@ def machine() -> str:
     cpus = Path("/proc/cpuinfo")
     found = re.search(r"model name\s*: (.+)", cpus.read_text()) if cpus.exists() else None
     name = found[1] if found else platform.machine()
-    return f"{os.cpu_count()} cores ({name}), Python {platform.python_version()}"
+    return f"a {os.cpu_count()}-core {name} with Python {platform.python_version()}"
 
 
 def written(rows: list[Row], page: str, ran: Iterable[str] = ()) -> str:
-    """Return the page that documents the figures: what was measured now stands in place of what was.
+    """Return the page with each row updated in place, and new rows added at the end.
 
-    ran: the names of the measurements. That one of them failed another time is no figure any more.
+    ran: the names of the benchmarks that ran. Their earlier failures are removed.
     """
-    _, _, kept = page.partition(f"{RULE}\n")
-    lines = {line.split(" | ")[0]: line for line in kept.splitlines()}
     for name in ran:
-        lines.pop(f"| {name}", None)
+        page = re.sub(rf"(?m)^\| {re.escape(name)} \| failed .*\n", "", page)
     for each in rows:
         figure = "failed" if each["figure"] is None else f"{each['figure']:,.4g} {each['unit']}"
+        figure += " **over budget**" if each["verdict"] == "over" else ""
         budget = "" if each["budget"] is None else f"{each['budget']:,g}"
-        name = f"| {each['name']}"
-        lines[name] = f"{name} | {figure} | {budget} | {datetime.date.today():%Y-%m-%d} |"
-    return "\n".join([*HEAD, f"The machine: {machine()}.", "", TABLE, RULE, *lines.values(), ""])
+        line = f"| {each['name']} | {figure} | {budget} | {datetime.date.today():%Y-%m-%d} |\n"
+        if old := re.search(rf"(?m)^\| {re.escape(each['name'])} \| .*\n", page):
+            page = page.replace(old[0], line)
+        else:
+            page += line if OTHER in page else f"\n{OTHER}{line}"
+    return re.sub(r"a \d+-core .* with Python [\d.]+", machine(), page, count=1)
 
 
 def main() -> int:

@@ -45,14 +45,14 @@ def _class(row: MakeRow, base: str, people: int, url: str = "") -> Iterator[Row]
     with a_house(workers=2, **settings) as house:
         teacher = Instructor(house.port, SHEET)
         learners, took = on_their_own(house.port, teacher, people)
-        of = f"{base}, {people} learners"
-        yield row(f"{of}: all have a lab of their own", took, "s", None)
+        of = f"{base}, {people} students"
+        yield row(f"{of}: all labs open", took, "s", None)
         found = asyncio.run(_measure(house, teacher, learners))
-    yield row(f"{of}: the wall, beyond their labs", found["used"], "cores", 0.34)
-    yield row(f"{of}: from an act to its row, p95", percentile(found["rows"], 95), "s", 1.0)
+    yield row(f"{of}: extra CPU for the dashboard", found["used"], "cores", 0.34)
+    yield row(f"{of}: action to dashboard, p95", percentile(found["rows"], 95), "s", 1.0)
     count = len(found["votes"])
-    yield row(f"{of}: {count} answer at once, p95", percentile(found["votes"], 95), "ms", 250)
-    yield row(f"{of}: {count} click at once, p95", percentile(found["clicks"], 95), "ms", 250)
+    yield row(f"{of}: {count} answer together, p95", percentile(found["votes"], 95), "ms", 250)
+    yield row(f"{of}: {count} click together, p95", percentile(found["clicks"], 95), "ms", 250)
 
 
 async def _measure(house: Any, teacher: Instructor, learners: list[Learner]) -> dict[str, Any]:
@@ -154,4 +154,4 @@ def _killed(row: MakeRow) -> Iterator[Row]:
         finally:
             site.end()
     for part, seconds in took.items():
-        yield row(f"kill -9 of {part}, {AT_ONCE} learners: all are back", seconds, "s", 5.0)
+        yield row(f"Class of {AT_ONCE}: all are back after killing {part}", seconds, "s", 5.0)

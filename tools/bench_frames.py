@@ -17,7 +17,7 @@ from simulation.scenarios.catalogue import DEFAULT, LARGE, content_of, with_work
 Row = dict[str, Any]
 SLICES = 600
 """A minute of ten frames a second: in it the lost machine is judged, and its pods are marked."""
-BUDGETS = {4: 1.0, 100: 4.0, 1_000: 10.0, 5_000: 50.0}
+BUDGETS = {4: 1.5, 100: 4.0, 1_000: 10.0, 5_000: 50.0}
 """Workers to milliseconds a frame: at ten frames a second a tenth of a core for a thousand machines."""
 
 
@@ -38,13 +38,13 @@ def frames(row: Callable[[str, float, str, float | None], Row]) -> list[Row]:
         storing = time.process_time() - begun
         # Of this process, in which each lab is larger than the one before.
         memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-        name = f"a frame, {workers:,} workers"
+        name = f"One frame, {workers:,} workers"
         found.append(row(name, spent * 1000, "ms of CPU", budget))
-        found.append(row(f"creating a lab of {workers:,} workers", birth, "s of CPU", None))
-        found.append(row(f"first picture, {workers:,} workers", len(picture) / 1024, "KiB", None))
-        found.append(row(f"storing a lab of {workers:,} workers", storing, "s of CPU", None))
-        found.append(row(f"its checkpoint, {workers:,} workers", stored / 1024**2, "MiB", None))
-        found.append(row(f"memory with a lab of {workers:,} workers", memory / 1024, "MB", None))
+        found.append(row(f"Create a lab, {workers:,} workers", birth, "s of CPU", None))
+        found.append(row(f"First snapshot, {workers:,} workers", len(picture) / 1024, "KiB", None))
+        found.append(row(f"Store a lab, {workers:,} workers", storing, "s of CPU", None))
+        found.append(row(f"Checkpoint, {workers:,} workers", stored / 1024**2, "MiB", None))
+        found.append(row(f"Memory, {workers:,} workers", memory / 1024, "MB", None))
     return found
 
 

@@ -91,10 +91,10 @@ def click_to_frame(row: Callable[..., Row]) -> Iterator[Row]:
         viewer = house.open_lab()
         viewer.until(lambda message: message["t"] == "snapshot")
         alone = percentile(clicks(viewer, CLICKS), 95)
-        yield row("click → its frame, one lab, p95", alone, "ms", 100)
+        yield row("Click to picture, one lab, p95", alone, "ms", 100)
         _run_beside(house, MANY_LABS - 1)
         crowd = percentile(clicks(viewer, CLICKS), 95)
-        yield row(f"same, {MANY_LABS} labs running, p95", crowd, "ms", 250)
+        yield row(f"Click to picture, {MANY_LABS} labs running, p95", crowd, "ms", 250)
 
 
 def _run_beside(house: Any, count: int) -> None:
@@ -137,7 +137,7 @@ def takeover(row: Callable[..., Row]) -> list[Row]:
                 continue
             figures.append(time.perf_counter() - begun)
     assert figures, "the lab never ticked again within six seconds"
-    return [row("a worker killed → its watched lab ticks, worst", max(figures), "s", 3.0)]
+    return [row("Worker killed: a watched lab resumes, worst case", max(figures), "s", 3.0)]
 
 
 def fan_out(row: Callable[..., Row]) -> list[Row]:
@@ -147,8 +147,15 @@ def fan_out(row: Callable[..., Row]) -> list[Row]:
         owner.until(lambda message: message["t"] == "snapshot")
         late, used = asyncio.run(_crowd(house, owner))
     return [
-        row(f"{VIEWERS} viewers of one lab at 10 Hz, latency p99", percentile(late, 99), "ms", 200),
-        row("its share of a core in Daphne", used / FAN_OUT_S, "cores", 0.34),
+        row(
+            f"{VIEWERS} viewers of one lab at 10 Hz: latency, p99", percentile(late, 99), "ms", 200
+        ),
+        row(
+            f"{VIEWERS} viewers of one lab at 10 Hz: web server CPU",
+            used / FAN_OUT_S,
+            "cores",
+            0.34,
+        ),
     ]
 
 
@@ -223,7 +230,7 @@ def all_labs_back(row: Callable[..., Row]) -> list[Row]:
                 lost.discard(message["channel"])
         took = time.perf_counter() - begun
         ears.close()
-    name = f"a worker killed → all its labs of {LABS_TO_LOSE} tick"
+    name = f"Worker killed: all {LABS_TO_LOSE} labs resume"
     return [row(name, took, "s", 8.0)]
 
 
@@ -238,8 +245,8 @@ def page(row: Callable[..., Row]) -> list[Row]:
             files = files_of(html[1], house.url)
             total = (html[0] + sum(files.values())) / 1024
             found += [
-                row(f"first load of {name}, as sent", total, "KiB", 200.0),
-                row(f"of which the HTML of {name}", html[0] / 1024, "KiB", None),
+                row(f"First load of {name}", total, "KiB", 200.0),
+                row(f"HTML of {name}", html[0] / 1024, "KiB", None),
             ]
     return found
 

@@ -81,9 +81,9 @@ def from_scale_to_running(row: Rower, nodes: int, pods: int) -> list[Row]:
         seconds += time.process_time() - begun
         ready = sum(is_ready(pod) for _, pod in lab.world.store.by(PODS_BY_NAMESPACE, "many"))
     gc.enable()
-    name = f"{nodes:,} nodes, {pods:,} pods behind a Service"
+    name = f"{pods:,} pods on {nodes:,} nodes"
     return [
-        row(f"{name}: each until it runs", seconds * 1000 / pods, "ms of CPU", BUDGET),
+        row(f"{name}: cost per pod", seconds * 1000 / pods, "ms of CPU", BUDGET),
         row(f"{name}: not running after ten minutes", pods - ready, "pods", 0.0),
-        row(f"{name}: time in the lab", (lab.now - since) / SECOND, "s", None),
+        row(f"{name}: lab time", (lab.now - since) / SECOND, "s", None),
     ]

@@ -103,7 +103,7 @@ def come_together(row: Callable[..., Row]) -> list[Row]:
         for thread in threads:
             thread.join()
     assert len(took) == PEOPLE, f"{PEOPLE - len(took)} of {PEOPLE} people saw no picture"
-    name = f"{PEOPLE} people open a lab at once → all see a picture"
+    name = f"{PEOPLE} people open a lab together: all see the picture"
     return [row(name, max(took), "s", 10.0)]
 
 
@@ -118,7 +118,7 @@ def come_back(row: Callable[..., Row]) -> list[Row]:
         house.web.wait()
         house.start_web()
         took = asyncio.run(_until_all_see(house, links))
-    return [row(f"{SOCKETS} sockets come back at once → all have a picture", took, "s", 10.0)]
+    return [row(f"{SOCKETS} sockets reconnect together: all see the picture", took, "s", 10.0)]
 
 
 async def _until_all_see(house: Any, links: list[list[str]]) -> float:
@@ -164,7 +164,7 @@ def come_and_go(row: Callable[..., Row]) -> list[Row]:
             time.sleep(1 / LABS_A_SECOND)
         grown = _memory_of(house.workers[0].pid) - warm
     assert visits > 1000, f"only {visits} labs came back"
-    name = f"a host on which labs come and go for {COMING_S // 60} minutes, grown after the first"
+    name = f"Host growth over {COMING_S // 60} minutes of lab turnover, after warm-up"
     # How many labs are there at an instant is chance, and each takes 2 MB.
     return [row(name, grown, "MB", 20.0)]
 

@@ -1,12 +1,13 @@
-"""Bounds of classes, each with its reason. Read as `limits.NAME`, so that a test can set one low."""
+"""Limits for classes. Use them as `limits.NAME`, so that tests can lower them."""
 
 # --- a cue sheet
 
 SHEET_LETTERS_MAX = 40_000
-"""A class of 90 minutes, with notes in two languages, has a fifth."""
+"""Characters in a cue sheet. A 90-minute class with notes in two languages needs only a fraction of
+this."""
 
 CUES_MAX = 200
-"""More than one a minute, for three hours."""
+"""Cues in a cue sheet. That's more than one a minute for three hours."""
 
 # --- joining
 
@@ -19,75 +20,79 @@ LOGINS_PER_HOUR = 60
 instructors, and far too few for guessing."""
 
 CODE_LASTS_H = 12
-"""A class that was never ended cannot be joined the next day."""
+"""Hours until an abandoned class ends, so that nobody can join it the next day."""
 
 MEMBERS_MAX = 300
-"""The wall is made for two hundred."""
+"""Students in a class. The dashboard is designed for 200."""
 
 NAME_LETTERS_MAX = 24
-"""What a tile of the wall has room for."""
+"""Length of a student's name. It has to fit on a dashboard tile."""
 
 SEAT_LETTERS_MAX = 6
-"""A number, and perhaps a row."""
+"""Length of a seat label. Enough for a row and a number."""
 
 CLASSES_MAX = 100
-"""Classes that one account keeps; older ones can be deleted."""
+"""Classes per instructor account. Deleting old classes makes room."""
 
 # --- what is said in a class
 
 ASKED_LETTERS_MAX = 200
-"""What a learner asks with a raised hand: the console has two lines for it."""
+"""Length of a student's question. The console has two lines for it."""
 
 HINT_LETTERS_MAX = 300
-"""A hint stands on a phone above everything else."""
+"""Length of an instructor's hint, which appears at the top of a phone screen."""
 
 QUESTION_LETTERS_MAX = 200
-"""A question that is typed during the class, read from the last row."""
+"""Length of a question typed during class. It has to be readable from the back row."""
 
 # --- its sockets
 
 PIN_WAIT_S = 3.0
-"""A moment is kept by the lab's host at its next turn; who asks at once waits for that."""
+"""How long to wait for a host to save a moment of a lab, which it does in its next turn."""
 
 PIN_LOOK_S = 0.05
-"""Between two looks at whether it is kept."""
+"""Time between checks for that saved moment."""
 
 HEARD_S = 600
-"""How long an act is remembered: a page that heard no answer asks again under the same name."""
+"""How long an action's ID is remembered. A page that gets no response resends the action with the
+same ID."""
 
 STATE_PERIOD_S = 0.25
-"""Two hundred answers within a second are told as four states, not as two hundred."""
+"""Minimum time between class state updates, so that 200 answers in a second cause four updates
+instead of 200."""
 
 LOOK_PERIOD_S = 0.5
-"""How often a class is looked at by itself: another process may have changed it, its lab moved on, or a
-learner done something, which the wall says within a second."""
+"""How often a class is checked for changes from other processes, its lab or its students. The
+dashboard has to show them within a second."""
 
 PRESENT_S = 12
-"""A learner who was not heard of for so long is offline; pages come back within five seconds."""
+"""Silence after which a student counts as offline. Pages reconnect within five seconds."""
 
 SOCKETS_PER_MEMBER_MAX = 4
-"""A phone, a laptop, and one of each that is about to close."""
+"""WebSockets per student: a phone, a laptop, and a closing connection from each."""
 
 STUCK_TIMES = 3
-"""As many times the median of the class on one step is stuck."""
+"""A student counts as stuck after spending this multiple of the class's median time on a step."""
 
 STUCK_AFTER_S = 90
-"""But not before this: the first to arrive are no measure."""
+"""Minimum time on a step before a student counts as stuck. The fastest students aren't a fair
+baseline."""
 
 STUCK_AT_LATEST_S = 300
-"""And from then on in any case: if nobody gets on, the class is no measure either."""
+"""Time on a step after which a student always counts as stuck, in case the whole class is."""
 
 PRESENCE_KEPT_S = 3_600
-"""Who is away for longer is known by what the database has: when they were last there, to the minute."""
+"""How long Redis keeps presence data. After that, the database has each student's last visit to the
+minute."""
 
 LISTEN_S = 30
-"""How long hosts say how labs are doing after a wall last asked."""
+"""How long hosts keep reporting on labs after a dashboard last asked."""
 
 LISTEN_PERIOD_S = 10.0
-"""How often a wall asks: learners open new labs as they go on."""
+"""How often a dashboard renews that request. Students open new labs as they progress."""
 
 PRESENT_PERIOD_S = 5.0
-"""How often a process says who is there."""
+"""How often a web process reports which students are connected."""
 
 COUNTED_EVERY_S = 60
-"""How often it is written down how long learners have been there."""
+"""How often students' attendance time is saved."""

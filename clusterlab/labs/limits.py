@@ -1,10 +1,10 @@
-"""Bounds of the web side, each with its reason. Read as `limits.NAME`: a test can set one low."""
+"""Limits for the web server. Use them as `limits.NAME`, so that tests can lower them."""
 
 MESSAGE_BYTES_MAX = 600_000
-"""A pasted manifest and its envelope."""
+"""Size of a WebSocket message. Enough for a pasted manifest and its envelope."""
 
 QUESTION_BYTES_MAX = 16 * 1024
-"""A question is a line that a person types, and so is a command that carries no manifest."""
+"""Size of a query, or of a command without a manifest. Both hold a single typed line."""
 
 BODY_BYTES_MAX = 64 * 1024
 """The size of a request body. Most forms hold only a few short fields, and Django would spool any body to disk."""
@@ -13,53 +13,58 @@ CUE_SHEET_BODY_BYTES_MAX = 256 * 1024
 """The size of a request to /teach, which can carry a cue sheet: 40,000 characters of up to four bytes each."""
 
 REQUESTS_AT_ONCE = 16
-"""More only wait for each other: for the interpreter, and with SQLite for its one writer, who is chosen by chance."""
+"""Concurrent HTTP requests per process. More would only compete for the interpreter and for
+SQLite's single write lock."""
 
 ID_LENGTH_MAX = 64
-"""The id that a browser gives a command; the journal has room for as much."""
+"""Length of a command's ID. It has to fit the journal's column."""
 
 MESSAGES_PER_SECOND = 20
 MESSAGES_BURST = 60
-"""Faster than any hand; a double click is two, and a page acknowledges twice a second."""
+"""Rate and burst limits for one WebSocket. They're well above what a person can click, plus the
+page's two acknowledgments per second."""
 
 REFUSALS_IN_A_ROW_MAX = 5_000
-"""A page with a fault stops long before; a client that goes on after so many is cut off. Messages that come too
-fast for an answer are not even read."""
+"""Consecutive rejected messages before a client is disconnected. Even a buggy page stops much
+sooner. Messages that arrive too fast aren't parsed."""
 
 WINDOW_FRAMES = 32
-"""Frames a socket may owe an acknowledgement for: Daphne itself has no back-pressure. A page
-acknowledges every tenth, so that a slow line still has two on the way."""
+"""Unacknowledged frames per socket, because Daphne has no backpressure. Pages acknowledge every
+tenth frame, so a slow connection can have two acknowledgments in flight."""
 
 WINDOW_BYTES_MAX = 4 * 1024 * 1024
-"""Bytes a socket may owe an acknowledgement for, answers too: they lie in Daphne's memory until it
-reads. Ten of the largest messages would be 9 MB, and a hundred sockets that read nothing 900 MB."""
+"""Unacknowledged bytes per socket, including responses, which Daphne holds in memory. Without this,
+100 sockets that never read could hold 900 MB."""
 
 FRAMES_KEPT = 64
-"""Deltas a hub keeps of each lab, to build merged ones and for viewers that come back."""
+"""Recent deltas that a web process keeps per lab, for slow viewers and viewers who reconnect."""
 
 SILENCE_MAX_S = 30
-"""A socket that owes an acknowledgement for this long is closed, whatever else it says."""
+"""How long a socket can owe an acknowledgment before it's closed, even if it sends other
+messages."""
 
 HEARTBEAT_S = 2.0
-"""A socket that was sent nothing for this long is sent the last number."""
+"""Idle time after which a socket is sent the latest frame number."""
 
 LINGER_S = 30.0
-"""How long a hub stays subscribed for viewers that come back."""
+"""How long a web process stays subscribed to a lab after its last viewer leaves, in case they
+return."""
 
 QUIET_S = 10.0
-"""After this long without a frame a hub asks whether it missed the last one."""
+"""Time without a frame after which a web process checks whether it missed one."""
 
 WATCH_S = 15
-"""How long a lab counts as watched after its viewers last said so."""
+"""How long a lab counts as watched after its viewers last checked in."""
 
 LESSON_LABS_PER_HOUR = 3_600
-"""Labs of lessons one address may open an hour: four classes of thirty who go back, and begin again, thirty times each."""
+"""Lesson labs per IP address and hour. Enough for four classes of 30 in which everyone goes back or
+restarts 30 times."""
 
 CODES_PER_HOUR = 120
 """Wrong transfer codes per address and hour. Enough for a class that mistypes, and far too few to guess one of 31^8."""
 
 CODE_LASTS_S = 900
-"""Long enough to find the other device."""
+"""How long a transfer code is valid. Long enough to fetch the other device."""
 
 WRITING_WAITS_S = 10.0
-"""How long a visitor waits for others to write into a database that lets one do so at a time."""
+"""How long a request waits for its turn to write to a single-writer database such as SQLite."""

@@ -1,34 +1,37 @@
-"""Bounds of the course, each with its reason. Read as `limits.NAME`: a test can set one low."""
+"""Limits for lessons. Use them as `limits.NAME`, so that tests can lower them."""
 
 LABS_SHOWN_MAX = 12
-"""Free labs on home: older ones are abandoned, or will be deleted."""
+"""Free labs listed on the home page. Older ones have usually been abandoned."""
 
 LESSONS_IN_A_ROW_MAX = 7
-"""More on home are too narrow for their titles."""
+"""Lessons per row on the home page. With more, the cards are too narrow for their titles."""
 
 TEXT_WORDS_MAX = 55
-"""More is not read beside a picture in which something happens."""
+"""Words in a step's English text. Learners won't read more next to a moving picture."""
 
 TEXT_LETTERS_MAX = 155
 """The Korean equivalent of 55 English words, not counting spaces."""
 
 ANSWER_LETTERS_MAX = 90
-"""Two lines on a phone."""
+"""Length of an answer choice, so that it stays short on a phone."""
 
 RIGHT_ANSWER_LONGER_MAX = 1.5
-"""As many times as long as the longest wrong one."""
+"""Length of the correct answer relative to the longest wrong one, so that length doesn't give it
+away."""
 
 PERSONS_AT_ONCE_MAX = 500
-"""People deleted before the next are looked for; a database that serves labs must not be held up."""
+"""Expired learners deleted per batch, so that cleanup doesn't block the database."""
 
 FILE_BYTES_MAX = 1_000_000
-"""The longest lesson of the course has 20 KB; a film that lies beside one is not read."""
+"""Size of a file in a lesson's folder. The longest lesson is about 20 KB, and large media files
+aren't read."""
 
 SCHOOL_LESSONS_MAX = 200
-"""A folder with more folders of texts is not one of lessons."""
+"""Lessons in a school's folder. A folder with more is probably the wrong folder."""
 
 NAME_LETTERS_MAX = 80
-"""The name of a lesson is its address, and a column of the database has 100."""
+"""Length of a lesson's name, which appears in its URL and has to fit a 100-character database
+column."""
 
 ID_LETTERS_MAX = 50
-"""Of a step or a stop: columns of the database have no more."""
+"""Length of a step or stop ID. It has to fit the database column."""

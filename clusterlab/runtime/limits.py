@@ -1,15 +1,15 @@
-"""Bounds of the runtime, each with its reason. Read as `limits.NAME`, so that a test can set one low."""
+"""Limits for the runtime. Use them as `limits.NAME`, so that tests can lower them."""
 
 # --- what lies in Redis
 
 LEASE_MS = 1_500
-"""A host that does not renew for this long is presumed dead."""
+"""How long a host can go without renewing a lab's lease before it's presumed dead."""
 
 SLOW_LEASE_MS = 5_000
 SLOW_MACHINES = 50
-"""The same for a lab that is being restored, and for one with so many machines: each of them can keep Python busy
-for half a second at a time, and on a busy machine the pulse comes seconds late then. Hosts that are taken for
-dead would begin with the lab one after the other, and none would come to an end."""
+"""The longer lease for a lab that is being restored or has this many machines. Such labs can delay
+renewals by seconds on a busy server, and a short lease would pass them from host to host
+forever."""
 
 TURN_CPU_S = 3.0
 """CPU time that a host may spend on one lab without a pause, about a hundred times a normal turn. Past
@@ -26,58 +26,63 @@ WATCHDOG_WAITS_S = 1.0
 """How long the watchdog waits for Redis, and for a host to print its stacks and exit."""
 
 FORGET_S = 3_600
-"""What is not asked for disappears from Redis after an hour."""
+"""How long unused keys stay in Redis."""
 
 WANTED_MAX = 10_000
-"""Labs that are looked for; those that were asked for longest ago make room."""
+"""Labs in the list of labs that need a host. The least recently requested are dropped first."""
 
 HOST_FORGOTTEN_S = 60
-"""A host that was silent for this long is forgotten."""
+"""Silence after which a host is removed from the list of hosts."""
 
 BEAT_MAX_S = 5.0
-"""A host that has not said for this long that it is alive counts as dead; it does so twice a second."""
+"""Time without a heartbeat after which a host counts as dead. Hosts send two per second."""
 
 WAKE_UPS_MAX = 4
-"""Wake-ups that wait for one host: once awake it looks at everything."""
+"""Queued wake-up signals per host. One is enough, because a host checks everything when it
+wakes."""
 
 INBOX_MAX = 500
-"""Messages a lab may have waiting; more are refused as too frequent."""
+"""Messages waiting for one lab. Further messages are rejected as too frequent."""
 
 INBOX_BYTES_MAX = 4 * 1024 * 1024
-"""What they may come to: when Valkey is full, at 512 MB, it takes no more writes at all."""
+"""Total size of those messages. Valkey rejects all writes once it reaches its 512 MB limit."""
 
 CONNECT_S = 3
-"""Longer than any network takes that a lab could be played over."""
+"""Timeout for connecting. Any network that is fast enough for a lab connects sooner."""
 
 REDIS_ANSWER_S = 5
-"""Redis answers within a millisecond; a frozen one must not hold up the host that could say so."""
+"""Timeout for a Redis response, which normally takes a millisecond. A frozen Redis must not block
+the host."""
 
 PICTURE_TEXT_BYTES_MAX = 8_192
-"""Larger pictures are compressed, once for all viewers."""
+"""Size above which a snapshot is compressed, once for all viewers."""
 
 FRAME_BYTES_MAX = 900_000
-"""Daphne by itself sends no message above 1 MiB; what is larger is refused, or asked for as a snapshot."""
+"""Size of an outgoing message, because Daphne's default limit is 1 MiB. Larger ones are rejected or
+replaced by a snapshot."""
 
 INCOMING_BYTES_MAX = 4 * 1024 * 1024
-"""What the web server takes in at all: so much is refused with a reason, more closes the socket."""
+"""The largest WebSocket message that the web server reads. Oversized messages up to this size get
+an error, and larger ones close the socket."""
 
 REPORT_EVERY_S = 1.0
-"""How a lab is doing is told a class's wall no more often: nobody reads two hundred rows faster."""
+"""Minimum time between a lab's reports to a class dashboard. Nobody reads 200 rows faster."""
 
 REPORTED_LINE_MAX = 60
-"""Characters of a line of the terminal that such a row holds."""
+"""Characters of a terminal line in such a report."""
 
 # --- who hosts a lab
 
 ACTIVE_S = 900
-"""A lab that was not asked for during this time is not taken over."""
+"""Time since a lab was last requested, after which no host takes it over."""
 
 CRASHES_MAX = 2
 CRASHES_WITHIN_S = 60
-"""A lab with which two hosts crashed within a minute is quarantined."""
+"""A lab is quarantined if two hosts crash while running it within a minute."""
 
 SERVING_S = 60
-"""What a host was working on when it crashed is asked within seconds of that."""
+"""How long Redis remembers which lab a host was working on. After a crash, another host reads it
+within seconds."""
 
 SUSPECT_FOR_MS = 10_000
 """If a host gets stuck while lab time passes, a kubectl command that is still running is blamed only if it
@@ -88,16 +93,16 @@ BANNED_S = 600
 rest of the time catches people who type the same line again."""
 
 RESTARTS_PER_HOUR = 6
-"""A stopped lab may be restarted so often: each time may crash a host."""
+"""Restarts of a stopped lab per hour. Each one could crash a host."""
 
 IDLE_S = 60.0
-"""A lab without viewers is let go after this long."""
+"""Time without viewers after which a host unloads a lab."""
 
 # --- when a host starts anew
 
 HOST_BYTES_MAX = 2 * 1024**3
-"""A host of 400 labs takes 1 GB, and one of a lab with 5,000 machines 1.2 GB while it stores it. One that
-is heavier has grown for another reason, and its process ends."""
+"""Memory at which a host hands over its labs and restarts, on the assumption that it's leaking. A
+host with 400 labs uses 1 GB, and storing 5,000 machines takes 1.2 GB."""
 
 HOST_EXIT_BYTES = 3 * 1024**3
 HOST_EXIT_BYTES_PER_MACHINE = 512 * 1024
@@ -105,36 +110,40 @@ HOST_EXIT_BYTES_PER_MACHINE = 512 * 1024
 That is well above what labs need, so only runaway work gets there."""
 
 HOST_LIVES_S = 3_600
-"""One that is so heavy after less than an hour is so because of its labs, and so would the next one be."""
+"""Minimum age of a host before such a restart. If a younger host is that large, its labs are the
+cause, and restarting wouldn't help."""
 
 GOING_S = 60
-"""After one host went the next may go: by then the first has been replaced."""
+"""Minimum time between such restarts, so that one host is replaced before the next leaves."""
 
 # --- one turn of a host
 
 TAKE_S = 0.2
-"""What a look may spend on taking labs: those that are here already must go on meanwhile."""
+"""Time that a host spends taking over labs in one pass. Its current labs have to keep running."""
 
 TURN_MS_MAX = 1_000
-"""A host whose turns take longer shows its labs once a second instead of ten times: no more are opened."""
+"""Turn duration at which a host stops accepting new labs. At that point, its labs update only once
+a second."""
 
 MESSAGES_PER_TURN_MAX = 100
-"""Messages of one lab; its neighbours are served in the same turn."""
+"""Messages handled per lab in one turn, so that the other labs are served too."""
 
 PACES_KNOWN = 32
-"""Wishes about the pace that are known again: a page asks again after some seconds, under the same id."""
+"""Speed changes whose IDs are remembered. A page may resend one a few seconds later."""
 
 SLICE_EVENTS_MAX = 4_000
-"""Events of one lab in one turn; a lab that needs more lags and says so."""
+"""Events per lab in one turn. A lab that needs more falls behind and tells its viewers."""
 
 SLICE_MS = 50
-"""Time of one lab in one turn: events differ in work by a thousand, and neighbours wait meanwhile."""
+"""Time per lab in one turn. A count isn't enough, because some events cost 1,000 times as much as
+others."""
 
 SLICE_STEP_EVENTS = 50
-"""Events between two looks at the clock: at the worst of them a slice takes twice its time."""
+"""Events between checks of the clock. In the worst case, a slice takes twice its allotted time."""
 
 QUERY_MS_PER_TURN = 50
-"""Time for one lab's questions in one turn; the rest of them wait, and neighbours are served."""
+"""Time for one lab's queries in one turn. The remaining queries wait while other labs are
+served."""
 
 JOB_SLICE_S = 0.020
 """How long a lab runs a line, script or replay before the host suspends it and serves the other labs."""
@@ -161,94 +170,98 @@ BUSY_EVERY_S = 1.0
 requests after three seconds."""
 
 REPLAY_S = 0.010
-"""A checkpoint is due when replaying what came after the last one would take longer than this."""
+"""A checkpoint is due when replaying everything since the last one would take longer than this."""
 
 QUICK_CHECKPOINT_S = 0.1
 REPLAYS_PER_CHECKPOINT = 5
-"""A lab with hundreds of machines takes longer than that to store. It is stored when replaying would take
-five times as long: a sixth of its time goes into that, and a takeover takes a second more."""
+"""A lab that takes longer than QUICK_CHECKPOINT_S to store is stored when a replay would take five
+times as long. It then spends a sixth of its time on checkpoints, and failover takes a second
+longer."""
 
 STORED_BYTES_PER_S = 5_000_000
-"""A host waits for its database as long as a slow disk takes for a large checkpoint: given up too early it
-would be written again and again."""
+"""The assumed speed of a slow disk, used for checkpoint timeouts. With too short a timeout, a large
+checkpoint would be rewritten over and over."""
 
 STORE_S = 0.020
-"""What a turn spends on storing labs; it stops behind the one that exceeds it, and the rest wait for the
-next turn. A checkpoint is compressed for about that long, and a click meanwhile waits for it."""
+"""Time spent storing labs in one turn, about one checkpoint's worth, because clicks wait for it.
+The remaining labs are stored in later turns."""
 
 LONGEST_STEP_S = 2.0
-"""However long a host was busy, a lab never jumps more real seconds than this."""
+"""Real time that a lab catches up in one step, however long its host was busy."""
 
 SPEED_AUTO_MAX = 60.0
-"""Auto hurries no faster: what happens on the way could not be seen."""
+"""The top speed in Auto mode. Any faster, and viewers would miss what happens."""
 
 # --- the database
 
 PATIENCE_S = 0.1
-"""A host waits so long for its database, and all of its labs with it: one frame. Writing takes 5 ms."""
+"""How long a host and its labs wait for the database: one frame. A write normally takes 5 ms."""
 
 PATIENCE_MAX_S = 1.0
-"""It waits twice as long as the last act took, but no longer than this."""
+"""The longest such wait. When the database is slow, a host waits twice as long as the last
+operation took."""
 
 PROBE_S = 0.25
-"""After a failure it is asked so often whether the database takes writes again."""
+"""How often a host retries the database after a failure."""
 
 AWAY_S = 4.0
-"""After so long without the database people are told. A busy machine is slow for seconds, and nothing is wrong."""
+"""How long the database can be unavailable before users are told. A busy server can be slow for a
+few seconds without anything being wrong."""
 
 LEAVING_S = 8.0
-"""A host that ends waits so long for its labs to be stored; then it is killed."""
+"""How long a host that is shutting down can take to store its labs before it's killed."""
 
 # --- what is kept
 
 CHECKPOINTS_KEPT = 24
-"""A lab's checkpoints in the database, spread over its whole life: at 40 KiB each a lab takes 1 MB, and
-looking back takes the replay of about a seventh of its life at most. As many again are kept
-of the time before an update, which is not played again."""
+"""Checkpoints per lab, about 1 MB in total, spaced so that rewinding replays at most a seventh of
+the lab's life. The same number are kept from before an update."""
 
 PINS_MAX = 200
-"""Moments of a lab that can be returned to, at 33 KiB each: a lesson pins each of its steps, and where
-a learner began to play freely."""
+"""Saved moments per lab, at 33 KiB each. A lesson saves one per step, and one when a learner starts
+exploring freely."""
 
 NEW_LABS_KEPT = 32
 NEW_LAB_BYTES_MAX = 24 * 1024 * 1024
-"""Checkpoints that new labs are copied from: at 40 KiB each a process keeps 1 MB of them, and a few more with
-large clusters: one with 1,000 workers takes 4.3 MB, and one with 5,000, which a setting allows, 21 MB."""
+"""Number and size of the prepared checkpoints that a process caches for new labs. A small lab takes
+40 KiB, 1,000 workers take 4.3 MB, and 5,000 take 21 MB."""
 
 COPY_FILE_BYTES_MIN = 128 * 1024
 COPY_FILES_MAX = 6
-"""Copies of new labs that lie in the state folder, too: those of a hundred workers and more take up to five seconds to
-create. The sizes that are offered, and as many others."""
+"""Prepared checkpoints above the minimum size are also saved in the state folder, because large
+labs take seconds to create. There's room for the offered sizes and as many others."""
 
 CACHED_BYTES_MAX = 6 * 1024 * 1024
-"""Checkpoints that lie in Redis, too: a cluster of 1,000 workers that has lost a zone has 20 MB, and a dozen of
-them would fill it. They are read from the database."""
+"""The largest checkpoint that is cached in Redis. Larger ones are read from the database, because a
+dozen 20 MB checkpoints would crowd out everything else."""
 
 CREATING_S = 5.0
-"""A host waits so long for another that makes the copy of a new scenario: longer than that takes, and
-shorter than its own labs may stand still."""
+"""How long a host waits for another host to prepare a scenario's checkpoint. It's longer than that
+normally takes, and short enough for its other labs to wait."""
 
 FORGOTTEN_AT_ONCE_MAX = 200
-"""Labs deleted before the next are looked for; a database that serves labs must not be held up."""
+"""Expired labs deleted per batch, so that cleanup doesn't block the database."""
 
 # --- looking back
 
 TRAIL_STEPS_KEPT = 60
 TRAILS_KEPT = 8
-"""At 40 KiB a checkpoint these are 20 MB in a worker."""
+"""Checkpoints per lab, and labs per worker, that are cached for rewinding. At 40 KiB each, they
+take 20 MB."""
 
 PROOF_EVENTS_MAX = 100_000
-"""Events that are played to see whether a past from before an update can be played again: a second or two.
-Longer stretches are shown as they were stored."""
+"""Events replayed to verify history from before an update, a second or two of work. Longer
+intervals show only their stored checkpoints."""
 
 PROOFS_KEPT = 1_000
-"""Answers to that question, a few bytes each."""
+"""Cached results of those checks, a few bytes each."""
 
 LOOK_EXPIRES_S = 15
-"""No viewer waits longer for a picture of the past."""
+"""How long a request to rewind stays valid. Viewers don't wait longer."""
 
 LOOK_BUDGET_S = 1.0
-"""Work on one lab's past before another lab's has its turn; it goes on where it stopped."""
+"""Time spent rewinding one lab before another lab gets a turn. The work resumes where it
+stopped."""
 
 LOOK_OVERTIME_S = 0.25
 """A costly line that is still being replayed this long after that is suspended until the lab's next turn."""
@@ -257,25 +270,25 @@ LOOKS_SUSPENDED_MAX = 4
 """Suspended replays in one worker, which may hold 100 MB each. Further ones finish their line first."""
 
 LOOKERS_MAX = 500
-"""Viewers of a lab who look back at the same time, each at one instant."""
+"""Viewers of one lab who can rewind at the same time, each to one moment."""
 
 LOOKS_WAITING_MAX = 200
-"""Labs whose past waits for a worker: with the budget above, longer than viewers wait."""
+"""Labs queued for rewinding. A longer queue would take longer than viewers wait."""
 
 LOOK_FORGOTTEN_S = 60
-"""Work on a lab's past that was silent for this long ended with its worker."""
+"""Silence after which a rewind task is presumed to have died with its worker."""
 
 # --- processes of one machine
 
 HOSTS_MAX = 64
-"""Hosts that one machine starts: each is a process with an interpreter of its own."""
+"""Hosts that one machine starts. Each is a separate Python process."""
 
 BACKOFF_MAX_S = 10.0
-"""A process that ends by itself again and again is started no more rarely than this."""
+"""The longest delay before restarting a process that keeps exiting."""
 
 SOCKET_PATH_MAX = 100
-"""sockaddr_un has room for about this many characters."""
+"""Length of a Unix socket path. It has to fit in sockaddr_un."""
 
 CONNECTIONS_WAITING_MAX = 1_024
-"""Connections that wait to be taken: beyond Twisted's fifty the browsers of a class that joins at once would
-try again after one second, three and seven."""
+"""The web server's listen backlog. With Twisted's default of 50, browsers in a class that joins
+together would have to retry after 1, 3 and 7 seconds."""

@@ -7,7 +7,6 @@ after the other would have found first.
 
 from functools import lru_cache
 
-from simulation.kernel.budget import charge, allow_slice
 from simulation.kernel.budget import allow_slice, charge
 from simulation.kernel.limits import CAPTURE_STATES_MAX, CAPTURE_STEPS_MAX
 from simulation.kernel.patterns import (

@@ -1,4 +1,4 @@
-"""Limits of the kernel, each with its reason."""
+"""Limits for the simulation kernel."""
 
 WORK_MAX = 2_000_000
 """Work that one line, manifest or container script may do. A unit is about a microsecond of CPU,
@@ -11,19 +11,21 @@ SLICE_WORK = 2_000
 """Work between two chances for a host to serve its other labs."""
 
 EVENTS_PER_INSTANT_MAX = 200_000
-"""A loop that schedules itself at the same instant is a bug of ours; it must stop somewhere."""
+"""Events at a single instant. Stops an engine bug in which an event keeps rescheduling itself
+without advancing time."""
 
 PATTERN_DEPTH_MAX = 20
-"""Brackets within brackets in a pattern: what reads it calls itself at each."""
+"""Nested groups in a regular expression. The parser recurses on each one."""
 
 CAPTURE_STATES_MAX = 500
-"""Places of a pattern in an Ingress, repetitions such as {2,50} written out."""
+"""States in an Ingress path pattern, after expanding repetitions such as {2,50}. Matching time
+grows with this number."""
 
 CAPTURE_STEPS_MAX = 100_000
-"""Ways that are followed to match one path: a pattern of fifty places over a path of two thousand signs."""
+"""Steps to match one path. Enough for a pattern with 50 states and a path of 2,000 characters."""
 RESULTS_RECALLED_MAX = 16
-"""Results of a function that are found again without working them out: a lab has a few templates of pods,
-and looking through more would take as long."""
+"""Cached results per memoized function. A lab has few pod templates, and searching a longer cache
+costs as much as recomputing."""
 MESSAGE_CHARACTERS_MAX = 4_000
 """Total length of the messages that one query or session keeps for translation. `help` needs about a
 third of it. Older messages stay in English."""

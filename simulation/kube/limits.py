@@ -1,71 +1,79 @@
-"""Bounds of the cluster, each with its reason."""
+"""Limits for the simulated cluster."""
 
 from simulation.kernel.units import MINUTE, SECOND, Duration
 
 LEDGER_ENTRIES_MAX = 1_500
-"""What "why?" can look back on; a default lab writes about 40 entries a minute."""
+"""Ledger entries that "Why?" can trace back through. The default lab writes about 40 a minute."""
 
 CAUSES_MAX = 4
-"""First the trigger, then conditions: a reader follows no more than that."""
+"""Causes per ledger entry: the trigger, then its conditions. Readers can't follow more."""
 
 CHANGES_KEPT_MAX = 20_000
-"""The ring that serves watches; an older version is answered with 410 Gone."""
+"""Changes kept for watches. A watch from an older version gets 410 Gone."""
 
 WRITTEN_FIELDS_MAX = 256
-"""Sets of fields that controllers and kubelets write, as far as is remembered whether they are small."""
+"""Size of the cache that records whether a set of fields written by a controller or kubelet is
+small."""
 
 OWNERS_REMEMBERED_MAX = 1_000
-"""Owners whose next pods share what is equal in them with the latest one."""
+"""Owners whose latest pod is remembered, so that their next pods can share its identical parts."""
 
 TOMBSTONES_MAX = 2_000
-"""Deleted names that can still say since when they are gone."""
+"""Deleted objects whose names and deletion times are remembered."""
 
 EVENTS_KEPT_MAX = 1_000
-"""Kubernetes Event objects; the real ones expire after an hour."""
+"""Kubernetes Event objects in a lab. A real cluster expires them after an hour."""
 
 SIMILAR_EVENTS_MAX = 10
-"""Messages of one reason from which on they are one event (defaultAggregateMaxEvents of client-go)."""
+"""Events with the same reason before they are combined into one (client-go's
+defaultAggregateMaxEvents)."""
 
 SUBJECTS_HEARD_MAX = 1_000
-"""Objects whose events are combined; a component of Kubernetes remembers 4,096."""
+"""Objects tracked for combining events. A real Kubernetes component tracks 4,096."""
 
 REVISION_HISTORY_CHARS_MAX = 2_000
-"""The list of the revisions a ReplicaSet had before: maxRevHistoryLengthInChars of upstream."""
+"""Length of a ReplicaSet's revision history annotation (maxRevHistoryLengthInChars in
+Kubernetes)."""
 
 VISITS_PER_TURN_MAX = 500
-"""Keys a controller visits at one instant: a burst must not starve the others."""
+"""Keys that a controller reconciles at one instant, so that a burst can't starve other
+controllers."""
 
 MACHINES_REMEMBERED_MAX = 100
-"""Machines that were taken away and can still say since when: every worker of a lab eight times over."""
+"""Removed machines whose removal time is remembered. Enough to replace every worker of a small lab
+eight times."""
 
 REQUESTS_PENDING_MAX = 5_000
-"""Requests that wait for an answer; more are refused as the real API server does (429)."""
+"""API requests waiting for a response. Further requests get 429, as they do from a real API
+server."""
 
 PODS_PER_NAMESPACE_MAX = 200
-"""The quota of a namespace; a scenario may raise it."""
+"""The default pod quota for a namespace. A scenario can raise it."""
 
 PODS_MAX = 1_000
-"""The quota of a lab without a larger one in its scenario: each of its pods is told by itself."""
+"""The default pod quota for a lab, because a small lab sends every pod to the page. A scenario can
+raise it."""
 
 OBJECTS_MAX = 10_000
-"""Objects of all kinds in a small lab; etcd says when it is full."""
+"""Objects of all kinds in a small lab. Past this, etcd reports that it's full."""
 
 WORKERS_MAX = 1_000
-"""With so many, and ten thousand pods, a lab was played in a host: a copy of it stands after one second of CPU, is
-stored in half of one, and goes on while a zone is lost. All workers in one picture are half a megabyte, and a
-frame may have 0.9."""
+"""Workers in a lab. At this size, with 10,000 pods, a lab loads in one second of CPU, is stored in
+half a second and survives losing a zone. Its picture takes 0.5 MB of the 0.9 MB frame limit."""
 
 LATE_WRITES_MAX = 500
-"""Writes whose clients gave up and whose fate is open; without a quorum it may stay so for long."""
+"""Writes whose clients gave up before the outcome was known. Without a quorum, they can stay
+undecided for a long time."""
 
 BATCHES_KEPT_MAX = 200
-"""Contents of log entries that can still be opened or applied by a member that lags."""
+"""etcd log entries whose contents are kept, for the inspector and for lagging members."""
 
 MANIFEST_BYTES_MAX = 512 * 1024
-"""A file of manifests; the API server itself takes 3 MB, etcd 1.5 MB an object."""
+"""Size of a manifest file. A real API server accepts 3 MB, and etcd accepts 1.5 MB per object."""
 
 MANIFEST_NODES_MAX = 50_000
-"""Values in one file, read or reached again: aliases of YAML can make billions of a few lines."""
+"""Values in one manifest, counting each use of an alias. A few lines of YAML aliases can expand to
+billions."""
 
 RULE_WORK_MAX = 100_000
 """Work for one CEL evaluation or regular expression match. These run in native code and can't be
@@ -93,158 +101,179 @@ CACHED_RULE_CHARACTERS_MAX = 500
 """Longer CEL rules are compiled again for each object, which keeps the cache under 50 MB."""
 
 RULES_COMPILED_MAX = 500
-"""Rules in CEL that a process keeps compiled: as many as a few large definitions have."""
+"""Compiled CEL rules cached per process. Enough for a few large CRDs."""
 
 MANIFEST_DEPTH_MAX = 60
-"""Levels of nesting; the deepest field of the API lies at about fifteen."""
+"""Nesting depth of a manifest. The deepest API field is about 15 levels down."""
 
 MANIFEST_DOCUMENTS_MAX = 500
-"""Objects in one file, empty documents counted too."""
+"""YAML documents in one file, including empty ones."""
 
 LAST_WORDS_BYTES_MAX = 4_096
-"""Of what a container says at its end: MaxContainerTerminationMessageLength."""
+"""Size of a container's termination message (MaxContainerTerminationMessageLength in
+Kubernetes)."""
 WRITTEN_BYTES_MAX = 512 * 1024
-"""What the containers of a lab may write into files, all together: it lies in every checkpoint."""
+"""Total size of the files that a lab's containers write. They are saved in every checkpoint."""
 
 SECONDS_MAX = 100 * 365 * 24 * 3_600
-"""A grace period or a toleration that the API takes as 64 bits; no lab lives for a hundred years, and
-milliseconds have to fit into 64 bits too."""
+"""The longest grace period or toleration that the lab uses. The API accepts 64-bit seconds, but the
+lab's milliseconds have to fit in 64 bits too."""
 
 POD_BYTES_MAX = 96 * 1024
-"""A pod, or the template of many: a namespace has two hundred, and each is written, scheduled and
-stored by itself. Those with a service mesh have 20,000 bytes."""
+"""Size of a pod or pod template, because each of a namespace's 200 pods is written, scheduled and
+stored separately. A pod with a service mesh sidecar takes about 20 KB."""
 
 AFFINITY_TERMS_MAX = 50
-"""Terms of one list of a pod's affinity to other pods: the scheduler compares each with every pod."""
+"""Terms in one inter-pod affinity list. The scheduler compares each term with every pod."""
 
 ANNOTATIONS_BYTES_MAX = 256 * 1024
-"""All annotations of an object together (TotalAnnotationSizeLimitB)."""
+"""Total size of an object's annotations (TotalAnnotationSizeLimitB in Kubernetes)."""
 
 OBJECT_BYTES_MAX = 1_536 * 1024
-"""etcd's --max-request-bytes: patches can make an object grow that no file could hold."""
+"""Size of one object (etcd's --max-request-bytes). Patches can grow an object past the manifest
+limit."""
 
 SERVICES_MAX = 500
-"""Every pod that comes or goes is looked up in the selectors of all Services of its namespace."""
+"""Services in a lab. Every pod that starts or stops is matched against all the Services in its
+namespace."""
 
 INGRESSES_MAX = 200
-"""Every request of the users outside is looked up in the rules of all Ingresses."""
+"""Ingresses in a lab. Every external request is matched against all of their rules."""
 
 AUTOSCALERS_MAX = 100
-"""Each looks at all pods of its target every 15 s, and at who else scales them."""
+"""HorizontalPodAutoscalers in a lab. Every 15 s, each one checks its target's pods and looks for
+competing autoscalers."""
 
 BUDGETS_MAX = 200
-"""Disruption budgets: every change of a pod is looked up in their selectors."""
+"""PodDisruptionBudgets in a lab. Every pod change is matched against their selectors."""
 
 DAEMON_SETS_MAX = 50
-"""Their pods do not count against the quota of pods, for there are as many as nodes."""
+"""DaemonSets in a lab. Each adds a pod per node, and those pods don't count toward the pod
+quota."""
 
 NETWORK_POLICIES_MAX = 100
-"""Each endpoint of each route is looked up in all of them."""
+"""NetworkPolicies in a lab. Every endpoint of every route is checked against all of them."""
 
 NETWORK_POLICY_BYTES_MAX = 8 * 1024
-"""About a hundred peers: each connection is compared with all."""
+"""Size of a NetworkPolicy, about 100 peers. Every connection is compared with each peer."""
 
 CONFIGS_MAX = 1_000
-"""ConfigMaps, and as many Secrets: nothing looks at them, but they are large."""
+"""ConfigMaps in a lab, and separately, Secrets. They are cheap to process but can be large."""
 
 INT32_MAX = 2**31 - 1
-"""What the API holds in 32 bits: replicas, seconds, counts."""
+"""The largest value of a 32-bit API field, such as a replica count."""
 
 LABEL_VALUE_LENGTH_MAX = 63
-"""As the API server checks it."""
+"""Length of a label value, as in Kubernetes."""
 
 CRONJOB_NAME_MAX = 52
-"""A CronJob's Jobs get eleven characters more, and must stay within 63."""
+"""Length of a CronJob's name. Its Jobs add 11 characters and have to fit in 63."""
 
 INDEXED_PARALLELISM_MAX = 100_000
-"""Pods at once of a Job whose pods are numbered (pkg/apis/batch/validation)."""
+"""Parallelism of an indexed Job (pkg/apis/batch/validation in Kubernetes)."""
 
 SYSCTL_NAME_MAX = 253
-"""Characters of a kernel parameter's name, as upstream."""
+"""Length of a sysctl name, as in Kubernetes."""
 
 NAME_PREFIX_MAX = 58
-"""What comes before the five letters of a generated name (maxGeneratedNameLength)."""
+"""Length of a generated name before its five-character suffix (maxGeneratedNameLength in
+Kubernetes)."""
 
 MISSED_MAX = 100
-"""A CronJob that missed more times than that warns of it."""
+"""Missed start times before a CronJob emits a warning."""
 
 CONFIG_BYTES_MAX = 1024 * 1024
-"""All values of a ConfigMap or a Secret together (MaxSecretSize)."""
+"""Total size of the values in a ConfigMap or Secret (MaxSecretSize in Kubernetes)."""
 
 USER_PRIORITY_MAX = 1_000_000_000
-"""Priorities above it are the system's own (HighestUserDefinablePriority)."""
+"""The highest priority that users can define. Higher values are reserved
+(HighestUserDefinablePriority in Kubernetes)."""
 
 AFFINITY_SECONDS_MAX = 86_400
-"""A client stays with a pod for a day at most."""
+"""The longest session affinity timeout: one day, as in Kubernetes."""
 
 REQUEUE_BACKOFF_MAX: Duration = 1_000 * SECOND
-"""How long a controller waits at most before it tries a key again, as client-go has it."""
+"""The longest that a controller waits before retrying a key, as in client-go."""
 
 TEMPLATES_KEPT_MAX = 32
-"""Templates of pods for which the scheduler keeps its nodes sorted; each has a number a node."""
+"""Pod templates for which the scheduler caches node equivalence classes. Each takes one number per
+node."""
 
 SORTS_PER_NODE_MAX = 4
-"""Sorts of nodes that a template remembers; those that no node has any more are forgotten with the rest."""
+"""Equivalence classes that a template may accumulate per node. Past this, its cache is rebuilt,
+which drops the unused ones."""
 
 STALE_TURNS_MAX = 64
-"""Turns of pods that wait for a node no more, beyond as many as wait: then the scheduler lists them anew."""
+"""Extra stale entries allowed in the scheduling queue, beyond one per waiting pod, before the queue
+is rebuilt."""
 
 POD_BACKOFF_MAX: Duration = 10 * SECOND
-"""How long the scheduler waits at most before it tries a pod again (podMaxBackoffSeconds)."""
+"""The scheduler's longest backoff before retrying a pod (podMaxBackoffSeconds in Kubernetes)."""
 
 UNSCHEDULABLE_TIME_MAX: Duration = 5 * MINUTE
-"""A pod that found no node is tried again then, whatever happened (podMaxInUnschedulablePodsDuration)."""
+"""Time until an unschedulable pod is retried even if nothing changed
+(podMaxInUnschedulablePodsDuration in Kubernetes)."""
 
 REPORTS_REMEMBERED_MAX = 20_000
-"""Pods whose kubelets remember that there is nothing new to report; without it they work it out again."""
+"""Pods for which kubelets cache that the status hasn't changed. Other pods have their status
+recomputed."""
 
 PULL_BACKOFF_MAX: Duration = 5 * MINUTE
-"""How long a kubelet waits at most before it pulls an image again."""
+"""A kubelet's longest backoff before retrying an image pull."""
 
 IMAGES_REPORTED_MAX = 50
-"""Images in a node's status, the largest first (nodeStatusMaxImages)."""
+"""Images listed in a node's status, largest first (nodeStatusMaxImages in Kubernetes)."""
 
 SOLVED_AT_ONCE_MAX = 400
-"""Pods of a lab in which each that starts or ends shows at once in how requests fare; of more, within a second."""
+"""Pods in a lab up to which traffic is recomputed on every pod change. Larger labs recompute it
+within a second."""
 
 TRIES_MAX = 3
 """Endpoints that ingress-nginx tries for one request (proxy-next-upstream-tries)."""
 
 CACHE_KEPT: Duration = 30 * SECOND
-"""How long an API server's watch cache answers without etcd (MaxInternalErrorRetryDuration)."""
+"""How long an API server serves from its watch cache without etcd (MaxInternalErrorRetryDuration in
+Kubernetes)."""
 
 ENTRIES_KEPT = 25
-"""Applied entries kept for followers that lag; etcd keeps 5,000, but every checkpoint holds these."""
+"""Applied log entries kept for lagging followers. Real etcd keeps 5,000, but these are saved in
+every checkpoint."""
 
 LOG_ROWS_MAX = 6
-"""Entries of a member's log that the picture shows."""
+"""Entries of an etcd member's log that the picture shows."""
 
 RECENT_MESSAGES_MAX = 64
-"""Messages between members remembered for the picture; at rest they are computed instead."""
+"""Recent messages between etcd members that are kept for the picture. An idle cluster's heartbeats
+are computed instead."""
 
 HELD_MESSAGES_MAX = 64
-"""Messages that wait on one held cable; what comes later finds the sender's buffer full."""
+"""Messages waiting on a held link. After that, the sender's buffer is full."""
 
 DELAY_MAX: Duration = 4 * SECOND
-"""Beyond it connections break, and then a cable is as good as cut."""
+"""The longest delay on a link. A longer one would break connections, which is the same as cutting
+the link."""
 
 FSYNC_MAX: Duration = 10 * SECOND
-"""A disk as slow as that has failed; then switch the machine off."""
+"""The longest fsync on a slow disk. A slower disk has effectively failed, so power off the machine
+instead."""
 
 PATTERNS_MAX = 300
-"""Regular expressions of one host that a request is compared with."""
+"""Regular expression paths that a request is matched against, per host."""
 
 CERTIFICATE_CHARACTERS_MAX = 64 * 1024
-"""A chain of certificates has a few thousand characters."""
+"""Length of a certificate chain. A typical one has a few thousand characters."""
 
 PASSWORD_BYTES_MAX = 256
-"""Of one that is checked by `auth_basic`: it is hashed a thousand times over."""
+"""Size of a password checked by `auth_basic`, which hashes it a thousand times."""
 
 SHOWN_BEFORE_MAX = 8
-"""Earlier texts of a pod's ConfigMaps and Secrets: a log shows them, and what is mounted by subPath."""
+"""Earlier versions of a pod's ConfigMaps and Secrets that are kept, for its logs and its subPath
+mounts."""
 
 SHOWN_CHARS_MAX = 100_000
-"""Signs of an earlier text that is kept after its files have followed: each would make checkpoints larger."""
+"""Length of such an earlier version once the pod's files have been updated. It's saved in every
+checkpoint."""
 
 WRONG_VALUES_MAX = 20
-"""Values of a stored object that are left out one by one; of one with more only the metadata is read."""
+"""Invalid values that are dropped one by one when reading a stored object. If there are more, only
+its metadata is read."""

@@ -1,4 +1,4 @@
-"""Bounds of the command line, each with its reason."""
+"""Limits for the terminal."""
 
 WORK_EARNED_PER_MS = 200
 """Work that a line earns back for each millisecond of lab time that it waits, so that `watch` and
@@ -12,148 +12,155 @@ EXPRESSION_DEPTH_MAX = 200
 """Levels in the syntax tree of an awk program. Evaluating it takes up to three stack frames each."""
 
 SESSIONS_MAX = 50
-"""Commands that wait for something at the same time."""
+"""Commands that can be running or waiting in a lab at the same time."""
 
 SESSIONS_KEPT_MAX = 100
-"""Sessions that can still be read, finished ones included."""
+"""Commands whose output can still be read, including finished ones."""
 
 OUTPUT_LINES_MAX = 2_000
-"""What a session keeps for later readers; the oldest lines go first."""
+"""Output lines that a command keeps for later readers. The oldest are dropped first."""
 
 OUTPUT_BYTES_MAX = 400_000
-"""What one answer may take in a message, as JSON: `get pods -A -o yaml` of a large lab would not fit
-the megabyte of a frame."""
+"""Size of one command's output as JSON. In a large lab, `get pods -A -o yaml` wouldn't fit in a 1
+MB frame."""
 
 PRINTED_CHARACTERS_MAX = 800_000
-"""What `-o yaml`, `-o json` and `describe` write before they stop: twice what is shown, because a
-filter behind a pipe may want to see more of it. YAML takes two seconds for as much."""
+"""Output of `-o yaml`, `-o json` and `describe`. It's twice what the terminal shows, because a
+filter in a pipeline may need more."""
 
 ROW_CHARACTERS_MAX = 2_000
-"""A row of a table, with all its labels: what is longer is shown in part, and not left out whole."""
+"""Length of a table row, including labels. A longer row is truncated rather than dropped."""
 
 SESSION_BYTES_MAX = 256 * 1024
-"""What the lines of one session may take in a message; a hundred sessions are kept."""
+"""Size of one running command's output in a message. A lab keeps the output of 100 commands."""
 
 LINE_BYTES_MAX = 64 * 1024
-"""One line of it: `-o jsonpath` prints all in one."""
+"""Size of one line of that output. `-o jsonpath` prints everything on one line."""
 
 STORY_COMMAND_MAX = 200
-"""Characters of a command that the story tells."""
+"""Characters of a command that the story shows."""
 
 LINE_CHARACTERS_MAX = 8_000
-"""A shell line that a person types or pastes."""
+"""Length of a typed or pasted line."""
 
 ARGV_WORDS_MAX = 200
-"""Words of such a line."""
+"""Words in a typed or pasted line."""
 
 PIPES_MAX = 8
-"""Filters behind one command."""
+"""Filters after one command in a pipeline."""
 
 PATTERN_CHARACTERS_MAX = 200
-"""A pattern of grep that a person types."""
+"""Length of a grep pattern."""
 
 PATTERN_STATES_MAX = 2_000
-"""Places of a pattern, repetitions such as {2,50} written out."""
+"""States in a pattern, after expanding repetitions such as {2,50}. Matching time grows with this
+number."""
 
 TEMPLATE_CHARACTERS_MAX = 4_000
-"""A JSONPath template or a list of custom columns that a person types."""
+"""Length of a JSONPath template or a list of custom columns."""
 
 COLUMNS_MAX = 50
-"""Custom columns of one table."""
+"""Custom columns in one table."""
 
 RENDER_CHARACTERS_MAX = 400_000
-"""What a template may print, as OUTPUT_BYTES_MAX."""
+"""Output of a template. It matches OUTPUT_BYTES_MAX."""
 
 REQUESTS_MAX = 100
-"""Requests of one curl, each of which is followed through the whole cluster."""
+"""Requests in one curl command. Each one is traced through the whole cluster."""
 
 BODIES_MAX = 100
-"""Answers of one second that `kubectl run -i` shows of a program that asks again and again."""
+"""Responses per second that `kubectl run -i` prints for a container that sends requests in a
+loop."""
 
 REPEATS_MAX = 1_000
-"""Different requests at one instant whose repetitions are counted: a paused lab can be asked for ever."""
+"""Distinct requests whose repeats are counted at one instant. A paused lab can receive any number
+of them."""
 
 ANSWER_BYTES_MAX = 16 * 1024
-"""What a pod's log keeps of a program that asks the network once: a hundred short answers."""
+"""Log size of a pod that makes a one-off network call. Enough for 100 short responses."""
 
 SCRIPT_CHARACTERS_MAX = 64 * 1024
-"""A line with the manifest that stands in it, or a few lines that belong together."""
+"""Length of multi-line input, such as a command with an inline manifest."""
 
 SHELL_DEPTH_MAX = 30
-"""Commands within commands: $(… $(…)), loops in loops, functions that call each other."""
+"""Nesting depth of command substitutions, loops and function calls."""
 
 SHELL_WORDS_MAX = 1_000
-"""Words that {1..1000}, *.yaml or a variable can stand for."""
+"""Words that one expansion can produce, such as {1..1000}, `*.yaml` or a variable."""
 
 SHELL_VALUE_CHARACTERS_MAX = 400_000
-"""What one variable or one word may hold, as much as a command prints: who doubles it in a loop has a
-gigabyte after thirty rounds."""
+"""Length of one variable or word, enough for a command's whole output. A value that doubles in a
+loop would reach a gigabyte in 30 iterations."""
 
 SHELL_ENV_CHARACTERS_MAX = 1_000_000
-"""What all variables hold: they lie in every checkpoint until the line ends."""
+"""Total length of all variables while a line runs. They are saved in every checkpoint until it
+ends."""
 
 SHELL_KEPT_CHARACTERS_MAX = 64 * 1024
-"""What variables, aliases and functions hold that the next line finds again."""
+"""Total length of the variables, aliases and functions that carry over to the next line."""
 
 SHELL_OUTPUT_CHARACTERS_MAX = 2_000_000
-"""What the commands of one line print, also into pipes and files."""
+"""Total output of one line, including what goes to pipes and files."""
 
 SHELL_VARIABLES_MAX = 200
-"""Variables, aliases and functions that are kept from one line to the next."""
+"""Variables, aliases and functions that carry over to the next line."""
 
 SHELL_COMMANDS_MAX = 1_000
-"""Commands of one line, or of one round of its loop, that are run before it ends."""
+"""Commands in one line, or in one iteration of its loop."""
 
 SHELL_ROUNDS_MAX = 5_000
-"""Rounds of a loop that was typed: with a pause of a second it goes on for more than an hour."""
+"""Iterations of a typed loop. With `sleep 1`, that's more than an hour."""
 
 SHELL_ROUNDS_AT_ONCE_MAX = 50
-"""Rounds that are answered at once; a longer loop takes its time."""
+"""Loop iterations that finish instantly. A longer loop takes lab time."""
 
 ENTRYPOINT_ROUNDS_MAX = 1_000
-"""Rounds that the loop of a container's own script is followed; of one that goes on longer nobody knows more."""
+"""Iterations of a loop in a container's script that are simulated. The lab doesn't know what a
+longer loop does next."""
 
 PINGS_MAX = 20
-"""Packets that one `ping` in a container sends: each is a line on the screen."""
+"""Packets that one `ping` sends. Each prints a line."""
 
 ENTRYPOINT_ROUNDS_SHOWN = 100
-"""The latest rounds of an endless loop, whose lines stand in the container's log."""
+"""The most recent iterations of an endless loop that appear in the container's log."""
 
 PYTHON_STEPS_MAX = 10_000
-"""Statements of `python -c` in a container that are followed, and numbers that one range has."""
+"""Statements that `python -c` runs in a container, and numbers in one range."""
 
 PYTHON_VALUE_MAX = 10**15
-"""The largest number that such a program works with."""
+"""The largest number that `python -c` can compute with."""
 
 AWK_CHARACTERS_MAX = 2_000
-"""An awk or jq program that a person types."""
+"""Length of an awk or jq program."""
 
 HOME_FILES_MAX = 100
-"""Files beside the terminal: manifests of an exercise, and what somebody saved of an answer."""
+"""Files in the terminal's home directory. Enough for an exercise's manifests and some saved
+output."""
 
 HOME_BYTES_MAX = 1_000_000
-"""What they hold together: a long answer or a hundred manifests. They lie in every checkpoint."""
+"""Total size of those files, which are saved in every checkpoint. Enough for one long output or 100
+manifests."""
 
 PROGRAM_DEPTH_MAX = 60
-"""Brackets within brackets of a program for awk or jq, or of a Go template."""
+"""Nested brackets in an awk program, a jq program or a Go template."""
 
 JQ_CALLS_MAX = 60
-"""Functions of a jq program that call each other: who calls itself for ever is told so."""
+"""Depth of function calls in jq. Endless recursion gets an error."""
 
 EXPLAINED_CHARACTERS_MAX = 10_000
-"""Of an object that kubectl prints to explain what is wrong with a template."""
+"""Characters of an object that kubectl prints with a template error."""
 
 TRIMMED_CHARACTERS_MAX = 2_000
-"""A value of which ${NAME%PATTERN} tries each end."""
+"""Length of a value in ${NAME%PATTERN}, which tries every possible suffix."""
 
 DIFF_LINES_MAX = 1_000
-"""Lines of each file that diff compares: it takes the square of them."""
+"""Lines per file that diff compares. Its cost is quadratic."""
 
 KUSTOMIZE_DEPTH_MAX = 10
-"""Kustomizations that build on others: one that builds on itself is told so."""
+"""Depth of kustomizations that include each other. A cycle gets an error."""
 
 RANDOM_BYTES_MAX = 4_096
-"""That `openssl rand` prints: a key needs 32."""
+"""Bytes that `openssl rand` prints. A key needs 32."""
 
 DAYS_MAX = 365_000
-"""That `openssl -days` lets a certificate hold: dates end with the year 9999."""
+"""The largest value for `openssl -days`. Dates end with the year 9999."""

@@ -1,47 +1,49 @@
-"""Bounds of a lab, each with its reason."""
+"""Limits for a lab's commands, queries and history."""
 
 LOAD_MAX_RPS = 1_000_000
-"""More requests a second than any machine of the lab could answer."""
+"""Requests per second that `load` accepts. It's more than any machine in a lab can serve."""
 
 LOAD_SECONDS_MAX = 24 * 3_600
-"""A day: users come in waves that are no longer."""
+"""Duration of a traffic pattern, such as a wave: one day at most."""
 
 METRICS_MAX = 50
-"""Numbers that systems outside report; an autoscaler reads one or two."""
+"""External metrics in a lab. An autoscaler usually reads one or two."""
 
 ARGV_WORDS_MAX = 200
-"""A shell line that a person types or pastes."""
+"""Words in a typed or pasted command."""
 
 COMMAND_CHARACTERS_MAX = 8_000
-"""All words of a command together; what is longer belongs into a file."""
+"""Total length of a command's words. Anything longer belongs in a file."""
 
 FILES_BYTES_MAX = 512 * 1024
-"""Manifests that a person pastes; the API server itself takes 3 MB, etcd 1.5 MB an object."""
+"""Size of the manifests sent with a command. A real API server accepts 3 MB, and etcd accepts 1.5
+MB per object."""
 
 STORY_MAX = 200
-"""Lines of the story that a page holds."""
+"""Story lines that a page holds."""
 
 HISTORY_SAMPLES_MAX = 1_000
-"""Changes of rates and replicas that charts can draw: a chart is a few hundred pixels wide, and a
-fault makes about fifty. Beyond it older ones get sparser."""
+"""Data points for the charts, which are only a few hundred pixels wide. A fault adds about 50, and
+older points are thinned out."""
 
 HISTORY_MARKS_MAX = 400
-"""Notable moments that a viewer can step back to; a fault of a worker makes about twenty."""
+"""Notable moments that a viewer can step back to. A worker failure adds about 20."""
 
 PRESENT_SUMS_MAX = 20
-"""Autoscalers whose sum is worked out for each picture; of the others the latest decision is shown."""
+"""Autoscalers whose calculation is refreshed for every frame. The others show their latest
+decision."""
 
 WHY_STEPS_MAX = 40
-"""A chain of causes longer than this explains nothing."""
+"""Steps in a "Why?" explanation. A longer chain doesn't help anyone."""
 
 NUMBER_DIGITS_MAX = 9
-"""A percentage, a delay or a rate that a person types."""
+"""Digits in a typed percentage, delay or rate."""
 
 EXPRESSIONS_COMPILED_MAX = 5_000
-"""Conditions of lessons that are kept compiled, 2 KB each: a course has some hundreds."""
+"""Compiled lesson conditions that are cached, at 2 KB each. A course has a few hundred."""
 
 REFUSALS_KEPT_MAX = 200
-"""Refused commands whose reason is remembered; a client that sends one again does so within seconds."""
+"""Rejected commands whose reasons are remembered for retries, which arrive within seconds."""
 
 ACTORS_KEPT_MAX = 1_000
-"""Commands of which it is remembered who gave them: more than a story has lines."""
+"""Commands whose senders are remembered. It's more than the story has lines."""

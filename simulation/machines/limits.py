@@ -1,50 +1,52 @@
-"""Bounds of machines, each with its reason."""
+"""Limits for machines, images and containers."""
 
 LOG_LINES_MAX = 1_000
-"""Lines of a container's log that can be read; a kubelet turns the file over at 10 MiB."""
+"""Lines of a container's log that can be read. A real kubelet rotates the log at 10 MiB."""
 
 NUMBER_CHARACTERS_MAX = 400
-"""Digits of one number; the largest float has 309, and reading more takes the square of the time."""
+"""Digits in one number, because parsing time is quadratic. The largest float has 309."""
 
 QUANTITY_MAX = 2**63 - 1
-"""resource.Quantity holds 64 bits: what is written larger is capped there, not refused."""
+"""The largest resource quantity. Like resource.Quantity, the lab caps larger values instead of
+rejecting them."""
 
 CONTAINERS_MAX = 120
-"""Containers on one server: each is a tile of the picture and a line of `docker ps`."""
+"""Containers on one server. Each needs a tile in the picture and a line in `docker ps`."""
 
 VIRTUAL_MAX = 40
-"""Virtual machines of a lab: a server of 8 GiB holds six."""
+"""Virtual machines in a lab. An 8 GiB server holds six."""
 
 LOG_LINES_KEPT_MAX = 200
-"""Lines of a container's log; they lie in every checkpoint."""
+"""Log lines stored per container. They are saved in every checkpoint."""
 
 IMAGES_REMEMBERED_MAX = 500
-"""Names of images that are taken apart once: thousands of containers are made of a few."""
+"""Parsed image names that are cached. Thousands of containers share a few images."""
 
 IMAGES_MAX = 200
-"""Images on one server: who builds again and again leaves one without a name each time."""
+"""Images on one server. Every rebuild leaves a dangling image behind."""
 
 CACHE_STEPS_MAX = 500
-"""Steps of builds that are remembered."""
+"""Steps in the Docker build cache."""
 
 FOLDER_FILES_MAX = 40
-"""Files of the folder in which the terminal stands: a program, not a project."""
+"""Files in the terminal's directory in a Docker lab. Enough for a small app."""
 
 ENVIRONMENT_CHARACTERS_MAX = 128 * 1024
 """What variable references may expand to in one container or Dockerfile. Linux doesn't start a
 program with a single variable or argument that is longer."""
 
 FILE_BYTES_MAX = 64 * 1024
-"""One file of it: a source that somebody reads."""
+"""Size of one of those files. Enough for any source file that a learner would read."""
 
 PUSHED_MAX = 200
-"""Names under which images of a lab lie in registries."""
+"""Image names that a lab can push to registries."""
 
 ANSWER_CHARACTERS_MAX = 2_000
-"""What a program of one's own sends to whoever asks: a page of a tutorial."""
+"""Length of a response from a learner's app. Enough for a tutorial's web page."""
 
 MODULUS_BITS_MAX = 16_384
-"""Of an RSA key whose signatures are looked at: OpenSSL's own OPENSSL_RSA_MAX_MODULUS_BITS."""
+"""Size of an RSA key whose signatures are verified (OPENSSL_RSA_MAX_MODULUS_BITS)."""
 
 NGINX_DEPTH_MAX = 8
-"""Blocks within blocks of nginx's settings: `http`, `server`, `location` and what stands in them."""
+"""Nested blocks in an nginx configuration. Enough for `http`, `server`, `location` and their
+contents."""

@@ -1,7 +1,8 @@
-"""Bounds of what is told of a lab, each with its reason."""
+"""Limits for what a lab sends to the page."""
 
 TOLD_WHOLE_WORKERS_MAX = 12
-"""Up to so many workers every pod has a row of its own, of about a kilobyte; a larger lab has tiles."""
+"""Workers up to which every pod is sent as a separate row of about 1 KB. Larger labs are drawn as
+tiles."""
 
 UNWELL_PODS_TOLD_MAX = 60
-"""Pods of a large lab that fail or wait and have rows of their own: nobody reads a longer list."""
+"""Failing or pending pods that a large lab lists individually. Nobody reads a longer list."""

@@ -1,10 +1,10 @@
-"""Bounds of the consensus, each with its reason."""
+"""Limits for Raft."""
 
 INFLIGHT_APPENDS_MAX = 512
-"""Appends sent to one follower and not yet answered, as etcd's MaxInflightMsgs."""
+"""Unacknowledged appends to one follower (etcd's MaxInflightMsgs)."""
 
 ENTRIES_PER_APPEND_MAX = 1_000
-"""A follower that lags is brought forward in steps, so no message grows without end."""
+"""Log entries in one append. A lagging follower catches up in several messages."""
 
 MEMBERS_MAX = 7
-"""etcd's recommended upper bound: every write must reach four of seven."""
+"""Members of an etcd cluster, as etcd recommends. With seven, every write already needs four."""

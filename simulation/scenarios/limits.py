@@ -1,4 +1,4 @@
-"""Bounds of scripts, each with its reason."""
+"""Limits for scripts."""
 
 LINES_MAX = 5_000
-"""Lines of a script that a person writes; a generated one is a program."""
+"""Lines in a script. Use the Python API for anything longer."""

@@ -57,7 +57,6 @@ def test_figures_can_be_written_down_and_renewed_one_by_one(
 
     lines = (tmp_path / "figures.md").read_text().splitlines()
     today = f"{date.today():%Y-%m-%d}"
-    assert " cores (" in lines[4]
     assert lines[-3:] == [
         f"| first | 1.5 s | 2 | {today} |",
         f"| broken | failed |  | {today} |",
@@ -69,3 +68,11 @@ def test_figures_can_be_written_down_and_renewed_one_by_one(
 
     names = [line.split(" | ")[0] for line in (tmp_path / "figures.md").read_text().splitlines()]
     assert names[-3:] == ["| first", "| last", "| second"]
+
+
+def test_a_row_is_updated_in_its_section_and_marked_if_over_budget() -> None:
+    page = "## A\n\n| first | 1 s | 2 | 2026-01-01 |\n\n## B\n"
+
+    updated = bench.written([bench.row("first", 3.0, "s", 2.0)], page)
+
+    assert updated == f"## A\n\n| first | 3 s **over budget** | 2 | {date.today()} |\n\n## B\n"

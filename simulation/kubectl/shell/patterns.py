@@ -12,7 +12,6 @@ import re
 from itertools import chain
 
 from simulation.kernel.budget import charge
-from simulation.kernel.budget import charge
 from simulation.kernel.patterns import (
     ASSERTIONS,
     EDGE,
