@@ -161,10 +161,10 @@ def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     expect(bar).not_to_contain_text("Your instructor is controlling")
 
     room.press("Freeze all labs")
-    expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실 일시 정지")
+    expect(hare.page.locator("#class-bar")).to_contain_text("모든 실험실을 일시 정지했어요")
     expect(projector.locator(".under.held")).to_contain_text("All labs are paused")
     room.press("Resume all labs")
-    expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실 일시 정지")
+    expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실을 일시 정지했어요")
 
     # Who lost the page comes back as the same person; and together means where the class is.
     hare.page.goto("about:blank")
