@@ -5,7 +5,7 @@ WORK_EARNED_PER_MS = 200
 loops with `sleep` can run for hours."""
 
 PROGRAM_WORK = 150
-COMMAND_WORK = 400
+COMMAND_WORK = 300
 """The fixed cost of starting a program from the shell, and of a kubectl, docker or curl command."""
 
 EXPRESSION_DEPTH_MAX = 200

@@ -111,7 +111,7 @@ def chosen(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
     check(world, call, "list", resource, namespace)
     objects = every(world, resource.kind)
-    charge(20 + len(objects) * 3)
+    charge(20 + len(objects) * 2)
     if resource.namespaced and not call.on("all-namespaces"):
         objects = [each for each in objects if each.metadata.namespace == call.namespace]
     return select(call, resource.kind, objects)

@@ -63,7 +63,7 @@ def table(
         head += [each.rpartition("/")[2].upper() for each in label_columns]
         head += ["LABELS"] if with_labels else []
         rows.append(["NAMESPACE", *head] if with_namespace else head)
-    for obj in charged(objects, 40 + len(label_columns)):
+    for obj in charged(objects, 30 + len(label_columns)):
         found = cells(obj, now, wide, calendar)
         if with_kind and resource.kind != "Event":
             found[0] = f"{resource.typed}/{found[0]}"

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 LOOK: Duration = 200
+ROUND_REST: Duration = 2
+"""The part of a round that counts as waiting."""
 ROUND: Duration = 100
 """What a round of a loop takes at least: programs have to start."""
 
@@ -44,8 +46,8 @@ def go_on(world: "World", session: Session) -> Duration | None:
         say(world, session, STDERR, f"{problem.text}\n")
         script.status, came = problem.exit_code, lines.DONE
     if came == lines.PAUSE:
-        # A loop that never sleeps earns nothing between its rounds.
-        session.resting_since = world.now + ROUND
+        # A loop that never sleeps earns little, so that even its last round comes within seconds of CPU.
+        session.resting_since = world.now + ROUND - ROUND_REST
         return ROUND
     if came == lines.WAITS:
         looks = max(0, script.until - world.now) if script.until >= 0 else LOOK
