@@ -77,7 +77,7 @@ class Screens:
             except OUTAGE as problem:
                 log.warning("class %s: %s", self.id, problem)
             except Exception:
-                log.exception("class %s cannot be looked at", self.id)
+                log.exception("Could not read the state of class %s", self.id)
             await asyncio.sleep(limits.STATE_PERIOD_S)
         _classes().pop(self.id, None)
 
@@ -128,7 +128,7 @@ class Screens:
         try:
             await in_thread(looking.count)(self.id, here, seconds)
         except OUTAGE as problem:
-            log.warning("class %s: nobody's time was counted: %s", self.id, problem)
+            log.warning("Could not record attendance for class %s: %s", self.id, problem)
 
     async def _check_roles(self) -> None:
         """Close what an instructor left open who has logged out meanwhile."""

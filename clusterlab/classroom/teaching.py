@@ -78,7 +78,7 @@ def _sheet(request: HttpRequest) -> str:
     except NoText as problem:
         raise Mistake(problem.line, str(problem)) from None
     if not brought.strip():
-        raise Mistake(1, "the file is empty")
+        raise Mistake(1, "The file is empty.")
     return brought
 
 

@@ -202,7 +202,7 @@ def _unknown(name: str, is_field: bool, is_called: bool, bound: set[str]) -> str
     """Return what is wrong with a name, an empty text if nothing is."""
     if is_called:
         known = CEL_FUNCTIONS if is_field else {*CEL_FUNCTIONS, *FUNCTIONS}
-        return "" if name in known else f"there is no function {name}"
+        return "" if name in known else f"unknown function {name}"
     if is_field:
-        return "" if name in FIELDS else f"nothing has a field {name}"
-    return "" if name in {*bound, *WORDS} else f"there is no variable {name}"
+        return "" if name in FIELDS else f"unknown field {name}"
+    return "" if name in {*bound, *WORDS} else f"unknown variable {name}"

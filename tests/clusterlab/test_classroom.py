@@ -577,7 +577,7 @@ def test_a_file_that_was_sent_is_the_class_that_is_opened_and_stays_chosen() -> 
 
     page = send("cue\npowerof worker-3\n").content.decode()
     assert 'value="file" id="own-sheet" checked' in page and 'value="real" checked' in page
-    assert "the file is empty" in send("\n").content.decode()
+    assert "The file is empty." in send("\n").content.decode()
 
     assert send("# title: My own\ncue\n").status_code == 302
     assert sheets.read(Classroom.objects.get().sheet).title["en"] == "My own"

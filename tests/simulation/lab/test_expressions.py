@@ -25,9 +25,9 @@ def test_a_sound_condition_passes(expression: str) -> None:
     [
         ('node("worker-3"', 1, 16, "missing ')'"),
         ('node("a").status ==\n  ) 3', 2, 3, "extraneous input ')'"),
-        ('answers("pay") &&\n nodde("worker-3").on', 2, 2, "there is no function nodde"),
-        ('node("worker-3").state == "Ready"', 1, 18, "nothing has a field state"),
-        ('pods("pay").exists(p, q.ready)', 1, 23, "there is no variable q"),
+        ('answers("pay") &&\n nodde("worker-3").on', 2, 2, "unknown function nodde"),
+        ('node("worker-3").state == "Ready"', 1, 18, "unknown field state"),
+        ('pods("pay").exists(p, q.ready)', 1, 23, "unknown variable q"),
         ("", 1, 1, "mismatched input"),
     ],
 )
