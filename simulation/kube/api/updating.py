@@ -99,9 +99,10 @@ def updated(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Ref
     refused = _another(live, content)
     if refused is not None:
         return refused
-    content = {key: value for key, value in content.items() if key != "status"}
-    if "status" in before:
-        content["status"] = before["status"]
+    if kind not in KINDS or not KINDS[kind].has_plain_status:
+        content = {key: value for key, value in content.items() if key != "status"}
+        if "status" in before:
+            content["status"] = before["status"]
     wanted = received(cluster, kind, content, live)
     if isinstance(wanted, Refused):
         return wanted

@@ -84,6 +84,11 @@ class KindInfo(Record):
         """Tell whether the kind comes from a CustomResourceDefinition."""
         return self.group == GATEWAY_GROUP or bool(self.definition)
 
+    @property
+    def has_plain_status(self) -> bool:
+        """Whether status is an ordinary field, as in a custom kind without that subresource."""
+        return bool(self.definition) and "status" not in (self.definition.get("subresources") or ())
+
 
 def kind(
     struct: type,

@@ -358,6 +358,20 @@ def test_a_custom_object_gets_its_first_status_and_later_ones_are_validated():
     assert typed(lab, asked).stdout == "Done 1"
 
 
+def test_without_a_status_subresource_status_is_written_like_any_other_field():
+    lab = a_lab()
+    status = "          status: {type: object, properties: {phase: {type: string}}}\n"
+    columns = "    additionalPrinterColumns:"
+    applied(lab, CRD.replace(columns, status + columns))
+    asked = "kubectl get ct nightly -o jsonpath='{.status.phase}'"
+
+    applied(lab, json.dumps(json.loads(cron_tab()) | {"status": {"phase": "New"}}))
+    assert typed(lab, asked).stdout == "New"
+
+    typed(lab, """kubectl patch ct nightly --type=merge -p '{"status": {"phase": "Done"}}'""")
+    assert typed(lab, asked).stdout == "Done"
+
+
 def test_a_kind_without_a_status_subresource_does_not_serve_one():
     lab = a_lab_with_cron_tabs()
     applied(lab, cron_tab())

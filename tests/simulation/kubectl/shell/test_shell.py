@@ -1,6 +1,5 @@
 """Lines that a shell runs: variables, loops, files, and commands that take lab time in between."""
 
-
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
