@@ -17,6 +17,8 @@ export function t(text, params = {}) {
 
 /** A number and its unit stay on one line. */
 const BEFORE_UNIT = /(?<=\d) (?=(?:h|min|ms|s)(?![\w/]))/g;
+/** So do a Korean numeral and its counter, which are spelled with a space: 두 대. */
+export const BEFORE_COUNTER = /(?<=(?<![가-힣])(?:한|두|세|네|다섯|여섯|일곱|여덟|아홉|열|몇)) (?=[개대명번배줄곳]|가지|시간)/g;
 
 /** Return one of two texts, for one thing or for more of them; Korean says both alike. */
 export function many(one, more, n, params = {}) {
@@ -27,7 +29,7 @@ export function many(one, more, n, params = {}) {
 export function fill(template, params) {
   return template.replace(/\{(\w+)\}/g, (whole, name) =>
     Object.hasOwn(params, name) ? String(params[name]) : whole,
-  ).replace(BEFORE_UNIT, "\u00a0");
+  ).replace(BEFORE_UNIT, "\u00a0").replace(BEFORE_COUNTER, "\u00a0");
 }
 
 /** Return a template as it goes on within a sentence: names are parameters, or begin small anyway. */

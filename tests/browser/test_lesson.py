@@ -118,7 +118,7 @@ def test_a_lesson_can_be_played_whole_by_keyboard(visit: Visit) -> None:
     learner.at("predict")
     learner.press("b", "Tab", "Enter")
     learner.at("run")
-    stopped = learner.words.locator(".big", has_text="전원이 꺼진 뒤")
+    stopped = learner.words.locator(".big", has_text="정전 후 경과 시간")
     expect(stopped).to_contain_text(re.compile(r"0:5\d"))
     learner.go_on()
     expect(learner.words.locator(".big")).to_contain_text("남음")

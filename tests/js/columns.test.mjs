@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { folded, tableWidth } from "../../static/js/panels/columns.js";
+import { folded, tableWidth, wrapped } from "../../static/js/panels/columns.js";
 
 const TABLE = "NAME   READY   NOMINATED NODE\nweb-1  1/1     <none>-and-a-long-name\n";
 
@@ -17,4 +17,10 @@ test("what stands beside a table is folded at its spaces, the table is not", () 
 test("a word that is too long is cut, and Korean counts two cells a letter", () => {
   assert.equal(folded("abcdefghij", 4), "abcd\nefgh\nij");
   assert.equal(folded("파드 목록", 5), "파드\n목록");
+});
+
+test("on a narrow screen, a description in help moves below its command and breaks between words", () => {
+  const row = "  power-off NODE     노드 전원을 끄고 복구 과정 보기";
+  assert.equal(wrapped(row, 80), row);
+  assert.equal(wrapped(row, 24), "  power-off NODE\n    노드 전원을 끄고\n    복구 과정 보기");
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { because, isName, many, quantity, setOpened, short, span, toldAt, within, withNames } from "../../static/js/words.js";
+import { because, fill, isName, many, quantity, setOpened, short, span, toldAt, within, withNames } from "../../static/js/words.js";
 
 test("one thing and several are told apart", () => {
   assert.equal(many("{n} pod", "{n} pods", 1), "1 pod");
@@ -54,4 +54,8 @@ test("names are pieces of a sentence, and those that fit on no line may break", 
   assert.deepEqual(pieces.map(isName), [true, false, true, false]);
   assert.equal(isName("ingress-nginx-controller-6c687dcf9b-sx9s2"), false);
   assert.deepEqual(withNames("Everything is running normally."), ["Everything is running normally."]);
+});
+
+test("a Korean numeral stays with its counter, and a word that only ends like one doesn't", () => {
+  assert.equal(fill("노드 두 대와 중요한 대화", {}), "노드 두\u00a0대와 중요한 대화");
 });

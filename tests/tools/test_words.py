@@ -14,7 +14,8 @@ from tools.catalogues import unbroken
 from tools.words import korean
 
 ORDINARY = {
-    "A", "All", "It", "Messages", "No", "Nobody", "Nothing", "Requests", "Split", "The", "There", "What",
+    "A", "All", "Every", "Evicting", "It", "Messages", "No", "Nothing", "Other", "Requests", "Someone",
+    "Split", "The", "There", "Traffic", "Usage",
 }  # fmt: skip
 
 

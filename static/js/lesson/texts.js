@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { command, explained } from "../panels/terms.js";
+import { BEFORE_COUNTER } from "../words.js";
 import { valueOf } from "./sentences.js";
 
 /** @typedef {import("./sentences.js").Text} Text */
@@ -13,7 +14,8 @@ export const pressed = (text) => written(text, {}, "", {});
 
 /** Draw a text. Terms that have an explanation are dotted, as everywhere on the page. */
 export function written(text, values = {}, step = "", terms = BY_KEY) {
-  return text.map(([kind, said, href]) => {
+  return text.map(([kind, piece, href]) => {
+    const said = kind === "text" || kind === "strong" ? piece.replace(BEFORE_COUNTER, "\u00a0") : piece;
     if (kind === "code") return command(said, terms);
     if (kind === "strong") return h("strong", null, explained(said, terms));
     if (kind === "value" && href === "code") return command(valueOf(values, said, step), terms);

@@ -7,6 +7,7 @@ const TABLE_MAX = 240;
 const HEADING = /^[A-Z][A-Z-]*(?: ?[A-Z()-]+)*(?: {2,}[A-Z][A-Z() -]*)+$/;
 /** Rows that come later than their heading, as those of a watch, have at least two gaps. */
 const ROW = /\S {2,}\S.* {2,}\S/;
+const HELP_ROW = /^( {2}\S+(?: \S+)*) {2,}(\S.*)$/;
 
 /** Split a text into its tables and what stands between them: [is it a table, lines]. */
 function blocks(text) {
@@ -32,6 +33,15 @@ export function tableWidth(text) {
 /** Fold the lines that belong to no table at their last space before a column. */
 export function folded(text, columns) {
   return blocks(text).flatMap(([isTable, lines]) => (isTable ? lines : lines.flatMap((line) => (ROW.test(line) ? line : fold(line, columns))))).join("\n");
+}
+
+/** Fit ClusterLab's own messages to a narrow screen. A description in `help` moves below its command. */
+export function wrapped(text, columns) {
+  const rows = text.split("\n").flatMap((line) => {
+    const [, command, description] = (widthOf(line) > columns && HELP_ROW.exec(line)) || [];
+    return command ? [command, ...fold(description, Math.max(columns - 4, 10)).map((part) => `    ${part}`)] : line;
+  });
+  return folded(rows.join("\n"), columns);
 }
 
 function fold(line, columns) {

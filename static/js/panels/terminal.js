@@ -4,6 +4,7 @@
 
 import { storage } from "../storage.js";
 import { because, t } from "../words.js";
+import { wrapped } from "./columns.js";
 import { common, complete } from "./complete.js";
 import { afresh, empty, entered, keysOf, paste, press, write } from "./line.js";
 import { here } from "./paths.js";
@@ -65,6 +66,11 @@ export class Terminal {
     if (!this.running) this.screen.prompt(this.line);
   }
 
+  localize(content, messages) {
+    const isOurs = messages?.some((message) => content.includes(message.text));
+    return isOurs ? wrapped(this.translate(content, messages), this.screen.seen) : content;
+  }
+
   typed(sent) {
     if (sent === "\x04" && this.inside && !this.line.text) {
       this.enter("exit");
@@ -112,7 +118,7 @@ export class Terminal {
       this.screen.commit({ ...this.line, text });
       const running = { session: null, since: performance.now() };
       this.running = running;
-      const say = (content, tone, messages) => this.running === running && this.screen.print(this.translate(content, messages), tone);
+      const say = (content, tone, messages) => this.running === running && this.screen.print(this.localize(content, messages), tone);
       let status = 1;
       try {
         status = await this.execute(this.begun ? `${this.begun}\n${text}` : text.trim(), running, say);
