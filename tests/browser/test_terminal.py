@@ -319,7 +319,7 @@ def test_the_keyboard_leaves_the_terminal(visit: Visit, keys: list[str]) -> None
 def test_a_viewer_s_command_is_refused_in_the_terminal(visit: Visit) -> None:
     learner = visit().open_lab()
     learner.page.locator("#share summary").click()
-    address = learner.page.get_by_label("Read only", exact=True)
+    address = learner.page.get_by_label("View only", exact=True)
     viewer = visit()
     viewer.page.goto(address.input_value())
     viewer.arrived()

@@ -148,7 +148,7 @@ def test_a_lessons_run_stands_still_where_the_lesson_says_and_decides_its_questi
         stops.append(state["stop"]["en"][0][0][1])
         hall.do("next")
 
-    assert len(stops) == 2 and stops[0].startswith("Nothing heard for more than 50 seconds")
+    assert len(stops) == 2 and stops[0].startswith("After about 50 seconds without a heartbeat")
     assert (state["question"]["came"], state["question"]["took"]) == (
         "c",
         pytest.approx(380, abs=15),
@@ -374,7 +374,7 @@ def test_an_answer_counts_in_lesson_and_class_alike() -> None:
         ("cue\nwait 1m at 7\n", "2: Invalid speed"),
         ("cue 1\nrecall 1\n", "2: No earlier question is named &quot;1&quot;"),
         ("note Hello\n", "1: This line is not part of a cue"),
-        ("", "Choose what the class is about"),
+        ("", "Choose what to teach"),
         ("cue\nnote Hello\n", ""),
     ],
 )
@@ -413,7 +413,7 @@ def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab() -> None:
 
     row = hall.picture().rows[hall.member("gold tern")]
     assert row["last"] == {"act": body, "refused": False, "n": 1}
-    assert row["near"]["text"]["en"][0][0][1].startswith("That was ")
+    assert row["near"]["text"]["en"][0][0][1].startswith("You powered off ")
     assert row["near"]["values"]["plug"] == {"off": ["worker-2"]}
 
 
@@ -443,13 +443,13 @@ def test_results_tell_who_solved_a_step_from_who_only_reached_it() -> None:
 
     page = hall.browser.get(f"/class/{hall.id}/results").content.decode()
     assert "solved step 6 of 8" in page and "reached step 6 of 8" in page
-    assert "reached step 7 of 8, solved the task of step 6" in page
+    assert "reached step 7 of 8, steps solved: 6" in page
 
     table = hall.browser.get(f"/class/{hall.id}/results.csv").content.decode("utf-8-sig")
     head, tern, hare, newt_row = csv.reader(io.StringIO(table))
     assert (tern[7], hare[7], newt_row[-1]) == ("solved", "open", "6")
     # Whoever has only the table knows what the letters mean.
-    assert "b: Four: all except report" in head[8] and head[8].endswith("Right: b)")
+    assert "b: Four, all except report" in head[8] and head[8].endswith("Right: b)")
 
 
 def test_what_was_answered_is_shown_again_until_the_class_goes_on() -> None:
@@ -483,7 +483,7 @@ def test_the_projector_says_what_learners_do_on_their_own() -> None:
 
     task = hall.state(PROJECTOR)["task"]
 
-    assert plain(task["en"][0]).startswith("The same evening, the same power cut.")
+    assert plain(task["en"][0]).startswith("Get through the same outage")
     hall.do("next")
     assert hall.state(PROJECTOR)["task"] is None
 
@@ -508,7 +508,7 @@ def test_a_class_can_be_read_before_it_is_opened_and_while_it_goes_on() -> None:
     for path in ("/teach/notes/a-node-dies", f"/class/{hall.id}/notes"):
         page = hall.browser.get(path).content.decode()
         assert page.count('<p class="minute num">') == len(sheets.read(hall.room.sheet).cues)
-        assert "Five pods run on worker-3. Point at each of them." in page
+        assert "Point out each of the five pods on worker-3." in page
         assert "power-off worker-3" in page
     assert hall.browser.get("/teach/notes/nothing").status_code == 404
 
@@ -522,8 +522,8 @@ def test_who_comes_back_finds_the_class_and_who_comes_late_learns_that_it_is_ove
 
     assert "Back to your class" not in tern.get("/").content.decode()
     for answer in (tern.post("/join", {"code": code}), tern.get(f"/join/{code}")):
-        assert (answer.status_code, "is over" in answer.content.decode()) == (404, True)
-    assert "No class has this code" in tern.post("/join", {"code": "222222"}).content.decode()
+        assert (answer.status_code, "has ended" in answer.content.decode()) == (404, True)
+    assert "find a class with that code" in tern.post("/join", {"code": "222222"}).content.decode()
 
 
 def test_a_learner_gets_no_other_lab_while_the_instructor_works_in_theirs() -> None:
@@ -562,7 +562,7 @@ def test_who_is_in_a_learners_lab_sees_whose_it_is_and_what_their_screen_says() 
     assert 'data-name="gold tern"' in hall.browser.get(address).content.decode()
     assert 'data-name="gold tern"' not in tern.get(address).content.decode()
     screen = hall.picture().rows[me]["screen"]
-    assert plain(screen["text"]["en"][0]).startswith("The same evening")
+    assert plain(screen["text"]["en"][0]).startswith("Get through the same outage")
     # What was opened to work there only looks on once the lab was given back.
     hall.do("give-back", member=me)
     assert 'data-role="viewer"' in hall.browser.get(address).content.decode()

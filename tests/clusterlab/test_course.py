@@ -180,7 +180,14 @@ def test_who_does_it_another_way_is_told_what_came_of_that() -> None:
 
     assert learner.state["at"] == "told/debrief", "what was to be seen did not happen"
     told = {each["step"]: each["said"] for each in learner.state["debrief"]}
-    assert told["wait"] == [[["text", "It came back in time: the same pods started again."]]]
+    assert told["wait"] == [
+        [
+            [
+                "text",
+                "worker-3 came back before its pods were evicted, so the same pods started again.",
+            ]
+        ]
+    ]
 
 
 def test_a_goal_that_is_out_of_reach_says_so() -> None:

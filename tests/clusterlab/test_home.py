@@ -76,11 +76,11 @@ def test_incidents_are_offered_to_who_has_met_pods() -> None:
     learner = Learner("container-or-virtual-machine")
     learner.begin()
     Run.objects.update(step="", phase="", done_at=NOW)
-    assert "Something is broken" not in learner.client.get("/").content.decode()
+    assert "Fix an incident" not in learner.client.get("/").content.decode()
 
     Run.objects.update(lesson="who-decides-who-works")
 
-    assert "Something is broken" in learner.client.get("/").content.decode()
+    assert "Fix an incident" in learner.client.get("/").content.decode()
 
 
 def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_finished() -> None:
@@ -92,7 +92,7 @@ def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_
     page = tern.get("/").content.decode()
 
     following = list(lessons().values())[lessons()["a-node-dies"].number]
-    assert "What comes next" in page
+    assert "Up next" in page
     assert f"Start lesson {following.number}</button>" in page
     assert '<a href="/lesson/a-node-dies">Finish “A node dies” from your class' in page
 
@@ -130,7 +130,7 @@ def test_who_has_done_everything_is_offered_a_lab() -> None:
 
     page = learner.client.get("/").content.decode()
 
-    assert "You have done every lesson." in page
+    assert "You’ve finished every lesson." in page
 
 
 @pytest.mark.parametrize("is_known", [False, True])

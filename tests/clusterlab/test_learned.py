@@ -26,7 +26,7 @@ def test_who_has_learned_nothing_is_sent_to_the_course() -> None:
 def test_the_rule_of_a_lesson_stands_there_once_it_was_read() -> None:
     learner = Learner()
     learner.begin()
-    rule = "Pods are not moved."
+    rule = "Pods are replaced, never moved."
 
     Run.objects.update(step="told", phase="rule")
     assert rule not in page_of(learner)
@@ -46,7 +46,7 @@ def test_who_begins_a_lesson_anew_keeps_its_rule() -> None:
 
     learner.begin()
 
-    assert "Pods are not moved." in page_of(learner)
+    assert "Pods are replaced, never moved." in page_of(learner)
 
 
 def test_incidents_of_one_kind_have_one_rule_by_the_name_of_their_cause() -> None:
@@ -56,12 +56,12 @@ def test_incidents_of_one_kind_have_one_rule_by_the_name_of_their_cause() -> Non
     Run.objects.create(person=person, lesson="incident-5-2", step="repair", phase="do")
     Run.objects.create(person=person, lesson="incident-10-1", step="repair", phase="do")
 
-    assert "A Ready node may still refuse pods." not in page_of(learner)
+    assert "A node can be Ready and still refuse new pods." not in page_of(learner)
 
     Run.objects.update(**DONE)
     page = page_of(learner)
     assert page.count('class="entry"') - page.count("<dt>") == 2
-    assert "A disk that was full" in page
+    assert "A node ran out of disk space" in page
 
 
 def test_the_page_says_that_what_was_missed_comes_back() -> None:
@@ -72,4 +72,4 @@ def test_the_page_says_that_what_was_missed_comes_back() -> None:
 
     Run.objects.update(missed={"plug": True})
 
-    assert "틀렸던 질문은 다른 강이나 실전 연습을 시작할 때 다시 나와요." in page_of(learner)
+    assert "틀린 질문은 다른 강의나 장애 해결을 시작할 때 다시 나와요." in page_of(learner)

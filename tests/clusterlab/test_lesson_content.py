@@ -41,7 +41,7 @@ def test_a_text_is_pieces_that_a_page_can_draw() -> None:
     said = content.read(MODEL).words["en"].steps["wait"].parts["predict"].parts["said"]
 
     assert said.answers["a"] == said.answers["b"]
-    assert said.answers["c"][0] == ["value", "took"]
+    assert said.answers["c"][:2] == [["text", "Recovery took "], ["value", "took"]]
     rule = content.read(MODEL).words["en"].steps["told"].parts["rule"].text[0]
     assert [piece[0] for piece in rule] == ["strong", "code", "strong"]
 
@@ -91,15 +91,25 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
         ("lesson.yaml", "- id: told", "- id: wait", "Another step or stop already has"),
         (
             "en.md",
-            "- d. None, until worker-3 is back\n",
+            "- d. None until worker-3 comes back\n",
             "",
             '"predict" needs the answers a, b, c, d',
         ),
         ("en.md", "#### late", "#### later", 'no part named "later". Did you mean "late"?'),
         ("en.md", "{off}", "{of}", "Unknown value {of}"),
         ("en.md", "## again", "## other-evening", 'The step "again" has no text'),
-        ("ko.md", "- 포기: 축출(eviction)\n", "", 'rule/terms" is 3 here, but 4 in'),
-        ("ko.md", "1. 실험실 시계가 가고 있어야 해요.\n", "", "Write exactly 3 hints"),
+        (
+            "ko.md",
+            "- 노드에서 파드를 제거하는 일: 축출(eviction)\n",
+            "",
+            'rule/terms" is 3 here, but 4 in',
+        ),
+        (
+            "ko.md",
+            "1. 실험실이 일시 정지 상태는 아닌지 확인해 보세요.\n",
+            "",
+            "Write exactly 3 hints",
+        ),
         (
             "ko.md",
             "### say\n",

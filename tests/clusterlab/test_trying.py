@@ -119,7 +119,7 @@ def test_a_lesson_that_was_never_in_order_says_what_is_wrong(lesson: Path) -> No
 
     page = Learner("our-shop").client.get("/lesson/our-shop").content.decode()
 
-    assert "This lesson cannot be read yet" in page
+    assert "This lesson has errors" in page
     assert "our-shop/lesson.yaml:3" in Learner("our-shop").client.get("/").content.decode()
     assert "our-shop/lesson.yaml:3: Expected a whole number" in page
 

@@ -192,7 +192,7 @@ def test_a_past_that_today_s_rules_do_not_lead_to_is_shown_where_it_was_stored(
 def test_a_past_before_the_first_checkpoint_is_played_if_it_leads_there(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    lab, stored = restore(SAMPLES[-1], "killed")
+    lab, stored = restore(SAMPLES[0], "killed")
     first, second, _ = stored.checkpoints
     Checkpoint.objects.get(lab_id=lab, at=first.at).delete()
     shown = lookback.moment(lab, 3 * MINUTE)
@@ -211,7 +211,7 @@ def test_a_past_before_the_first_checkpoint_is_played_if_it_leads_there(
 def test_a_long_past_is_not_played_to_see_whether_it_can_be(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    lab, stored = restore(SAMPLES[-1], "killed")
+    lab, stored = restore(SAMPLES[0], "killed")
     update(monkeypatch)
     taken(Host("a"), lab)
     first, second, _ = stored.checkpoints
@@ -224,7 +224,7 @@ def test_a_long_past_is_not_played_to_see_whether_it_can_be(
 
 
 def test_a_new_schema_alone_changes_no_rules(monkeypatch: pytest.MonkeyPatch) -> None:
-    lab, stored = restore(SAMPLES[-1], "killed")
+    lab, stored = restore(SAMPLES[0], "killed")
     for rows in (Lab.objects.filter(id=lab), Checkpoint.objects.filter(lab_id=lab)):
         rows.update(engine=genesis.ENGINE)
     update(monkeypatch, engine=0)
@@ -240,7 +240,7 @@ def test_a_new_schema_alone_changes_no_rules(monkeypatch: pytest.MonkeyPatch) ->
 def test_a_lab_that_was_never_stored_is_born_by_new_rules_and_says_so(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    lab, _ = restore(SAMPLES[-1], "killed")
+    lab, _ = restore(SAMPLES[0], "killed")
     Checkpoint.objects.filter(lab_id=lab).delete()
     update(monkeypatch)
 
@@ -255,7 +255,7 @@ def test_what_is_left_of_the_time_before_an_update_stays_however_long_the_lab_go
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(limits, "CHECKPOINTS_KEPT", 4)
-    lab, stored = restore(SAMPLES[-1], "killed")
+    lab, stored = restore(SAMPLES[0], "killed")
     update(monkeypatch)
     host = Host("a")
     hosted = taken(host, lab)
@@ -287,7 +287,7 @@ def test_a_lab_of_a_newer_release_says_so_and_is_not_told_to_go_on() -> None:
 def test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_too(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    sample = SAMPLES[-1]
+    sample = SAMPLES[0]
     lab, stored = restore(sample, "killed")
     kept = stored.checkpoints[1]
     Pin.objects.create(

@@ -26,14 +26,14 @@ def test_a_lab_page_is_kept_by_nobody_and_talks_to_its_own_host_only() -> None:
     assert "form-action 'self'" in policy
 
 
-@pytest.mark.parametrize(("age_s", "word"), [(0, "started"), (3600, "woken")])
+@pytest.mark.parametrize(("age_s", "word"), [(0, "Starting"), (3600, "Waking up")])
 def test_a_new_lab_is_started_and_an_old_one_woken(age_s: int, word: str) -> None:
     link = open_lab()
     Lab.objects.filter(id=link.lab_id).update(born_at=link.lab.born_at - age_s)
 
     page = Client().get(f"/lab/{link.lab_id}?k={link.secret}", headers={"host": "localhost"})
 
-    assert f"The lab is being {word}" in page.content.decode()
+    assert f"{word} the lab" in page.content.decode()
 
 
 @pytest.mark.parametrize(("lab", "secret"), [("a%00b", "k"), ("a", "k%00"), ("a", "x" * 50)])
@@ -121,5 +121,5 @@ def test_no_lab_is_opened_where_no_host_has_time_for_it(monkeypatch: pytest.Monk
     answer = Client().post("/")
 
     assert answer.status_code == 503
-    assert "as this server can carry" in answer.content.decode()
+    assert "no room for another lab" in answer.content.decode()
     assert Lab.objects.count() == 0

@@ -78,7 +78,9 @@ def test_a_session_keeps_so_many_bytes_and_says_what_it_left_out():
     first = lab.sessions.output_since("watch", 0)["lines"]
     assert first[0]["text"] == f"… earlier output was discarded (lines: {session.dropped})"
     assert session.dropped + len(session.lines) == 1_000 + before
-    assert "not kept" not in lab.sessions.output_since("watch", session.dropped)["lines"][0]["text"]
+    assert (
+        "discarded" not in lab.sessions.output_since("watch", session.dropped)["lines"][0]["text"]
+    )
 
 
 def test_a_session_keeps_so_many_lines_and_so_much_of_each():
