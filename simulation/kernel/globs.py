@@ -3,11 +3,13 @@
 import fnmatch
 
 from simulation.kernel.budget import charge
+from simulation.kernel.budget import charge
 
 
 def fnmatchcase(text: str, pattern: str) -> bool:
     """Return whether a text matches a pattern such as *.yaml."""
-    # Compiling rescans the pattern at each bracket, and matching rescans the text at each star.
-    compiling = len(pattern) * (8 + pattern.count("[") // 8)
+    # Compiling can't be sliced, and rescans the pattern at each bracket. Matching rescans the text
+    # at each star.
+    compiling = len(pattern) * (8 + len(pattern) // 200 + pattern.count("["))
     charge(2 + compiling + len(text) * len(pattern) // 200)
     return fnmatch.fnmatchcase(text, pattern)

@@ -53,7 +53,9 @@ def test_the_first_lesson_can_be_played_whole(visit: Visit) -> None:
 
     learner.at("debrief")
     expect(learner.words.locator(".verdicts li")).to_have_count(3)
-    expect(learner.words.locator(".verdicts")).to_contain_text(re.compile(r"30 containers fit"))
+    expect(learner.words.locator(".verdicts")).to_contain_text(
+        re.compile(r"The server held 30 containers")
+    )
     learner.go_on()
     learner.at("rule")
     learner.go_on()

@@ -9,8 +9,8 @@ Knows what grep -E knows. What only looks forward or back, (?=…) and \\1, cann
 """
 
 import re
-from itertools import chain
 
+from simulation.kernel.budget import charge
 from simulation.kernel.budget import charge
 from simulation.kernel.patterns import (
     ASSERTIONS,
@@ -31,6 +31,8 @@ WHOLE = {"": (), "line": ("^", "$"), "word": ("no word before", "no word after")
 """What must stand around a pattern: anything, or what -x and -w of grep want."""
 
 
+CHUNK = 4_096
+"""Characters that are matched between two charges."""
 LITERAL = re.compile(r"[\w /:=,@-]+")
 """A pattern that only matches itself, and needs no automaton."""
 
@@ -77,12 +79,14 @@ class Pattern:
             return self._literal in line
         ways = self._floating
         place = ways.number(frozenset(), EDGE)
-        charge(2 + len(line) // 6)
-        for sign in chain(line, ("",)):
-            held, place = ways.table.get((place, sign)) or self._step(ways, place, sign)
-            if held:
-                return True
-        return False
+        for start in range(0, len(line), CHUNK):
+            chunk = line[start : start + CHUNK]
+            charge(2 + len(chunk) // 6)
+            for sign in chunk:
+                held, place = ways.table.get((place, sign)) or self._step(ways, place, sign)
+                if held:
+                    return True
+        return (ways.table.get((place, "")) or self._step(ways, place, ""))[0]
 
     def found(self, line: str) -> list[str]:
         """Return what is found in a line, the longest at each place, from left to right."""

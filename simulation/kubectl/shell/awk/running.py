@@ -324,7 +324,7 @@ class Awk:
         done, at = "", 0
         for each in found:
             place = text.index(each, at)
-            charge_characters(len(new) + new.count("&") * len(each))
+            charge(2 + (len(new) + new.count("&") * len(each)) // 8)
             done += text[at:place] + new.replace("&", each)
             at = place + len(each)
         if found:
