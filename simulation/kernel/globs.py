@@ -3,7 +3,6 @@
 import fnmatch
 
 from simulation.kernel.budget import charge
-from simulation.kernel.budget import charge
 
 
 def fnmatchcase(text: str, pattern: str) -> bool:

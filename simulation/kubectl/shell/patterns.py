@@ -11,7 +11,6 @@ Knows what grep -E knows. What only looks forward or back, (?=…) and \\1, cann
 import re
 
 from simulation.kernel.budget import charge
-from simulation.kernel.budget import charge
 from simulation.kernel.patterns import (
     ASSERTIONS,
     EDGE,
