@@ -32,9 +32,9 @@ def neighbors(row: Callable[..., Row]) -> list[Row]:
         assert house.workers[0].poll() is None, "the host exited"
     return [
         row(
-            "a neighbor's click during the costliest lines, p99", percentile(figures, 99), "ms", 500
+            "A neighbor's click during the costliest lines, p99", percentile(figures, 99), "ms", 500
         ),
-        row("the slowest of those clicks", max(figures), "ms", None),
+        row("The slowest of those clicks", max(figures), "ms", None),
     ]
 
 
