@@ -85,26 +85,41 @@ def run(what: str, argv: list[str], path: str) -> None:
         raise CannotBuild("\n  ".join([f"{what} failed:", *lines[:6], *lines[6:][-3:]]))
 
 
-def build() -> None:
-    """Fetch the locked packages and bundle them."""
-    path = os.environ.get("PATH", os.defpath)
+def ensure_node() -> Path:
+    """Return the folder of a usable Node, installing one with pip if necessary."""
     folder = find_node()
     if folder is None:
         print(f"Node {NODE_MIN} or later wasn't found. Installing it with pip...", flush=True)
         pip = [sys.executable, "-m", "pip", "install", "-q", "--disable-pip-version-check"]
+        path = os.environ.get("PATH", os.defpath)
         run("Installing Node with pip", [*pip, "-r", "requirements-node.txt"], path)
         folder = find_node()
     if folder is None:
         raise CannotBuild("The Node that pip installed doesn't run on this machine.")
-    path = f"{folder}{os.pathsep}{path}"
+    return folder
+
+
+def install_packages(node: Path, project: Path) -> None:
+    """Download the packages in a project's lock file, using the npm in the folder `node`."""
     if not os.access(os.path.expanduser("~"), os.W_OK):
         # npm's cache is in the home folder by default.
         os.environ.setdefault("npm_config_cache", str(ROOT / "node_modules" / ".cache"))
-    print("Building browser packages...", flush=True)
     # We don't need or trust any package's install script.
-    npm = [str(folder / "npm"), "ci", "--ignore-scripts", "--no-audit", "--no-fund"]
-    run("Downloading packages with npm", npm, path)
-    run("Bundling packages with esbuild", [str(folder / "node"), "tools/vendor.mjs"], path)
+    npm = [str(node / "npm"), "ci", "--ignore-scripts", "--no-audit", "--no-fund"]
+    run("Downloading packages with npm", [*npm, f"--prefix={project}"], _path_with(node))
+
+
+def _path_with(folder: Path) -> str:
+    return f"{folder}{os.pathsep}{os.environ.get('PATH', os.defpath)}"
+
+
+def build() -> None:
+    """Fetch the locked packages and bundle them."""
+    node = ensure_node()
+    print("Building browser packages...", flush=True)
+    install_packages(node, ROOT)
+    bundle = [str(node / "node"), "tools/vendor.mjs"]
+    run("Bundling packages with esbuild", bundle, _path_with(node))
     shutil.rmtree(ROOT / "node_modules", ignore_errors=True)
     STAMP.write_text(digest(), encoding="utf-8")
 

@@ -22,21 +22,6 @@ def test_a_module_of_the_browser(module: Path) -> None:
     assert told.returncode == 0, told.stdout
 
 
-def test_every_module_of_the_page_can_be_read() -> None:
-    folder = find_node()
-    if folder is None:
-        pytest.skip("no Node on this machine")
-    modules = sorted((FOLDER.parents[1] / "static" / "js").rglob("*.js"))
-    assert modules, "the page has modules"
-
-    for module in modules:
-        argv = [str(folder / "node"), "--input-type=module", "--check"]
-        told = subprocess.run(
-            argv, input=module.read_bytes(), capture_output=True, timeout=PATIENCE_S
-        )
-        assert told.returncode == 0, f"{module.name}: {told.stderr.decode()}"
-
-
 def test_only_what_guards_it_names_the_storage_of_the_browser() -> None:
     folder = FOLDER.parents[1] / "static" / "js"
     named = {

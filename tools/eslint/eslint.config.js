@@ -1,0 +1,18 @@
+// The files in legacy.txt predate the linter and are only checked for syntax errors. Never add a file to that list.
+import { readFileSync } from "node:fs";
+
+import js from "@eslint/js";
+import globals from "globals";
+
+const legacy = readFileSync(new URL("legacy.txt", import.meta.url), "utf8").trim().split("\n");
+
+export default [
+  { ignores: ["**/.*/", "static/vendor/", "staticfiles/"] },
+  { files: ["static/**"], languageOptions: { globals: globals.browser } },
+  { files: ["tests/**", "tools/**"], languageOptions: { globals: globals.node } },
+  {
+    files: ["**/*.js", "**/*.mjs"],
+    ignores: legacy,
+    rules: { ...js.configs.recommended.rules, eqeqeq: "error", "no-var": "error", "prefer-const": "error" },
+  },
+];
