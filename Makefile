@@ -3,6 +3,7 @@
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
+PYTEST := $(BIN)/python -m pytest --dist=loadfile
 ARGS ?=
 LOCK := --quiet --universal --python-version 3.11 --no-annotate --no-emit-index-url --no-emit-find-links
 PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
@@ -10,7 +11,7 @@ PLATFORMS := x86_64-manylinux_2_28 aarch64-manylinux_2_28 aarch64-apple-darwin
 # ClusterLab runs as several processes. Without cached bytecode, each one would compile every module again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: run run-python run-browser run-bytecode dev test check fix fuzz bench golden lessons lock soak
+.PHONY: run run-python run-browser run-bytecode dev quick test check fix fuzz bench golden lessons lock soak
 
 run: export CLUSTERLAB_BEGUN := $(shell date +%s)
 run:
@@ -33,15 +34,24 @@ run-bytecode:
 dev:
 	@$(PYTHON) tools/environment.py requirements-dev.txt
 
+quick: check
+	$(BIN)/python -m tools.words
+	$(BIN)/python -m tools.vendor
+	$(PYTEST) -n 2 -m "not slow and not soak" --ignore=tests/browser $(ARGS)
+
+# The browser tests run separately, because Django refuses database calls in a process that has started Playwright.
+# There are more workers than cores because the tests that start servers spend much of their time waiting.
 test: check
 	$(BIN)/python -m tools.words
 	$(BIN)/python -m tools.vendor
 	@$(BIN)/python -m tools.machine
-	$(if $(ARGS),$(BIN)/python -m pytest $(ARGS),$(BIN)/python -m tools.suite)
+	$(if $(ARGS),$(PYTEST) $(ARGS),$(PYTEST) -n 3 --durations=12 --ignore=tests/browser)
+	$(if $(ARGS),,$(PYTEST) -n 2 --durations=12 tests/browser)
 
 check: dev
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
+	$(BIN)/python -m tools.lint_js
 	$(BIN)/lint-imports
 	$(BIN)/mypy
 	$(BIN)/python -m tools.words --check
@@ -56,6 +66,10 @@ fuzz: dev
 	@$(BIN)/python -m tests.fuzz $(ARGS)
 
 soak: dev
+	$(BIN)/python -m tools.words
+	$(BIN)/python -m tools.vendor
+	$(if $(ARGS),,$(PYTEST) -n 2 -m soak --ignore=tests/browser)
+	$(if $(ARGS),,$(PYTEST) -n 2 -m soak tests/browser)
 	@$(BIN)/python -m tests.soak $(ARGS)
 
 bench: dev

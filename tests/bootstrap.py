@@ -1,7 +1,7 @@
-"""Starts a private Redis before Django's settings are read, and says aloud what was skipped.
+"""Pytest plugin that gives each test process its own state folder and Valkey, and reports skipped groups.
 
-pytest-django imports the settings before any conftest, so the address must be in the environment
-earlier than that: this module is named with -p.
+pytest-django imports the settings before any conftest, so the addresses have to be in the environment
+earlier than that. That's why pyproject.toml loads this module with -p.
 """
 
 import atexit
@@ -17,11 +17,12 @@ GROUPS = {
     "tests/browser/": ("BROWSER_TESTS", "tests in a browser", "Chromium"),
     "tests/clusterlab/test_postgres.py": ("POSTGRES_TESTS", "tests on Postgres", "Postgres"),
 }
-"""Tests whose program the machine may lack: by where they are, the variable that requires them."""
+"""Tests that need an optional program: path -> (variable that requires them, description, program)."""
+NEED_VALKEY = ("tests/clusterlab/", "tests/browser/")
 skipped: dict[str, int] = {}
 
 FOLDER = Path(tempfile.mkdtemp(prefix="clusterlab-tests-"))
-os.environ.setdefault("CLUSTERLAB_STATE", str(FOLDER / "state"))
+os.environ["CLUSTERLAB_STATE"] = str(FOLDER / "state")
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")
 os.environ["REDIS_URL"] = f"unix://{FOLDER / 'valkey.sock'}"
 _server = None
@@ -65,6 +66,12 @@ def _end() -> None:
     shutil.rmtree(FOLDER, ignore_errors=True)
 
 
+def pytest_runtest_setup(item: Any) -> None:
+    """Start Valkey for the first test that needs it."""
+    if _server is None and item.nodeid.startswith(NEED_VALKEY):
+        start_valkey()
+
+
 def pytest_runtest_logreport(report: Any) -> None:
     """Count what a machine without its program skips; a skipped module is one of them."""
     for place in GROUPS:
@@ -97,6 +104,3 @@ def loud_lines() -> list[str]:
             f"!!! {verdict} {count} {what} did NOT run. Is {program} there? See python -m tools.machine"
         )
     return lines
-
-
-start_valkey()

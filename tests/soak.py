@@ -16,7 +16,7 @@ import time
 from collections import defaultdict
 from pathlib import Path
 
-from tests import bootstrap  # noqa: F401  (It starts Valkey.)
+from tests import bootstrap
 from tests.clusterlab.harm import DAYS, database
 from tests.clusterlab.running import PATIENCE_S, House, Viewer
 
@@ -69,6 +69,7 @@ def main() -> int:
     parser.add_argument("--minutes", type=float, default=10)
     parser.add_argument("--labs", type=int, default=20)
     flags = parser.parse_args()
+    bootstrap.start_valkey()
     with tempfile.TemporaryDirectory(prefix="clusterlab-soak-") as folder:
         house = House(Path(folder), os.environ["REDIS_URL"])
         try:

@@ -327,7 +327,7 @@ def main() -> int:
     parser.add_argument("--only", default="")
     parser.add_argument("--page", action="store_true")
     wanted = parser.parse_args()
-    assert bootstrap.FOLDER.exists(), "the measurements need a server of their own"
+    bootstrap.start_valkey()
     rows: list[Row] = []
     ran = [name for name in BENCHES if wanted.only in ("", name)]
     for name, measure in BENCHES.items():

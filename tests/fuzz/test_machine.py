@@ -115,4 +115,4 @@ class RaftMachine(RuleBasedStateMachine):
 
 
 TestRaft = RaftMachine.TestCase
-TestRaft.settings = settings(max_examples=60, stateful_step_count=40, deadline=None)
+TestRaft.settings = settings(max_examples=60, stateful_step_count=40)

@@ -38,7 +38,7 @@ def ticked(begins: int, stops: int, looks_from: int, rules: Settings) -> int:
     raise AssertionError("nobody ever noticed")
 
 
-@settings(max_examples=300, deadline=None)
+@settings(max_examples=300)
 @given(
     begins=st.integers(0, 30 * SECOND),
     lives=st.integers(0, 90 * SECOND),
@@ -61,7 +61,7 @@ def test_a_lease_that_runs_out_is_noticed_at_the_same_look(
     assert computed == ticked(begins, stops, looks_from, rules)
 
 
-@settings(max_examples=15, deadline=None)
+@settings(max_examples=15)
 @given(seed=st.integers(0, 5), wait=st.integers(0, 60 * SECOND))
 def test_the_moment_of_not_ready_does_not_depend_on_how_time_is_sliced(
     seed: int, wait: int

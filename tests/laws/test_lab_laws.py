@@ -96,7 +96,7 @@ def play(lab: Lab, journal: list[tuple[int, dict]], slice_ms: int = 0) -> None:
             lab.submit(commands.parse(act), str(number), "somebody")
 
 
-@settings(max_examples=12, deadline=None)
+@settings(max_examples=12)
 @given(SEEDS, JOURNALS, st.integers(300, 9_000))
 def test_slicing_is_invisible(seed: int, journal: list, slice_ms: int) -> None:
     straight, sliced = busy(seed), busy(seed)
@@ -107,7 +107,7 @@ def test_slicing_is_invisible(seed: int, journal: list, slice_ms: int) -> None:
     assert straight.digest() == sliced.digest()
 
 
-@settings(max_examples=12, deadline=None)
+@settings(max_examples=12)
 @given(SEEDS, JOURNALS, JOURNALS)
 def test_a_thawed_lab_goes_on_as_if_it_had_never_been_frozen(
     seed: int, before: list, after: list
@@ -164,7 +164,7 @@ def test_it_does_so_between_a_kubelets_report_and_the_news_of_it() -> None:
         assert thawed.digest() == straight.digest()
 
 
-@settings(max_examples=12, deadline=None)
+@settings(max_examples=12)
 @given(SEEDS, JOURNALS)
 def test_a_snapshot_and_the_frames_behind_it_make_the_later_snapshot(
     seed: int, journal: list
@@ -189,7 +189,7 @@ def test_a_snapshot_and_the_frames_behind_it_make_the_later_snapshot(
     assert difference(apply(last, reverse(merged)), first) == []
 
 
-@settings(max_examples=12, deadline=None)
+@settings(max_examples=12)
 @given(SEEDS, JOURNALS)
 def test_what_is_derived_equals_what_is_rebuilt(seed: int, journal: list) -> None:
     lab = opened(seed)
@@ -202,7 +202,7 @@ def test_what_is_derived_equals_what_is_rebuilt(seed: int, journal: list) -> Non
     assert lab.world.store.digest() == again.world.store.digest()
 
 
-@settings(max_examples=12, deadline=None)
+@settings(max_examples=12)
 @given(SEEDS, JOURNALS)
 def test_every_request_that_was_sent_was_answered_or_failed(seed: int, journal: list) -> None:
     lab = busy(seed)
@@ -214,7 +214,7 @@ def test_every_request_that_was_sent_was_answered_or_failed(seed: int, journal: 
         assert each.sent == each.ok + each.slow + sum(each.failed.values())
 
 
-@settings(max_examples=10, deadline=None)
+@settings(max_examples=10)
 @given(SEEDS, JOURNALS)
 def test_when_the_faults_end_every_workload_gets_what_it_wants(seed: int, journal: list) -> None:
     lab = opened(seed)

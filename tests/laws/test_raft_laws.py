@@ -12,7 +12,7 @@ from typing import Any
 
 import msgspec
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from simulation.kube.etcd.state import ConsensusState
@@ -98,7 +98,7 @@ def assert_agree(fast: SmallWorld, slow: SmallWorld) -> None:
     assert in_flight(fast) == in_flight(slow)
 
 
-LAWFUL = settings(max_examples=120, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+LAWFUL = settings(max_examples=120)
 
 
 @st.composite

@@ -40,7 +40,7 @@ def played(lab: Lab, journal: list, watched: list, slice_ms: int, budget: int | 
     return observer.watch
 
 
-@settings(max_examples=15, deadline=None)
+@settings(max_examples=15)
 @given(SEEDS, JOURNALS, WATCHED, st.integers(70, 9_000))
 def test_neither_slices_nor_speed_change_when_something_comes_true_or_what_is_read(
     seed: int, journal: list, watched: list, slice_ms: int
@@ -52,7 +52,7 @@ def test_neither_slices_nor_speed_change_when_something_comes_true_or_what_is_re
     assert straight.marks == sliced.marks
 
 
-@settings(max_examples=10, deadline=None)
+@settings(max_examples=10)
 @given(SEEDS, JOURNALS, WATCHED)
 def test_a_watch_changes_nothing_in_a_lab(seed: int, journal: list, watched: list) -> None:
     looked_at, alone = opened(seed), opened(seed)

@@ -56,7 +56,7 @@ def carried_out(
     return [there[name] for name in sorted(there)]
 
 
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=150)
 @given(CHANGES)
 def test_a_look_at_what_changed_packs_like_a_look_at_everything(changes: list[dict]) -> None:
     slices: list[EndpointSlice] = []
@@ -86,7 +86,7 @@ def test_news_of_one_pod_are_written_into_one_slice() -> None:
     assert len(packing.filled) == 1
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(
     st.lists(
         st.tuples(

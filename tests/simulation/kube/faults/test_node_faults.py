@@ -65,7 +65,7 @@ def look_always(lab: Lab, until: int) -> None:
         lab.advance(min(due, until))
 
 
-@settings(max_examples=6, deadline=None)
+@settings(max_examples=6)
 @given(SEEDS, JOURNALS)
 def test_looking_when_nothing_has_changed_changes_nothing(seed: int, journal: list) -> None:
     lazy, eager = opened(seed), opened(seed)
@@ -80,7 +80,7 @@ def test_looking_when_nothing_has_changed_changes_nothing(seed: int, journal: li
     assert lazy.world.store.digest() == eager.world.store.digest()
 
 
-@settings(max_examples=6, deadline=None)
+@settings(max_examples=6)
 @given(SEEDS, JOURNALS)
 def test_a_lab_with_faults_of_nodes_thaws_as_it_was(seed: int, journal: list) -> None:
     straight = opened(seed)
@@ -93,7 +93,7 @@ def test_a_lab_with_faults_of_nodes_thaws_as_it_was(seed: int, journal: list) ->
     assert straight.digest() == thawed.digest()
 
 
-@settings(max_examples=6, deadline=None)
+@settings(max_examples=6)
 @given(SEEDS, JOURNALS)
 def test_when_the_faults_of_nodes_end_everything_is_ready_again(seed: int, journal: list) -> None:
     lab = opened(seed)

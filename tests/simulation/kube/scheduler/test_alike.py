@@ -64,7 +64,7 @@ EVENTS = st.lists(
 )
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(SORTS, st.sampled_from([1, 14]), EVENTS)
 def test_like_pods_get_the_nodes_that_the_plain_cycle_gives_them(
     sorts: list[int], times: int, events: list[tuple[str, int, int]]

@@ -72,7 +72,7 @@ def test_the_safety_net_looks_every_thirty_seconds_for_pods_older_than_five_minu
     assert flushed_at(waiting, 12_345) == 312_345
 
 
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=100)
 @given(
     st.lists(
         st.one_of(

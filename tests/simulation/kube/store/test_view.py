@@ -1,6 +1,6 @@
 """What a client knows that lags behind."""
 
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from simulation.kernel.reasons import Reason
@@ -23,7 +23,6 @@ def a_pod(name: str, owner: str, label: str, ready: bool) -> Pod:
     return Pod(metadata=meta, status=status)
 
 
-@settings(deadline=None)
 @given(
     st.lists(
         st.tuples(
