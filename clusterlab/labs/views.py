@@ -37,7 +37,7 @@ def new_lab(request: HttpRequest) -> HttpResponse:
         return HttpResponse(status=status)
     # Together, for the database lets one write at a time, and a class comes in the same second.
     with transaction.atomic():
-        link = opening.open_lab(scenario, content=content)
+        link = opening.open_lab(scenario, content=content, paused=request.POST.get("paused") == "1")
         person, token = persons.met(request)
         persons.own(person, link)
     return persons.remember(redirect(f"/lab/{link.lab_id}?k={link.secret}"), token)

@@ -36,7 +36,9 @@ class Frames:
         changed = pace != self.pace_row or watch != self.watch_row
         clock = time.monotonic()
         quiet = not (delta or messages or changed)
-        if quiet and (clock - self.told_at < TIME_TOLD_EVERY_S or self.told == now):
+        # Pages run a playing lab's clock themselves, but only a frame moves a paused lab's clock.
+        can_wait = clock - self.told_at < TIME_TOLD_EVERY_S and not pace["paused"]
+        if quiet and (can_wait or self.told == now):
             return []
         self.told_at, self.told = clock, now
         base, self.number = self.number, self.number + 1

@@ -20,6 +20,7 @@ def open_lab(
     seed: int = SEED_OF_THE_FIRST_LAB,
     id: str = "",
     content: str = "",
+    paused: bool = False,
 ) -> Link:
     """Make a lab, wake a host for it, and return its owner's link.
 
@@ -27,6 +28,8 @@ def open_lab(
     """
     with transaction.atomic():
         lab = _new_lab(scenario, content or catalogue.content_of(scenario), seed, id)
+        if paused:
+            Lab.objects.filter(id=lab.id).update(pace={"paused": True})
         owner = link_up(lab)
     wake(lab)
     return owner

@@ -38,6 +38,8 @@ class Pace(msgspec.Struct):
     stepping: bool = False
     step_begun: Instant = 0
     step_end: Instant = 0
+    is_exact_step: bool = False
+    """The step runs all the way to `step_end` instead of stopping at the first notable event."""
     current: float = 1.0
     """Auto's present speed."""
     seen_at: float = 0.0
@@ -108,7 +110,18 @@ def may_act(pace: Pace, actor: str) -> bool:
 
 def begin_step(pace: Pace, now: Instant, end: Instant) -> None:
     """Let a step go up to an instant at most."""
-    pace.step_begun, pace.step_end = now, end
+    pace.step_begun, pace.step_end, pace.is_exact_step = now, end, False
+
+
+def is_within_reach(until: object, now: Instant) -> bool:
+    """Return whether `until` is an instant that one step can reach. One in the past needs no step."""
+    return type(until) is int and 0 <= until <= now + STEP_LONGEST
+
+
+def run_until(pace: Pace, now: Instant, until: Instant) -> None:
+    """Run to an instant as fast as possible and pause there. Asking twice goes no further."""
+    pace.paused = pace.stepping = pace.is_exact_step = True
+    pace.step_end = max(now, until)
 
 
 def end_step(pace: Pace, now: Instant, end: Instant | None, is_notable: bool) -> None:

@@ -81,6 +81,10 @@ class Played:
 
     def _step(self) -> None:
         universe = self.universe
+        if self.pace.is_exact_step:
+            if self._slice(self.pace.step_end, "").done:
+                pacer.pause(self.pace)
+            return
         progress = self._slice(self.pace.step_end, "notable")
         if progress.done or progress.notable:
             pacer.end_step(self.pace, universe.now, universe.step_end(), progress.notable)
@@ -97,11 +101,16 @@ class Played:
         end = self.universe.step_end() if message.body.get("step") else 0
         if end is None:
             return refusal(message, Reason("nothing-due"))
+        now, until = self.universe.now, message.body.get("until")
+        if until is not None and not pacer.is_within_reach(until, now):
+            return refusal(message, Reason("pace-malformed", {"field": "until"}))
         wrong = pacer.asked(self.pace, message.body)
         if wrong:
             return refusal(message, Reason("pace-malformed", {"field": wrong}))
-        if message.body.get("step"):
-            pacer.begin_step(self.pace, self.universe.now, end)
+        if until is not None:
+            pacer.run_until(self.pace, now, until)
+        elif message.body.get("step"):
+            pacer.begin_step(self.pace, now, end)
         self.paces.append(message.id)
         self.pace_changed = True
         return {"t": "applied", "id": message.id, "at": self.universe.now}
