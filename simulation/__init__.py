@@ -1,5 +1,5 @@
-"""A Kubernetes cluster as a pure, repeatable simulation.
+"""Deterministic Kubernetes cluster simulation.
 
-Nothing in here knows a wall clock, a thread, a socket or Django: time, luck and commands are
-handed in, changes are handed out.
+This package never uses the wall clock, threads, sockets or Django. The caller passes in time, a random
+seed and commands, and gets changes back.
 """

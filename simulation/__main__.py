@@ -1,4 +1,7 @@
-"""`python -m simulation play SCRIPT [--story] [--seed N]`: a lab without page, Django or network."""
+"""Command-line script runner: `python -m simulation play SCRIPT [--story] [--seed N]`.
+
+Runs a lab without a browser, Django or a network.
+"""
 
 import argparse
 import sys
@@ -26,7 +29,7 @@ def _text(path: Path) -> str:
 
 
 def files_beside(script: Path, name: str) -> dict[str, str] | None:
-    """Return the files that a name means relative to a script: one file, or those of a folder."""
+    """Read a file, or all files of a directory, by a path relative to a script."""
     path = script.parent / name
     if path.is_file() and path.stat().st_size <= FILES_BYTES_MAX:
         return {name: _text(path)}
@@ -85,7 +88,7 @@ def play(arguments: argparse.Namespace) -> int:
 
 
 def main(program: str = "python -m simulation") -> int:
-    """Read the command line of a program that is called so."""
+    """Parse the command line and run it. `program` is the name to show in the usage text."""
     parser = argparse.ArgumentParser(prog=program)
     verbs = parser.add_subparsers(dest="verb", required=True)
     playing = verbs.add_parser("play", help="run a script in a simulated lab and print its output")

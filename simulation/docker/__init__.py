@@ -1,1 +1,1 @@
-"""The docker command line: a client of the engines that run on servers without an orchestrator."""
+"""Docker CLI: the client for container engines on servers without an orchestrator."""

@@ -1,4 +1,7 @@
-"""`docker build`: what BuildKit prints with --progress=plain, instruction by instruction."""
+"""`docker build`.
+
+Runs one instruction at a time and prints what BuildKit prints with --progress=plain.
+"""
 
 import shlex
 
@@ -22,13 +25,13 @@ from simulation.machines.images import Reference
 EXPORT_TIME: Duration = 100 * MILLISECOND
 DOCKERFILE = "Dockerfile"
 SHOWN = ("ADD", "COPY", "RUN", "WORKDIR")
-"""Instructions that are steps of their own."""
+"""Instructions that appear as separate build steps."""
 AROUND = 2
 """Lines of the Dockerfile before and after one that failed."""
 
 
 def build(task: Task) -> Duration:
-    """Read the Dockerfile, and look up the image that it stands on."""
+    """Parse the Dockerfile and look up its base image."""
     _plain(task, '#0 building with "default" instance using docker driver', "")
     instructions, text = _read(task)
     _plain(
@@ -92,7 +95,7 @@ def _given(task: Task, instructions: list[Instruction]) -> list[Instruction]:
 
 
 def _base(instructions: list[Instruction]) -> tuple[str, int]:
-    """Return the image that a Dockerfile stands on, and the place of its FROM."""
+    """Return a Dockerfile's base image and the position of its FROM instruction."""
     known: dict[str, str] = {}
     places = [place for place, each in enumerate(instructions) if each.name == "FROM"]
     if len(places) > 1:
@@ -127,7 +130,7 @@ def _fail(task: Task, text: str) -> DockerError:
 
 
 def base(task: Task) -> Duration:
-    """Fetch the layers of the image below, as far as they are missing."""
+    """Pull the missing layers of the base image."""
     instructions, _ = _read(task)
     name, _ = _base(instructions)
     wanted = reference(name)
@@ -162,7 +165,7 @@ def base(task: Task) -> Duration:
 
 
 def _found(task: Task, name: str) -> Image | None:
-    """Return the image that a build stands on: the server's own, or a registry's."""
+    """Return a build's base image, from the server or else from a registry."""
     wanted = reference(name)
     own = task.engine.tags.get(wanted.name)
     if own is not None:
@@ -184,7 +187,7 @@ def _pinned(task: Task, wanted: Reference) -> str:
 
 
 def stands(task: Task, lasted: str) -> Duration:
-    """The image below is there: the steps follow."""
+    """Report that the base image is ready, and continue with the instructions."""
     instructions, _ = _read(task)
     name, _ = _base(instructions)
     steps = [each for each in instructions if each.name in SHOWN]
@@ -212,7 +215,7 @@ def stands(task: Task, lasted: str) -> Duration:
 
 
 def instruction(task: Task) -> Duration:
-    """Do the next instruction, or take it from the cache."""
+    """Run the next instruction, or take its result from the cache."""
     instructions, _ = _read(task)
     if task.invocation.place >= len(instructions):
         task.then(Step("build/export"))
@@ -287,7 +290,7 @@ def _command_failed(
 
 
 def done(task: Task, number: str, lasted: str, *printed: str) -> Duration:
-    """An instruction is done: its layer is there."""
+    """Report that an instruction has finished and its layer exists."""
     work = _work(task)
     layers = disk.marked(work.layers, len(work.layers) - 1, "done")
     task.show("build", msgspec.structs.replace(work, layers=layers))
@@ -302,7 +305,7 @@ def done(task: Task, number: str, lasted: str, *printed: str) -> Duration:
 
 
 def export(task: Task) -> Duration:
-    """All steps are done: the image lies on the server, under its name."""
+    """Store the finished image on the server under its tag."""
     assert task.invocation.stage is not None, "a build without a beginning"
     made = building.finished(task.invocation.stage, task.room.now)
     instructions, _ = _read(task)

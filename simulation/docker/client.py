@@ -1,7 +1,8 @@
-"""The docker client: takes a line, and asks the engine of a server for one thing after the other.
+"""Docker client.
 
-A line that only looks is answered by `read`. Any other becomes an invocation, which whoever keeps the time
-moves along: `begin`, then `go_on` after each pause, until nothing is left to do.
+Turns a command line into a sequence of calls to a server's engine. `run_read_only` handles read-only
+commands. Any other command becomes an invocation, which the caller drives in lab time: it calls
+`create_invocation`, then `resume_invocation` after each pause until no steps are left.
 """
 
 from collections.abc import Callable
@@ -120,7 +121,7 @@ def _plan(call: Call) -> list[Step]:
 
 
 class Printed(Record):
-    """What a line that only looks has printed."""
+    """The output of a read-only command."""
 
     stdout: str = ""
     stderr: str = ""
@@ -131,11 +132,11 @@ class Printed(Record):
 
 
 def read(room: Room, words: tuple[str, ...]) -> Printed:
-    """Answer a line that only looks."""
+    """Run a read-only command and return its output."""
     try:
         call = parse(words)
         if call.verb == "exec" and not call.on("detach"):
-            # What looks around in a container and writes nothing is answered at once.
+            # An exec that writes nothing returns immediately.
             said = running.answer(server_of(room, call), call)
             return (
                 Printed(waits=True)
@@ -159,7 +160,7 @@ class Told(Record):
 
 
 def begin(words: tuple[str, ...]) -> Invocation:
-    """Return what a line has to do; raise DockerError if it makes no sense."""
+    """Plan the steps of a command line. Raise DockerError if it is invalid."""
     call = parse(words)
     invocation = Invocation(tuple(words), steps=_plan(call))
     invocation.is_endless = call.verb in ("logs", "stats")
@@ -167,7 +168,7 @@ def begin(words: tuple[str, ...]) -> Invocation:
 
 
 def go_on(room: Room, invocation: Invocation) -> Told:
-    """Do what can be done now."""
+    """Run the steps that are due now."""
     call = parse(invocation.argv)
     try:
         machine = server_of(room, call) if call.verb != "context use" else _any(room)
@@ -195,14 +196,14 @@ def go_on(room: Room, invocation: Invocation) -> Told:
 
 
 def _note_not_started(invocation: Invocation, refs: tuple[str, ...]) -> None:
-    """Go on with the containers that are left; what failed is named together, at the end."""
+    """Continue with the remaining containers, and report all failures together at the end."""
     left = [each for each in invocation.steps if each.of != refs]
     before = left.pop().of if left and left[-1].do == "not started" else ()
     invocation.steps = [*left, Step("not started", before + refs)]
 
 
 def interrupted(room: Room, invocation: Invocation) -> None:
-    """Ctrl-C: a build, a pull or a push is given up; whoever is attached to a container ends it."""
+    """Handle Ctrl-C: cancel a build, pull or push, or stop the attached container."""
     call = parse(invocation.argv)
     machine = room.machines.get(call.context or room.outside.context)
     if machine is None or machine.docker is None or not machine.is_on or not invocation.steps:
@@ -223,7 +224,7 @@ def interrupted(room: Room, invocation: Invocation) -> None:
 
 
 def changes(words: tuple[str, ...]) -> bool:
-    """Tell whether a line asks for a change, rather than for a look at what goes on."""
+    """Return whether a command line changes something, rather than only reading or watching."""
     return parse(words).verb not in (*READS, "wait", "attach")
 
 

@@ -1,4 +1,4 @@
-"""Docker commands that look at containers: what they print."""
+"""Read-only container commands: ps, logs, port, top, diff and stats."""
 
 from collections.abc import Callable
 from typing import Any
@@ -151,7 +151,7 @@ def logs(room: Room, call: Call) -> str:
 
 
 def log_text(room: Room, call: Call, said: list[Any]) -> str:
-    """Return lines of a log as a call wants them."""
+    """Format log lines according to the command's flags."""
     tail = call.flag("tail", "all")
     if tail.isdigit():
         said = said[len(said) - min(int(tail), len(said)) :]

@@ -1,7 +1,4 @@
-"""The files where the terminal stands, and the few commands that show and change them.
-
-They lie outside the servers: `docker build` sends them to the engine that it means.
-"""
+"""File commands for the terminal's working directory, which `docker build` sends as its context."""
 
 import re
 
@@ -31,7 +28,7 @@ class Line(Record):
     target: str = ""
     """Where its output goes, if that is a file."""
     adds: bool = False
-    """Behind what stands there."""
+    """Whether to append to the file."""
 
 
 def understood(words: list[str]) -> Line | None:
@@ -54,7 +51,7 @@ def writes(line: Line) -> bool:
 def run(room: Room, line: Line, stdin: str = "") -> Said:
     """Do what a line says; raise DockerError if that is impossible."""
     kept = {f"{HOME}/{name}": text for name, text in room.outside.files.items()}
-    # A folder is there as soon as something is to lie in it.
+    # Parent directories are created implicitly.
     around = {f"{_absolute(word).rpartition('/')[0]}/": "" for word in line.words[1:]}
     place = Place("lab", "debian", {**around, **kept}, workdir=HOME)
     if line.words[0] == "sed":

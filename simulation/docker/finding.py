@@ -1,4 +1,4 @@
-"""Finds what a docker line names: the server, its engine, a container, an image."""
+"""Lookup of the server, container or image that a docker command names."""
 
 from simulation.docker.grammar import Call, DockerError
 from simulation.machines import engine
@@ -13,7 +13,7 @@ DESK = "desk"
 
 
 def server_of(room: Room, call: Call) -> Machine:
-    """Return the server that a line means; raise DockerError if its engine does not answer."""
+    """Return the server that a command targets. Raise DockerError if its engine is unreachable."""
     name = call.context or room.outside.context
     machine = room.machines.get(name)
     if machine is None or machine.docker is None:
@@ -35,7 +35,7 @@ def unreachable(room: Room, machine: Machine) -> str:
 
 
 def container(machine: Machine, ref: str) -> Container:
-    """Return a container by its name or the beginning of its id; raise DockerError."""
+    """Return a container by name or ID prefix. Raise DockerError if there is no match."""
     found = find_container(machine, ref)
     if found is None:
         raise DockerError(f"Error response from daemon: No such container: {ref}")
@@ -43,7 +43,7 @@ def container(machine: Machine, ref: str) -> Container:
 
 
 def find_container(machine: Machine, ref: str) -> Container | None:
-    """Return a container by its name or the beginning of its id, None if there is none."""
+    """Return a container by name or ID prefix, or None."""
     containers = engine.engine_of(machine).containers
     name = ref.removeprefix("/")
     named = next((each for each in containers.values() if each.spec.name == name), None)
@@ -54,7 +54,7 @@ def find_container(machine: Machine, ref: str) -> Container | None:
 
 
 def reference(text: str) -> Reference:
-    """Return an image name taken apart; raise DockerError."""
+    """Parse an image reference. Raise DockerError if it is invalid."""
     found = parse_reference(text)
     if found is None:
         raise DockerError(reference_trouble(text))
@@ -62,7 +62,7 @@ def reference(text: str) -> Reference:
 
 
 def find_image(machine: Machine, ref: str) -> Image | None:
-    """Return an image by its name or the beginning of its id, None if it is not there."""
+    """Return an image by name or ID prefix, or None."""
     store = engine.engine_of(machine)
     parsed = parse_reference(ref)
     if parsed is not None and parsed.name in store.tags:
@@ -79,7 +79,7 @@ def find_image(machine: Machine, ref: str) -> Image | None:
 
 
 def image(machine: Machine, ref: str) -> Image:
-    """Return an image by its name or the beginning of its id; raise DockerError."""
+    """Return an image by name or ID prefix. Raise DockerError if there is no match."""
     found = find_image(machine, ref)
     if found is None:
         name = called(reference(ref)) if parse_reference(ref) else ref
@@ -88,12 +88,12 @@ def image(machine: Machine, ref: str) -> Image:
 
 
 def names_of(machine: Machine, found: Image) -> list[str]:
-    """Return the names of an image as people say them, such as nginx:latest."""
+    """Return an image's names in their short form, such as nginx:latest."""
     tags = engine.engine_of(machine).tags
     parsed = [parse_reference(name) for name, key in sorted(tags.items()) if key == found.id]
     return [called(each) for each in parsed if each is not None]
 
 
 def short(id: str) -> str:
-    """Return an id as lists show it."""
+    """Return the short form of an ID, as shown in listings."""
     return id[:SHORT]

@@ -1,7 +1,7 @@
-"""Reads a docker line as the docker client does, and complains in its words.
+"""Docker command-line parser, with the real client's error messages.
 
-Commands and flags are those of docker 28.2.2, as `help_words` lists them. A flag that is real and changes
-nothing that is simulated is taken and passed over; one that would change something is refused.
+Commands and flags are those of Docker 28.2.2, as listed in `docker/help_words.py`. A real flag that affects
+nothing simulated is accepted and ignored. An unsupported flag that would affect the result is rejected.
 """
 
 import re
@@ -21,7 +21,7 @@ SIZE = re.compile(r"(\d{1,12}(?:\.\d{1,6})?) ?([kmgt]?)i?b?", re.IGNORECASE)
 
 
 class DockerError(Exception):
-    """The command ends here: its last words, and the status it ends with."""
+    """Ends a docker command with an error message and an exit code."""
 
     def __init__(self, text: str, exit_code: int = 1, mistyped: bool = False) -> None:
         super().__init__(text)
@@ -93,7 +93,7 @@ ELSEWHERE: dict[str, Text] = {
 
 
 class Call(Record):
-    """A docker line, understood."""
+    """A parsed docker command line."""
 
     verb: str
     typed: str
@@ -120,7 +120,7 @@ class Call(Record):
 
 
 def not_here(what: Text, instead: Text) -> DockerError:
-    """Return the error of what is real and not simulated."""
+    """Return the error for a real Docker feature that isn't simulated."""
     return DockerError(not_simulated(what, instead), mistyped=False)
 
 
@@ -165,7 +165,7 @@ def _global(words: list[str]) -> tuple[list[str], str]:
 
 
 def _unknown(rest: list[str]) -> DockerError:
-    """Return the error of a command that is not there: docker's own, unless it is real."""
+    """Return the error for an unknown command: Docker's message, unless real Docker has the command."""
     group = rest[0] if rest[0] in GROUPS else ""
     name = " ".join(rest[:2]) if group else rest[0]
     if rest[0].startswith("-"):

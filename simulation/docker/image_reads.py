@@ -1,4 +1,4 @@
-"""Docker commands that look at images: what they print."""
+"""Read-only image commands: images and history."""
 
 from simulation.docker import texts
 from simulation.docker.finding import image, names_of, server_of, short

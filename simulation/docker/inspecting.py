@@ -1,4 +1,4 @@
-"""`docker inspect`: everything about a container or an image, as the engine's API has it."""
+"""`docker inspect`: containers and images in the format of the Engine API."""
 
 import json
 from typing import Any

@@ -1,7 +1,7 @@
-"""A docker command on its way: what it has still to do, one step after the other.
+"""State of a running docker command: the steps that it still has to run.
 
-Plain data, so a checkpoint can be taken in the middle of a build. The client only asks: what an engine
-was asked for goes on when the client is interrupted.
+The state is plain data, so a checkpoint can be taken in the middle of a build. The client only sends
+requests: an engine finishes a request even if the client is interrupted.
 """
 
 from collections.abc import Callable
@@ -18,18 +18,18 @@ from simulation.machines.room import Room
 
 STDOUT, STDERR = "stdout", "stderr"
 PROGRESS = "progress"
-"""What docker prints to stderr and is no error: how far a build or a pull has come."""
+"""Progress output of a build or pull. Docker prints it to stderr, but it isn't an error."""
 
 
 class Step(Record):
-    """Something to do, and what it is done to."""
+    """An action and its arguments."""
 
     do: str
     of: tuple[str, ...] = ()
 
 
 class Invocation(State):
-    """A command and how far it has come."""
+    """A running command and its progress."""
 
     argv: tuple[str, ...]
     server: str = ""
@@ -52,7 +52,7 @@ class Invocation(State):
 
 
 class Task:
-    """One look at an invocation: where it acts, and what it prints meanwhile."""
+    """The context for running an invocation's steps: the target server and the output so far."""
 
     def __init__(self, room: Room, machine: Machine, invocation: Invocation, call: Call) -> None:
         self.room, self.machine, self.invocation, self.call = room, machine, invocation, call
@@ -79,7 +79,7 @@ class Task:
         self.invocation.steps[:0] = steps
 
     def show(self, kind: str, work: Work) -> None:
-        """Note how far a build, a pull or a push has come, for this invocation and for whoever looks on."""
+        """Record the progress of a build, pull or push, both in this invocation and on the engine for viewers."""
         self.invocation.work = None if work.is_done else work
         self.engine.works[kind] = work
 
@@ -95,4 +95,4 @@ class Task:
 
 
 Do = Callable[..., Duration]
-"""Takes a step, and returns how long to wait before the next one."""
+"""Runs a step and returns how long to wait before the next one."""

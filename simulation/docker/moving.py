@@ -1,4 +1,4 @@
-"""Images on their way: pull and push, layer by layer; and their names on a server."""
+"""Image transfer and tagging: pull and push (layer by layer), tag, rmi and image prune."""
 
 import msgspec
 
@@ -25,7 +25,7 @@ MANIFEST_BYTES = 1_780
 
 
 def takes(layer: Layer) -> Duration:
-    """Return how long a layer takes between a server and a registry."""
+    """Return how long it takes to transfer a layer between a server and a registry."""
     packed = layer.size * 100 // hub.UNPACKED_PERCENT
     return LAYER_LEAST + packed * SECOND // BANDWIDTH
 
@@ -38,7 +38,7 @@ def _is_online(task: Task) -> bool:
 
 
 def pull(task: Task, ref: str) -> Duration:
-    """Fetch the layers of an image that are not there yet."""
+    """Pull the layers of an image that the server is missing."""
     wanted = reference(ref)
     work = task.invocation.work
     if work is None:
@@ -100,7 +100,7 @@ def _next(task: Task, wanted: Reference, found: Image, work: Work) -> Duration:
 
 
 def _tell(task: Task, text: str) -> None:
-    """Say how it goes; whoever asked for a container reads that beside its output."""
+    """Print progress. During `docker run`, it is printed separately from the container's output."""
     if not task.call.on("quiet"):
         task.say(text, STDOUT if task.call.verb in ("pull", "push") else PROGRESS)
 
@@ -111,7 +111,7 @@ def _refused(task: Task, wanted: Reference) -> DockerError:
 
 
 def refusal(task: Task, wanted: Reference) -> str:
-    """Return what an engine says of an image that no registry gives it."""
+    """Return the engine's error for an image that can't be pulled."""
     host = "registry-1.docker.io" if wanted.registry == "docker.io" else wanted.registry
     if not _is_online(task):
         late = "request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)"
@@ -202,7 +202,7 @@ def tag(task: Task, source: str, target: str) -> Duration:
 
 
 def forget(task: Task, ref: str) -> Duration:
-    """Take a name from an image; with its last one the image goes, and the layers nobody else has."""
+    """Untag an image. Removing its last tag also deletes the image and its unshared layers."""
     found, wanted = image(task.machine, ref), reference(ref)
     names = [name for name, id in task.engine.tags.items() if id == found.id]
     by_id = wanted.name not in names

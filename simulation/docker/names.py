@@ -1,4 +1,4 @@
-"""By which names docker's commands go: `docker ps` is also `docker container ls`."""
+"""Docker command names and aliases: `docker ps` is also `docker container ls`."""
 
 import re
 
@@ -28,5 +28,5 @@ ALIASES = {
 
 
 def others_of(verb: str) -> list[str]:
-    """Return the other names of a command."""
+    """Return a command's aliases."""
     return [each for each, meant in ALIASES.items() if meant == verb]

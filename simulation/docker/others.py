@@ -1,4 +1,4 @@
-"""What is neither a container nor an image: volumes, contexts, registries' doors, and tidying up."""
+"""Volume, context, login, prune and streaming stats commands."""
 
 from simulation.docker import texts
 from simulation.docker.container_reads import stats
@@ -38,7 +38,7 @@ def volume_remove(task: Task, name: str) -> Duration:
 
 
 def context_use(task: Task, name: str) -> Duration:
-    """Mean another server from now on."""
+    """Switch the default server."""
     if name not in task.room.servers():
         raise DockerError(f'context "{name}": context not found')
     task.room.outside.context = name
@@ -48,13 +48,13 @@ def context_use(task: Task, name: str) -> Duration:
 
 
 def login(task: Task) -> Duration:
-    """Show a registry who one is; in a lab it believes everybody."""
+    """Log in to a registry. A lab accepts any credentials."""
     task.say("Login Succeeded")
     return 0
 
 
 def logout(task: Task) -> Duration:
-    """Forget who one was."""
+    """Log out of a registry."""
     where = task.call.args[0] if task.call.args else "https://index.docker.io/v1/"
     task.say(
         f"Removing login credentials for {where if where != DEFAULT_REGISTRY else 'docker.io'}"
@@ -63,7 +63,7 @@ def logout(task: Task) -> Duration:
 
 
 def prune(task: Task) -> Duration:
-    """Remove all containers that do not run."""
+    """Remove all stopped containers."""
     gone = [each for each in task.engine.containers.values() if not each.runs]
     if gone:
         task.say("Deleted Containers:")
@@ -84,7 +84,7 @@ def prune_volumes(task: Task) -> Duration:
 
 
 def reclaimed(task: Task) -> Duration:
-    """Say what tidying up has freed."""
+    """Print how much space a prune freed."""
     task.say(f"\nTotal reclaimed space: {texts.size(task.invocation.reclaimed)}")
     return 0
 

@@ -1,4 +1,4 @@
-"""Reads the table of docker's commands: their help, the usage lines of errors, and what flags take."""
+"""Help pages, usage lines and flag definitions, generated from the docker command table."""
 
 import re
 import textwrap
@@ -68,7 +68,7 @@ def _command(typed: str, verb: str) -> Command:
 
 
 def page(typed: str, verb: str = "") -> str:
-    """Return the help of a command, or of a group of them, under the name by which it was asked for."""
+    """Return the help for a command or command group, under the name that the user typed."""
     group = "buildx" if typed == "builder" else typed
     if group in GROUPS:
         return _page_of_group(group)
@@ -123,12 +123,12 @@ def _listed(title: str, names: list[str]) -> str:
 
 
 def usage(typed: str, verb: str) -> str:
-    """Return the line that says how a command is written."""
+    """Return a command's usage line."""
     return f"Usage:  docker {said(typed, verb)}{_command(typed, verb).takes}"
 
 
 def said(typed: str, verb: str) -> str:
-    """Return a command's name as its own errors have it."""
+    """Return a command's name as it appears in its error messages."""
     return BUILD if verb == "build" else typed
 
 
@@ -142,7 +142,7 @@ HIDDEN = {
 
 @cache
 def flags(typed: str, verb: str) -> dict[str, Flag]:
-    """Return the flags of a command by each way to write them: --last and -n."""
+    """Return a command's flags, keyed by each spelling, such as --last and -n."""
     known = {"--help": Flag("help", "--help")}
     for flag in _command(typed, verb).flags:
         known[f"--{flag.name}"] = flag

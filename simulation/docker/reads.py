@@ -1,6 +1,6 @@
-"""Docker commands that only look, and what those print that are about the engine itself.
+"""Table of read-only docker commands, and the commands that describe the engine itself.
 
-What the others print of containers and of images is in files of their own.
+The container and image commands are implemented in separate modules.
 """
 
 from collections.abc import Callable
@@ -137,11 +137,11 @@ READS: dict[str, Print] = {
     "version": version,
     "volume ls": volumes,
 }
-"""Commands that are answered at once."""
+"""Commands that return immediately."""
 
 
 def waits(call: Call) -> bool:
-    """Tell whether a command takes lab time, or changes something."""
+    """Return whether a command takes lab time or changes something."""
     if call.verb == "logs":
         return call.on("follow")
     if call.verb == "stats":

@@ -1,4 +1,4 @@
-"""Containers from their creation to their end: run, create, start, stop, kill, rm, and what is between."""
+"""Container lifecycle commands: run, create, start, stop, kill, rm, pause, exec and others."""
 
 import msgspec
 
@@ -64,7 +64,7 @@ def create(task: Task) -> Duration:
 
 
 def begin(task: Task, ref: str = "") -> Duration:
-    """Start a container; raise DockerError if its port is taken or its program is not there."""
+    """Start a container. Raise DockerError if its port is taken or its executable is missing."""
     made = task.container(ref or task.invocation.container)
     if made.runs:
         return 0
@@ -103,13 +103,13 @@ def _port_taken(task: Task, made: Container) -> int:
 
 
 def not_started(task: Task, *refs: str) -> Duration:
-    """Say at the end which containers were not started."""
+    """List the containers that failed to start."""
     task.complain(f"Error: failed to start containers: {', '.join(refs)}")
     return 0
 
 
 def started(task: Task, ref: str) -> Duration:
-    """Say that a container was started."""
+    """Print the name of a container that has started."""
     task.say(ref)
     return 0
 
@@ -118,7 +118,7 @@ def started(task: Task, ref: str) -> Duration:
 
 
 def follow(task: Task, ref: str = "") -> Duration:
-    """Print what a container prints, until it ends; then end as it did."""
+    """Stream a container's output until it exits, then exit with its exit code."""
     made = task.container(ref or task.invocation.container)
     _print_new(task, made)
     if made.runs:
@@ -175,7 +175,7 @@ def stop(task: Task, *refs: str) -> Duration:
 
 
 def gone(task: Task, ref: str) -> Duration:
-    """Wait until a container has ended."""
+    """Wait until a container has exited."""
     made = find_container(task.machine, ref)
     if made is not None and made.runs:
         return task.again(50)
@@ -185,7 +185,7 @@ def gone(task: Task, ref: str) -> Duration:
 
 
 def kill(task: Task, ref: str) -> Duration:
-    """End a container at once, or send it another signal."""
+    """Kill a container immediately, or send it another signal."""
     made = task.container(ref)
     if not made.runs:
         raise DockerError(
@@ -221,7 +221,7 @@ def remove(task: Task, ref: str) -> Duration:
 
 
 def pause(task: Task, ref: str) -> Duration:
-    """Let a container's processes stand still."""
+    """Pause a container's processes."""
     made = task.container(ref)
     if made.state != RUNNING:
         state = "is already paused" if made.state == PAUSED else "is not running"
@@ -232,7 +232,7 @@ def pause(task: Task, ref: str) -> Duration:
 
 
 def unpause(task: Task, ref: str) -> Duration:
-    """Let them go on."""
+    """Resume a paused container."""
     made = task.container(ref)
     if made.state != PAUSED:
         raise DockerError(f"Error response from daemon: container {made.id} is not paused")
@@ -274,7 +274,7 @@ def execute(task: Task, ref: str) -> Duration:
 
 
 def answer(machine: Machine, call: Call) -> inside.Said:
-    """Return what a program in a container says and writes; raise DockerError if it cannot run."""
+    """Return the output and file writes of a command in a container. Raise DockerError if it can't run."""
     ref, words = call.args[0], call.args[1:]
     made = container(machine, ref)
     if not made.runs:

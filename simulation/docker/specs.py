@@ -1,4 +1,4 @@
-"""What `docker run` and `docker create` are told, read into a spec; and what the engine says against it."""
+"""Options of `docker run` and `docker create`: validation and conversion to a container spec."""
 
 import re
 
@@ -25,7 +25,7 @@ def run_error(call: Call, text: str, exit_code: int = 125) -> DockerError:
 
 
 def check(call: Call) -> None:
-    """Refuse what the client refuses by itself, before it asks an engine for anything."""
+    """Reject the options that the client rejects before it contacts an engine."""
     policy, _, retries = call.flag("restart", "no").partition(":")
     if retries and (not retries.isdigit() or len(retries) > 6):
         raise run_error(
@@ -49,7 +49,7 @@ def _pair(text: str) -> tuple[str, str]:
 
 
 def spec_of(task: Task, image: Image) -> ContainerSpec:
-    """Return what a container is to be; raise DockerError if that is impossible."""
+    """Build a container spec from the options. Raise DockerError if they are invalid."""
     call, engine = task.call, task.engine
     policy, _, retries = call.flag("restart", "no").partition(":")
     _refuse_policy(call, policy, retries)

@@ -1,7 +1,7 @@
-"""Fills in the Go templates of --format, as far as people write them for docker.
+"""Go templates for --format, limited to the subset commonly used with docker.
 
-Fields, `json`, `index`, `len`, `join`, `split`, `lower`, `upper`, `title`, parentheses, and a plain `range`. What is
-left over is refused by name.
+Supports fields, `json`, `index`, `len`, `join`, `split`, `lower`, `upper`, `title`, parentheses and a plain
+`range`. Anything else is rejected with an error that names it.
 """
 
 import json
@@ -35,7 +35,7 @@ class _Strange(Exception):
 
 
 def filled(template: str, content: Any, source: Source = OBJECT) -> str:
-    """Return a template filled in; raise DockerError."""
+    """Render a template. Raise DockerError if it is invalid."""
     text = template.replace("\\t", "\t").replace("\\n", "\n")
     if text.count("{{") > text.count("}}"):
         raise _unreadable("unclosed action", source)
@@ -161,7 +161,7 @@ def _said(value: Any) -> str:
 
 
 def rows_filled(template: str, rows: list[dict[str, Any]], type: str) -> list[str]:
-    """Return a line for each row of a list: json, or a template."""
+    """Render one line per row, as JSON or with a template."""
     if template in ("json", "{{json .}}"):
         return ["".join(HTML.get(sign, sign) for sign in compact(_sorted(row))) for row in rows]
     return [filled(template, row, Source(type)) for row in rows]

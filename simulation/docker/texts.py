@@ -1,4 +1,4 @@
-"""How docker prints durations, sizes and tables (docker/go-units, cli/command/formatter)."""
+"""Docker's formatting of durations, sizes and tables (docker/go-units, cli/command/formatter)."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ BINARY = ("B", "KiB", "MiB", "GiB", "TiB")
 
 
 def age(span: Duration) -> str:
-    """Return a duration as HumanDuration has it: About a minute."""
+    """Format a duration like HumanDuration: About a minute."""
     seconds = max(0, span) // SECOND
     minutes, hours = seconds // 60, (seconds + 1_800) // 3_600
     steps = (
@@ -37,17 +37,17 @@ def age(span: Duration) -> str:
 
 
 def date(calendar: Calendar, at: Instant) -> str:
-    """Return when something was made."""
+    """Format a creation time."""
     return f"{calendar.date_of(at):%Y-%m-%d %H:%M:%S} +0000 UTC"
 
 
 def size(count: Bytes, digits: int = 3) -> str:
-    """Return bytes in thousands: 121MB."""
+    """Format bytes with decimal units: 121MB."""
     return _scaled(count, 1000, DECIMAL, digits)
 
 
 def memory(count: Bytes) -> str:
-    """Return bytes in steps of 1024: 45.5MiB."""
+    """Format bytes with binary units: 45.5MiB."""
     return _scaled(count, 1024, BINARY, 4)
 
 
@@ -59,26 +59,26 @@ def _scaled(count: Bytes, base: int, units: tuple[str, ...], digits: int) -> str
 
 
 def bytes_of(text: str) -> Bytes:
-    """Return the bytes of a flag such as 256m."""
+    """Parse a size flag such as 256m into bytes."""
     found = SIZE.fullmatch(text)
     assert found is not None, f"{text} is no size, and was taken as one"
     return int(float(found[1]) * 1024 ** " kmgt".index(found[2].lower() or " "))
 
 
 def table(rows: list[list[str]], least: int = WIDTH_MIN) -> str:
-    """Return rows as the client lines them up; no column is narrower than the least."""
+    """Align rows as the docker client does, with a minimum column width."""
     widths = [max(least, *(len(row[n]) + PADDING for row in rows)) for n in range(len(rows[0]))]
     lines = ["".join(map(str.ljust, row[:-1], widths)) + row[-1] for row in rows]
     return "".join(f"{line}\n" for line in lines)
 
 
 def shortened(text: str, most: int) -> str:
-    """Return a text that fits, with … for the rest."""
+    """Truncate a string to a maximum length, ending it with an ellipsis."""
     return text if len(text) <= most else f"{text[: most - 1]}…"
 
 
 def formatted(template: str, rows: list[dict[str, Any]], headers: dict[str, str], type: str) -> str:
-    """Return a list as --format wants it: json, a template for each line, or `table TEMPLATE`."""
+    """Format a list according to --format: json, a template for each line, or `table TEMPLATE`."""
     if not template.startswith("table"):
         return "".join(f"{line}\n" for line in rows_filled(template, rows, type))
     inner = template.removeprefix("table").strip()
@@ -108,10 +108,10 @@ def random_name(dice: Dice, taken: set[str], *key: str | int) -> str:
 
 
 def anonymous(dice: Dice, *key: str | int) -> str:
-    """Return the name of a volume that nobody named."""
+    """Return a name for an anonymous volume."""
     return digest("volume", dice.seed, *key)
 
 
 def bound(reason: Reason) -> str:
-    """Return the words for a bound of the lab."""
+    """Return the error message for a lab limit."""
     return message(reason.key, **reason.params)

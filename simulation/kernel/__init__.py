@@ -1,1 +1,1 @@
-"""Time and luck; has never heard of Kubernetes."""
+"""Simulation kernel: time, events, randomness and work budgets. Independent of Kubernetes."""

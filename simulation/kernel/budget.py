@@ -4,7 +4,7 @@ Limits the work and memory that one typed line, manifest or container script may
 does work for a user calls `charge`. Charges depend only on the input, never on a clock or a cache,
 so a line is refused at the same point on every host and in every replay.
 
-Charges are also the points where a host may suspend a lab to serve its other labs: see `slicing`.
+Charges are also the points where a host may suspend a lab to serve its other labs: see `time_slices`.
 """
 
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,7 @@
-"""Lab time to dates.
+"""Conversion of lab time to dates.
 
-The only module of the simulation that knows datetime, for arithmetic alone: it never asks what
-time it is.
+This is the only simulation module that uses datetime, and only for arithmetic. It never reads the
+current time.
 """
 
 from datetime import UTC, datetime, timedelta
@@ -12,7 +12,7 @@ from simulation.kernel.units import SECOND, Duration, Instant
 
 
 class Clock(Record):
-    """What a clock on the wall shows."""
+    """A date and time of day in some time zone."""
 
     year: int
     month: int

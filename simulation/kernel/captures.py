@@ -1,8 +1,7 @@
-"""What a regular expression captures, as PCRE would, in a time that grows with the text alone.
+"""Linear-time regular expression search with PCRE-style capture groups (a Pike VM).
 
-All ways through a pattern are followed at once, the preferred one first, and each carries what its
-groups have captured so far (Pike's construction). Which one wins is what a search that tries one way
-after the other would have found first.
+Follows all paths through a pattern in parallel, in priority order, and each path carries its own captures.
+The winning match is the one that a backtracking search would have found first.
 """
 
 from functools import lru_cache
@@ -49,7 +48,7 @@ class Step:
 
 
 class Program:
-    """A pattern, laid out in steps."""
+    """A compiled pattern."""
 
     def __init__(self, text: str, ignore_case: bool) -> None:
         parser = Parser(text.removeprefix("(?i)"), ignore_case, is_perl=True)
@@ -68,7 +67,7 @@ class Program:
         return len(self.steps) - 1
 
     def _built(self, node: Node, then: int) -> int:
-        """Return the step at which a node begins that goes on at another one."""
+        """Compile a node that continues at the given step, and return the node's first step."""
         # Repeating an empty group adds no steps, so the limit on steps wouldn't stop it.
         self._visits += 1
         if self._visits > CAPTURE_STATES_MAX * 10:
@@ -167,12 +166,12 @@ def _sort(sign: str) -> int:
 
 @lru_cache(maxsize=256)
 def program_of(text: str, ignore_case: bool = False) -> Program:
-    """Return a pattern ready to be searched for; raise Invalid or Unsupported."""
+    """Compile a pattern. Raise InvalidPattern or UnsupportedPattern."""
     return Program(text, ignore_case)
 
 
 def charged_search(pattern: str, text: str, ignore_case: bool, begin: int = 0) -> Marks | None:
-    """Return the marks of the first match, and charge the search even if it is given up."""
+    """Return the capture offsets of the first match. Charge the work budget even if the search is abandoned."""
     charge(5 + len(pattern) // 4)
     finding = Search(program_of(pattern, ignore_case), text, begin)
     try:
@@ -183,7 +182,7 @@ def charged_search(pattern: str, text: str, ignore_case: bool, begin: int = 0) -
 
 @lru_cache(maxsize=4_096)
 def search(pattern: str, text: str, ignore_case: bool = False) -> Found:
-    """Return what a pattern captures of a text; raise Invalid or Unsupported."""
+    """Return what a pattern captures in a string. Raise InvalidPattern or UnsupportedPattern."""
     finding = Search(program_of(pattern, ignore_case), text)
     marks = finding.run()
     if marks is None:

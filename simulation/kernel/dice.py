@@ -1,7 +1,7 @@
-"""Named, stateless, repeatable randomness.
+"""Keyed, stateless, deterministic random numbers.
 
-A roll is a hash of the lab's seed, the purpose of the roll and a key. Nothing is consumed, so a
-new roll somewhere shifts no other, and a lab with one node fewer stays comparable.
+A roll is a hash of the lab's seed, a purpose and a key. There is no sequence to consume, so adding a roll
+never changes another one, and a lab with one node fewer stays comparable.
 """
 
 from collections.abc import Sequence
@@ -27,7 +27,7 @@ class Dice(Record):
         return int.from_bytes(blake2b(text.encode(), digest_size=8).digest(), "big")
 
     def series(self, count: int, purpose: str, *key: Key) -> list[int]:
-        """Return the rolls of the keys that go on with 0, 1, 2 and so on."""
+        """Return `count` rolls, for the key extended by 0, 1, 2 and so on."""
         begun = blake2b(
             "\x1f".join([str(self.seed), purpose, *map(str, key), ""]).encode(), digest_size=8
         )

@@ -1,8 +1,11 @@
-"""Where something happened lately: a reader that remembers how far it read asks only for what is new."""
+"""Change tracker.
+
+Records which names changed. A reader remembers its position and asks only for the changes since then.
+"""
 
 
 class Marks:
-    """Names, each at its latest mark; there are as many as there are names, however much happens."""
+    """Keeps only the latest change for each name, so its size is limited by the number of names."""
 
     __slots__ = ("_latest", "count")
 

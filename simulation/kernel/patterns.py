@@ -1,10 +1,10 @@
-"""Reads regular expressions: what a pattern is made of, so that it can be matched in bounded time.
+r"""Regular expression parser.
 
-Python's own engine tries one way after the other, which for `(a|a)*b` is 2ⁿ ways, and patterns are
-typed by people. Whoever matches follows all ways at once instead, and builds them from these nodes.
+Python's engine backtracks, which takes 2ⁿ steps for `(a|a)*b`, and patterns come from users. Matchers
+therefore build an automaton from this syntax tree and follow all paths in parallel, in bounded time.
 
-Knows what grep -E knows, and groups and lazy repetitions as PCRE has them. What only looks forward
-or back, (?=…) and \\1, cannot be matched like this.
+Supports the syntax of grep -E, plus PCRE's groups and lazy quantifiers. Lookaround and backreferences,
+such as (?=…) and \1, can't be matched this way.
 """
 
 import re
@@ -14,15 +14,15 @@ from simulation.kernel.limits import PATTERN_DEPTH_MAX
 
 Test = Callable[[str], bool]
 EDGE, WORD, OTHER = 0, 1, 2
-"""What stands beside a place in a line: nothing, a letter of a word, another sign."""
+"""What is next to a position in a line: nothing, a word character or another character."""
 
 
 class Invalid(Exception):
-    """The text is no pattern."""
+    """The string isn't a valid regular expression."""
 
 
 class Unsupported(Exception):
-    """It is one, and cannot be matched in bounded time."""
+    """The pattern is valid, but can't be matched in bounded time."""
 
 
 CLASSES: dict[str, Test] = {
@@ -75,9 +75,9 @@ class Node:
 
 
 class Parser:
-    """Reads an extended regular expression; raises Invalid and Unsupported.
+    """Parses an extended regular expression. Raises InvalidPattern or UnsupportedPattern.
 
-    is_perl: a question mark behind a repetition makes it lazy, as in PCRE.
+    is_perl: a question mark after a quantifier makes it lazy, as in PCRE.
     """
 
     def __init__(self, text: str, ignore_case: bool, is_perl: bool = False) -> None:

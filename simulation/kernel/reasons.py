@@ -1,4 +1,4 @@
-"""Why something happened: a key of the catalogue and its parameters, in no language at all."""
+"""Language-independent reasons: a catalog key and its parameters that explain why something happened."""
 
 from simulation.kernel.records import Record
 
@@ -11,7 +11,7 @@ class Reason(Record):
 
 
 class Refused(Exception):
-    """The world says no; the reason says why."""
+    """The simulation rejected an action. Carries the reason."""
 
     def __init__(self, key: str, /, **params: str | int) -> None:
         super().__init__(key, params)

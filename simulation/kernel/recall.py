@@ -1,7 +1,7 @@
-"""Works out once what follows from values that are met again and again.
+"""Memoization by object identity.
 
-Values never change, so the same ones always lead to the same result. Those that thousands of things
-share are told apart by being the very same, for many hold dicts and have no hash.
+Records are immutable, so the same arguments always give the same result. Arguments that thousands of
+objects share are compared by identity, because many of them contain dicts and aren't hashable.
 """
 
 from collections.abc import Callable
@@ -16,7 +16,7 @@ R = TypeVar("R")
 
 
 def recalled(function: Callable[[*Values], R]) -> Callable[[*Values], R]:
-    """Let a pure function answer at once when it is asked about the values of one of its last calls."""
+    """Cache the most recent results of a pure function, keyed by the identity of its arguments."""
     latest: list[tuple[tuple[object, ...], R]] = []
 
     @wraps(function)

@@ -1,9 +1,8 @@
-"""The two kinds of structure that the engine is built from.
+"""Base classes for the engine's data: Record and State.
 
-A Record is a value: frozen, compared by content, safe to share. A State is what lives and
-changes and must survive in a checkpoint. Both hold plain data only (numbers, texts, tuples,
-lists, dicts, other Records and States) and are kept acyclic, so the garbage collector need not
-look at them and any of them can be encoded.
+A Record is an immutable value that is compared by content and safe to share. A State is mutable and is
+saved in checkpoints. Both hold only plain data (numbers, strings, tuples, lists, dicts, other Records and
+States) and have no reference cycles, so the garbage collector can skip them and they can always be encoded.
 """
 
 from typing import dataclass_transform

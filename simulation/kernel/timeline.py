@@ -1,9 +1,9 @@
-"""The queue of what has yet to happen.
+"""Event queue of the discrete-event simulation.
 
-Events are data, not closures: they can be copied into a checkpoint, printed and compared.
-Handlers are found in a table by purpose. The order is (due, phase, subject, purpose, data), so it
-never depends on who asked first. Nothing is cancelled: a timer carries the attempt or term that
-it was set for, and its handler ignores a stale one.
+Events are data, not closures, so they can be checkpointed, printed and compared. Handlers are looked up in
+a table by purpose. Events are ordered by (due, phase, subject, purpose, data), never by insertion order.
+Events are never canceled: a timer carries the attempt or term that it was set for, and its handler
+ignores it if it is stale.
 """
 
 from collections.abc import Iterable
@@ -95,9 +95,9 @@ class Timeline:
         return self.opened(due).pop()
 
     def opened(self, due: Instant) -> list[Event]:
-        """Return what is due at an instant, the first event last: whoever carries it out takes it from there.
+        """Return the events due at an instant, in reverse order, for the caller to pop and handle.
 
-        What comes up for the same instant meanwhile falls into its place.
+        Events that are scheduled for the same instant during that time are inserted in order.
         """
         there = self._at[due]
         if due != self._now:

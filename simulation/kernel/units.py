@@ -1,7 +1,7 @@
-"""Names for the integers that the simulation counts in.
+"""Integer units for time, CPU and memory.
 
-Time is milliseconds since the lab was created, never seconds and never a float, so that two
-runs of the same lab agree to the millisecond.
+Time is in milliseconds since the lab was created, never in seconds and never a float, so two runs of the
+same lab agree to the millisecond.
 """
 
 Instant = int

@@ -1,1 +1,1 @@
-"""The cluster, in Kubernetes' own words."""
+"""Simulated Kubernetes cluster."""

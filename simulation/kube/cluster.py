@@ -1,10 +1,11 @@
-"""What every part of the cluster may use: time, luck, machines, cables, and what is believed.
+"""Base cluster context: clock, randomness, machines, network links and stored API state.
 
-Each room has a class like this one that adds its own parts (`etcd/cluster.py`, `api/cluster.py` and
-so on), so that what a function may use stands in its signature. A part that others of its room need
-says in its own file what it needs itself. `World` is all of them together.
-What is abstract here and there is a message: a part says that something has changed, and `World`
-knows whom that concerns.
+Each package has a class like this one that adds its own components (`etcd/cluster.py`, `api/cluster.py` and
+so on), so a function's signature shows what it may use. A component that others in its package depend on
+declares its own dependencies in its own file. `World` combines them all.
+
+The abstract methods in these classes are notifications: a component reports a change, and `World` routes it
+to the components that are affected.
 """
 
 from abc import abstractmethod

@@ -1,8 +1,7 @@
-"""The catalogue of reasons: every sentence the cluster can say, as an English template.
+"""Message catalog: every message that the cluster can produce, as an English template.
 
-The engine knows no language. A Reason is a key of this table with its parameters; the page
-looks the template up in the reader's language. A parameter whose name ends in "bytes" is a size:
-the sentence says 128Mi.
+The engine doesn't localize. A Reason is a key of this table plus its parameters, and the page looks up the
+template in the reader's language. A parameter whose name ends in "bytes" is a size, formatted like 128Mi.
 """
 
 MACHINES: dict[str, str] = {

@@ -1,7 +1,7 @@
-"""The periods and limits that a scenario may change, with the real ones as defaults.
+"""Cluster settings: the periods and limits that a scenario can override.
 
-The defaults are those of kube-controller-manager, kubelet, kube-scheduler and etcd v1.36, under the
-names of their flags.
+The defaults are those of kube-controller-manager, kubelet, kube-scheduler and etcd v1.36, and the fields are
+named after their flags.
 """
 
 from simulation.kernel.records import Record

@@ -1,8 +1,8 @@
-"""Everything that exists in a lab, and who hears of what.
+"""The world: all components of a lab, wired together.
 
-The world makes the parts and carries their messages: reality reaches the parts that live on it,
-the store reaches the watches, the watches reach the processes. It decides nothing itself. Only
-what lies outside of kube/ may name it; the parts name the classes that it consists of.
+The world creates the components and routes notifications between them: physical changes to the components
+that they affect, store changes to watches, and watch events to processes. It makes no decisions itself. Only
+code outside kube/ may refer to it; components refer to its base classes.
 """
 
 from collections.abc import Callable
@@ -196,7 +196,7 @@ class World(FaultsCluster):
         return state
 
     def stored(self) -> WorldState:
-        """Return the given as a checkpoint holds it: what many remember stands there once."""
+        """Return the state to save in a checkpoint, with shared data stored only once."""
         given = self.given()
         return msgspec.structs.replace(
             given,
@@ -215,7 +215,7 @@ class World(FaultsCluster):
         return watch is not None and bool(watch.server) and self.can_write_from(watch.server)
 
     def unstored(self, kind: str, key: str, verb: str) -> AnyObject | None:
-        # Whoever holds a lease writes it anew at its next heartbeat.
+        # The holder of a lease recreates it at its next heartbeat.
         can_change = kind in (ROLE, BINDING, "ConfigMap", "GatewayClass", "ServiceCIDR") or (
             kind == "Lease" and verb == "delete"
         )
@@ -344,7 +344,7 @@ class World(FaultsCluster):
     def set_load(
         self, route: str, rps: int, shape: str = "", over: Duration = 0, keeps: bool = False
     ) -> None:
-        """Let the users ask for a route at a rate, at once or by a course."""
+        """Set the rate of user requests to a route, either immediately or following a load pattern."""
         self.traffic.set_load(self, route, rps, shape, over, keeps)
 
     def metrics_api(self) -> MetricsApi:

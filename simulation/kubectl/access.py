@@ -1,4 +1,4 @@
-"""On whose behalf a line asks (`--as`), and what the API server says if that one may not."""
+"""Impersonation (`--as`) and the authorization checks for the impersonated user."""
 
 from typing import TYPE_CHECKING
 
@@ -15,16 +15,16 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 LEARNER = Requester("learner", ("system:masters", "system:authenticated"))
-"""Who the learner is to the API server: an administrator."""
+"""The learner's identity at the API server: a cluster administrator."""
 AUTHENTICATED, ANONYMOUS = "system:authenticated", "system:anonymous"
 
 
 class Denied(CommandError):
-    """The API server refused a read."""
+    """The API server denied a read."""
 
 
 def requester(call: Call) -> Requester | None:
-    """Return on whose behalf a line asks; None if it is the learner's own; raise CommandError."""
+    """Return the user that `--as` names, or None without it. Raise CommandError if only groups are given."""
     name, groups = call.flag("as"), call.every("as-group")
     if not name:
         if groups:
@@ -41,7 +41,7 @@ def requester(call: Call) -> Requester | None:
 
 
 def service_account(namespace: str, name: str) -> Requester:
-    """Return who a ServiceAccount is to the API server."""
+    """Return the user name and groups that a ServiceAccount authenticates as."""
     groups = ("system:serviceaccounts", f"system:serviceaccounts:{namespace}", AUTHENTICATED)
     return Requester(f"{ACCOUNT}{namespace}:{name}", groups)
 
@@ -56,10 +56,9 @@ def check(
     part: str = "",
     context: str = "",
 ) -> None:
-    """Raise Denied if the one on whose behalf a line asks may not do something.
+    """Raise ForbiddenError if the impersonated user may not perform the action.
 
-    part: a subresource, such as "log".
-    context: what kubectl was doing.
+    `part` is a subresource, such as "log". `context` describes what kubectl was doing.
     """
     who = requester(call)
     if who is not None:
@@ -67,7 +66,7 @@ def check(
 
 
 def check_url(world: "World", call: Call, url: str) -> None:
-    """Raise Denied if the one on whose behalf a line asks may not read an address."""
+    """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
     who = requester(call)
     if who is not None:
         _raise(world, who, Question("get", url=url), "")
@@ -84,7 +83,7 @@ MANAGERS = {"apply": "kubectl-client-side-apply", "scale": "kubectl"}
 
 
 def managed(call: Call, write: Write) -> Write:
-    """Return a write that says who manages what it changes."""
+    """Return the write with its field manager set."""
     verb = call.verb.partition(" ")[0]
     name = call.flag("field-manager") or MANAGERS.get(verb, f"kubectl-{verb}")
     part = "scale" if verb == "scale" else write.part
@@ -92,7 +91,7 @@ def managed(call: Call, write: Write) -> Write:
 
 
 def on_behalf(call: Call, write: Write) -> Write:
-    """Return a write as it is asked for by the one whom a line names."""
+    """Return the write with the impersonated user as its requester."""
     who = requester(call)
     if who is None:
         return write

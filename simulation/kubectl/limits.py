@@ -1,4 +1,4 @@
-"""Limits for the terminal."""
+"""Limits for kubectl."""
 
 WORK_EARNED_PER_MS = 200
 """Work that a line earns back for each millisecond of lab time that it waits, so that `watch` and

@@ -1,6 +1,6 @@
-"""How a typed line is cut: into words, and into the commands between its pipes.
+"""Splits a typed line into words and pipeline stages.
 
-Nothing is answered here. What only a shell can cut stays whole, behind `bash -c`.
+Nothing is executed here. A line that needs the shell's parser stays whole, as the argument of `bash -c`.
 """
 
 import shlex
@@ -28,9 +28,9 @@ ENDLESS = ("events", "get", "logs")
 
 
 def split(line: str) -> list[str]:
-    """Return the words of a line; raise CommandError where the shell would.
+    """Return the words of a line; raise CommandError where a shell would.
 
-    What only a shell can run is one word behind `bash -c`.
+    A line that needs the shell becomes a single word after `bash -c`.
     """
     if len(line) > (SCRIPT_CHARACTERS_MAX if "\n" in line.strip() else LINE_CHARACTERS_MAX):
         raise CommandError(message("line-too-long"), 1)
@@ -53,7 +53,7 @@ def split(line: str) -> list[str]:
 
 
 def words_of(given: str | list[str] | tuple[str, ...]) -> list[str]:
-    """Return the words of a line or of an argv; raise CommandError if they are too many."""
+    """Return the words of a line or an argv; raise CommandError if there are too many."""
     if isinstance(given, str):
         return split(given)
     is_script = tuple(given[:2]) == lines.SHELL
@@ -85,13 +85,13 @@ def _stands_alone(words: list[str]) -> bool:
 
 
 def behind(words: Sequence[str]) -> tuple[tuple[str, ...], bool]:
-    """Return a line's words without the & that lets it run in the background, and whether it was there."""
+    """Return the words without a trailing &, and whether there was one."""
     is_behind = len(words) > 1 and words[-1] == "&"
     return tuple(words[:-1] if is_behind else words), is_behind
 
 
 def pipeline(words: list[str]) -> list[list[str]]:
-    """Return the commands between pipes; raise CommandError about what this shell has not."""
+    """Return the stages of a pipeline; raise CommandError for unsupported syntax."""
     parts: list[list[str]] = [[]]
     if words[-1:] == ["&"] and {"port-forward", "proxy"} & set(words):
         # It leaves the prompt free anyway.
@@ -111,7 +111,7 @@ def pipeline(words: list[str]) -> list[list[str]]:
 
 
 def receiver(parts: list[list[str]]) -> int:
-    """Return the place of the kubectl that reads what comes through a pipe as `-f -`; 0 if none does."""
+    """Return the index of the kubectl stage that reads the pipe with `-f -`, or 0 if there is none."""
     for place in range(len(parts) - 1, 0, -1):
         if parts[place][0] in NAMES:
             call = parse(tuple(parts[place]))
@@ -125,7 +125,7 @@ def receiver(parts: list[list[str]]) -> int:
 
 
 def refuse_upstream(parts: list[list[str]]) -> None:
-    """Raise CommandError about what stands before a pipe into kubectl and is no read and no dry run."""
+    """Raise CommandError if a stage that feeds kubectl is neither a read nor a dry run."""
     for place, part in enumerate(parts):
         if part[0] not in NAMES:
             _refuse_program(place, part)
@@ -159,7 +159,7 @@ def _refuse_program(place: int, part: list[str]) -> None:
 
 
 def is_session(given: str | list[str] | tuple[str, ...]) -> bool:
-    """Tell whether a line changes something or takes lab time."""
+    """Return whether a line changes something or takes lab time."""
     try:
         words = words_of(given)
         if tuple(words[:2]) == lines.SHELL:

@@ -1,4 +1,4 @@
-"""What the command line reads: the objects that its words name, and kubectl's complaints."""
+"""API reads for kubectl: gets and lists the objects that a command names, and formats the errors."""
 
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
@@ -25,7 +25,7 @@ PORT = 6443
 
 
 def server_of(world: "World", call: Call) -> str:
-    """Return the control plane node that --server means by name or address; "" is any of them."""
+    """Return the control plane node that --server selects by name or address. "" means any of them."""
     given = call.server
     if given == BALANCER.partition(":")[0]:
         return ""
@@ -34,7 +34,7 @@ def server_of(world: "World", call: Call) -> str:
 
 
 def unreachable(world: "World", server: str) -> str:
-    """Return kubectl's words about an API server that does not answer at all."""
+    """Return kubectl's error message for an API server that it can't reach."""
     machine = world.machines.get(server)
     if not server:
         # Without a configuration kubectl asks its own machine.
@@ -51,12 +51,12 @@ def unreachable(world: "World", server: str) -> str:
 
 
 def namespace_of(resource: Resource, call: Call) -> str:
-    """Return the namespace that a call means for a kind; cluster-scoped kinds have none."""
+    """Return the namespace that a call uses for a resource, or "" if the resource is cluster-scoped."""
     return call.namespace if resource.namespaced else ""
 
 
 def gone(world: "World", kind: str, key: str, typed: str) -> str:
-    """Return the note that says since when a name is gone, empty if none of that name is remembered."""
+    """Return a note on how long ago an object was deleted, or "" if the store has no record of it."""
     since = world.store.deleted_at(kind, key)
     if since is None:
         return ""
@@ -64,9 +64,9 @@ def gone(world: "World", kind: str, key: str, typed: str) -> str:
 
 
 def missing(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
-    """Return kubectl's answer about a name that does not exist, and since when it does not.
+    """Return kubectl's NotFound error for an object, with a note if it was deleted.
 
-    Where the namespace is missing kubectl says that instead (Info.Get of cli-runtime's visitor.go).
+    If the namespace doesn't exist, kubectl reports that instead (Info.Get in cli-runtime's visitor.go).
     """
     if resource.namespaced and get(world, "Namespace", "", namespace) is None:
         return absent(world, RESOURCES["Namespace"], "", namespace)
@@ -74,7 +74,7 @@ def missing(world: "World", resource: Resource, namespace: str, name: str) -> Co
 
 
 def absent(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
-    """Return the API server's answer about a name that does not exist, and since when it does not."""
+    """Return the API server's NotFound error for an object, with a note if it was deleted."""
     said = not_found(resource.full, name)
     key = f"{namespace}/{name}" if resource.namespaced else name
     note = gone(world, resource.kind, key, f"{resource.typed}/{name}")
@@ -82,13 +82,13 @@ def absent(world: "World", resource: Resource, namespace: str, name: str) -> Com
 
 
 def warnings_about(asked_for: Iterable[Resource]) -> str:
-    """Return what the API server says of the kinds that it is asked for."""
+    """Return the API server's warnings for any deprecated kinds among the requested resources."""
     kinds = dict.fromkeys(each.kind for each in asked_for)
     return "".join(f"Warning: {DEPRECATED[kind]}\n" for kind in kinds if kind in DEPRECATED)
 
 
 def one(world: "World", call: Call, target: Target) -> AnyObject:
-    """Return the object a target names; raise CommandError if it does not exist."""
+    """Return the object that a target names. Raise CommandError if it doesn't exist."""
     found = fetched(world, call, target.resource, target.name)
     if found is None:
         # kubectl deletes what it is told by name without a look at it.
@@ -98,7 +98,7 @@ def one(world: "World", call: Call, target: Target) -> AnyObject:
 
 
 def fetched(world: "World", call: Call, resource: Resource, name: str) -> AnyObject | None:
-    """Return one object by name, or None; raise Denied."""
+    """Return an object by name, or None. Raise ForbiddenError if the user may not get it."""
     charge(20)
     namespace = namespace_of(resource, call)
     if call.verb != "delete":
@@ -107,7 +107,7 @@ def fetched(world: "World", call: Call, resource: Resource, name: str) -> AnyObj
 
 
 def chosen(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
-    """Return all objects of a kind that namespace and selectors of a call mean."""
+    """Return the objects of a resource that match the call's namespace and selectors."""
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
     check(world, call, "list", resource, namespace)
     objects = every(world, resource.kind)
@@ -120,7 +120,7 @@ def chosen(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
 def collect(
     world: "World", call: Call, wanted: list[Target]
 ) -> tuple[list[tuple[Resource, AnyObject]], list[str]]:
-    """Return (resource, object) of all targets, and the complaints about those that are gone."""
+    """Return (resource, object) for all targets, and an error message for each that can't be read."""
     found: list[tuple[Resource, AnyObject]] = []
     problems: list[str] = []
     for target in wanted:

@@ -1,7 +1,7 @@
-"""The terminal: one line in, what it prints out.
+"""Terminal entry point: takes one line and returns its output.
 
-A line that only reads is answered here at once. A line that changes something, or takes lab time,
-is a session (`pipes.is_session`), and so is a read that no API server can answer at the moment.
+A read-only line runs immediately. A line that changes something or takes lab time needs a session
+(`needs_session`), and so does a read that no API server can serve right now.
 """
 
 import shlex
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
 
 
 def read(world: "World", given: str | list[str] | tuple[str, ...], server: str = "") -> Output:
-    """Answer a line that only reads."""
+    """Run a read-only line."""
     try:
         words = words_of(given)
         with limited(), world.sessions.repeats.reading(world.now, words):
@@ -105,7 +105,7 @@ def _answered(world: "World", words: list[str], server: str) -> Output:
 
 
 def first(world: "World", words: list[str], server: str) -> Output:
-    """Answer the command that a line begins with."""
+    """Run the first command of a pipeline."""
     output = _run(world, words, server)
     # Most commands cost about as much as they print. Those that can cost more charge for it.
     charge(COMMAND_WORK + (len(output.stdout) + len(output.stderr)) // 16)
@@ -147,9 +147,9 @@ PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
 
 
 def line_of(world: "World", words: Sequence[str], is_child: bool = False) -> str:
-    """Return the line that a shell has to run, empty if the words are no such thing.
+    """Return the line for the shell to run, or "" if the words don't need a shell.
 
-    is_child: a shell runs them already.
+    is_child: a shell is already running them.
     """
     if tuple(words[:2]) == lines.SHELL and len(words) == 3:
         return words[2]
@@ -176,7 +176,7 @@ def _saves(words: Sequence[str]) -> bool:
 
 
 def run_at_once(world: "World", line: str) -> Output:
-    """Run a line that only looks; one that changes something or takes time has to be a session."""
+    """Run a read-only shell line. One that changes something or takes time needs a session."""
     state = world.sessions.state.home
     before = state.env if state is not None else Env()
     progress, said = Progress(line, copied(before)), {"stdout": list[str](), "stderr": list[str]()}
@@ -201,7 +201,7 @@ def run_at_once(world: "World", line: str) -> Output:
 
 
 def answer_program(world: "World", words: list[str], number: int) -> Output:
-    """Answer a command of a longer line; number: how many came before it in that line."""
+    """Run one command of a script. `number` is how many commands came before it in the line."""
     with world.sessions.repeats.counted(number - 1):
         if docker.is_here(world, words) and docker.writes_file(words):
             return Output(waits=True)

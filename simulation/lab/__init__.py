@@ -1,1 +1,1 @@
-"""The universe as one object: commands in, queries answered, time advanced."""
+"""The lab: one object that applies commands, answers queries and advances time."""

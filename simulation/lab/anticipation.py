@@ -1,11 +1,11 @@
-"""What the cluster is waiting for: the next thing that will happen by the clock alone.
+"""Countdowns: the next thing that will happen in the cluster just because time passes.
 
-Pace Auto hurries towards it and says why. Only waits that a learner can see the sense of count: a
-lease running out, a toleration, a lease changing hands, a machine starting, a back-off, an
-autoscaler that has fewer pods in mind, a Job whose pod failed, a CronJob.
+The Auto pace fast-forwards to it and shows why. Only waits that make sense to a learner count: a lease
+expiring, a toleration, a leader change, a machine booting, a back-off, an autoscaler that wants to scale
+down, a Job with a failed pod, and a CronJob.
 
-A back-off that has become long is a repeat: what follows it has been seen several times. It is
-still awaited, and shown, but the lab does not hurry towards it and no step goes to it.
+A long back-off counts as a repeat, because the learner has already seen its outcome several times. It is
+still shown, but the lab doesn't fast-forward or step to it.
 """
 
 from typing import TYPE_CHECKING
@@ -56,7 +56,7 @@ REPEAT_FROM: Duration = 60 * SECOND
 
 
 class Anticipation(Record):
-    """A wait: until when, since when, and what for."""
+    """A wait, with its end, its start and its reason."""
 
     due: Instant
     since: Instant
@@ -66,7 +66,7 @@ class Anticipation(Record):
 
 
 def anticipate(world: "World") -> Anticipation | None:
-    """Return the wait that ends first, or None if nothing is awaited; a repeat only if it is alone."""
+    """Return the countdown that ends first, or None. Return a repeat only if there is no other countdown."""
     waits = [
         *_silent_nodes(world),
         *_tolerations(world),
@@ -82,9 +82,9 @@ def anticipate(world: "World") -> Anticipation | None:
 
 
 def judged_at(world: "World", node: str) -> Instant | None:
-    """Return the look at which a silent node will be called NotReady, None if no controller counts.
+    """Return when a silent node will be marked NotReady, or None if no controller is monitoring nodes.
 
-    Without a quorum no renewal can be written, so there is nothing to wait for.
+    Without a quorum no lease can be renewed, so there is nothing to wait for.
     """
     lease = world.heartbeats.state.leases.get(node)
     if lease is None or lease.renewing or not is_counting(world):
@@ -93,7 +93,7 @@ def judged_at(world: "World", node: str) -> Instant | None:
 
 
 def is_counting(world: "World") -> bool:
-    """Tell whether a controller counts for how long nodes are silent: one works, and can write."""
+    """Return whether a controller is timing silent nodes, which requires that it runs and can write."""
     return bool(world.manager.state.holder) and world.has_quorum()
 
 
@@ -106,10 +106,10 @@ def _judged_at(world: "World", node: str) -> Instant | None:
 
 
 def evicts_at(world: "World", node: str) -> Instant | None:
-    """Return when the next pods are evicted from a node, None if no timer runs for that.
+    """Return when pods will next be evicted from a node, or None if no eviction timer is running.
 
-    The timers are what the controller noted of each pod. When it looks at the node next is another
-    matter: between the taint and its first visit it is about to look, and nothing is due yet.
+    This reads the controller's per-pod timers, not the time of its next sync. Between the taint and the first
+    sync, a sync is pending but no eviction is due yet.
     """
     queue = world.manager.state.queues.get("taint-eviction")
     found = world.store.get(Node, node)

@@ -1,7 +1,7 @@
-"""How a lab comes into being: machines, an elected control plane, and a cluster that has settled.
+"""World creation: machines, an elected control plane and a cluster in a steady state.
 
-The scenario's objects are committed at once and then the cluster runs for a while before the lab
-opens: what a learner meets is a cluster that came up by its own rules.
+The scenario's objects are committed together, and then the cluster runs for a while before the lab opens.
+The learner therefore starts with a cluster that came up by its own rules.
 """
 
 from typing import Any
@@ -140,7 +140,7 @@ def _elect_processes(world: World) -> None:
 def _register(world: World, machine: Machine, pool: str) -> None:
     node = node_object(machine, world.now, world.settings.max_pods_per_node)
     if pool:
-        # Whoever sets up machines labels their nodes, as clouds do; the kubelet keeps what it finds.
+        # The provisioner labels the nodes, as cloud providers do. The kubelet keeps existing labels.
         labels = {**node.metadata.labels, POOL_LABEL: pool}
         node = replace(node, metadata=replace(node.metadata, labels=labels))
     _commit(world, node)

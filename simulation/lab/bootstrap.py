@@ -1,7 +1,7 @@
-"""What is in every new cluster: what the API servers themselves put there, and its StorageClasses.
+"""Bootstrap objects of every new cluster: those that the API servers create, and the StorageClasses.
 
-Source of the two priority classes: pkg/apis/scheduling/helpers.go. The StorageClasses are those that come
-with kind and with csi-driver-nfs.
+The two priority classes come from pkg/apis/scheduling/helpers.go. The StorageClasses are those that ship
+with kind and csi-driver-nfs.
 """
 
 from collections.abc import Sequence

@@ -1,12 +1,12 @@
-"""What a lesson or a viewer waits for in a lab, and the instant at which it comes true.
+"""Condition watches: what a lesson or viewer waits for, and the instant when it becomes true.
 
-A Watch is plain data and survives as JSON; an Observer looks at one lab for it while `Lab.advance`
-plays. A condition's truth follows from the lab's state and the instant alone, so neither pace, nor
-slices, nor a takeover change when a stop comes true or what is read there. It is evaluated when
-something happened that it reads. If it reads time itself, what lies ahead is worked out up to the
-next event, a second at a time: within a second a condition turns once at most.
+A Watch is plain data and can be stored as JSON. An Observer evaluates it on one lab during `Lab.advance`.
+A condition depends only on the lab's state and the instant, so pace, time slices and takeovers never change
+when a stop triggers or which values are read there. A condition is evaluated when one of its inputs changes.
+If it reads the time, it is evaluated ahead to the next event in one-second steps, on the assumption that
+it changes at most once per second.
 
-Looking changes nothing in the lab.
+Observing never changes the lab.
 """
 
 from bisect import bisect_left
@@ -34,7 +34,7 @@ class Stop(Record):
     after: Duration = 0
     """So long after the watch began."""
     pause: bool = True
-    """Whether the lab is to stand still there."""
+    """Whether the lab pauses at this stop."""
     mark: str = ""
     """Under which name the instant is remembered, if not under the stop's own."""
 
@@ -47,7 +47,7 @@ class Came(Record):
 
 
 class Watch(State):
-    """What is waited for, and what has come of it."""
+    """The conditions to wait for, and their results so far."""
 
     id: str = ""
     """Chosen by the client that asks, which finds its question by it."""
@@ -70,7 +70,7 @@ class Watch(State):
 
 
 class Observer:
-    """Looks at a lab for a watch, and begins the watch if it has not begun."""
+    """Evaluates a watch on a lab, and starts the watch if it hasn't started yet."""
 
     def __init__(self, world: "World", watch: Watch) -> None:
         self.watch = watch
@@ -101,9 +101,9 @@ class Observer:
     # --- stops
 
     def next_stop(self, limit: Instant) -> tuple[Instant, tuple[str, ...]] | None:
-        """Return when the next stops come true, up to a limit before which nothing happens, and which.
+        """Return the instant and names of the next stops that trigger, up to a limit before which no event is due.
 
-        They are noted: the lab has to stand still at that instant.
+        The stops are recorded as triggered, so the lab must pause at that instant.
         """
         if self._world.moves == self._moves and limit < self._quiet_until:
             return None
@@ -202,7 +202,7 @@ class Observer:
     # --- what time alone changes
 
     def _turn(self, at: Instant) -> None:
-        """Let conditions turn whose instant has come."""
+        """Flip the time-dependent conditions that are due to change."""
         while self._turns and self._turns[0][0] <= at:
             turned_at, name = self._turns.pop(0)
             self._set(name, name not in self.watch.since, turned_at)

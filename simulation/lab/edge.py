@@ -1,4 +1,4 @@
-"""What comes in from outside and could not be written down again."""
+"""Validation that external input can be serialized again."""
 
 from typing import Any
 
@@ -8,10 +8,9 @@ from simulation.kernel.reasons import Refused
 
 
 def refuse_unwritable(given: dict[str, Any]) -> None:
-    """Raise Refused if a JSON object holds half a character or a number beyond 64 bits.
+    r"""Raise Refused if a JSON object contains a lone surrogate or a number larger than 64 bits.
 
-    JSON can spell both ("\\ud800" and a thousand digits), and neither a journal, nor a checkpoint, nor
-    an answer can hold them.
+    JSON allows both ("\ud800", or a thousand digits), but a journal, checkpoint or response can't store them.
     """
     try:
         msgspec.msgpack.encode(given)

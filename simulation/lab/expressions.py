@@ -1,8 +1,8 @@
-"""Conditions as authors write them: CEL, the language that Kubernetes itself uses for such rules.
+"""Condition expressions, written in CEL like Kubernetes' own rules.
 
-An expression is compiled once and says what it reads, so that it need not be evaluated while none of
-that has changed. One that is wrong never stops a lab: `check` tells authors, with line and column,
-and at run time it is a Fault.
+An expression is compiled once and declares its inputs, so it is only evaluated when one of them changes. An
+invalid expression never stops a lab: `check_expression` reports the line and column to authors, and at run
+time it raises an ExpressionError.
 """
 
 import re
@@ -51,7 +51,7 @@ TOO_COSTLY = "the expression exceeds the cost limit; use fewer nested loops or s
 WORDS = {"true", "false", "null", "in"}
 
 _NO_CODE = re.compile(r"""r?("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|//[^\n]*""")
-"""Texts and comments: what stands in them is no name."""
+"""String literals and comments, which are skipped when looking for names."""
 _NAME = re.compile(r"(\.\s*)?\b([A-Za-z_]\w*)(\s*\()?")
 _BOUND = re.compile(r"\.\s*(?:all|exists|existsOne|exists_one|filter|map)\s*\(\s*(\w+)\s*,")
 _SYNTAX = re.compile(r"ERROR: <input>:(\d+):(\d+): (?:Syntax error: )?(.*)")
@@ -66,7 +66,7 @@ class Wrong(Record):
 
 
 class Fault(Exception):
-    """An expression makes no sense to a lab."""
+    """An expression can't be evaluated on a lab."""
 
 
 class Expression:
@@ -96,7 +96,7 @@ class Expression:
 
 @lru_cache(EXPRESSIONS_COMPILED_MAX)
 def compiled(source: str) -> Expression:
-    """Return an expression, compiled once for all labs; raise ValueError if it cannot be read."""
+    """Compile an expression, cached across labs. Raise ValueError if it can't be parsed."""
     return Expression(source)
 
 
@@ -178,7 +178,7 @@ def _plain(value: Any) -> Any:
 
 
 def check(source: str) -> tuple[Wrong, ...]:
-    """Return what is wrong with an expression, the first first; nothing if it can be evaluated."""
+    """Return an expression's errors in source order, or an empty tuple if it is valid."""
     try:
         Expression(source)
     except ValueError as problem:

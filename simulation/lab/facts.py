@@ -1,12 +1,12 @@
-"""What conditions can read of a lab, in Kubernetes' own words.
+"""Cluster facts that conditions can read, named with Kubernetes terms.
 
-`machine` is reality; `node`, `pod`, `deployment`, `service` and `ingress` are what the API says. A
-thing is a small map of its fields, of which only those are worked out that the condition names
-(all, if it names none). What is not there is a value that says so: `exists` is false, counts are 0,
-texts are empty. Names mean the namespace default, or are written "namespace/name".
+`machine` is the actual state. `node`, `pod`, `deployment`, `service` and `ingress` are what the API reports.
+Each is a small map in which only the fields that the condition names are computed (all of them, if it names
+none). A missing object has `exists` false, zero counts and empty strings. A name is either in the default
+namespace or written as "namespace/name".
 
-Nothing here changes the lab. What follows from time alone is answered for the instant `at`, which
-may lie ahead of the lab's as long as nothing happens until then.
+Nothing here changes the lab. Time-dependent values are computed for the instant `at`, which may be ahead of
+the lab's clock as long as no event is due before it.
 """
 
 import shlex

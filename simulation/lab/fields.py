@@ -1,6 +1,6 @@
-"""How a condition reads a thing of a lab: as a small map of its fields.
+"""Field access for conditions, which see each object of a lab as a small map.
 
-Which things there are, and which fields each has, stands in the tables of `facts` and `scaling_facts`.
+The tables in `facts` and `scaling_facts` define the objects and their fields.
 """
 
 from collections.abc import Callable, Mapping
@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 Fact = dict[str, Any]
 Field = tuple[Any, Callable[["Facts", Any], Any]]
-"""What a thing that is not there has, and how it is read of one that is."""
+"""A field's value for a missing object, and the function that reads it from an existing one."""
 
 
 class Facts:
@@ -30,7 +30,7 @@ class Facts:
         """Fields that the present condition names."""
 
     def of(self, fields: Mapping[str, Field], thing: Any, name: str = "") -> Fact:
-        """Return the wanted fields of a thing, or of one with that name that is not there."""
+        """Return the requested fields of an object, or their defaults if the named object doesn't exist."""
         wanted = [each for each in fields if each in self.wanted] or fields
         if thing is None:
             return {each: name if each == "name" else fields[each][0] for each in wanted}

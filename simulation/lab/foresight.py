@@ -1,8 +1,8 @@
-"""Up to when a step may go: to what is awaited, or to what is under way already.
+"""Step limit: how far a single step may advance the lab.
 
-A step is for those who tell a story one event at a time. If nothing is due it must not move: a
-class that is carried an hour ahead has lost its thread. Long back-offs, beats and the controllers'
-looks at deadlines end in nothing that would be new, so they do not count.
+A step lets a presenter show one event at a time. It goes to the next countdown or to work that is already
+in progress. If nothing is due, it must not advance, because a class that jumps an hour ahead loses track.
+Long back-offs, heartbeats and the controllers' deadline checks lead to nothing new, so they don't count.
 """
 
 from typing import TYPE_CHECKING
@@ -51,13 +51,13 @@ IN_A_BURST = (
     "traffic/solve",
     "watch/deliver",
 )
-"""How components react to something before they rest; without a quorum nothing comes of it."""
+"""Events by which components react to a change before going idle. They have no effect without a quorum."""
 
 
 def step_end(world: "World", awaited: Anticipation | None) -> Instant | None:
-    """Return up to when a step may go from here, None if nothing is due.
+    """Return the latest instant that a step may advance to, or None if nothing is due.
 
-    awaited: what the cluster is waiting for now (`anticipate`).
+    awaited: the current countdown (see `next_countdown`).
     """
     if awaited is not None and not awaited.is_repeat:
         return awaited.due + LANDING

@@ -1,4 +1,4 @@
-"""What a lab begins with: everything that follows, follows from this and the journal."""
+"""Genesis: a lab's initial parameters. Together with the journal, they determine everything that happens."""
 
 from simulation.kernel.records import Record
 

@@ -1,8 +1,8 @@
-"""A lab: one little universe, with commands going in, questions answered and time advanced.
+"""Lab: a self-contained simulation that applies commands, answers queries and advances time.
 
-Everything that happens follows from the genesis and the journal. How fast it is played, who
-watches, where it runs: all of that is outside. Commands enter at the instant the lab stands at;
-slicing time differently, or stopping and thawing in between, never changes what happens.
+The genesis and the journal determine everything that happens. Pace, viewers and hosting are the caller's
+concern. A command applies at the lab's current instant. Slicing time differently, or checkpointing and
+restoring along the way, never changes the outcome.
 """
 
 import lzma
@@ -101,7 +101,7 @@ class Progress(Record):
     notable: tuple[int, ...] = ()
     """Ledger numbers of notable happenings on the way."""
     came: tuple[str, ...] = ()
-    """Stops of a watch that came true at this instant, where time stands still because of them."""
+    """The watch's stops that triggered at this instant and paused the lab."""
 
 
 class Lab:
@@ -125,7 +125,7 @@ class Lab:
 
     @property
     def world(self) -> World:
-        """Its world; whoever takes hold of that knows the kinds that were defined in it."""
+        """The lab's world. Accessing it also activates the custom kinds that are defined in it."""
         KINDS.are_also(self._world.kinds)
         return self._world
 
@@ -156,7 +156,7 @@ class Lab:
         return _packed(_ENCODER.encode(state))
 
     def update_engine(self) -> bool:
-        """Go on by today's rules; say so if it was played by others. Return whether it was."""
+        """Switch to the current engine version, and note it if the lab ran on another. Return whether it did."""
         if self.genesis.engine == ENGINE:
             return False
         self.genesis = msgspec.structs.replace(self.genesis, engine=ENGINE)
@@ -210,10 +210,10 @@ class Lab:
         stop_at: str = "",
         watch: "Observer | None" = None,
     ) -> Progress:
-        """Let time pass until an instant, the end of a budget of events, or something to stop at.
+        """Advance time until an instant, until the event budget runs out, or until a stop.
 
-        That is a notable happening if stop_at says so, and whatever the watch waits for. The budget
-        bounds work, not results: the next call goes on where this one stopped.
+        A stop is anything that the watch waits for, or a notable event if stop_at asks for that. The budget
+        limits work without affecting results: the next call continues where this one stopped.
         """
         world, timeline = self.world, self.world.timeline
         look = Look(world, stop_at, watch)
@@ -277,9 +277,9 @@ class Look:
         self._came: tuple[str, ...] = ()
 
     def has_to_stop(self, limit: Instant) -> bool:
-        """Tell whether time has to stop before a limit, until which nothing happens by itself.
+        """Return whether time must stop before a limit, before which no event is due.
 
-        What a watch waits for may come true on the way there: then time goes on until it does.
+        If a watched condition becomes true before the limit, time advances to that instant.
         """
         stop = self._watch.next_stop(limit) if self._watch is not None else None
         if stop is not None:
@@ -294,7 +294,7 @@ class Look:
         return Progress(self._world.now, done, events, self._notable(), self._came)
 
     def _notable(self) -> tuple[int, ...]:
-        """Return the numbers of the notable entries so far; each entry is looked at once."""
+        """Return the numbers of the notable entries so far. Each entry is examined only once."""
         ledger = self._ledger
         if ledger.next_id - 1 > self._seen:
             new = ledger.since(self._seen)

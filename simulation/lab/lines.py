@@ -1,8 +1,8 @@
-"""What becomes of a line that is typed into the page's terminal.
+"""Handling of lines typed into the browser terminal.
 
-A line that only reads is answered. One that changes something is handed back understood: as
-commands upon reality, as words for a session, or as the object to open in the editor. So the page
-needs no grammar of its own.
+A read-only line returns its output. A line that changes something is returned in parsed form: as lab
+commands, as the arguments for a session, or as an object to open in the editor. The page therefore needs
+no parser.
 """
 
 import re
@@ -39,15 +39,15 @@ BOTH = 'eval "$1"; eval "$2"'
 def taken(
     lab: Lab, line: str, server: str = "", inside: tuple[str, ...] = (), status: int = 0
 ) -> dict[str, Any]:
-    """Return what a line prints, and what the page has to do about it.
+    """Return a line's output and what the page should do next.
 
-    status: that of the line before, which $? stands for.
+    status: the exit status of the previous line, for $?.
 
-    `before`: what goes to stderr before the rest. `waits`: send `argv` as a session. `orders`: send
-    these commands. `edit`: open this object. `behind`: the next line need not wait for this one.
-    `opens`: a manifest that is written, to be opened when that is done. `more`: the text ends in the
-    middle of something, and goes on in the next line. `enters`: the lines that follow are typed in a
-    container; they come with its words as `inside`.
+    Result keys: `before` is stderr output that precedes the rest. `waits` means send `argv` as a session.
+    `orders` lists commands to send. `edit` is an object to open. `behind` means that the next line needn't wait
+    for this one. `opens` is a manifest to open once it has been written. `more` means that the input is
+    incomplete and continues on the next line. `enters` means that later lines are typed in a container, and the
+    page passes its value back as `inside`.
     """
     line = following(line, status)
     missing = syntax.is_incomplete(line) if may_go_on(line) else None
@@ -86,7 +86,7 @@ def _typed_inside(lab: Lab, inside: tuple[str, ...], line: str, server: str) -> 
     if REMEMBERED.fullmatch(line.strip()) is None or said["status"] or said["waits"]:
         return said
     if inside[0] == "ssh":
-        # What ssh is given is one text: the lines before stand in it, each on its own.
+        # ssh takes a single string, which contains all earlier lines separated by newlines.
         return said | {"enters": _on_node(lab, (*inside[:2], "".join((*inside[2:], line, "\n"))))}
     first = inside[: inside.index("-c", inside.index("--")) + 1]
     before = f"{inside[-1]}\n" if len(inside) > len(first) else ""

@@ -1,4 +1,4 @@
-"""One place in etcd's log, opened: what lies there, in whose log, and what became of it."""
+"""Inspection of one index in etcd's Raft log: its entries, which members have them, and their outcome."""
 
 from typing import Any
 

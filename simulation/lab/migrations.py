@@ -1,9 +1,8 @@
-"""Gives checkpoints of earlier releases today's schema, one step at a time.
+"""Checkpoint migrations: upgrade checkpoints from earlier releases to the current schema, step by step.
 
-A checkpoint is migrated as plain data, as msgpack holds it: dicts, lists, numbers and texts under
-their stored names. No type of today is needed for that, so a step stays as it was written however
-the code changes. A release that raises STATE adds the step from the number before; `tests/stored`
-holds the checkpoints that it is tested with.
+A checkpoint is migrated as plain msgpack data: dicts, lists, numbers and strings under their stored names.
+A step uses no current types, so it never has to change when the code does. A release that increments STATE
+adds the step from the previous number. `tests/stored` has the checkpoints that the steps are tested with.
 """
 
 from collections.abc import Callable, Mapping
@@ -21,12 +20,12 @@ MIGRATIONS: Mapping[int, Callable[[Tree], Tree]] = {}
 
 
 def readable() -> range:
-    """Return every STATE whose checkpoints can be read."""
+    """Return every STATE version whose checkpoints can be read."""
     return range(min(MIGRATIONS, default=STATE), STATE + 1)
 
 
 def migrated(content: bytes, state: int) -> bytes:
-    """Return what a checkpoint of an earlier STATE holds, as today's has it."""
+    """Convert a checkpoint from an earlier STATE version to the current schema."""
     tree = msgspec.msgpack.decode(content)
     for number in range(state, STATE):
         tree = MIGRATIONS[number](tree)

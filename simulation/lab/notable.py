@@ -1,8 +1,8 @@
-"""Which happenings are worth stopping for, and how good or bad they are.
+"""Notable events: which ledger entries are worth stopping for, and their severity.
 
-The ledger holds everything; the story shows some of it; a step of the presenter's remote goes from
-one notable happening to the next. Of what comes in series, only the first is notable: a presenter
-who steps, and Auto, would stop at each pod of twenty and at each retry for hours.
+The ledger records everything, the story shows some of it, and a presenter's step goes from one notable
+event to the next. Only the first event of a series is notable. Otherwise stepping and the Auto pace would
+stop at each of twenty pods, and at every retry for hours.
 """
 
 from simulation.kernel.records import Record
@@ -221,5 +221,5 @@ def _is_first(entry: Entry, ledger: Ledger, series: Series) -> bool:
 
 
 def level_of(key: str) -> str | None:
-    """Return the colour of a happening in the story, None if the story leaves it out."""
+    """Return the level that colors an event in the story, or None if the story omits it."""
     return TOLD.get(key)

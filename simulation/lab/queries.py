@@ -1,4 +1,4 @@
-"""Questions to a lab: they change nothing, are not journaled, and are answered at once."""
+"""Lab queries. They are read-only, aren't journaled and return immediately."""
 
 from collections.abc import Callable
 from typing import Any
@@ -24,7 +24,7 @@ from simulation.lab.log_entries import opened
 
 
 def answer(lab: Lab, question: dict[str, Any]) -> Any:
-    """Answer a question; raise Refused if it is none or asks for what is not there."""
+    """Answer a query. Raise Refused if it is invalid or refers to something that doesn't exist."""
     refuse_unwritable(question)
     ask = _QUESTIONS.get(str(question.get("ask")))
     if ask is None:

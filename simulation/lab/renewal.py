@@ -1,4 +1,4 @@
-"""What a lab of an earlier release gets, so that it goes on under today's rules."""
+"""Upgrade of a lab from an earlier release, so that it keeps working under the current rules."""
 
 import msgspec
 
@@ -18,7 +18,7 @@ BECAUSE = Reason("lab-born")
 
 
 def renew(world: World) -> None:
-    """Give a cluster StorageClasses, and let claims whose pods run already have volumes beside them."""
+    """Add the StorageClasses, and pin the claims of already scheduled pods to those pods' nodes."""
     if not world.control_plane() or world.store.list("StorageClass"):
         return
     for each in storage_classes():

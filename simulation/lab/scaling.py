@@ -1,7 +1,7 @@
-"""Autoscalers as people look at them: the latest decision, and what the sum would come to now.
+"""Autoscaler preview: the latest decision, and the decision that current usage would produce.
 
-The cluster decides every 15 s, upon figures that are older still. A learner who moves the load wants to
-see at once where that leads, so the same sum is done here with what pods use at this instant.
+The cluster decides every 15 s, from metrics that are older still. A learner who changes the load wants to
+see the effect immediately, so this module runs the same calculation on the pods' current usage.
 """
 
 from typing import TYPE_CHECKING
@@ -24,20 +24,20 @@ if TYPE_CHECKING:
 
 
 def latest(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
-    """Return what the controller made of its latest look, None before the first."""
+    """Return the decision of the controller's latest sync, or None before the first."""
     queue = world.manager.state.queues.get(HorizontalPodAutoscalerController.name)
     return queue.decisions.get(key_of(autoscaler)) if queue is not None else None
 
 
 def next_look(world: "World", autoscaler: HorizontalPodAutoscaler) -> Instant | None:
-    """Return when the controller looks next, None if no controller manager leads."""
+    """Return when the controller syncs next, or None if no controller manager is the leader."""
     queue = world.manager.state.queues.get(HorizontalPodAutoscalerController.name)
     noted = queue.notes.get(key_of(autoscaler)) if queue is not None else None
     return noted[0] + world.settings.autoscaler_period if noted is not None else None
 
 
 def present(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
-    """Return what an autoscaler would make of this instant; None if there is nothing to scale."""
+    """Return what an autoscaler would decide right now, or None if it has nothing to scale."""
     view, namespace = View(world.store), autoscaler.metadata.namespace
     try:
         target = target_of(view, namespace, autoscaler.spec.scale_target_ref)

@@ -1,6 +1,6 @@
-"""What conditions can read of an autoscaler: its bounds, its latest decision, and the sum as of now.
+"""Autoscaler facts that conditions can read: replica limits, the latest decision and the current preview.
 
-goal and used are those of its first metric, in percent of the request or in thousandths.
+`goal` and `used` refer to the first metric, as a percentage of the request or in thousandths.
 """
 
 from collections.abc import Callable

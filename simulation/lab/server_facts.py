@@ -1,6 +1,6 @@
-"""What conditions can read of servers without an orchestrator, in docker's own words.
+"""Facts that conditions can read about servers without an orchestrator, named with Docker terms.
 
-`status` is what an engine says of a container; `running` is what is so.
+`status` is what an engine reports about a container. `running` is its actual state.
 """
 
 from collections.abc import Callable, Iterator
@@ -49,7 +49,7 @@ CONTAINER: dict[str, Field] = {
     "answer": ("", lambda facts, it: engine.conduct(facts.world, *it).answer),
     "requests": (0, _requests),
 }
-"""ports: those of the server. files: what was written in its own layer. answer: what it sends to whoever asks.
+"""ports: those of the server. files: what was written in its own layer. answer: its response to requests.
 age: in seconds. requests: of users, a second."""
 
 

@@ -1,7 +1,7 @@
-"""How a lab without Kubernetes comes into being: servers, and what somebody did with them before.
+"""Setup of a lab without Kubernetes: its servers and their initial containers.
 
-What runs when the lab opens was started by docker lines, one after the other, as a person would have
-typed them: images were pulled, and programs had time to start.
+The initial containers are started by running docker commands in order, as a person would have typed them.
+Images are pulled and apps have time to start before the lab opens.
 """
 
 import shlex
@@ -23,7 +23,7 @@ SETTLED_IN: Duration = 25 * SECOND
 
 
 def furnish(world: World, scenario: dict[str, Any]) -> None:
-    """Set up the servers of a scenario, and let happen what happened before the lab opens."""
+    """Create a scenario's servers and run the commands that precede the lab's opening."""
     for number, given in enumerate(scenario["servers"], 1):
         merged = {**scenario.get("server", {}), **given}
         machine = Machine(

@@ -1,9 +1,9 @@
-"""The pods that a large lab opens with: they run already, as if its controllers had long been at work.
+"""Initial pods of a large lab, which are already running when it opens.
 
-In a small lab controllers, scheduler and kubelets make the first pods by their own rules while the lab
-settles. A thousand machines would need an hour for that, because real clients are slow on purpose. So a
-scenario may ask for pods that are there from the first: the same controllers say which, every node in its
-turn takes one, and from then on the cluster looks after them like after any others.
+In a small lab, the controllers, scheduler and kubelets create the first pods normally during warm-up. With
+a thousand machines that would take an hour, because real clients are rate-limited. A scenario can therefore
+ask for pods that exist from the start. The same controllers define them, they are assigned to the nodes
+round-robin, and from then on the cluster manages them like any other pods.
 """
 
 from collections import deque
@@ -75,7 +75,7 @@ def _by_zones(world: World) -> list[str]:
 
 
 def settle(world: World) -> None:
-    """Let every workload of a new lab have its pods, running and ready."""
+    """Create running, ready pods for every workload of a new lab."""
     room = Room(world)
     daemons, deployments = DaemonSetController(), deployment.DeploymentController()
     for daemonset in world.store.list(DaemonSet):

@@ -1,7 +1,7 @@
-"""What became of the users' requests since a mark, and which pods were ready there.
+"""Request totals since a mark, and the pods that were ready at the mark.
 
-A mark is an instant with the totals of that moment. Totals only grow, so a difference is exact, and
-between two events it is a matter of rates and time: it can be told of an instant that lies ahead.
+A mark is an instant with the totals at that time. Totals only grow, so differences are exact. Between two
+events they depend only on rates and time, so they can also be computed for a future instant.
 """
 
 from collections import Counter
@@ -41,14 +41,16 @@ class Mark(Record):
 
 
 def mark(world: "World", at: Instant) -> Mark:
-    """Return an instant with its totals; it may lie before the next event."""
+    """Return a mark for an instant, which may be anywhere before the next event."""
     routes = sorted(world.traffic.state.routes.items())
     counts = {name: _count(world, each, at) for name, each in routes}
     return Mark(at, counts, ready_pods(world))
 
 
 def since(world: "World", marks: dict[str, Mark], what: str, name: str, at: Instant) -> Count:
-    """Return whole requests to a route or Service from a mark until an instant; none without it."""
+    """Return the requests to a route or Service between a mark and an instant. Count nothing if the mark is
+    missing.
+    """
     begun = marks.get(name)
     if begun is None:
         return Count()
@@ -63,7 +65,7 @@ def since(world: "World", marks: dict[str, Mark], what: str, name: str, at: Inst
 
 
 def routes(world: "World", marks: dict[str, Mark], what: str) -> list[Route]:
-    """Return the routes that are meant by their own name or by their Service's."""
+    """Return the routes that match a name, either their own or their Service's."""
     return [world.traffic.state.routes[name] for name in _names(world, marks, what)]
 
 
@@ -100,7 +102,7 @@ def ready_pods(world: "World") -> dict[str, int]:
 
 
 def apps_of(pod: Pod) -> set[str]:
-    """Return the names that a pod is asked for by: its label app, its workload's and its own."""
+    """Return the names that select a pod: its app label, its workload's name and its own name."""
     meta = pod.metadata
     names = {meta.name, meta.labels.get("app", meta.name)}
     for owner in meta.owner_references:

@@ -1,1 +1,1 @@
-"""What stands in the room, with or without Kubernetes: machines, cables, images and their programs."""
+"""Physical layer, with or without Kubernetes: machines, their memory and disks, and network links."""

@@ -1,8 +1,8 @@
-"""mkdir, rmdir, rm, cp, mv and touch: they change which files and folders there are.
+"""File operations: mkdir, rmdir, rm, cp, mv and touch.
 
-A folder that somebody made stands among the files with a slash at its end, so it may be empty. Each program
-goes through what it is told in order, and finds what it has done before. It complains in the words of GNU's
-coreutils, or of BusyBox.
+An explicitly created directory is stored among the files with a trailing slash, so it can be empty. Each
+command handles its arguments in order and sees its own earlier changes. Error messages match GNU coreutils
+or BusyBox.
 """
 
 import re
@@ -70,7 +70,7 @@ class Work:
         return above.split("/")[1] in HALF_KNOWN or bool(inner & {*FOLDERS})
 
     def below(self, whole: str) -> list[str]:
-        """Return what lies in a folder, with the folder itself if somebody made it."""
+        """Return a directory's contents, including the directory itself if it was created explicitly."""
         return [each for each in self.files if each.startswith(f"{whole}/")]
 
     def put(self, path: str, text: str) -> None:
@@ -79,7 +79,7 @@ class Work:
         self.files[path] = self.written[path] = text
 
     def remove(self, whole: str) -> None:
-        """Remove a file, or a folder with all that lies in it; the folder around it stays."""
+        """Remove a file, or a directory and its contents. The parent directory remains."""
         for each in (whole, *self.below(whole)):
             if each in self.files:
                 del self.files[each]
@@ -263,7 +263,7 @@ def nameless(program: str, sources: list[str]) -> str:
 
 
 def trouble_writing(place: Place, path: str) -> str:
-    """Return why a shell cannot write to a path, an empty text if it can."""
+    """Return why a shell can't write to a path, or an empty string if it can."""
     work = Work("", place, ())
     whole = work.whole(path)
     if path and is_folder(place, whole or "/"):

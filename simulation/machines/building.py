@@ -1,8 +1,8 @@
-"""How an image is built: each instruction on top of the one before, or taken from the cache.
+"""Image builder with a layer cache.
 
-A step is taken from the cache if everything that it depends on is as it was: the steps below it, its own
-text, and for COPY the content of the files. One changed line therefore costs its own layer and all above
-it. Nothing is executed: what a RUN adds, and how long it takes, is known for the common installers.
+A step comes from the cache if its inputs are unchanged: the earlier steps, its own text and, for COPY, the
+content of the files. Changing one line therefore rebuilds its layer and all later ones. Nothing is executed:
+the size and duration of a RUN step are modeled for common package installers.
 """
 
 import re
@@ -41,7 +41,7 @@ VERSION = re.compile(r"[=<>~!@\[;].*")
 
 
 class Stage(Record):
-    """An image on its way: what all instructions so far have led to."""
+    """A partially built image: the result of the instructions so far."""
 
     steps: tuple[Step, ...]
     config: Config
@@ -52,7 +52,7 @@ class Stage(Record):
 
 
 class Added(Record):
-    """What came of one instruction."""
+    """The result of one instruction."""
 
     stage: Stage
     step: Step
@@ -62,7 +62,7 @@ class Added(Record):
 
 
 class Failed(Exception):
-    """A command of a RUN ended with an error: what it printed, and its exit code."""
+    """A RUN command failed. Carries its output and exit code."""
 
     def __init__(self, printed: str, exit_code: int) -> None:
         super().__init__(printed)
@@ -70,7 +70,7 @@ class Failed(Exception):
 
 
 def began(image: Image, name: str) -> Stage:
-    """Return where a build starts that stands on an image."""
+    """Return the initial build stage for a base image."""
     steps = tuple(
         msgspec.structs.replace(step, layer=msgspec.structs.replace(step.layer, base=name))
         if step.layer is not None
@@ -89,9 +89,9 @@ def added(
     dice: Dice,
     where: str,
 ) -> Added:
-    """Return what an instruction makes of a stage; raise Wrong or Failed.
+    """Apply an instruction to a stage. Raise DockerfileError or RunError.
 
-    where: the server that builds; what a RUN leads to is never twice the same to the byte.
+    where: the server that runs the build. The result of a RUN is never byte-for-byte reproducible.
     """
     known = dict(each.partition("=")[::2] for each in stage.config.env)
     rest = (
@@ -127,7 +127,7 @@ def added(
 
 
 def finished(stage: Stage, now: Instant) -> Image:
-    """Return the image that a build has led to; the same steps make the same image."""
+    """Return the image that a build produced. The same steps produce the same image."""
     identity = digest(
         "built", *(f"{each.made_by}/{each.layer.id if each.layer else ''}" for each in stage.steps)
     )

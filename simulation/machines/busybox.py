@@ -1,4 +1,4 @@
-"""Which programs images have that people start from: BusyBox alone, which has no `bash`, or a small Debian."""
+"""Executables in common base images: either BusyBox alone, which has no `bash`, or a minimal Debian."""
 
 import re
 
@@ -106,11 +106,11 @@ OF_SHELL = frozenset(
         "while",
     ]
 )
-"""What a shell does by itself."""
+"""Commands that are built into the shell."""
 MISTYPED = re.compile(r"(?!sleep$)s+l+e+p+")
 """The program that exercises have people mistype; no image has one of such a name."""
 CLOSED = {"alpine": PROGRAMS | frozenset(_OF_ALPINE.split()), "busybox": PROGRAMS}
-"""Images of which all programs are known."""
+"""Images whose complete list of executables is known."""
 _ON_DEBIAN = PROGRAMS | frozenset(f"{_OF_ALPINE} {_OF_DEBIAN} {_OF_ALL}".split())
 _OF_NGINX = "docker-entrypoint.sh envsubst gettext nginx nginx-debug njs openssl"
 _OF_REDIS = "docker-entrypoint.sh gosu redis-cli redis-sentinel redis-server"
@@ -124,9 +124,9 @@ OPEN = {
 
 
 def is_missing(image: str, program: str) -> bool:
-    """Tell whether an image has no such program, or one whose name says so itself.
+    """Return whether an image lacks a program, or the program's name marks it as missing.
 
-    image: the last part of its path.
+    image: the last component of the image's path.
     """
     folder, _, name = program.rpartition("/")
     if any(word in name.lower() for word in MISSING_WORDS) or MISTYPED.fullmatch(name):

@@ -1,12 +1,11 @@
-"""Reality: which machine's packets reach which, and how late.
+"""Network links: whose packets reach which machine, and with what delay.
 
-Places are machines and "internet", where the users are. Every fault is kept by direction, so
-one-way faults are possible; "*" as one end stands for every other place.
+The endpoints are the machines and "internet", where the users are. Faults are stored per direction, so
+one-way faults are possible. "*" as one end means every other endpoint.
 
-What is lost on a cable is not gone: the sender sees no acknowledgement and sends again, after 200
-ms, 400 ms and so on, as TCP does, and what comes behind has to wait. Only when all tries are lost
-it gives the connection up. So loss shows as delay, and a cable that loses almost everything carries
-no connection at all.
+A lost packet is retransmitted after 200 ms, 400 ms and so on, as in TCP, and later packets wait behind it.
+The sender drops the connection only when every attempt is lost. Loss therefore shows up as delay, and a
+link that loses almost everything carries no connections at all.
 """
 
 from simulation.kernel.dice import Dice
@@ -23,7 +22,7 @@ TRIES = 5
 """After 200, 400, 800 and 1,600 ms comes what is beyond etcd's 5 s for a stuck connection."""
 
 CONNECTS_BELOW_PERCENT = 90
-"""A connection needs several packets in a row to come through; above this it breaks at once."""
+"""A connection needs several packets in a row to arrive. Above this loss rate, it fails immediately."""
 
 
 class LinksState(State):
@@ -39,7 +38,7 @@ class LinksState(State):
 
 
 class Way(Record):
-    """How one direction of one cable is."""
+    """The faults on one direction of a link."""
 
     cut: bool = False
     delay: Duration = 0

@@ -1,4 +1,4 @@
-"""What the process of a container will do, by its image, its command and the files that it finds."""
+"""Process model: predicts what a Docker container does from its image, its command and its files."""
 
 import re
 import shlex
@@ -66,11 +66,11 @@ class Conduct(Record):
     behaviour: Behaviour
     memory: Bytes = LITTLE
     answer: str = ""
-    """What it sends to whoever asks, if that is known."""
+    """Its response to requests, if known."""
     trouble: str = ""
     """Why there will be no process at all."""
     written: dict[str, str | None] = {}
-    """Files that it writes at once."""
+    """Files that it writes on startup."""
 
 
 def words_of(image: Image, spec: ContainerSpec) -> tuple[str, ...]:
@@ -81,7 +81,7 @@ def words_of(image: Image, spec: ContainerSpec) -> tuple[str, ...]:
 
 
 def conduct_of(image: Image, spec: ContainerSpec, place: Place, dice: Dice) -> Conduct:
-    """Return what a container does when it is started in a place."""
+    """Return what a container does when it starts in a given context."""
     words = words_of(image, spec)
     if spec.entrypoint is None and words[:1] and words[0] in SCRIPTS:
         does = _of_words(words[1:], image, spec, place, dice)

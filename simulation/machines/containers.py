@@ -1,8 +1,8 @@
-"""What a container engine keeps on a machine's disk: images in layers, and containers.
+"""Container engine state on a machine's disk: images, layers and containers.
 
-A layer is what one step of a Dockerfile added. It has a name by its content, so that it lies on a disk
-once, however many images and containers stand on it. An image never changes; a container has a thin
-layer of its own, and that is gone with the container.
+A layer is what one Dockerfile step added. Layers are content-addressed, so each is stored once, however many
+images and containers use it. An image is immutable. A container has a thin writable layer, which is deleted
+with the container.
 """
 
 from hashlib import sha256
@@ -45,7 +45,7 @@ class Step(Record):
 
 
 class Config(Record):
-    """How a container of an image begins, unless it is told otherwise."""
+    """An image's default settings for its containers."""
 
     env: tuple[str, ...] = ()
     workdir: str = ""
@@ -68,7 +68,7 @@ class Image(Record):
     config: Config
     created: Instant
     files: dict[str, str] = {}
-    """Texts that were copied into it; what else lies in a layer is only counted."""
+    """Text files that were copied into the image. For other content, only the size is tracked."""
     packages: tuple[str, ...] = ()
     """What was installed by name, such as flask."""
 
@@ -182,7 +182,7 @@ class Work(Record):
 
 
 class Filling(Record):
-    """Somebody starts one container after the other until a server has no room."""
+    """The progress of starting containers one by one until a server is full."""
 
     image: str
     number: int = 0

@@ -1,4 +1,4 @@
-"""DER, the bytes of which certificates and keys are made: written, and taken apart again."""
+"""ASN.1 DER encoding and decoding, for certificates and keys."""
 
 from simulation.kernel.records import Record
 
@@ -8,7 +8,7 @@ SEQUENCE, SET = 0x30, 0x31
 
 
 class Value(Record):
-    """One value: what it is, what is in it, and all its bytes."""
+    """A DER value: its tag, its content and its full encoding."""
 
     tag: int
     content: bytes
@@ -16,7 +16,7 @@ class Value(Record):
 
 
 def values(content: bytes) -> list[Value]:
-    """Return the values that follow one another; raise IndexError if they are cut off."""
+    """Decode consecutive values. Raise IndexError if the input is truncated."""
     found, at = [], 0
     while at < len(content):
         begins, tag, size = at, content[at], content[at + 1]
@@ -33,7 +33,7 @@ def values(content: bytes) -> list[Value]:
 
 
 def value(tag: int, *inside: bytes) -> bytes:
-    """Write a value."""
+    """Encode a value."""
     content = b"".join(inside)
     size = len(content)
     if size < 0x80:
@@ -43,17 +43,17 @@ def value(tag: int, *inside: bytes) -> bytes:
 
 
 def integer(number: int) -> bytes:
-    """Write a whole number; a leading zero keeps it from being a negative one."""
+    """Encode an integer, with a leading zero byte to keep it from being negative."""
     return value(INTEGER, number.to_bytes(number.bit_length() // 8 + 1, "big"))
 
 
 def bits(content: bytes, unused: int = 0) -> bytes:
-    """Write a string of bits."""
+    """Encode a bit string."""
     return value(BITS, bytes((unused,)), content)
 
 
 def identifier(text: str) -> bytes:
-    """Write an object identifier, such as 2.5.4.3."""
+    """Encode an object identifier, such as 2.5.4.3."""
     first, second, *rest = map(int, text.split("."))
     written = bytearray((first * 40 + second,))
     for number in rest:
@@ -65,7 +65,7 @@ def identifier(text: str) -> bytes:
 
 
 def identified(content: bytes) -> str:
-    """Return the text of an object identifier."""
+    """Decode an object identifier to its dotted form."""
     numbers, number = [*divmod(min(content[0], 119), 40)], 0
     for byte in content[1:]:
         number = number << 7 | byte & 0x7F

@@ -1,4 +1,4 @@
-"""The images on the disk of a machine with a container engine: names for them, and layers that they share."""
+"""Image store of a machine with a container engine: tags, shared layers and the build cache."""
 
 import msgspec
 
@@ -9,17 +9,17 @@ from simulation.machines.limits import CACHE_STEPS_MAX, IMAGES_MAX
 
 
 def layers_on(engine: Engine) -> dict[str, Layer]:
-    """Return the layers on a disk by their ids: each lies there once, whoever stands on it."""
+    """Return the layers on a disk by ID. Each is stored once, however many images use it."""
     return {layer.id: layer for image in engine.images.values() for layer in image.layers}
 
 
 def used(engine: Engine) -> Bytes:
-    """Return what the layers on a disk take."""
+    """Return the total size of the layers on a disk."""
     return sum(layer.size for layer in layers_on(engine).values())
 
 
 def keep(engine: Engine, name: str, image: Image) -> None:
-    """Lay an image on a disk under a name; one that had the name keeps its containers and loses it."""
+    """Store an image under a tag. An image that had the tag loses it but keeps its containers."""
     if image.id not in engine.images and len(engine.images) >= IMAGES_MAX:
         raise Refused("too-many-images", limit=IMAGES_MAX)
     engine.images[image.id] = image
@@ -28,7 +28,7 @@ def keep(engine: Engine, name: str, image: Image) -> None:
 
 
 def missing(engine: Engine, image: Image) -> tuple[LayerProgress, ...]:
-    """Return an image's layers, lowest first, each as there already or as still to be fetched."""
+    """Return an image's layers, lowest first, each marked as present or waiting to be pulled."""
     there = layers_on(engine) | {
         step.layer.id: step.layer for step in engine.cache.values() if step.layer is not None
     }
@@ -38,13 +38,13 @@ def missing(engine: Engine, image: Image) -> tuple[LayerProgress, ...]:
 
 
 def remember(engine: Engine, key: str, step: Step) -> None:
-    """Keep what a step of a build led to; the oldest goes when there are too many."""
+    """Cache the result of a build step, evicting the oldest if the cache is full."""
     engine.cache[key] = step
     if len(engine.cache) > CACHE_STEPS_MAX:
         del engine.cache[next(iter(engine.cache))]
 
 
 def marked(layers: tuple[LayerProgress, ...], place: int, state: str) -> tuple[LayerProgress, ...]:
-    """Return layers of which one is in another state."""
+    """Return a copy of the layers with one layer's state changed."""
     after = msgspec.structs.replace(layers[place], state=state)
     return (*layers[:place], after, *layers[place + 1 :])

@@ -1,4 +1,4 @@
-"""A Dockerfile, read: its instructions, each with its line."""
+"""Dockerfile parser."""
 
 import re
 import shlex
@@ -18,7 +18,7 @@ VARIABLE = re.compile(r"\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))")
 
 
 class Wrong(Exception):
-    """The Dockerfile makes no sense: the words of the builder."""
+    """The Dockerfile is invalid. Carries the builder's error message."""
 
 
 class Instruction(Record):
@@ -39,7 +39,7 @@ class Instruction(Record):
 
 
 def read(text: str) -> list[Instruction]:
-    """Return the instructions of a Dockerfile; raise Wrong."""
+    """Return a Dockerfile's instructions with their line numbers. Raise DockerfileError if it is invalid."""
     found: list[Instruction] = []
     begun, words = 0, ""
     for number, line in enumerate([*text.splitlines(), ""], 1):
@@ -88,7 +88,7 @@ def _is_near(given: str, known: str) -> bool:
 
 
 def command(rest: str) -> tuple[str, ...]:
-    """Return the words of CMD and ENTRYPOINT: a JSON list, or a line for a shell."""
+    """Parse the argument of CMD or ENTRYPOINT, in exec (JSON) form or shell form."""
     if rest.startswith("["):
         try:
             return msgspec.json.decode(rest.encode(), type=tuple[str, ...])
@@ -99,7 +99,7 @@ def command(rest: str) -> tuple[str, ...]:
 
 
 def pairs(rest: str) -> dict[str, str]:
-    """Return what ENV, LABEL and ARG set: `A=1 B="2 3"`, or `A 1`."""
+    """Parse the argument of ENV, LABEL or ARG: `A=1 B="2 3"`, or `A 1`."""
     try:
         words = shlex.split(rest)
     except ValueError:
@@ -110,5 +110,5 @@ def pairs(rest: str) -> dict[str, str]:
 
 
 def expanded(text: str, known: dict[str, str]) -> str:
-    """Return a text with its variables filled in."""
+    """Expand the variables in a string."""
     return substitute(VARIABLE, lambda found: known.get(found[1] or found[3], found[2] or ""), text)

@@ -1,7 +1,7 @@
-"""A container engine, as Docker's daemon is one: it starts containers, stops them, and knows how they ended.
+"""Container engine, modeled on the Docker daemon: starts and stops containers, and records their exits.
 
-It knows its own machine and no other. What a restart policy restarts, it restarts there; when the machine
-is off nothing does, and nobody is told. Its clients ask for one thing after the other (`simulation.docker`).
+An engine knows only its own machine. Restart policies restart containers on that machine. If it is off,
+nothing restarts them and nothing is notified. Clients send one request at a time (`simulation.docker`).
 """
 
 import msgspec
@@ -43,7 +43,7 @@ BACKOFF_FIRST: Duration = 100
 BACKOFF_MOST: Duration = 60 * SECOND
 """moby, restartmanager: 100 ms, doubled with each restart, at most a minute."""
 RAN_WELL: Duration = 10 * SECOND
-"""After that the wait begins anew."""
+"""After a container has run this long, its restart back-off resets."""
 REMOVES_AFTER: Duration = 500
 """From the end of a container with --rm until it is gone: its client reads its last words."""
 STARTS_AGAIN_IN: Duration = 2 * SECOND
@@ -69,7 +69,7 @@ def process_of(machine: Machine, container: Container) -> Process | None:
 def place_of(
     machine: Machine, container: Container, env: tuple[str, ...] = (), workdir: str = ""
 ) -> Place:
-    """Return a container as a program in it sees it, with more variables and elsewhere if that is said."""
+    """Return a container's execution context, optionally with extra variables or another working directory."""
     image, spec, engine = image_of(machine, container), container.spec, engine_of(machine)
     files: dict[str, str] = dict(image.files)
     for path, text in container.files.items():
@@ -106,14 +106,14 @@ def command_of(machine: Machine, container: Container) -> tuple[str, ...]:
 
 
 def conduct(room: Room, machine: Machine, container: Container) -> Conduct:
-    """Return what a container's process does."""
+    """Return the model of what a container's process does."""
     return conduct_of(
         image_of(machine, container), container.spec, place_of(machine, container), room.dice
     )
 
 
 def write(machine: Machine, container: Container, written: dict[str, str | None]) -> None:
-    """Keep what a program wrote: in a volume if one is mounted there, else in the container's own layer."""
+    """Store the files that a program wrote: in a mounted volume, or else in the container's writable layer."""
     volumes = engine_of(machine).volumes
     for path, text in written.items():
         volume = next(
@@ -208,7 +208,7 @@ def stopped(room: Room, event: Event) -> None:
 
 
 def ended(room: Room, machine: Machine, container: Container, exit_code: int) -> None:
-    """A container's process is gone: so is the container's time, unless its policy says otherwise."""
+    """Record that a container's process exited, and apply its restart policy."""
     if not container.runs:
         return
     runtime.end(machine, container.id, MAIN)
@@ -250,7 +250,7 @@ def remove(machine: Machine, container: Container) -> None:
 
 
 def pause(room: Room, machine: Machine, container: Container, stands: bool) -> None:
-    """Let a container's processes stand still, or go on."""
+    """Pause or resume a container's processes."""
     container.state = PAUSED if stands else RUNNING
     process = process_of(machine, container)
     if process is not None:
@@ -262,7 +262,7 @@ def pause(room: Room, machine: Machine, container: Container, stands: bool) -> N
 
 
 def said(room: Room, machine: Machine, container: Container) -> list[Line]:
-    """Return what a container has printed so far, earlier runs included."""
+    """Return a container's log so far, including earlier runs."""
     if not container.started:
         return list(container.said)
     until = room.now if container.runs else container.finished
@@ -293,7 +293,7 @@ def process_ends(room: Room, event: Event) -> None:
     if meant is not None:
         machine, container = meant
         if container.state == PAUSED:
-            # What stands still comes to no end; a look later it may go on.
+            # A paused process can't exit. Check again later, in case it has been resumed.
             data = (container.id, container.attempt)
             room.timeline.at(room.now + SECOND, event.purpose, machine.name, data, Phase.REALITY)
             return
@@ -354,7 +354,7 @@ def out_of_memory(room: Room, machine: Machine, container: Container) -> None:
 
 
 def give_up(machine: Machine, *works: Work) -> None:
-    """End builds, pulls and pushes before they are done."""
+    """Cancel unfinished builds, pulls and pushes."""
     found = engine_of(machine).works
     for kind, work in found.items():
         if work in works:
@@ -362,7 +362,7 @@ def give_up(machine: Machine, *works: Work) -> None:
 
 
 def power_gone(room: Room, machine: Machine) -> None:
-    """The machine is off: its containers have no processes, and its disk says that they run."""
+    """Handle a power loss: the processes are gone, but the state on disk still says that they run."""
     engine = engine_of(machine)
     give_up(machine, *(work for work in engine.works.values() if not work.is_done))
     if engine.filling is not None and not engine.filling.is_full:
@@ -370,7 +370,7 @@ def power_gone(room: Room, machine: Machine) -> None:
 
 
 def booted(room: Room, machine: Machine) -> None:
-    """The daemon looks at what it left: only what has a restart policy is started again."""
+    """Restore the daemon's state after a boot. Only containers with a restart policy start again."""
     for container in list(engine_of(machine).containers.values()):
         if container.runs or container.state == RESTARTING:
             keep_log(room, machine, container)

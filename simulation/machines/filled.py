@@ -1,8 +1,4 @@
-"""When the script of a container fills which files, read off its text: nothing is executed.
-
-Followed are `dd`, `fallocate`, and what copies /dev/zero; `sleep`; and one loop, which fills a new file each
-time if the name of the file changes.
-"""
+"""Static analysis of which files a container's script fills, and when."""
 
 import re
 import shlex
@@ -84,7 +80,7 @@ def sizes(filled: tuple[Filled, ...], began: Instant, now: Instant) -> dict[str,
 
 
 def _again(inner: list[Filled], lasts: Duration, rounds: int) -> list[Filled]:
-    """Return what the rounds of a loop fill: the same file is only written anew."""
+    """Return the files that a loop's iterations fill. A file with a fixed name is only overwritten."""
     every = max(lasts, SECOND)
     return [
         Filled(each.path, each.size, each.after, every, rounds)

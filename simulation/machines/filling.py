@@ -1,7 +1,7 @@
-"""Somebody fills a server: one container after the other, as long as there is memory for the next.
+"""The `fill` action: starts containers on a server one by one while there is memory for another.
 
-An engine would start more, for Linux promises more memory than it has; then its kernel ends a process to
-get some back. Who is careful asks before, as here.
+An engine would start more, because Linux overcommits memory and then kills a process to reclaim some. This
+action checks the free memory first.
 """
 
 from simulation.kernel.reasons import Refused
@@ -18,7 +18,7 @@ EVERY: Duration = 400
 
 
 def begin(room: Room, machine: Machine, image: str) -> None:
-    """Begin to fill a server with containers of an image that lies there."""
+    """Start filling a server with containers of an image that it already has."""
     if machine.docker is None:
         raise Refused("not-a-server", node=machine.name)
     if not machine.is_on:

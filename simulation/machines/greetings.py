@@ -1,4 +1,4 @@
-"""What small programs answer that tutorials are made with: who they are, or what they were told to say."""
+"""HTTP responses of the demo apps that tutorials use, which return their identity or a configured text."""
 
 from collections.abc import Callable
 
@@ -8,7 +8,7 @@ from simulation.machines.programs import options_of
 
 
 class Visit(Record):
-    """A request, and who got it."""
+    """A request and the container that received it."""
 
     hostname: str
     ip: str
@@ -18,7 +18,7 @@ class Visit(Record):
 
 
 def greeting(reference: Reference | None, arguments: tuple[str, ...], visit: Visit) -> str | None:
-    """Return what the program of an image answers to a request; None if it is none of these."""
+    """Return a demo app's response to a request, or None if the image isn't a known demo app."""
     image = reference.path.rpartition("/")[2] if reference is not None else ""
     if image == "hello-app" and reference is not None:
         version = f"{reference.tag}.0" if reference.tag.count(".") == 1 else "1.0.0"

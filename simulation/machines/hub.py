@@ -1,7 +1,7 @@
-"""What registries hand out: well-known images with their layers, and what was pushed in this lab.
+"""Image registry: well-known images with their layers, and the images pushed in this lab.
 
-Sizes are those that `docker images` shows, unpacked. The base images are real ones, so that python and
-nginx stand on the same Debian layer, as they do on a server.
+Sizes are unpacked sizes, as `docker images` shows them. The base images are the real ones, so python and
+nginx share a Debian layer, as they do on a real server.
 """
 
 from simulation.kernel.dice import Dice
@@ -30,7 +30,7 @@ class Origin(Record):
     """How a well-known image is made."""
 
     base: str
-    """The distribution that it stands on, empty if it is one itself."""
+    """Its base distribution, or empty if it is a distribution itself."""
     own: Bytes
     """What it adds."""
     cmd: tuple[str, ...] = ()
@@ -89,14 +89,14 @@ ORIGINS: dict[str, Origin] = {
 """Official images by name, and by name and variant where that is another one."""
 
 SHOP = "shop.local"
-"""The lab's own registry: its programs are written in Python and stand on that image."""
+"""The lab's own registry. Its apps are written in Python and use that base image."""
 SHOP_LIBRARIES: Bytes = 12 * MB
 SHOP_PROGRAM: Bytes = MB
 SHOP_PORT = 8080
 
 
 def found(room: Room, reference: Reference) -> Image | None:
-    """Return the image that a registry has under a name, None if it has none."""
+    """Return the image that a registry has for a reference, or None."""
     pushed = room.outside.pushed.get(reference.name)
     if pushed is not None:
         return pushed
@@ -109,7 +109,7 @@ def found(room: Room, reference: Reference) -> Image | None:
 
 
 def publish(room: Room, name: str, image: Image) -> None:
-    """Take an image into a registry; one that had the name is found no more, and runs where it runs."""
+    """Store an image in a registry. It replaces any image with that name, whose containers keep running."""
     pushed = room.outside.pushed
     if name not in pushed and len(pushed) >= PUSHED_MAX:
         raise Refused("too-many-images", limit=PUSHED_MAX)
@@ -164,7 +164,7 @@ def _made(dice: Dice, reference: Reference, origin: Origin) -> Image:
 
 
 def _of_the_shop(dice: Dice, reference: Reference) -> Image:
-    """Return a program of the lab's own shop: Python, its libraries, and one layer of its own."""
+    """Return an image of the lab's shop: Python, its libraries and one application layer."""
     python = _made(
         dice, Reference("docker.io", "library/python", "3.13-slim"), ORIGINS["python-slim"]
     )
@@ -190,7 +190,7 @@ def _word(reference: Reference) -> str:
 
 
 def called(reference: Reference) -> str:
-    """Return the name of an image as people say it: without what goes without saying."""
+    """Return an image's short name, without the default registry and namespace."""
     path = reference.path.removeprefix("library/")
     host = "" if reference.registry == "docker.io" else f"{reference.registry}/"
     return (
@@ -199,6 +199,6 @@ def called(reference: Reference) -> str:
 
 
 def listed(words: tuple[str, ...]) -> str:
-    """Return the words of a command as an image's history has them: ["nginx" "-g"]."""
+    """Format a command as it appears in an image's history: ["nginx" "-g"]."""
     quoted = " ".join(f'"{word}"' for word in words)
     return f"[{quoted}]"

@@ -1,8 +1,8 @@
-"""Images: how big they are, and how the program inside behaves.
+"""Image references and profiles: an image's size and how its program behaves.
 
-Nothing is downloaded. Well-known images have a profile; any other that a registry has (see
-`registries`) gets a size by a keyed roll, so that it is the same size in every run. What a program does when
-it is given a command (`sleep 5`, `exit 1`, `while true`) is read off the command.
+Nothing is downloaded. Well-known images have a profile. Any other available image (see
+`machines/registries.py`) gets its size from a keyed roll, so the size is the same in every run. If a
+container has a command (`sleep 5`, `exit 1`, `while true`), its behavior is inferred from that command.
 """
 
 import re
@@ -36,7 +36,7 @@ SHELLS = ("sh", "bash", "/bin/sh", "/bin/bash")
 LOOKING_UP = ("curl", "nslookup", "wget")
 SPACE = re.compile(r"\s")
 SHELL_SIGNS = re.compile(r"[;&|<>$`\n]")
-"""What makes more than one command of a line."""
+"""Characters that make a line more than a simple command."""
 CURL_IMAGE = re.compile(r"(?:docker\.io/|quay\.io/)?(?:curlimages|curl)/curl(?:[:@]|$)")
 """Its own program takes what it is given as arguments of curl."""
 QUICK_STOP: Duration = 600 * MILLISECOND
@@ -51,7 +51,7 @@ NOT_STARTED = (
 
 
 class Reference(Record):
-    """An image name taken apart."""
+    """A parsed image reference."""
 
     registry: str
     path: str
@@ -121,9 +121,9 @@ class Behaviour(Record):
 
 
 BUILT_IN = ("library/alpine", "library/busybox", "busybox")
-"""Images that have small programs alone, each of which ends if it is not known to go on."""
+"""Images with only small utilities, each of which is assumed to exit unless it is known to keep running."""
 SHELL = Profile(2 * MIB, 0, None, EXIT_SOON, 0, ports=())
-"""A base image: its default command is a shell, which ends at once without a terminal."""
+"""A base image. Its default command is a shell, which exits immediately without a terminal."""
 
 NOTHING = Profile(0)
 """What is known of a text that is no image name."""
@@ -226,7 +226,7 @@ WITH_SERVER = {"apache": 80, "fpm": 9000, "zts-apache": 80}
 
 @lru_cache(maxsize=IMAGES_REMEMBERED_MAX)
 def parse_reference(image: str) -> Reference | None:
-    """Take an image name apart; None if no container runtime could."""
+    """Parse an image reference, or return None if it is invalid."""
     found = REFERENCE.fullmatch(image)
     if found is None:
         return None
@@ -244,7 +244,7 @@ def _is_host(word: str) -> bool:
 
 
 def reference_trouble(image: str) -> str:
-    """Return what a kubelet says of an image name that `parse_reference` cannot take apart."""
+    """Return the kubelet's error for an image name that `parse_reference` rejects."""
     host, slash, path = image.partition("/")
     if not (slash and _is_host(host)):
         host, path = DEFAULT_REGISTRY, image
@@ -315,7 +315,7 @@ def _is_other(image: str, words: tuple[str, ...], profile: Profile) -> bool:
 
 
 def without_program(name: str) -> Behaviour:
-    """Return how a container ends whose program its image has not."""
+    """Return the behavior of a container whose executable isn't in its image."""
     return Behaviour(0, QUICK_STOP, EXIT_SOON, CANNOT_START, (), trouble=_no_program(name))
 
 

@@ -1,9 +1,4 @@
-"""What the small programs of a container answer when somebody looks around in it.
-
-A container sees files of its own and processes of its own, and the kernel, the memory and the processors
-of its server: that is the whole difference to a machine. Known are the commands with which one finds that
-out, and those that write a file and read it again.
-"""
+"""Simple commands for inspecting a container from the inside, and for reading and writing its files."""
 
 import re
 import shlex
@@ -140,7 +135,7 @@ def release_of(system: str) -> str:
 
 
 def _text(place: Place, path: str) -> str | None:
-    """Return what a file holds, None if it is not there."""
+    """Return a file's content, or None if it doesn't exist."""
     if path in place.files or path not in OWN:
         return place.files.get(path)
     if path == OWN[0]:

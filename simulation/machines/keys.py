@@ -1,8 +1,8 @@
-"""RSA keys, the same for the same roll: to look for large primes takes seconds.
+"""Deterministic RSA keys.
 
-A prime is the first one behind a number that is made of hashes, and how far it is from there is written down
-here. Two of them make a key, so there are some hundred keys of each length, and everybody can have them: they
-protect nothing.
+Searching for large primes takes seconds, so they are precomputed. Each prime is the first one after a number
+derived from hashes, and this module stores the offset. Two primes make a key, which gives a few hundred keys
+of each size. Anyone can derive them, so they provide no security.
 """
 
 import base64
@@ -50,7 +50,7 @@ class Key(Record):
 
 
 def key_of(size: int, number: int) -> Key:
-    """Return a key by its number."""
+    """Return the key with a given size and number."""
     pairs = list(combinations(range(len(DISTANCES[size // 2])), 2))
     return Key(*(_prime(size // 2, each) for each in pairs[number % len(pairs)]))
 
@@ -78,7 +78,7 @@ def sign(content: bytes, key: Key) -> bytes:
 
 
 def is_signed(content: bytes, signature: bytes, modulus: int) -> bool:
-    """Tell whether a signature was made with the key of a modulus; a longer one is not looked at."""
+    """Return whether a signature was made with the key for a modulus. An oversized modulus isn't checked."""
     if modulus.bit_length() > MODULUS_BITS_MAX:
         return False
     opened = pow(int.from_bytes(signature, "big"), EXPONENT, modulus)
@@ -86,7 +86,7 @@ def is_signed(content: bytes, signature: bytes, modulus: int) -> bool:
 
 
 def public(key: Key) -> bytes:
-    """Return the public key as certificates hold it."""
+    """Encode the public key as it appears in certificates."""
     numbers = der.value(der.SEQUENCE, der.integer(key.modulus), der.integer(EXPONENT))
     return der.value(der.SEQUENCE, _algorithm(RSA), der.bits(numbers))
 
@@ -96,14 +96,14 @@ def _algorithm(name: str) -> bytes:
 
 
 def signed(content: bytes, key: Key) -> bytes:
-    """Return something with its signature behind it."""
+    """Return content with its signature appended."""
     return der.value(
         der.SEQUENCE, content, _algorithm(SHA256_WITH_RSA), der.bits(sign(content, key))
     )
 
 
 def private_text(key: Key) -> str:
-    """Return a private key as a file holds it (PKCS #8)."""
+    """Return a private key in its file format (PKCS #8)."""
     exponent = key.exponent
     numbers = (0, key.modulus, EXPONENT, exponent, key.p, key.q)
     rest = (exponent % (key.p - 1), exponent % (key.q - 1), pow(key.q, -1, key.p))
@@ -113,7 +113,7 @@ def private_text(key: Key) -> str:
 
 
 def private_of(content: bytes) -> Key | None:
-    """Return the RSA key that a private key's bytes hold, None if they hold none."""
+    """Decode an RSA private key, or return None if the bytes don't contain one."""
     try:
         parts = der.values(der.values(content)[0].content)
         if parts[1].tag == der.SEQUENCE:
@@ -124,6 +124,6 @@ def private_of(content: bytes) -> Key | None:
 
 
 def pem(name: str, content: bytes) -> str:
-    """Return bytes as the text of a file: -----BEGIN …-----."""
+    """Encode bytes as a PEM block: -----BEGIN …-----."""
     body = "\n".join(textwrap.wrap(base64.b64encode(content).decode(), 64))
     return f"-----BEGIN {name}-----\n{body}\n-----END {name}-----\n"

@@ -1,4 +1,4 @@
-"""Where well-known programs listen that are told another port than their usual one."""
+"""Port overrides: the flags and variables that make well-known images listen on another port."""
 
 import re
 from collections.abc import Mapping
@@ -24,7 +24,7 @@ PORTS = range(1, 65_536)
 
 
 def told(path: str, words: tuple[str, ...], variables: Mapping[str, str]) -> int:
-    """Return the port that a program is told to listen on, 0 if it is told none."""
+    """Return the port that a program's arguments or environment set, or 0 if they set none."""
     found = re.search(rf"(?:^|\s){FLAGS[path]}(?:\s|$)", " ".join(words)) if path in FLAGS else None
     text = found[1] if found is not None else variables.get(VARIABLES.get(path, ""), "")
     return int(text) if text.isdecimal() and len(text) <= 5 and int(text) in PORTS else 0

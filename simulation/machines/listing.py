@@ -1,6 +1,7 @@
-"""What `ls` prints: names, and with -l whose they are and who may read them.
+"""`ls`: file names and, with -l, owners and permissions.
 
-Every folder counts as 4 KiB, as on ext4. BusyBox pads its columns, GNU's `ls` makes them as wide as needed.
+Every directory counts as 4 KiB, as on ext4. BusyBox pads its columns, and GNU `ls` makes them as wide as
+needed.
 """
 
 from simulation.kernel.budget import charge
@@ -64,7 +65,7 @@ def _with_all_below(place: Place, path: str, whole: str) -> list[tuple[str, str]
 
 
 def everything(place: Place) -> list[str]:
-    """Return the whole paths of all files, and of all folders with a slash at their end."""
+    """Return the absolute paths of all files and directories. Directories end with a slash."""
     found = {f"/{name}/" for name in FOLDERS} | {f"{path}/" for path in OPEN}
     made = (place.workdir, *(folder.path for folder in place.folders))
     for path in (*place.files, *(f"{each.rstrip('/')}/" for each in made)):
@@ -77,15 +78,15 @@ def everything(place: Place) -> list[str]:
 
 
 def is_folder(place: Place, path: str) -> bool:
-    """Tell whether there is such a folder."""
+    """Return whether a directory exists."""
     whole = _plain(place.whole(path))
     return whole not in place.files and names_in(place, whole) is not None
 
 
 def names_in(place: Place, whole: str) -> set[str] | None:
-    """Return what is in a folder, None if there is no such folder.
+    """Return the names in a directory, or None if it doesn't exist.
 
-    One that somebody has made stands among the files, with a slash at its end.
+    An explicitly created directory is stored among the files with a trailing slash.
     """
     there = (*place.files, *(folder.path for folder in place.folders))
     charge(len(there) * (1 + len(whole) // 256) // 4)

@@ -1,7 +1,7 @@
-"""The log of a container: the lines that its program has printed.
+"""Container logs.
 
-Nothing is written down while a program runs: when it started and what it prints after how long
-(`shell.Said`) say the same.
+Nothing is stored while a program runs. The log is computed from its start time and its output schedule
+(`Said` in `machines/shell.py`).
 """
 
 from simulation.kernel.records import Record
@@ -18,7 +18,7 @@ class Line(Record):
 
 
 def printed(says: tuple[Said, ...], started: Instant, until: Instant) -> list[Line]:
-    """Return the latest lines that a program printed from its start until an instant."""
+    """Return the most recent lines that a program printed between its start and an instant."""
     lines: list[Line] = []
     for each in says:
         first = started + each.after

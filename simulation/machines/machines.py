@@ -1,8 +1,7 @@
-"""Reality: the machines, what is switched on, and the processes that run there.
+"""Machines: their power state and the processes that actually run on them.
 
-The cluster knows nothing of this until it is reported. A container that runs on a machine is a
-process of that machine, whatever the API server believes about its pod; when the power goes, all
-processes end without a word.
+The cluster knows none of this until it is reported. A running container is a process on its machine,
+whatever the API server believes about its pod. When the power fails, all processes stop without notice.
 """
 
 import msgspec
@@ -77,7 +76,7 @@ class Machine(State):
     stopped: dict[str, Instant] = {}
     """Services of the machine itself that do not run, such as its kubelet, and since when."""
     host: str = ""
-    """The server that a virtual machine stands on."""
+    """The server that hosts this virtual machine."""
     program: str = ""
     """What a virtual machine was made to run, by the name of its image."""
     docker: Engine | None = None
@@ -97,7 +96,7 @@ class Usage(Record):
 
 
 def switch_off(machine: Machine, now: Instant) -> list[Process]:
-    """Cut the power: every process ends at once. Return those that ended."""
+    """Cut the power, which kills every process immediately. Return those processes."""
     ended = [machine.processes[key] for key in sorted(machine.processes)]
     machine.power = OFF
     machine.since = now
@@ -150,7 +149,7 @@ def process_of(machine: Machine, container: str) -> Process | None:
 
 
 def own_ip(machine: Machine, owner: str) -> str:
-    """Return the address that a pod really has, as its own processes see it."""
+    """Return a pod's actual IP address, as its processes see it."""
     running = processes_of(machine, owner)
     return running[0].ip if running else ""
 
@@ -166,7 +165,7 @@ def is_serving(machine: Machine, owner: str, now: Instant, port: int | None = No
 
 
 def listener(machine: Machine, ip: str, port: int, now: Instant) -> str:
-    """Return the pod that is known to listen on an address and port of a machine, else nothing."""
+    """Return the pod known to listen on a machine's address and port, or an empty string."""
     for key in sorted(machine.processes):
         each = machine.processes[key]
         if each.ip == ip and port in (each.ports or ()) and each.serves_from <= now:

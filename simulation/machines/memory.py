@@ -1,8 +1,8 @@
-"""The memory of a machine: who has it, and who loses it when there is none left.
+"""Memory accounting and OOM victim selection.
 
-A virtual machine has all of its memory from the moment it starts, used or not; a container has what its
-program takes. Linux gives more than it has (overcommit), so nothing is refused to a container; when the
-last page is gone the kernel ends the process that has the most (mm/oom_kill.c).
+A virtual machine takes all of its memory when it starts, whether it uses it or not. A container takes what
+its process uses. Linux overcommits, so a container's allocation never fails. When memory runs out, the
+kernel kills the process that uses the most (mm/oom_kill.c).
 """
 
 from simulation.kernel.units import Bytes
@@ -10,16 +10,16 @@ from simulation.machines.machines import SYSTEM_MEMORY, Machine, Process
 
 
 def used(machine: Machine) -> Bytes:
-    """Return what the system and all processes of a machine take."""
+    """Return the memory used by a machine's system and all its processes."""
     return SYSTEM_MEMORY + sum(each.memory for each in machine.processes.values())
 
 
 def free(machine: Machine) -> Bytes:
-    """Return what is left; less than nothing if somebody has to go."""
+    """Return the free memory. A negative value means that a process must be killed."""
     return machine.memory - used(machine)
 
 
 def largest(machine: Machine) -> Process | None:
-    """Return the process that the kernel ends first: the one with the most, of equal ones the newest."""
+    """Return the process that the kernel kills first: the largest, or the newest in a tie."""
     running = list(machine.processes.values())
     return max(running, key=lambda each: (each.memory, each.started), default=None)

@@ -1,7 +1,7 @@
-"""What nginx does by settings that somebody has written: on which ports it listens, and what it answers.
+"""nginx configuration: the ports that a user's configuration listens on, and what it serves.
 
-Understood is what exercises are made of: `listen`, `root`, `alias`, `index`, `return` and locations by the
-beginning of a path. Of anything else it is only known that nginx answers.
+Supports what exercises use: `listen`, `root`, `alias`, `index`, `return` and prefix locations. For anything
+else, all that is known is that nginx responds.
 """
 
 import re
@@ -37,12 +37,12 @@ class Place(NamedTuple):
 
 
 def ports(files: Files) -> tuple[int, ...]:
-    """Return where a server listens by its settings."""
+    """Return the ports that a configuration listens on."""
     return tuple(dict.fromkeys(port for server in _servers(files) for port in _listens(server)))
 
 
 def place(files: Files, port: int, path: str) -> Place | None:
-    """Return what is served for a path on a port; None if that is not understood."""
+    """Return what to serve for a path on a port, or None if the configuration isn't supported."""
     servers = [each for each in _servers(files) if port in _listens(each)]
     if not servers:
         return None

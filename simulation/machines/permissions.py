@@ -1,11 +1,11 @@
-"""What well-known programs have to be allowed at their start, and how they end if they are not.
+"""Permissions that well-known images need at startup, and how they fail without them.
 
-Most images are made to begin as root: their first script gives folders away and then becomes another user.
-Whoever lets them begin as somebody else, takes their capabilities or closes their root folder has to give
-them folders in which they may write. Sources: the Dockerfiles and entrypoint scripts of the images.
+Most images expect to start as root: their entrypoint changes the owner of some directories and then switches
+user. If you start them as another user, drop their capabilities or make their root filesystem read-only,
+you must mount writable directories. Sources: the images' Dockerfiles and entrypoint scripts.
 
-A folder of an image belongs to root or to the image's own user. Of the texts `{why}` and `{number}` are the
-error; what begins with a percent sign is the time.
+A directory in an image belongs to root or to the image's user. In the messages, `{why}` and `{number}` are
+the error text and number, and percent sequences are the time.
 """
 
 import re
@@ -25,7 +25,7 @@ EVERYBODY = -1
 
 
 class Mounted(Record):
-    """A folder that is mounted into a container."""
+    """A directory that is mounted into a container."""
 
     path: str
     is_read_only: bool = False
@@ -125,7 +125,7 @@ def _nginx_ends(standing: Standing, text: str, trouble: Trouble) -> Need:
     return Need((), ENTRYPOINT.replace("{listens}", listens) + "\n".join(lines))
 
 
-# --- postgres: its data has to lie in a folder of its own
+# --- postgres: it must own its data directory
 
 INITDB = """\
 The files belonging to this database system will be owned by user "postgres".
@@ -140,7 +140,7 @@ Data page checksums are disabled.
 POSTGRES_MAJOR = re.compile(r"\d{1,3}")
 PATH = re.compile(r"/[\w./-]+")
 OWN_FOLDER_SINCE = 18
-"""From this release on the folder is made anew below the image's volume."""
+"""From this release on, the data directory is created below the image's volume."""
 
 
 def _postgres(reference: Reference, standing: Standing, variables: dict[str, str]) -> Need | None:
@@ -236,15 +236,15 @@ KNOWN = frozenset((*FOLDERS, *OF_THEIR_OWN, *BECOMES))
 PROGRAMS = frozenset(
     ("httpd-foreground", "mariadbd", "mongod", "mysqld", "nginx", "postgres", "redis-server")
 )
-"""What may stand in a command, and is the image's own program still."""
+"""Commands that still count as running the image's own program."""
 
 
 def refusal(
     reference: Reference, standing: Standing, variables: dict[str, str], dated: Callable[[str], str]
 ) -> Need | None:
-    """Return how an image's own program ends at once, None if it is allowed what it needs.
+    """Return how an image's program fails at startup, or None if it has the permissions that it needs.
 
-    dated: puts the time into a text, as strftime(3) does.
+    dated: formats the time into a string, like strftime(3).
     """
     need = _step_down(reference, standing)
     own = OF_THEIR_OWN.get(reference.path)

@@ -1,4 +1,4 @@
-"""A container, or a machine, as the small programs in it see it, and what they say."""
+"""Execution context and result of a command that runs in a container or on a machine."""
 
 from collections.abc import Mapping
 from posixpath import join, normpath
@@ -8,7 +8,7 @@ from simulation.kernel.units import Bytes, MilliCpu
 
 
 class Folder(Record):
-    """A folder that is mounted."""
+    """A mounted directory."""
 
     path: str
     mode: str = "drwxr-xr-x"
@@ -22,7 +22,7 @@ class Folder(Record):
 
 
 class Place(Record):
-    """A container, or a machine, as a program in it sees it."""
+    """A container or machine, as seen by a program that runs in it."""
 
     hostname: str
     system: str
@@ -66,7 +66,7 @@ class Place(Record):
 
 
 class Said(Record):
-    """What came of a command."""
+    """A command's output, exit code and file writes."""
 
     stdout: str = ""
     stderr: str = ""
@@ -76,9 +76,9 @@ class Said(Record):
 
 
 def joined(folder: str, path: str) -> str:
-    """Return the whole path of what is named from a folder; a slash at its end stays.
+    """Resolve a path relative to a directory, keeping any trailing slash.
 
-    An empty name stays empty: it is no file, and not the folder itself.
+    An empty path stays empty: it names neither a file nor the directory itself.
     """
     if not path:
         return ""

@@ -1,8 +1,8 @@
-"""What a few programs of images do by the arguments they are given; nothing is executed.
+"""Models of programs whose behavior depends on their arguments. Nothing is executed.
 
-Known are those that exercises are built on: `stress` of Debian and Alpine, `stress` by vishh, agnhost, the
-test program of Kubernetes, and small web servers, which are told where to listen. An argument that changes
-nothing that is simulated is passed over.
+Covers the programs that exercises use: `stress` from Debian and Alpine, vishh's `stress`, agnhost (the
+Kubernetes test program), and small web servers that take a listen address. Arguments that affect nothing
+simulated are ignored.
 """
 
 from collections.abc import Callable, Mapping
@@ -52,7 +52,7 @@ class Doing(Record):
 
 
 def options_of(arguments: Arguments) -> dict[str, str]:
-    """Return what follows each flag: `--vm 1`, `--vm=1` and `-vm 1` are the same."""
+    """Return the value of each flag. `--vm 1`, `--vm=1` and `-vm 1` are equivalent."""
     found: dict[str, str] = {}
     for number, word in enumerate(arguments):
         if not word.startswith("-"):
@@ -64,7 +64,7 @@ def options_of(arguments: Arguments) -> dict[str, str]:
 
 
 def _stress(arguments: Arguments) -> Doing:
-    """stress(1): workers that take memory and CPU, for a while or for ever."""
+    """stress(1): workers that use memory and CPU, for a set time or forever."""
     given = {STRESS_FLAGS.get(name, name): text for name, text in options_of(arguments).items()}
     workers = _scaled(given.get("vm", "0"), STRESS_BYTES)
     each = _scaled(given.get("vm-bytes", ""), STRESS_BYTES) or STRESS_WORKER

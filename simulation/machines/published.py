@@ -1,7 +1,7 @@
-"""Ports that containers publish on their servers, and who answers there.
+"""Published container ports.
 
-Outside stands a balancer that knows servers and ports, and no container: whatever answers on the port
-gets the users.
+An external load balancer knows only servers and ports, not containers. Whatever responds on the port gets
+the traffic.
 """
 
 from simulation.kernel.records import Record
@@ -15,7 +15,7 @@ ANSWERS, REFUSES, SILENT = "answers", "refuses", "silent"
 
 
 class Found(Record):
-    """What a request to a port of a server meets."""
+    """The result of connecting to a port on a server."""
 
     state: str
     container: str = ""
@@ -23,7 +23,7 @@ class Found(Record):
 
 
 def ask(room: Room, server: str, port: int) -> Found:
-    """Return what a request from outside meets at a port of a server."""
+    """Return the result of an external request to a port on a server."""
     machine = room.machines.get(server)
     if machine is None or not machine.is_on or not room.links.both_ways(INTERNET, server):
         return Found(SILENT)
@@ -44,7 +44,7 @@ def behind(machine: Machine, port: int) -> Container | None:
 
 
 def serves(room: Room, machine: Machine, container: Container, port: int | None = None) -> bool:
-    """Tell whether a container's program answers, on that port if one is named."""
+    """Return whether a container responds to requests, on a specific port if one is given."""
     process = engine.process_of(machine, container)
     if process is None or process.serves_from > room.now:
         return False
@@ -54,7 +54,7 @@ def serves(room: Room, machine: Machine, container: Container, port: int | None 
 
 
 def page(room: Room, server: str, name: str) -> str:
-    """Return what a container's program sends to whoever asks."""
+    """Return a container's response to a request."""
     machine = room.machines[server]
     found = next(e for e in engine.engine_of(machine).containers.values() if e.spec.name == name)
     answer = engine.conduct(room, machine, found).answer
@@ -62,7 +62,7 @@ def page(room: Room, server: str, name: str) -> str:
 
 
 def rotation(room: Room) -> dict[str, bool]:
-    """Return which of the ports that users are led to answer, by "server:port"."""
+    """Return whether each of the load balancer's backends responds, keyed by "server:port"."""
     ports = sorted(set(room.outside.balancer.values()))
     return {
         f"{server}:{port}": ask(room, server, port).state == ANSWERS

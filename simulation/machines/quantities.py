@@ -1,9 +1,8 @@
-"""Kubernetes' resource.Quantity: texts such as 250m and 128Mi to integers and back.
+"""Kubernetes resource.Quantity: parsing and formatting of values such as 250m and 128Mi.
 
-Follows k8s.io/apimachinery/pkg/api/resource: decimal and binary suffixes, exponents, and the
-canonical form that keeps the binary suffix for amounts that were written with one. As there, amounts
-beyond 64 bits are capped, not refused: with a binary suffix as soon as they are read, with another one
-where they are counted with (ParseQuantity, Value).
+Follows k8s.io/apimachinery/pkg/api/resource: decimal and binary suffixes, exponents, and a canonical form
+that keeps a binary suffix if the value was written with one. As upstream, values beyond 64 bits are capped
+rather than rejected: when parsed if they have a binary suffix, otherwise when used (ParseQuantity, Value).
 """
 
 import re
@@ -19,7 +18,7 @@ SUFFIXES = {power: suffix for suffix, power in DECIMAL.items()}
 
 
 def parse(text: str | int | float) -> Decimal:
-    """Return the value of a quantity, exact up to the cap; raise ValueError if it is none."""
+    """Parse a quantity, exactly up to the cap. Raise ValueError if it is invalid."""
     found = PATTERN.fullmatch(str(text))
     if found is None or found[1].count(".") > 1 or not any(map(str.isdigit, found[1])):
         raise ValueError(
@@ -46,13 +45,13 @@ MOST = Decimal(QUANTITY_MAX)
 
 
 def percent(text: str) -> int:
-    """Return the number of a share such as 25%; the API takes any number of digits."""
+    """Parse a percentage such as 25%. The API accepts any number of digits."""
     digits = text.removesuffix("%").lstrip("+0") or "0"
     return int(digits) if len(digits) <= NUMBER_CHARACTERS_MAX else QUANTITY_MAX
 
 
 def rounded_up(value: Decimal) -> int:
-    """Return the next whole number: a quantity never promises less than it says."""
+    """Round up to an integer, so that a quantity is never understated."""
     whole = int(value)
     return whole + (value > whole)
 
@@ -68,12 +67,12 @@ def whole(text: str | int | float) -> int:
 
 
 def print_milli(value: int) -> str:
-    """Print thousandths: 250m, 2."""
+    """Format thousandths: 250m, 2."""
     return print_decimal(value // 1000) if value % 1000 == 0 else f"{value}m"
 
 
 def print_bytes(value: int) -> str:
-    """Print bytes with the largest binary suffix that is exact."""
+    """Format bytes with the largest binary suffix that is exact."""
     if value < 1024:
         return print_decimal(value)
     for suffix in reversed(BINARY):
@@ -84,7 +83,7 @@ def print_bytes(value: int) -> str:
 
 
 def print_decimal(value: int) -> str:
-    """Print a whole number with the largest decimal suffix that is exact."""
+    """Format an integer with the largest decimal suffix that is exact."""
     for suffix in ("E", "P", "T", "G", "M", "k"):
         size = 10 ** DECIMAL[suffix]
         if value and value % size == 0:
@@ -93,10 +92,10 @@ def print_decimal(value: int) -> str:
 
 
 def canonical(text: str | int | float) -> str:
-    """Return a quantity as Kubernetes gives it back: in the family of suffixes it was written in.
+    """Return a quantity in Kubernetes' canonical form, which keeps its suffix family.
 
-    1024Mi becomes 1Gi and 0.5 becomes 500m, but 1000Mi, 512M and 128e6 stay; raise ValueError if
-    the text is no quantity.
+    1024Mi becomes 1Gi and 0.5 becomes 500m, but 1000Mi, 512M and 128e6 are unchanged. Raise ValueError if the
+    string isn't a quantity.
     """
     value = parse(text)
     found = PATTERN.fullmatch(str(text))

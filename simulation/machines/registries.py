@@ -1,9 +1,8 @@
-"""What registries have: which images can be pulled, and what is said of those that cannot.
+"""Image availability: which images can be pulled, and the errors for those that can't.
 
-The official images of Docker Hub are a closed list of names, and the tags of the well-known ones
-follow patterns (ranges of versions, words, variants), so a name or a tag that was mistyped is not
-found. People's own images have the name of a user or of another registry before theirs; those are
-there unless they say themselves that they are not.
+Docker Hub's official images are a fixed list, and the tags of well-known images follow patterns (version
+ranges, words and variants), so a mistyped name or tag isn't found. An image under a user's name or in another
+registry exists unless its name marks it as missing.
 """
 
 import re
@@ -216,7 +215,7 @@ def _is_between(number: int, span: str) -> bool:
 
 
 def missing_path(reference: Reference) -> bool:
-    """Tell whether a registry has nothing at all under a name, whatever the tag."""
+    """Return whether a registry has no repository with this name, whatever the tag."""
     return not _is_repository(reference) or any(word in reference.path for word in MISSING_WORDS)
 
 

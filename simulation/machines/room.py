@@ -1,4 +1,4 @@
-"""What every part of a room may use: time, luck, machines and cables, with or without Kubernetes."""
+"""Machine room: the clock, randomness, machines and links that every lab has, with or without Kubernetes."""
 
 from abc import ABC, abstractmethod
 
@@ -13,7 +13,7 @@ from simulation.machines.machines import SERVER, VIRTUAL, Machine
 
 
 class Outside(State):
-    """What a checkpoint keeps of what lies outside of all machines."""
+    """Checkpointed state that belongs to no machine."""
 
     context: str = ""
     """The server that a docker command means if it names none."""
@@ -30,7 +30,7 @@ class Outside(State):
 
 
 class Room(ABC):
-    """Reality, and nobody who has an opinion of it."""
+    """The actual state of the infrastructure, independent of what any cluster believes about it."""
 
     now: Instant
     dice: Dice
@@ -45,7 +45,7 @@ class Room(ABC):
         return [name for name, each in self.machines.items() if each.role == SERVER]
 
     def virtual_on(self, host: str) -> list[Machine]:
-        """Return the virtual machines that stand on a server."""
+        """Return the virtual machines that a server hosts."""
         return [
             each for each in self.machines.values() if each.role == VIRTUAL and each.host == host
         ]

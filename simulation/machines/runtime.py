@@ -1,8 +1,8 @@
-"""A container runtime, as containerd is one: it pulls images, and starts and stops containers.
+"""Container runtime, modeled on containerd: pulls images, and starts and stops containers.
 
-It knows no pod. A client says what is to run and keeps the time: the runtime changes the machine at
-once, or says how long something takes, and the client comes back when that is over. A kubelet is
-such a client; what restarts a container, and when, is its client's affair.
+It knows nothing about pods. The client, such as a kubelet, says what to run and keeps track of time. The
+runtime either changes the machine immediately or returns a duration, after which the client calls again.
+Restarting containers is the client's job.
 """
 
 from simulation.kernel.dice import Dice
@@ -18,7 +18,7 @@ KILLED = 137
 
 
 class Container(Record):
-    """What a client wants to run."""
+    """The container that a client wants to run."""
 
     owner: str
     """The identity that containers with one address have in common, such as a pod's uid."""
@@ -42,7 +42,7 @@ class Ending(Record):
 
 
 def has_image(machine: Machine, reference: Reference) -> bool:
-    """Tell whether an image lies on a machine's disk."""
+    """Return whether an image is on a machine's disk."""
     return reference.name in machine.images
 
 
@@ -72,7 +72,7 @@ def pull(machine: Machine, image: str, is_online: bool, dice: Dice) -> str:
 
 
 def load(machine: Machine, image: str, dice: Dice) -> Bytes:
-    """Lay an image on a machine's disk without a registry, and return its size."""
+    """Put an image on a machine's disk without using a registry, and return its size."""
     size = profile_of(image, dice).size
     machine.images[_reference(image).name] = size
     return size
@@ -114,7 +114,7 @@ def start(
 
 
 def coming(program: Behaviour, started: Instant, now: Instant) -> list[tuple[str, Duration]]:
-    """Return what a running program will do by itself, and in how long."""
+    """Return the events that a running program will cause, each with its delay."""
     found = []
     serves_in = max(0, started + program.ready_after - now)
     if serves_in:
@@ -127,7 +127,7 @@ def coming(program: Behaviour, started: Instant, now: Instant) -> list[tuple[str
 
 
 def take_memory(machine: Machine, owner: str, name: str, program: Behaviour) -> bool:
-    """Let a program touch all the memory that it wants; tell whether it still runs."""
+    """Give a program all the memory that it wants. Return whether it is still running."""
     process = machine.processes.get(process_key(owner, name))
     if process is None:
         return False
@@ -147,5 +147,5 @@ def stop(
 
 
 def end(machine: Machine, owner: str, name: str) -> None:
-    """A container's process is gone."""
+    """Remove a container's process from its machine."""
     machine.processes.pop(process_key(owner, name), None)

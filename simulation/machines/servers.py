@@ -1,4 +1,4 @@
-"""What power means to a server without an orchestrator, and to what stands on it."""
+"""Power events for servers without an orchestrator, and for their containers and virtual machines."""
 
 from simulation.machines import engine, machines, virtual
 from simulation.machines.machines import Machine
@@ -6,7 +6,7 @@ from simulation.machines.room import Room
 
 
 def power_gone(room: Room, machine: Machine) -> None:
-    """A machine loses its power: so does every virtual machine on it."""
+    """Handle a machine's power loss, which also turns off its virtual machines."""
     for guest in room.virtual_on(machine.name):
         if guest.power != machines.OFF:
             machines.switch_off(guest, room.now)
@@ -17,7 +17,7 @@ def power_gone(room: Room, machine: Machine) -> None:
 
 
 def booted(room: Room, machine: Machine) -> None:
-    """The system of a machine runs: what it was told to start begins now. Virtual machines are not."""
+    """Start what a machine is configured to run at boot. Its virtual machines stay off."""
     if machine.role == machines.VIRTUAL:
         virtual.booted(room, machine)
     elif machine.docker is not None:

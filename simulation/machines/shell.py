@@ -1,9 +1,4 @@
-"""What a shell command in a container does, read off its text; nothing is executed.
-
-Of the steps of a script these are followed: `sleep`, `exit`, `echo`, `touch`, `rm`, `> FILE`, loops
-that never end, and `nc` or `httpd` with a port. What any other program prints is not known, and
-then the script does not tell all.
-"""
+"""Static analysis of a container's shell script: guesses its behavior without executing it."""
 
 import re
 import shlex
@@ -107,9 +102,9 @@ FOREVER: Duration = 100 * 365 * 24 * 3_600 * SECOND
 
 
 def ends_when_asked(text: str) -> Duration | None:
-    """Return how long after SIGTERM a script ends that handles it, None if it goes on.
+    """Return how long a script with a SIGTERM handler takes to exit, or None if it keeps running.
 
-    A shell runs its handler when the program has ended that it waits for; `wait` ends at once.
+    A shell runs its handler after the foreground program exits, but `wait` returns immediately.
     """
     found = next((each for each in TRAP.finditer(text) if TERM & set(each[2].split())), None)
     if found is None:
@@ -160,7 +155,7 @@ def follows(words: Sequence[str]) -> bool:
 
 
 def goes_on(words: Sequence[str]) -> bool:
-    """Tell whether a command is a small program that goes on until it is stopped."""
+    """Return whether a command is a utility that runs until it is stopped."""
     found = GOES_ON.get(words[0].rpartition("/")[2]) if words else None
     if found is None:
         return False

@@ -1,9 +1,8 @@
-"""What a program of one's own does, read off its source; nothing is executed.
+"""Static analysis of a learner's Python or JavaScript app. Nothing is executed.
 
-Of Python and of JavaScript these are followed: which libraries it needs, what it prints at its start,
-whether it goes on for ever, on which address and port it listens, and what it answers first. A web page
-answers with itself. It is as much as the shop of a lesson needs, and a program that would not run for
-want of a file or a library does not run here either, and says so in its language's words.
+Infers the libraries that it needs, its startup output, whether it runs forever, its listen address and port,
+and its first response. A web page is its own response. This is enough for the shop in the lessons. An app
+that lacks a file or a library fails here too, with its language's error message.
 """
 
 import re
@@ -36,19 +35,19 @@ STARTS_IN: Duration = 400
 
 
 class Program(Record):
-    """What a source makes of a process."""
+    """The behavior inferred from an app's source code."""
 
     ports: tuple[int, ...] = ()
     is_endless: bool = False
     says: tuple[Said, ...] = ()
     answer: str = ""
-    """What it sends to whoever asks."""
+    """Its response to requests."""
     exit_code: int = 0
     memory: Bytes = INTERPRETER
 
 
 def missing_library(text: str, files: dict[str, str], packages: tuple[str, ...]) -> str:
-    """Return the first library that a Python program imports and nobody installed, else nothing."""
+    """Return the first library that a Python app imports but that isn't installed, or an empty string."""
     there = {name.rpartition("/")[2].removesuffix(".py") for name in files}
     for name in IMPORT.findall(text):
         wanted = INSTALLED_AS.get(name, (name,))
@@ -98,6 +97,6 @@ def _read(text: str, port: int, host: str) -> Program:
 
 
 def answer_of(text: str) -> str:
-    """Return the first text that a program answers with, as far as it is written out."""
+    """Return an app's first response, as far as it is a literal in the source."""
     found = ANSWER.search(text)
     return found[2][:ANSWER_CHARACTERS_MAX] if found else ""

@@ -1,7 +1,7 @@
-"""Virtual machines: machines that stand on a server, each with an operating system of its own.
+"""Virtual machines, which each run one image's program on a separate operating system.
 
-To its server a virtual machine is one process that has all of the machine's memory from its start. What
-that costs is the point: the memory of a system for each, and half a minute until it has booted.
+To its host, a virtual machine is one process that takes all of its memory at startup. It exists to show the
+cost compared with a container: memory for each operating system, and half a minute to boot.
 """
 
 from simulation.kernel.reasons import Refused
@@ -58,7 +58,7 @@ def add(room: Room, host: Machine, program: str) -> Machine:
 
 
 def refuse_without_room(room: Room, machine: Machine) -> None:
-    """Refuse to switch a virtual machine on whose server is off or has no memory for it."""
+    """Raise Refused if a virtual machine's host is off or lacks the memory to start it."""
     _refuse(room.machines[machine.host], machine.memory)
 
 
@@ -94,7 +94,7 @@ def switch_on(room: Room, machine: Machine) -> None:
 
 
 def booted(room: Room, machine: Machine) -> None:
-    """The system runs: it starts the program that the machine is for."""
+    """Start a virtual machine's program once it has booted."""
     program = behaviour_of(machine.program, (), (), room.dice)
     profile = profile_of(machine.program, room.dice)
     key = process_key("system", "main")
@@ -117,13 +117,13 @@ def booted(room: Room, machine: Machine) -> None:
 
 
 def serves(room: Room, machine: Machine) -> bool:
-    """Tell whether the program of a virtual machine answers."""
+    """Return whether a virtual machine's program responds to requests."""
     process = machines.process_of(machine, "main")
     return process is not None and process.serves_from <= room.now
 
 
 def power_gone(room: Room, machine: Machine) -> None:
-    """A virtual machine is off: its server has its memory back."""
+    """Return a stopped virtual machine's memory to its host."""
     host = room.machines.get(machine.host)
     if host is not None:
         host.processes.pop(process_key(owner_of(machine.name), HYPERVISOR), None)
@@ -138,7 +138,7 @@ def remove(room: Room, machine: Machine) -> None:
 
 
 def ended_by_kernel(room: Room, process: Process) -> None:
-    """The kernel of a server ended the process that was a virtual machine."""
+    """Turn off a virtual machine whose process was killed by the host's kernel."""
     machine = room.machines[process.owner_name]
     room.story(
         "virtual-out-of-memory", f"Machine/{machine.name}", (), node=machine.name, host=machine.host

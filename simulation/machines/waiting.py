@@ -1,8 +1,4 @@
-"""Shell loops that wait for something, read off their text: `until nslookup db; do sleep 2; done`.
-
-What is waited for is one command, or several that all have to succeed. Those that ask whether a server is
-there are brought into a few plain forms: `nslookup NAME`, `nc -z HOST PORT`, `curl` and `wget`.
-"""
+"""Static analysis of shell wait loops, such as `until nslookup db; do sleep 2; done`."""
 
 import re
 import shlex
@@ -60,7 +56,7 @@ class Waiting(Record):
     says: tuple[str, ...] = ()
     """What it prints after each try that failed."""
     then: str = ""
-    """What the script goes on with."""
+    """The rest of the script, after the loop."""
     tries: int = 0
     """After how many it gives up; 0 if never."""
     otherwise: str = ""

@@ -1,7 +1,7 @@
-"""What the web servers of well-known images say to a path: their files decide, as in any other container.
+"""HTTP responses of the web servers in well-known images, based on the files in the container.
 
-Whoever writes settings of their own may serve anything: of nginx they are read (nginx.py), of others not.
-Sources: the images' Dockerfiles and default settings.
+A custom configuration can serve anything. Only nginx's is interpreted (nginx.py). Sources: the images'
+Dockerfiles and default configurations.
 """
 
 from collections.abc import Mapping
@@ -46,13 +46,13 @@ UNTYPED = "application/octet-stream"
 
 
 class Page(Record):
-    """What a web server answers."""
+    """A web server's response."""
 
     code: int
     body: str = ""
     headers: dict[str, str] = {}
     is_file: bool = False
-    """Whether it stands in a file: nginx gives such a page to GET and HEAD alone."""
+    """Whether it is a static file, which nginx serves only for GET and HEAD."""
 
 
 class WebServer(Record):
@@ -66,7 +66,7 @@ class WebServer(Record):
     pages: dict[str, str]
     """The files that the image has in the folder."""
     lists: bool = False
-    """Whether it lists a folder without a page of its own; else it forbids to look."""
+    """Whether it lists a directory that has no index page, instead of denying access."""
 
 
 WELCOME = """\
@@ -96,14 +96,14 @@ SERVERS = {
 
 
 def server_of(reference: Reference | None) -> WebServer | None:
-    """Return the web server that an image is, None if it is none of which the files are known."""
+    """Return an image's web server, or None if it isn't one whose files are known."""
     if reference is None:
         return None
     return SERVERS.get(reference.path) or SERVERS.get(reference.path.rpartition("/")[2])
 
 
 def files_of(reference: Reference | None) -> dict[str, str]:
-    """Return the files that an image brings for its web server."""
+    """Return the files that an image ships for its web server."""
     server = server_of(reference)
     if server is None:
         return {}
@@ -111,7 +111,7 @@ def files_of(reference: Reference | None) -> dict[str, str]:
 
 
 def answer(server: WebServer, files: Files, port: int, path: str) -> Page | None:
-    """Return what a server says to a path; None if its settings are not understood."""
+    """Return a server's response for a path, or None if its configuration isn't supported."""
     path = unquote(path.partition("?")[0] or "/")
     if not any(each.startswith(server.settings) for each in files):
         return _found(server, files, path, f"{server.folder}{path}")
@@ -158,7 +158,7 @@ def _file(server: WebServer, text: str, path: str) -> Page:
 
 
 def about(code: int, server: str = "nginx") -> str:
-    """Return the page on which nginx says what went wrong."""
+    """Return nginx's error page for a status code."""
     title = f"{code} {PHRASES.get(code, '')}"
     return (
         f"<html>\n<head><title>{title}</title></head>\n<body>\n<center><h1>{title}</h1></center>\n"
@@ -167,6 +167,6 @@ def about(code: int, server: str = "nginx") -> str:
 
 
 def said(server: WebServer, code: int, headers: dict[str, str] = {}) -> Page:
-    """Return what a server says instead of a file."""
+    """Return a server's built-in response for a status code."""
     text = about(code, server.name)
     return Page(code, text, {"Server": server.name, "Content-Type": "text/html", **headers})

@@ -1,7 +1,7 @@
-"""What well-known images do by themselves: what they need to start, and whom they run as.
+"""Defaults of well-known images: the variables that they require and the user that they run as.
 
-By the path of the image; one that ends with a slash stands for all below it. Sources: the entrypoint
-scripts and Dockerfiles of the images.
+Tables are keyed by image path. A path with a trailing slash matches everything below it. Sources: the
+images' entrypoint scripts and Dockerfiles.
 """
 
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ ROOT = "0"
 
 
 class Need(Record):
-    """Variables without which a program ends at once, and its last words."""
+    """How a program fails at startup, and the variables of which one would prevent that."""
 
     one_of: tuple[str, ...]
     text: str
@@ -175,7 +175,7 @@ NUMBERS = {
 
 
 def missing(path: str, variables: Mapping[str, str]) -> Need | None:
-    """Return what an image's own program lacks, None if it can start."""
+    """Return how an image's program fails for lack of a variable, or None if it can start."""
     need = NEEDS.get(path)
     if need is not None and not any(variables.get(name) for name in need.one_of):
         return need
@@ -195,7 +195,7 @@ def has_shell(path: str, tag: str) -> bool:
 
 
 def user_of(path: str, tag: str) -> str:
-    """Return whom an image runs as unless it is told otherwise."""
+    """Return the user that an image runs as by default."""
     if "nonroot" in tag:
         return "65532"
     below = (each for start, each in USERS.items() if start[-1] == "/" and path.startswith(start))

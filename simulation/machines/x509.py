@@ -1,4 +1,4 @@
-"""Certificates and requests for them (X.509, PKCS #10): made, read, and signed."""
+"""X.509 certificates and PKCS #10 certificate signing requests: creation, parsing and signing."""
 
 from collections.abc import Iterable
 from hashlib import sha1
@@ -32,7 +32,7 @@ Name = tuple[tuple[str, str], ...]
 
 
 class Extension(Record):
-    """One thing more that a certificate says."""
+    """A certificate extension."""
 
     id: str
     content: bytes
@@ -47,7 +47,7 @@ class Extension(Record):
 
 
 class Paper(Record):
-    """A certificate, or a request for one."""
+    """A certificate or a certificate signing request."""
 
     subject: Name
     public: bytes
@@ -84,7 +84,7 @@ class Paper(Record):
 
 
 def certificate_of(content: bytes) -> Paper:
-    """Read a certificate; raise IndexError or ValueError if it is none."""
+    """Parse a certificate. Raise IndexError or ValueError if it is malformed."""
     body, _, signature = der.values(der.values(content)[0].content)
     parts = der.values(body.content)
     version = 1
@@ -108,7 +108,7 @@ def certificate_of(content: bytes) -> Paper:
 
 
 def request_of(content: bytes) -> Paper:
-    """Read a request; raise IndexError or ValueError if it is none."""
+    """Parse a certificate signing request. Raise IndexError or ValueError if it is malformed."""
     body, _, signature = der.values(der.values(content)[0].content)
     _, subject, public, *rest = der.values(body.content)
     asked = [
@@ -181,7 +181,7 @@ def _written_time(text: str) -> bytes:
 
 
 def request(subject: Name, key: Key, extensions: tuple[Extension, ...] = ()) -> bytes:
-    """Make a request for a certificate."""
+    """Create a certificate signing request."""
     asked = der.value(der.SEQUENCE, *(each.written for each in extensions))
     attribute = der.value(der.SEQUENCE, der.identifier(REQUESTED), der.value(der.SET, asked))
     body = der.value(
@@ -204,7 +204,7 @@ def certificate(
     ends: str,
     extensions: tuple[Extension, ...] = (),
 ) -> bytes:
-    """Make a certificate for a public key; key: the issuer's."""
+    """Create a certificate for a public key, signed with the issuer's `key`."""
     algorithm = der.value(der.SEQUENCE, der.identifier(keys.SHA256_WITH_RSA), der.value(der.NULL))
     listed = der.value(der.SEQUENCE, *(each.written for each in extensions))
     body = der.value(
@@ -227,36 +227,36 @@ def key_id(public: bytes) -> bytes:
 
 
 def subject_key(public: bytes) -> Extension:
-    """Say which key a certificate is for."""
+    """Return the extension that identifies a certificate's key."""
     return Extension(SUBJECT_KEY, der.value(der.OCTETS, key_id(public)))
 
 
 def authority_key(public: bytes) -> Extension:
-    """Say which key signs a certificate."""
+    """Return the extension that identifies the signing key."""
     return Extension(AUTHORITY_KEY, der.value(der.SEQUENCE, der.value(0x80, key_id(public))))
 
 
 def constraints(is_authority: bool, is_critical: bool = True) -> Extension:
-    """Say whether a certificate may sign others."""
+    """Return the extension that says whether a certificate is a CA."""
     held = der.value(der.SEQUENCE, der.value(1, b"\xff") if is_authority else b"")
     return Extension(CONSTRAINTS, held, is_critical)
 
 
 def usage(names: Iterable[str], is_critical: bool = False) -> Extension:
-    """Say what a key may do; raise ValueError about an unknown word."""
+    """Return the keyUsage extension. Raise ValueError for an unknown usage."""
     number = sum(0x80 >> USAGES.index(each) for each in names)
     unused = (number & -number).bit_length() - 1 if number else 0
     return Extension(USAGE, der.bits(bytes((number,)), unused), is_critical)
 
 
 def purposes(names: Iterable[str]) -> Extension:
-    """Say whom a certificate is for; raise KeyError about an unknown word."""
+    """Return the extendedKeyUsage extension. Raise KeyError for an unknown usage."""
     numbers = (der.identifier(PURPOSE_NUMBERS[each]) for each in names)
     return Extension(PURPOSES, der.value(der.SEQUENCE, *numbers))
 
 
 def other_names(names: Iterable[tuple[str, str]]) -> Extension:
-    """Say for which hosts and addresses a certificate is; raise ValueError about another sort."""
+    """Return the subjectAltName extension for hosts and IP addresses. Raise ValueError for other types."""
     written = []
     for sort, text in names:
         if sort not in ("DNS", "IP"):

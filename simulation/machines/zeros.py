@@ -1,8 +1,4 @@
-"""Files of which only the size counts: what `dd` and `fallocate` fill a disk with.
-
-Nobody keeps 200 MiB of zeros. Such a file is an empty text that knows how large it is; where files are
-stored, a mark with its size stands for it.
-"""
+"""`dd` and `fallocate`: large files that are stored as a size, without content."""
 
 import re
 import shlex
@@ -20,7 +16,7 @@ UNITS = {
 }  # fmt: skip
 AMOUNT = re.compile(r"(\d{1,12})([a-zA-Z]*)")
 BLOCK: Bytes = 512
-"""What dd copies at once unless it is told otherwise."""
+"""The default block size of dd."""
 SPEED: Bytes = 1000**3
 """A second, in what dd says of itself."""
 ENDLESS: Bytes = 1 << 50
@@ -46,7 +42,7 @@ class Filling(Record):
     path: str
     size: Bytes
     block: Bytes = 0
-    """What dd copies at once; 0 if it is another program, which says nothing."""
+    """The block size of dd, or 0 for other programs, which print nothing."""
 
 
 def size_of(text: str) -> Bytes:
@@ -81,7 +77,7 @@ def filled_by(words: list[str]) -> Filling | None:
         path = arguments[-1] if arguments and arguments[-1] != size else ""
         return Filling(path, _amount(size)) if path and _amount(size) else None
     if program in ("cat", "head", "yes") and ">" in words[:-1]:
-        # What they copy goes on until the disk is full, but for head.
+        # Except for head, these write until the disk is full.
         source = set(SOURCES) & set(words)
         most = next((word for word in words if _amount(word.removeprefix("-c"))), "")
         size_ = _amount(most.removeprefix("-c")) if program == "head" else ENDLESS
@@ -92,7 +88,7 @@ def filled_by(words: list[str]) -> Filling | None:
 
 
 def read(step: str) -> list[str]:
-    """Return the words of a step of a script, with signs of redirection as words of their own."""
+    """Split a script step into words, with redirection operators as separate words."""
     try:
         return shlex.split(re.sub(r"(?<![0-9&>])>(?![>&])", " > ", step))
     except ValueError:

@@ -1,1 +1,1 @@
-"""What can be seen: folds over the state of a lab, for pictures and stories."""
+"""Projection: read-only views of a lab's state, for the page's diagrams and story."""

@@ -1,9 +1,9 @@
-"""Deltas of what can be seen: made, applied, merged and reversed.
+"""Deltas of the visible state: computing, applying, merging and reversing them.
 
-What can be seen is a state of tables: {table: {key: row}}. A delta is a list of
-[table, key, old, new] where None stands for "no row". Because both sides are kept, deltas merge
-(a→b and b→c make a→c) and reverse, so a slow socket gets one delta instead of many, and a page
-can run backwards by itself. The browser folds the same way; shared fixtures hold both to it.
+The visible state is a set of tables: {table: {key: row}}. A delta is a list of [table, key, old, new], where
+None means "no row". Because it keeps both sides, deltas can be merged (a→b and b→c make a→c) and reversed.
+A slow socket therefore gets one delta instead of many, and a page can rewind on its own. The browser
+implements the same operations, and shared fixtures test both.
 """
 
 from collections.abc import Mapping
@@ -22,7 +22,7 @@ def difference(before: Tables, after: Tables) -> Delta:
         old_rows, new_rows = before.get(table, {}), after.get(table, {})
         if old_rows is new_rows:
             continue
-        # Rows that were not read anew are the same objects: most of a large table is passed at once.
+        # Rows that weren't rebuilt are the same objects, so an identity check skips most of a large table.
         found = [key for key, new in new_rows.items() if old_rows.get(key) is not new]
         found += [key for key in old_rows if key not in new_rows]
         for key in sorted(found):
@@ -33,7 +33,7 @@ def difference(before: Tables, after: Tables) -> Delta:
 
 
 def renewed(rows: Rows, fresh: Mapping[str, Row | None]) -> Rows:
-    """Return rows with some of them read anew, None being gone; the same table if nothing differs."""
+    """Return a table with some rows replaced, or deleted if None. Return the same object if nothing differs."""
     changed = {key: row for key, row in fresh.items() if rows.get(key) != row}
     if not changed:
         return rows

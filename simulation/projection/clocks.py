@@ -1,7 +1,7 @@
-"""Three clocks of one fault: the machine, what the cluster believes, the users.
+"""The three clocks of a fault: the machine, the cluster's view of it, and the users.
 
-They belong to the latest fault that silences a node, and say of everything when it was first so:
-a viewer who looks later, or from elsewhere, reads the same.
+They describe the latest fault that silenced a node. They record when each change first happened, so every
+viewer sees the same values, whenever and wherever they connect.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -83,9 +83,9 @@ def _moments(world: "World", mark: Aftermath) -> dict[str, int | None]:
 
 
 def _users(world: "World", mark: Aftermath) -> dict[str, Any]:
-    """Return what users suffered from the fault up to now, and go on suffering a second.
+    """Return the fault's impact on users so far, and its current rate per second.
 
-    When the fault is over both stay what they are: what comes later is another story.
+    Both values freeze when the fault ends, because later failures have another cause.
     """
     now = world.now if mark.over_at is None else mark.counted_at
     slow, failed = suffered(mark, now)

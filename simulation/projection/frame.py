@@ -1,9 +1,8 @@
-"""Frames: the whole state that can be seen, and deltas from one look to the next.
+"""Frames: the complete visible state of a lab, and the deltas between reads.
 
-A FrameFolder folds one lab into frames. It never changes the lab, and it can be thrown away and made anew at any
-moment: what it shows is read off the lab, except for the slots of pods, which are given in the
-order of the pods' creation. A look reads what changed since the one before and leads to the same as
-reading everything.
+A FrameFolder turns one lab into frames. It never changes the lab and can be recreated at any time, because
+everything comes from the lab, except for pod slots, which are assigned in order of creation. Each read
+covers only what changed since the previous one, and gives the same result as a full read.
 """
 
 from collections.abc import Callable
@@ -44,7 +43,7 @@ class FrameFolder:
     def __init__(self, lab: Lab, history: History | None = None) -> None:
         self.lab = lab
         self.history = history or History()
-        """How things stood at earlier looks; a restored lab goes on with what was noted."""
+        """Samples from earlier reads. A restored lab continues its recorded history."""
         self._tables: Tables = {}
         self._looker = Looker()
         self._tables_kept: Tables = {}
@@ -63,7 +62,7 @@ class FrameFolder:
         return self._tables
 
     def delta(self) -> tuple[Delta, list[list[Any]]]:
-        """Return what changed since the last look, and the messages sent meanwhile."""
+        """Return the changes and the messages sent since the last read."""
         messages = self._messages()
         if self._is_unchanged():
             return [], messages
@@ -114,7 +113,7 @@ class FrameFolder:
         }
         texts = named_with_folders(world)
         if texts:
-            # Names for the terminal's Tab key: what stands in them is asked for.
+            # File names for tab completion. The page requests their content separately.
             tables["file"] = {name: {"bytes": len(text.encode())} for name, text in texts.items()}
         if is_whole:
             tables["pod"] = self._pods.read(world, news, services)
@@ -160,7 +159,7 @@ class FrameFolder:
         return rows.service_rows(world, self._is_whole)
 
     def _kept(self, table: str, news: News, kinds: tuple[str, ...], read: Read) -> Rows:
-        """Return a table that follows from objects of some kinds alone, read anew if any changed."""
+        """Return a cached table that depends only on some kinds, rebuilding it if any of their objects changed."""
         if news.concerns(*kinds):
             self._tables_kept[table] = read(self.lab.world)
         return self._tables_kept[table]

@@ -1,8 +1,8 @@
-"""What charts draw: how requests fared and how many replicas there were, and when that changed.
+"""Time series for charts: request outcomes and replica counts.
 
-A host takes it down as it looks at its lab, so a page that comes later sees what an early one saw.
-It is no part of the lab: after a takeover it begins anew, and says from when on it knows. Rates and
-counts hold from one sample to the next.
+The host records samples as it reads its lab, so a page that connects later sees the same history. The history
+isn't part of the lab: it restarts after a takeover and reports when it began. Rates and counts are constant
+from one sample to the next.
 """
 
 from typing import Any

@@ -1,7 +1,7 @@
-"""What may have changed since the last look at a lab.
+"""Dirty tracking: what may have changed since a lab was last read.
 
-Belief has versions and the machines have marks: a look costs what happened since the one before,
-however large the lab. What is named here is read anew; whether it differs is found out then.
+API objects have versions and machines have a change tracker, so the cost of a read depends on how much
+happened, not on the size of the lab. Dirty rows are rebuilt, and only then compared with the old ones.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -18,7 +18,7 @@ Names = dict[str, None]
 
 
 class News:
-    """Names of what has to be read anew."""
+    """The names of everything that must be read again."""
 
     def __init__(self, is_all: bool) -> None:
         self.is_all = is_all
@@ -27,7 +27,7 @@ class News:
         """Kinds of which any object changed."""
         self.pods: Names = {}
         self.machines: Names = {}
-        """Where processes may have come or gone, or what they take."""
+        """Machines whose processes or resource usage may have changed."""
         self.nodes: Names = {}
         self.clocks: Names = {}
         """Nodes of which only what runs out may be another."""

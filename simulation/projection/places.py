@@ -1,4 +1,4 @@
-"""The places that pods keep on their nodes for life: nothing in a picture moves because something else did."""
+"""Pod slots: a pod keeps its position on its node for life, so other changes never move it in a diagram."""
 
 from simulation.kernel.units import Instant
 from simulation.kube.objects.pod import Pod
@@ -9,7 +9,7 @@ OF_THE_SYSTEM = 100
 
 
 class Places:
-    """Gives each pod on a node a place there: the first that is free when it comes."""
+    """Assigns each new pod the first free slot on its node."""
 
     def __init__(self) -> None:
         self._places: dict[str, tuple[str, int]] = {}

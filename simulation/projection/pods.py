@@ -1,4 +1,4 @@
-"""The rows of all pods: what is told of a lab that can be drawn whole."""
+"""Pod table, for labs that are small enough to draw in full."""
 
 from typing import TYPE_CHECKING
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 class Pods:
-    """The table of pods, kept from look to look."""
+    """The table of pods, cached between reads."""
 
     def __init__(self) -> None:
         self.rows: Rows = {}
@@ -23,7 +23,7 @@ class Pods:
         """Pod to the Services that list it."""
 
     def read(self, world: "World", news: News, services: Rows) -> Rows:
-        """Return the table, with those pods read anew that are named in the news."""
+        """Return the table, rebuilding the rows of the dirty pods."""
         keys = [*news.pods, *self._follow_services(services)]
         if news.is_all:
             keys = [*self.rows, *world.store.keys(Pod)]

@@ -1,7 +1,7 @@
-"""One row for each thing that can be seen: plain dicts, instants in lab milliseconds.
+"""Row builders: one plain dict per visible object, with instants in lab milliseconds.
 
-Three worlds stand side by side and are never mixed: *machine* and *link* are reality, *node*,
-*pod*, *workload* and *service* are belief, *member* and *office* are the control plane.
+Three views are kept separate. *machine* and *link* are the actual state. *node*, *pod*, *workload* and
+*service* are what the API reports. *member* and *office* are the control plane.
 """
 
 from typing import TYPE_CHECKING
@@ -142,7 +142,7 @@ def owner_of(world: "World", pod: Pod) -> str:
 
 
 def pod_row(world: "World", key: str, pod: Pod, slot: int, services: list[str]) -> Row:
-    """Return one pod: what is believed of it, and beside it what is so."""
+    """Return a pod's row, with both its reported state and its actual state."""
     meta = pod.metadata
     reality = world.kubelets.reality_of(pod)
     parted = parting_of(world, pod)
@@ -192,7 +192,7 @@ ORPHAN = "orphan"
 
 
 def parting_of(world: "World", pod: Pod) -> str:
-    """Return how what is so of a pod parts from what is believed of it, an empty text if it does not."""
+    """Return how a pod's actual state differs from its reported state, or an empty string if they agree."""
     node = pod.spec.node_name
     machine = world.machines.get(node)
     if machine is None or not machine.is_on:

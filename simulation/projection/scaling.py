@@ -1,4 +1,4 @@
-"""One row for each autoscaler: its latest decision with the sum behind it, and the sum as of now."""
+"""Autoscaler rows: the latest decision with its calculation, and a preview based on current usage."""
 
 from typing import TYPE_CHECKING, Any
 

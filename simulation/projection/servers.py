@@ -1,6 +1,6 @@
-"""Rows of a lab whose servers have no orchestrator: what runs on them, and what lies on their disks.
+"""Rows for servers without an orchestrator: what runs on them and what is on their disks.
 
-Everything is reality, except the state of a container: that is what its engine says, or would say.
+Everything is the actual state, except for a container's state, which is what its engine would report.
 """
 
 from typing import TYPE_CHECKING, Any

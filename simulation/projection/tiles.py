@@ -1,8 +1,8 @@
-"""What is told of a large lab: a tile for each node, with a letter for each of its pods.
+"""Tiles for large labs: one tile per node, with one character per pod.
 
-Ten thousand rows would be ten megabytes that nobody reads at once. The letter is all that a viewer sees of a
-pod that is a few pixels wide; pods that fail or wait have rows of their own, up to a bound, and everything
-about one node is told when somebody opens it.
+Ten thousand pod rows would take ten megabytes, far more than a viewer can read. One character is enough for
+a pod that is a few pixels wide. Failing and pending pods also get full rows, up to a limit, and a node's
+details are sent when a viewer opens it.
 """
 
 import re
@@ -67,7 +67,7 @@ def letter_of(world: "World", pod: Pod) -> str:
 
 
 class Tiles:
-    """The tiles of all nodes, kept from look to look."""
+    """The tiles of all nodes, cached between reads."""
 
     def __init__(self) -> None:
         self.tiles: Rows = {}

@@ -1,6 +1,5 @@
-"""Consensus as etcd runs it; has never heard of Kubernetes, of networks or of clocks.
+"""Raft consensus, modeled on etcd's implementation. Independent of Kubernetes, networks and clocks.
 
-A Member is a pure state machine: messages and ticks go in, messages and committed entries come
-out. Its host decides what a tick is, whether a message arrives, and when the machine
-loses power.
+A Member is a pure state machine: it takes messages and ticks, and produces messages and committed entries.
+Its host decides how long a tick is, whether a message arrives, and when the machine loses power.
 """

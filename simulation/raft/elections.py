@@ -1,4 +1,4 @@
-"""How a leader is elected: timeouts, pre-votes, votes, and handing over."""
+"""Leader election: timeouts, pre-votes, votes and leadership transfer."""
 
 from simulation.raft import quorum
 from simulation.raft.messages import NO_MEMBER, Kind, MemberId, Message
@@ -8,7 +8,7 @@ from simulation.raft.roles import Memory, Role
 
 
 def stand(member: Memory, forced: bool = False) -> None:
-    """Begin an election, with a pre-vote first unless the old leader asked for it."""
+    """Start an election, with a pre-vote first unless the old leader requested it."""
     if member.role is Role.LEADER or not member.is_promotable():
         return
     if _has_unapplied_change(member):
@@ -54,12 +54,12 @@ def _known_commit(member: Memory) -> dict[str, int]:
 
 
 def learn_commit(member: Memory, message: Message) -> None:
-    """Take over what a vote, or its refusal, says to be committed, if the logs meet there.
+    """Adopt the commit index from a vote request or rejection, if the logs match at that index.
 
-    Without it a change of members can end without a member that may lead: the removed one knows
-    that the change is committed and may not stand; the others hold it but do not know, and go on
-    asking for the vote of the removed one, whose longer log refuses it. Logs that agree in the term
-    of an entry agree in all before it, so nothing is committed that was not.
+    Without this, a membership change can leave no member able to lead. The removed member knows that the change
+    is committed and can't campaign. The others have the entry but don't know that it is committed, so they keep
+    requesting the removed member's vote, which it rejects because its log is longer. Logs that agree on an
+    entry's term agree on all earlier entries, so this never commits anything new.
     """
     if member.role is Role.LEADER or not message.commit_term:
         return
@@ -129,7 +129,7 @@ def check_quorum(leader: Memory) -> None:
 
 
 def hand_over(leader: Memory, to: MemberId) -> None:
-    """Bring the chosen successor up to date, then tell it to stand at once (thesis §3.10)."""
+    """Bring the transferee up to date, then tell it to campaign immediately (thesis §3.10)."""
     if to not in leader.progress or not leader.membership.is_voter(to):
         return
     if leader.transferee == to:
@@ -137,7 +137,7 @@ def hand_over(leader: Memory, to: MemberId) -> None:
     leader.transferee = NO_MEMBER
     if to == leader.id:
         return
-    # The transfer must be done within an election timeout, or the leader goes on.
+    # The leader aborts the transfer if it doesn't finish within an election timeout.
     leader.election_elapsed = 0
     leader.transferee = to
     if leader.progress[to].match == leader.log.last_index:

@@ -1,7 +1,7 @@
-"""The log of one member: a snapshot, the entries after it, and how far they are committed.
+"""Raft log of one member: a snapshot, the entries after it, and the commit index.
 
-What always holds: applied <= committed <= last index; entries follow each other without a gap;
-what is committed is never overwritten.
+Invariants: applied <= committed <= last index, entries have no gaps, and a committed entry is never
+overwritten.
 """
 
 from collections.abc import Sequence

@@ -1,8 +1,7 @@
-"""One member of the consensus: ticks and messages go in, messages and entries come out.
+"""Raft member: takes ticks and messages, and produces messages and committed entries.
 
-The host's duties, in this order: call step, tick, propose, campaign or transfer; take ready();
-send its messages, restore its snapshot, apply its entries. The member never waits and never asks
-what time it is.
+The host must, in this order: call step, tick, propose, campaign or transfer; call ready(); then send the
+messages, restore the snapshot and apply the entries. A member never blocks and never reads a clock.
 """
 
 from collections.abc import Callable

@@ -1,6 +1,6 @@
-"""What members say to each other, and what they hold in common: entries of the log.
+"""Raft messages, log entries, snapshots and membership.
 
-All of it is plain frozen data, so a message in flight can be copied into a checkpoint.
+All are immutable plain data, so a message in flight can be saved in a checkpoint.
 """
 
 from enum import StrEnum

@@ -1,11 +1,10 @@
-"""What a leader knows of one follower, and how much it may send it.
+"""Follower progress: what a leader knows about a follower, and how much it may send.
 
-Three states. *Probe*: the leader does not know where the logs meet; it sends one append and waits
-for the answer or the next heartbeat. *Replicate*: they met; appends are sent ahead of their
-answers, up to a window. *Snapshot*: the follower needs entries that are no longer kept; nothing
-is sent until it has the snapshot.
+There are three states. *Probe*: the leader doesn't know where the logs match, so it sends one append and
+waits for the response or the next heartbeat. *Replicate*: the logs match, and appends are pipelined up to a
+window. *Snapshot*: the follower needs compacted entries, so nothing is sent until it has the snapshot.
 
-What always holds: 0 <= match < next.
+Invariant: 0 <= match < next.
 """
 
 from enum import StrEnum
@@ -17,7 +16,7 @@ from simulation.raft.limits import INFLIGHT_APPENDS_MAX
 
 
 class Pace(StrEnum):
-    """How a follower is being served."""
+    """How the leader replicates to a follower."""
 
     PROBE = "probe"
     REPLICATE = "replicate"

@@ -1,7 +1,7 @@
-"""Majorities, plain and joint: what is committed, and who won.
+"""Majority and joint quorums: the commit index and the result of a vote.
 
-In a joint membership both halves must agree (Raft §6); a half without voters agrees to anything,
-which makes the plain case a joint one with an empty second half.
+In a joint configuration, both halves must agree (Raft §6). A half without voters agrees to anything, so a
+simple majority is a joint quorum with an empty second half.
 """
 
 from collections.abc import Collection, Mapping
@@ -14,7 +14,7 @@ INFINITY = 1 << 62
 
 
 class Outcome(StrEnum):
-    """How a vote stands."""
+    """The state of a vote."""
 
     PENDING = "pending"
     WON = "won"
@@ -22,12 +22,12 @@ class Outcome(StrEnum):
 
 
 def needed(voters: int) -> int:
-    """Return how many of so many voters are a majority."""
+    """Return the size of a majority for a number of voters."""
     return voters // 2 + 1
 
 
 def committed_by(voters: Collection[MemberId], acknowledged: Mapping[MemberId, int]) -> int:
-    """Return the highest index that a majority acknowledged; who is missing has nothing."""
+    """Return the highest index that a majority has acknowledged. A missing voter counts as 0."""
     if not voters:
         return INFINITY
     indexes = sorted(acknowledged.get(voter, 0) for voter in voters)
@@ -43,7 +43,7 @@ def committed(membership: Membership, acknowledged: Mapping[MemberId, int]) -> i
 
 
 def outcome_by(voters: Collection[MemberId], votes: Mapping[MemberId, bool]) -> Outcome:
-    """Return how a vote stands among some voters."""
+    """Return the result of a vote among one set of voters."""
     if not voters:
         return Outcome.WON
     yes = sum(votes.get(voter) is True for voter in voters)
@@ -54,7 +54,7 @@ def outcome_by(voters: Collection[MemberId], votes: Mapping[MemberId, bool]) -> 
 
 
 def outcome(membership: Membership, votes: Mapping[MemberId, bool]) -> Outcome:
-    """Return how a vote stands: lost if either half lost it, won if both won it."""
+    """Return the result of a joint vote: lost if either half lost, and won if both won."""
     halves = (outcome_by(membership.voters, votes), outcome_by(membership.outgoing, votes))
     if Outcome.LOST in halves:
         return Outcome.LOST

@@ -1,4 +1,4 @@
-"""How entries travel: appends, heartbeats, snapshots, and their answers, on both sides."""
+"""Log replication: appends, heartbeats, snapshots and their responses, for leaders and followers."""
 
 from simulation.raft import quorum
 from simulation.raft.limits import ENTRIES_PER_APPEND_MAX

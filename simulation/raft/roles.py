@@ -1,6 +1,6 @@
-"""The roles of a member, what it remembers, and the ways from one role to another.
+"""Raft roles, a member's state, and the transitions between roles.
 
-A crash keeps term, vote and log, as they are on disk; everything else is volatile.
+The term, vote and log are on disk and survive a crash. Everything else is volatile.
 """
 
 from enum import StrEnum
@@ -41,7 +41,7 @@ FORBIDDEN = {
 
 
 class Rules(Record):
-    """The switches of the protocol, as etcd sets them."""
+    """Protocol options, with etcd's defaults."""
 
     election_ticks: int = 10
     heartbeat_ticks: int = 1
@@ -50,7 +50,7 @@ class Rules(Record):
 
 
 class Memory(State):
-    """Everything that one member knows."""
+    """The complete state of one member."""
 
     id: MemberId
     membership: Membership
@@ -138,7 +138,7 @@ class Memory(State):
         own = self.progress[self.id]
         own.become_replicate()
         own.recent_active = True
-        # An earlier change of members may lie in the log unapplied; none may join it.
+        # The log may contain an unapplied membership change, so block new ones until it is applied.
         self.pending_change = self.log.last_index
         self.append_own(Entry(0, 0))
 

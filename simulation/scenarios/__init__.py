@@ -1,0 +1,1 @@
+"""Scenarios that labs start from, and the script player."""

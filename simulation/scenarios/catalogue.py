@@ -1,4 +1,4 @@
-"""The clusters to start from. The only place of the engine that reads files."""
+"""Scenario catalog: the clusters that a lab can start from. The only engine module that reads files."""
 
 from pathlib import Path
 from typing import Any
@@ -55,9 +55,9 @@ def with_workers(content: str, count: int) -> str:
 
 
 def with_added(content: str, more: str) -> str:
-    """Return a scenario with what another text adds: its manifests, load and placement.
+    """Return a scenario merged with the manifests, load and placement of another.
 
-    An object of the same kind and name takes the place of the scenario's.
+    An object with the same kind and name replaces the scenario's.
     """
     scenario, added = yaml.safe_load(content), yaml.safe_load(more)
     for name, value in added.items():

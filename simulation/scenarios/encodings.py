@@ -23,14 +23,14 @@ class NoText(ValueError):
 
 
 def print_in_any_terminal() -> None:
-    """Show the codes of letters that the terminal does not know, instead of ending with an error."""
+    """Print escape codes for characters that the terminal can't encode, instead of raising an error."""
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(errors="backslashreplace")
 
 
 def text_of(content: bytes) -> str:
-    """Return the text of a file; raise NoText."""
+    """Decode a file's content. Raise UnsupportedEncoding if that fails."""
     encoding = next((name for mark, name in MARKS.items() if content.startswith(mark)), "utf-8")
     try:
         return content.decode(encoding)

@@ -1,7 +1,7 @@
-"""The examples of the Kubernetes documentation, bundled: `apply -f https://k8s.io/examples/…`.
+"""Bundled examples from the Kubernetes documentation, for `apply -f https://k8s.io/examples/…`.
 
-A lab has no network, and a journal must hold what was applied. So the terminal that takes a line in
-adds the texts of the addresses that it names before the command is journaled.
+A lab has no network, and the journal must record what was applied. The terminal therefore attaches the
+content of each URL in a command before the command is journaled.
 """
 
 import re
@@ -43,7 +43,7 @@ def with_examples(argv: tuple[str, ...], files: dict[str, str]) -> dict[str, str
 
 
 def with_bundled(command: Command) -> Command:
-    """Return a command with the examples that its words name among its files."""
+    """Return a command with the examples that it refers to added to its files."""
     if not isinstance(command, Kubectl):
         return command
     files = with_examples(command.argv, command.files)

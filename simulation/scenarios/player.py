@@ -1,4 +1,4 @@
-"""Plays a script: statement by statement, printing what each one says and the story between them."""
+"""Script player: runs each statement, and prints its output and the story events in between."""
 
 import re
 from collections.abc import Callable
@@ -185,7 +185,7 @@ class Player:
             if session.stage == DONE:
                 break
             if session.stage == WAITING and session.goal == forwarding.GOAL:
-                # It goes on beside the lines that follow.
+                # It keeps running in the background during the following lines.
                 return
             due = self.lab.next_due()
             if due is None or due > limit:

@@ -1,9 +1,8 @@
-"""Scripts, read: what a lab played as text consists of.
+"""Lab script parser.
 
-A line is a kubectl command as the terminal takes it, an act upon reality (`power-off worker-3`), a
-request (`request http://shop.local/cart`) or time (`wait 50s`, `settle`). What each line prints
-follows it. A file whose commands start with "$ " holds what they printed, too: such a golden script
-can be played again and compared.
+A line is a kubectl command as typed in the terminal, a lab action (`power-off worker-3`), a request
+(`request http://shop.local/cart`) or a wait (`wait 50s`, `settle`). Each line's output follows it. In a golden
+script, commands start with "$ " and the file includes their output, so it can be replayed and compared.
 """
 
 import re
@@ -53,7 +52,7 @@ DEFINITION = re.compile(r"\b(?:alias|function) +([\w.-]+)|(?<![\w.-])([\w.-]+) *
 
 
 class Mistake(Exception):
-    """The script is wrong: the line and what is wrong with it."""
+    """An error in a script, with its line number."""
 
     def __init__(self, line: int, text: str) -> None:
         super().__init__(f"line {line}: {text}")
@@ -61,7 +60,7 @@ class Mistake(Exception):
 
 
 class Statement(Record):
-    """One line of a script, understood."""
+    """A parsed line of a script."""
 
     line: int
     text: str
@@ -70,11 +69,11 @@ class Statement(Record):
     stdin: str = ""
     """What stood between <<EOF and EOF."""
     behind: bool = False
-    """Whether the script goes on while it runs, as behind a line that ends with &."""
+    """Whether it runs in the background, like a line that ends with &."""
 
 
 class Script(Record):
-    """A script, understood."""
+    """A parsed script."""
 
     statements: tuple[Statement, ...]
     remarks: tuple[tuple[int, str], ...]
@@ -88,7 +87,7 @@ class Script(Record):
 
 
 def read(text: str) -> Script:
-    """Return the script that a text means; raise Mistake."""
+    """Parse a script. Raise ScriptError if it is invalid."""
     lines = text.splitlines()
     if len(lines) > LINES_MAX:
         raise Mistake(LINES_MAX, f"the script is too long: the limit is {LINES_MAX} lines")
@@ -249,7 +248,7 @@ def _check_words(statement: Statement) -> None:
 
 
 def span(text: str) -> Duration:
-    """Return the milliseconds of `50s`; raise CommandError."""
+    """Parse a duration such as `50s` into milliseconds. Raise CommandError if it is invalid."""
     try:
         length = duration(text)
     except CommandError:

@@ -1,4 +1,4 @@
-"""The story in words: instants as the lab's clock shows them, reasons as English sentences."""
+"""Story formatting: instants as clock times, and reasons as English sentences."""
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MIB, SECOND, Instant

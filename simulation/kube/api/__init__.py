@@ -1,8 +1,8 @@
-"""The API server: whoever reads or writes objects does it through here, and meets the same rules.
+"""The API server.
 
-Controllers, the simulated kubectl, the inspector and lessons are its clients. `reads` and `paths`
-answer them, by `selectors` and with the tables of `printing`. What they write is judged in
-`admission`: `updating` makes objects of manifests and `patches`, `manifests` knows fields, defaults and
-what is invalid, `quota` how much there may be. `scaling` is the subresource scale. Requests take their
-time on the way through `servers`, and news come back through `watches`.
+Every read and write goes through this package, so controllers, kubectl, the inspector and lessons all meet
+the same rules. `server` carries requests, with their latency, and `watches` delivers changes to clients.
+`reads` and `rest` serve reads, and `printing` renders the tables. `registry` applies writes, using `rbac`,
+`schema`, `defaults`, `validation`, `patches` and `admission`. `serialization` converts objects to and from
+JSON.
 """

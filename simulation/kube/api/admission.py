@@ -1,7 +1,7 @@
-"""Judges one committed write: admission, conflicts, what the API server fills in.
+"""Write dispatch: authorizes a committed write and passes it to the handler for its verb.
 
-Runs when a log entry is applied, in log order, so that every member would decide the same. What
-comes out is a change of the store or a refusal in Kubernetes' own words.
+Runs when a log entry is applied, in log order, so that every member would reach the same decision. The
+result is either a change to the store or an error with Kubernetes' own message.
 """
 
 from simulation.kube.api import authorization
@@ -21,6 +21,6 @@ VERBS = {
 
 
 def commit(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
-    """Judge a write against what is believed now and carry it out."""
+    """Check a write against the current store and apply it."""
     refused = authorization.refused_write(cluster, write) if write.requester is not None else None
     return refused or VERBS[write.verb](cluster, write, by, causes)

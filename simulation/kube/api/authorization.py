@@ -1,7 +1,8 @@
-"""Who may do what: the rules of roles that somebody has by bindings, and the refusal if none allows it.
+"""RBAC authorizer.
 
-The learner belongs to the group system:masters, which is asked nothing. Rules matter for whom the
-learner asks as (`--as`). Follows plugin/pkg/auth/authorizer/rbac and pkg/registry/rbac.
+Collects the rules that bindings grant to a user, and returns a Forbidden error if none allows the request.
+The learner is in the group system:masters, which is always allowed, so rules only matter for impersonated
+users (`--as`). Follows plugin/pkg/auth/authorizer/rbac and pkg/registry/rbac.
 """
 
 import json
@@ -27,9 +28,9 @@ BINDINGS = ("ClusterRoleBinding", "RoleBinding")
 
 
 def objects(cluster: Cluster, kind: str) -> dict[str, AnyObject]:
-    """Return the ClusterRoles or their bindings by name, those that are there by themselves as well.
+    """Return the ClusterRoles or ClusterRoleBindings by name, including the built-in ones.
 
-    Roles that are put together of others come with their rules (clusterroleaggregation).
+    Aggregated roles include the rules that they aggregate (clusterroleaggregation).
     """
     stored = {each.metadata.name: each for each in cluster.store.list(kind)}
     found: dict[str, AnyObject] = {**built_in(cluster, kind), **stored}
@@ -62,7 +63,7 @@ def _selector(given: dict[str, Any]) -> LabelSelector:
 
 
 def rules_of(cluster: Cluster, who: Requester, namespace: str) -> tuple[list[Rule], list[str]]:
-    """Return all that somebody may do in a namespace, and which roles of theirs do not exist."""
+    """Return a user's rules in a namespace, and an error for each bound role that doesn't exist."""
     rules: list[Rule] = []
     missing: list[str] = []
     roles = objects(cluster, ROLE)
@@ -105,7 +106,7 @@ def _means(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
 
 
 def verdict(cluster: Cluster, who: Requester, asked: Question) -> tuple[bool, str]:
-    """Tell whether somebody may do something, and what the API server adds if not."""
+    """Return whether a request is allowed, and the reason that the API server adds if it isn't."""
     if MASTERS in who.groups:
         return True, ""
     rules, missing = rules_of(cluster, who, asked.namespace)
@@ -116,7 +117,7 @@ def verdict(cluster: Cluster, who: Requester, asked: Question) -> tuple[bool, st
 
 
 def refusal(cluster: Cluster, who: Requester, asked: Question) -> Refused | None:
-    """Return the API server's answer to somebody who may not do something, or None."""
+    """Return the Forbidden error for a request, or None if it is allowed."""
     is_allowed, reason = verdict(cluster, who, asked)
     if is_allowed:
         return None
@@ -138,15 +139,15 @@ def refusal(cluster: Cluster, who: Requester, asked: Question) -> Refused | None
 
 
 def question(verb: str, kind: str, namespace: str = "", name: str = "", part: str = "") -> Question:
-    """Return what is asked when somebody does something with objects of a kind."""
+    """Return the authorization attributes for a verb on objects of a kind."""
     info = KINDS[kind]
     resource = f"{info.plural}/{part}" if part else info.plural
-    # A namespace lies in itself (request/requestinfo.go).
+    # A request for a Namespace counts as a request in that namespace (request/requestinfo.go).
     return Question(verb, info.group, resource, name if kind == "Namespace" else namespace, name)
 
 
 def refused_write(cluster: Cluster, write: Write) -> Refused | None:
-    """Return why a write is refused to the one on whose behalf it is asked for, or None."""
+    """Return the error if a write's requester may not make it, or None."""
     who, obj = write.requester, write.object
     if who is None or MASTERS in who.groups:
         return None

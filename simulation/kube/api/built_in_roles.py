@@ -1,8 +1,8 @@
-"""The ClusterRoles and bindings that an API server makes by itself, and keeps.
+"""RBAC bootstrap policy: the ClusterRoles and bindings that the API server creates and maintains.
 
-Follows plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go. They lie in no store until somebody
-changes them, and one that is deleted is back at once. Those of the control plane's own processes are
-left out: nobody is asked there.
+Follows plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go. They aren't stored until a client changes
+them, and a deleted one reappears immediately. Roles for control plane components are omitted, because their
+requests skip authorization.
 """
 
 from simulation.kube.cluster import Cluster
@@ -139,7 +139,7 @@ BINDINGS = {
 
 
 def built_in(cluster: Cluster, kind: str) -> dict[str, Unsimulated]:
-    """Return the objects of a kind that are there by themselves, by name."""
+    """Return the built-in objects of a kind, by name."""
     if kind == BINDING:
         return {name: _made(cluster, kind, name, _binding(name), {}) for name in BINDINGS}
     if kind != ROLE:

@@ -1,7 +1,7 @@
-"""The ConfigMaps that kubeadm and the installation of ingress-nginx leave in a cluster.
+"""Built-in ConfigMaps that kubeadm and the ingress-nginx installation create.
 
-They lie in no store until somebody changes them, and one that is deleted stays away. Follows
-cmd/kubeadm/app/phases/addons (manifests.go) and ClusterConfiguration as `kubeadm init` uploads it.
+They aren't stored until a client changes them, and a deleted one stays deleted. Follows
+cmd/kubeadm/app/phases/addons (manifests.go) and the ClusterConfiguration that `kubeadm init` uploads.
 """
 
 from simulation.kube.cluster import Cluster
@@ -134,7 +134,7 @@ LABELS = {"kube-system/kube-proxy": {"app": "kube-proxy"}}
 
 
 def built_in(cluster: Cluster) -> dict[str, ConfigMap]:
-    """Return those that nobody has deleted, by "namespace/name"."""
+    """Return the built-in ConfigMaps that haven't been deleted, by "namespace/name"."""
     return {key: _made(cluster, key) for key in SETTINGS if _is_there(cluster, key)}
 
 

@@ -1,4 +1,4 @@
-"""Judges an update or a patch of an object that is there."""
+"""Update and patch handler."""
 
 from functools import lru_cache
 
@@ -43,7 +43,7 @@ BOUND_TO = "spec.node_name"
 
 
 def guard(cluster: Cluster, write: Write) -> tuple[AnyObject | None, Refused | None]:
-    """Return the object a write is about, or why it does not hold any more."""
+    """Return the object that a write targets, or the error if it is missing or a precondition fails."""
     obj = write.object
     kind, key = kind_of(obj), key_of(obj)
     current = cluster.store.get(kind, key) or cluster.unstored(kind, key, write.verb)
@@ -62,7 +62,7 @@ def guard(cluster: Cluster, write: Write) -> tuple[AnyObject | None, Refused | N
 
 
 def change(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
-    """Judge an update or a patch and carry it out; what would change nothing takes no version."""
+    """Check and apply an update or a patch. A no-op keeps the resourceVersion."""
     outcome = within_budget(lambda: changed(cluster, write))
     if isinstance(outcome, Refused):
         return outcome
@@ -91,9 +91,9 @@ def change(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
 def changed(
     cluster: Cluster, write: Write
 ) -> tuple[AnyObject, AnyObject | Refused] | tuple[None, Refused]:
-    """Return what an update or a patch is about, and what would be stored if it came now.
+    """Return the current object and what an update or a patch would store, without storing it.
 
-    That is the very same object if nothing would change.
+    If nothing would change, both are the same object.
     """
     current, refused = guard(cluster, write)
     if current is None or refused is not None:

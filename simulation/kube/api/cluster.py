@@ -1,4 +1,4 @@
-"""The cluster as the clients of its API see it."""
+"""The cluster interface for API clients."""
 
 from abc import abstractmethod
 from typing import Any

@@ -1,4 +1,4 @@
-"""Carries out what was judged: a change of the store, with its entry in the ledger."""
+"""Storage layer: writes accepted changes to the store and records them in the ledger."""
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api import definitions
@@ -28,7 +28,7 @@ def put(
     because: Reason,
     causes: tuple[int, ...],
 ) -> Change:
-    """Store an object as it is now, None if it is gone, and let the cluster know."""
+    """Store an object, or remove it if `new` is None, and notify the cluster."""
     number = cluster.ledger.add(cluster.now, because, f"{kind}/{key}", causes, by)
     change = cluster.store.put(kind, key, new, cluster.now, by, because, causes, number)
     cluster.committed(change)
@@ -38,7 +38,7 @@ def put(
 def remove(
     cluster: Cluster, obj: AnyObject, by: str, because: Reason, causes: tuple[int, ...]
 ) -> Change:
-    """Let an object be gone, and before it those whose kind it has brought."""
+    """Remove an object. For a CustomResourceDefinition, remove its custom resources first."""
     for each in (*definitions.brought_by(cluster.store, obj), obj):
         change = put(cluster, key_of(each), kind_of(each), None, by, because, causes)
     return change
@@ -47,7 +47,7 @@ def remove(
 def charge(
     cluster: Cluster, quotas: list[ResourceQuota], obj: AnyObject, by: str, change: Change
 ) -> None:
-    """Note in quotas what they have less room for."""
+    """Store the quotas whose usage an object increased."""
     for each in quotas:
         because = Reason("quota-charged", {"quota": each.metadata.name, "name": obj.metadata.name})
         put(cluster, key_of(each), "ResourceQuota", each, by, because, (change.id,))

@@ -1,4 +1,4 @@
-"""Judges a new object: what it is given, what it may not be, and whether it fits."""
+"""Create handler: names a new object, runs admission and checks quotas."""
 
 import msgspec
 
@@ -44,7 +44,7 @@ from simulation.kube.store.writes import Committed, Refused, Result, Write, alre
 replace = msgspec.structs.replace
 
 RULES = ("LimitRange", "Namespace", "PriorityClass", "RuntimeClass", "ServiceAccount")
-"""Kinds that decide what becomes of a pod's template, beside quotas, which count each pod."""
+"""Kinds that affect how a pod template is admitted. Quotas are separate, because they count every pod."""
 
 GATED = Condition(
     "PodScheduled",
@@ -56,7 +56,7 @@ GATED = Condition(
 
 
 def create(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
-    """Judge a new object and carry its creation out; without a name it gets one."""
+    """Check and store a new object, generating a name if it has none."""
     obj = write.object
     kind = kind_of(obj)
     meta = obj.metadata
@@ -94,7 +94,7 @@ def create(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
 def _next_of_template(cluster: Cluster, obj: AnyObject) -> Pod | None:
     """Return a pod as the one before it of the same template; None if it has to be judged by itself.
 
-    What the API server fills in and objects to depends on the template and on RULES. Only names and
+    What the API server fills in and objects to depends on the template and POD_ADMISSION_KINDS. Only names and
     numbers are each pod's own.
     """
     store = cluster.store
@@ -124,7 +124,7 @@ def _born(cluster: Cluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
 
 
 def tried(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
-    """Return what would be stored if an object with a name were created now, or why it is refused."""
+    """Return what creating a named object would store, or the error, without storing it."""
     # A request may have been on its way when the release changed.
     obj = structured(obj, cluster.calendar)
     refused = refused_by_namespace(cluster, obj)
@@ -168,7 +168,7 @@ def tried(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
 
 
 def with_own_notes(cluster: Cluster, new: AnyObject, current: AnyObject | None) -> AnyObject:
-    """Return an object with what the API server itself notes on it at each change."""
+    """Return an object with the fields that the API server maintains on every write."""
     if isinstance(new, DaemonSet):
         return with_template_counted(new, current if isinstance(current, DaemonSet) else None)
     if kind_of(new) == "PersistentVolume":
@@ -189,7 +189,7 @@ def _new_pod(cluster: Cluster, pod: Pod) -> Pod:
 
 
 def unallocatable(cluster: Cluster, obj: AnyObject, key: str = "") -> Refused | None:
-    """Return why a Service cannot have the addresses or the ports it asks for, or None."""
+    """Return the error if a Service's IP addresses or ports can't be allocated, or None."""
     if not isinstance(obj, Service):
         return None
     problems = service_addresses.unavailable_families(obj)

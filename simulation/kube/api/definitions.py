@@ -1,7 +1,7 @@
-"""CustomResourceDefinitions: each brings a kind, whose objects are kept, checked and shown as it says.
+"""CustomResourceDefinitions (CRDs): each adds a kind and defines how it is stored, validated and printed.
 
-A lab knows one kind of a name. Where two definitions, or one and Kubernetes itself, want the same, the later
-one's names are not accepted, and it brings nothing. No controller acts upon custom objects.
+Kind names are unique in a lab. If a CRD claims the name of a built-in kind or of an earlier CRD, its names
+aren't accepted and it adds no kind. No controller acts on custom resources.
 """
 
 import re
@@ -30,7 +30,7 @@ RESERVED = ("List", "Scale", "Status", "Table")
 
 
 def defined_in(store: Store) -> dict[str, KindInfo]:
-    """Return the kinds that the definitions of a lab bring, by their names."""
+    """Return the kinds that a lab's CRDs define, by name."""
     found: dict[str, KindInfo] = {}
     for obj in store.list(DEFINITION):
         info = _kind_of(obj)
@@ -106,7 +106,7 @@ UNCHECKED = (
 
 
 def accepted(cluster: Cluster, obj: AnyObject) -> AnyObject:
-    """Return a new definition with what the API server notes on it: whether its names are free."""
+    """Return a new CRD with its initial status, which reports whether its names are accepted."""
     if not isinstance(obj, Unsimulated) or kind_of(obj) != DEFINITION:
         return obj
     spec = dict(obj.rest["spec"])
@@ -145,7 +145,7 @@ def _told(kind: str, taken: bool, now: str) -> Iterator[Json]:
 
 
 def with_stored_versions(new: AnyObject) -> AnyObject:
-    """Return a definition that notes in which versions objects may be stored: none is ever taken back."""
+    """Return a CRD with its storedVersions updated. Versions are never removed from that list."""
     if not isinstance(new, Unsimulated) or kind_of(new) != DEFINITION:
         return new
     status = new.rest.get("status") or {}
@@ -158,7 +158,7 @@ def with_stored_versions(new: AnyObject) -> AnyObject:
 
 
 def counted(new: AnyObject, current: AnyObject) -> AnyObject:
-    """Return a custom object with a change of what it asks for counted in its generation."""
+    """Return a custom resource with its generation incremented if its desired state changed."""
     if not (isinstance(new, Unsimulated) and isinstance(current, Unsimulated)):
         return new
     parts = ({**each.rest, "status": None} for each in (new, current))
@@ -169,6 +169,6 @@ def counted(new: AnyObject, current: AnyObject) -> AnyObject:
 
 
 def brought_by(store: Store, obj: AnyObject) -> list[AnyObject]:
-    """Return the objects of the kind that a definition brings: they go with it."""
+    """Return the custom resources of a CRD, which are deleted along with it."""
     info = _kind_of(obj) if kind_of(obj) == DEFINITION else None
     return store.list(info.kind) if info is not None and info.kind not in KINDS.own else []

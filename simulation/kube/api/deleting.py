@@ -1,4 +1,7 @@
-"""Judges a deletion or an eviction: at once, or marked until finalizers and grace are over."""
+"""Delete and eviction handlers.
+
+An object is either removed immediately, or marked until its finalizers and grace period are done.
+"""
 
 import msgspec
 
@@ -28,7 +31,7 @@ EVICTED = ("EvictionByEvictionAPI", "Eviction API: evicting")
 
 
 def delete(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
-    """Judge a deletion: the object is gone, or marked until finalizers and grace are over."""
+    """Remove an object, or mark it for deletion until its finalizers and grace period are done."""
     current, refused = guard(cluster, write)
     if current is None or refused is not None:
         assert refused is not None
@@ -76,7 +79,7 @@ def delete(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
 
 
 def undeletable(obj: AnyObject) -> Refused | None:
-    """Return why an object may not be deleted, or None."""
+    """Return the error if an object may not be deleted, or None."""
     name, kind = obj.metadata.name, kind_of(obj)
     if kind == "Namespace" and name in IMMORTAL:
         message = f'namespaces "{name}" is forbidden: this namespace may not be deleted'
@@ -99,7 +102,7 @@ def _grace(pod: Pod, write: Write) -> int:
 
 
 def evict(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
-    """Judge an eviction by the budgets that govern the pod, then delete it."""
+    """Check an eviction against the pod's disruption budgets, then delete the pod."""
     current, refused = guard(cluster, write)
     if not isinstance(current, Pod) or refused is not None:
         return refused or not_found(resource_of(write.object), write.object.metadata.name)

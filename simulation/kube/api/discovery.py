@@ -1,4 +1,4 @@
-"""What an API server says of itself: its paths, groups, versions, and the kinds in each.
+"""API discovery: the server's paths, groups, versions and kinds.
 
 Follows staging/src/k8s.io/apiserver/pkg/endpoints/discovery.
 """
@@ -14,9 +14,9 @@ OTHER_PATHS = ("/healthz", "/livez", "/metrics", "/readyz", "/version")
 
 
 def discovered(path: str, address: str) -> Json | None:
-    """Return what is found at a path that names no object, None if nothing is there.
+    """Return the discovery document at a path, or None if there is none.
 
-    address: where the server itself is reached.
+    address: the address at which clients reach the server.
     """
     root, *words = path.strip("/").split("/")
     versions: dict[str, set[str]] = {}

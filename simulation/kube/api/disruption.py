@@ -1,9 +1,8 @@
-"""Disruption budgets: their numbers, and whether a pod may be evicted on purpose.
+"""PodDisruptionBudget status and eviction checks.
 
-The controller works the numbers out and writes them into the budget's status; the eviction API
-decides by that status alone and spends what it grants there, so that two evictions at the same
-instant cannot both take the last one. Follows pkg/controller/disruption/disruption.go and
-pkg/registry/core/pod/storage/eviction.go.
+The controller computes a budget's status. The eviction API decides from that status alone and subtracts each
+eviction that it grants, so two simultaneous evictions can't both take the last allowed disruption. Follows
+pkg/controller/disruption/disruption.go and pkg/registry/core/pod/storage/eviction.go.
 """
 
 from typing import Protocol
@@ -41,7 +40,7 @@ class Lookup(Protocol):
 
 
 class Expected(Record):
-    """How many pods a budget expects, and how many of them are to stay healthy."""
+    """The number of pods that a budget expects, and how many must stay healthy."""
 
     pods: int
     healthy: int
@@ -52,13 +51,13 @@ class Expected(Record):
 
 
 def governs(budget: PodDisruptionBudget, pod: Pod) -> bool:
-    """Tell whether a budget is about a pod."""
+    """Return whether a budget applies to a pod."""
     same = budget.metadata.namespace == pod.metadata.namespace
     return same and matches(budget.spec.selector, pod.metadata.labels)
 
 
 def expected(budget: PodDisruptionBudget, pods: list[Pod], objects: Lookup) -> Expected:
-    """Return what a budget expects of the pods that it governs."""
+    """Return the expected and desired healthy counts for a budget's pods."""
     spec = budget.spec
     if spec.max_unavailable is None and isinstance(spec.min_available, int):
         return Expected(len(pods), spec.min_available)
@@ -120,7 +119,7 @@ def still_disrupted(
 def status_of(
     budget: PodDisruptionBudget, pods: list[Pod], wanted: Expected, now: Instant
 ) -> PodDisruptionBudgetStatus:
-    """Return the status that follows from the pods that a budget governs."""
+    """Return a budget's status, computed from its pods."""
     if wanted.trouble:
         failed = replace(budget.status, disruptions_allowed=0)
         return _with_condition(failed, now, SYNC_FAILED, wanted.trouble)
@@ -152,9 +151,9 @@ def _with_condition(
 def judge_eviction(
     budgets: list[PodDisruptionBudget], pod: Pod, now: Instant
 ) -> Refused | PodDisruptionBudget | None:
-    """Return why the eviction API refuses a pod, the budget that pays for it, or None: just go.
+    """Return the error, the budget with the eviction subtracted, or None if no budget needs updating.
 
-    budgets: those that govern the pod.
+    budgets: the budgets that cover the pod.
     """
     if pod.status.phase in EXEMPT_PHASES or is_terminating(pod) or not budgets:
         return None

@@ -1,4 +1,4 @@
-"""What a controller of the Gateway API says of its objects; here it is worked out when somebody asks."""
+"""Gateway API statuses. A controller would write them; here they are computed on read."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ VERSION = "gateway.networking.k8s.io/v1"
 
 
 def classes(cluster: Cluster) -> list[AnyObject]:
-    """Return the GatewayClasses: that of the lab, and those that people made."""
+    """Return the lab's built-in GatewayClass and those that users created."""
     if not cluster.control_plane():
         return []
     meta = ObjectMeta(
@@ -45,7 +45,7 @@ def _accepted(cluster: Cluster, each: Unsimulated) -> AnyObject:
 
 
 def gateways(cluster: Cluster) -> list[AnyObject]:
-    """Return the Gateways; one that is served has an address."""
+    """Return the Gateways, with an address for each one that is served."""
     known = cluster.store.list("GatewayClass")
     routes = _listed(cluster, "HTTPRoute")
     found: list[AnyObject] = []
@@ -82,7 +82,7 @@ def _key(route: Unsimulated, reference: dict[str, Any]) -> str:
 
 
 def routes(cluster: Cluster) -> list[AnyObject]:
-    """Return the HTTPRoutes, and which Gateways have taken them."""
+    """Return the HTTPRoutes, with the Gateways that accepted them."""
     served = {
         key_of(each)
         for each in _listed(cluster, "Gateway")

@@ -1,11 +1,11 @@
-"""What becomes of an API server whose etcd has no quorum.
+"""API server health when etcd has no quorum.
 
-It goes on listening. Its watch cache answers what may be of any age, until it has heard nothing of
-etcd for half a minute; then it closes the watches of its clients. The check of etcd in /livez
-fails, so its kubelet restarts it after eight probes; and a server that starts without its etcd
-never gets through its first minute. Sources: staging/apiserver/pkg/storage/cacher (30 s =
-MaxInternalErrorRetryDuration), kubeadm's static pods (livenessProbe 10 s, 8 failures),
-pkg/registry/core/rest/storage_core.go ("unable to perform initial IP and Port allocation check").
+The server keeps listening. Its watch cache serves reads that allow stale data until it has been out of contact
+with etcd for 30 seconds, and then it closes its clients' watches. The etcd check in /livez fails, so the
+kubelet restarts the server after eight probes. A server that starts without etcd exits within its first
+minute. Sources: staging/apiserver/pkg/storage/cacher (30 s = MaxInternalErrorRetryDuration), kubeadm's static
+pods (livenessProbe 10 s, 8 failures), pkg/registry/core/rest/storage_core.go ("unable to perform initial IP
+and Port allocation check").
 """
 
 from abc import abstractmethod

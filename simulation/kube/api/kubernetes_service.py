@@ -1,9 +1,9 @@
-"""Keeps the Service `kubernetes` and its endpoints, by which pods find the API.
+"""Reconciler for the `kubernetes` Service and its endpoints, which pods use to reach the API.
 
-Not a controller of the controller manager: every API server looks after them itself, every ten
-seconds, and so does whichever of them can write. Here a look is an event only after something was
-deleted or a control plane node came or went. Follows pkg/controlplane/controller/kubernetesservice
-and DefaultEndpointReconcilerInterval of pkg/controlplane/instance.go.
+It runs in every API server, not in the controller manager, so any server that can write does the work. Upstream
+reconciles every ten seconds. Here a run is only scheduled after a deletion, or after a control plane node
+joins or leaves. Follows pkg/controlplane/controller/kubernetesservice and DefaultEndpointReconcilerInterval in
+pkg/controlplane/instance.go.
 """
 
 from typing import TYPE_CHECKING
@@ -57,7 +57,7 @@ def service() -> Service:
 
 
 def endpoints(addresses: list[str]) -> EndpointSlice:
-    """Return its endpoints: an API server at each address."""
+    """Return the Service's EndpointSlice, with an API server at each address."""
     labels = {SERVICE_NAME: "kubernetes"}
     meta = ObjectMeta(name="kubernetes", namespace="default", labels=labels)
     ready = EndpointConditions(ready=True)
@@ -67,7 +67,7 @@ def endpoints(addresses: list[str]) -> EndpointSlice:
 
 
 def heard(cluster: "ApiCluster", change: Change) -> None:
-    """Something was committed: if it is about the Service, the next look comes to something."""
+    """Schedule a reconciliation if a committed change affects the Service."""
     is_lost = change.new is None and change.key == KEY and change.kind in OURS
     if is_lost or _adds_or_removes_a_server(cluster, change):
         _look_later(cluster)
@@ -89,7 +89,7 @@ def _look_later(cluster: "ApiCluster") -> None:
 
 
 def look(cluster: "ApiCluster", event: Event) -> None:
-    """Put back what is missing, until it is there."""
+    """Restore the Service and its endpoints, retrying until they are correct."""
     writes = _wanted(cluster)
     if not writes:
         return

@@ -1,8 +1,7 @@
-"""What becomes of writes whose clients gave up waiting: applied after all, or never.
+"""Late writes: tracks the outcome of writes whose clients timed out.
 
-A client that got no answer knows nothing. The log knows: the entry that holds its write is applied
-later, or something else is committed in its place, or no member has it in its log. As soon as
-one of these is certain, the story says so.
+A client that got no response can't know the outcome, but the log can: the entry is applied later, is
+overwritten by another entry, or is in no member's log. The story reports the outcome as soon as it is certain.
 """
 
 from simulation.kernel.records import Record
@@ -11,7 +10,7 @@ from simulation.kube.etcd.cluster import EtcdCluster
 
 
 class Late(Record):
-    """A request whose client gave up."""
+    """A request whose client timed out."""
 
     client: str
     batch: int
@@ -21,13 +20,13 @@ class Late(Record):
 
 
 def applied(cluster: EtcdCluster, late: Late, index: int) -> None:
-    """Tell of a write that was applied after its client had given up."""
+    """Report a write that was applied after its client timed out."""
     params: dict[str, str | int] = {"client": late.client, "index": index}
     cluster.story("late-write-applied", f"Entry/{index}", (late.cause,), **params)
 
 
 def judge(cluster: EtcdCluster, waiting: dict[int, Late]) -> None:
-    """Tell of all writes that are certain never to be applied, and forget them."""
+    """Report and forget the writes that can never be applied."""
     state = cluster.consensus.state
     for request in list(waiting):
         late = waiting[request]

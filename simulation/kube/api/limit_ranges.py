@@ -1,4 +1,4 @@
-"""LimitRanges: what containers get that say nothing, and how much one pod or claim may ask for.
+"""LimitRanger admission plugin: sets default container resources and enforces limits on pods and claims.
 
 Follows plugin/pkg/admission/limitranger.
 """
@@ -23,7 +23,7 @@ ANNOTATION = "kubernetes.io/limit-ranger"
 
 
 def with_defaults(pod: Pod, store: "Store") -> Pod:
-    """Return a pod whose containers ask for what their namespace says if they say nothing."""
+    """Return a pod with its namespace's default requests and limits where its containers set none."""
     for items in _ranges(pod, store):
         requests: Json = {}
         limits: Json = {}
@@ -64,7 +64,7 @@ def _filled(
 
 
 def impossible(pod: Pod) -> list[str]:
-    """Return which requests are above the limits that defaults have put beside them."""
+    """Return an error for each request that exceeds its limit after defaults are applied."""
     found: list[str] = []
     for field in ("containers", "init_containers"):
         for number, each in enumerate(getattr(pod.spec, field)):
@@ -81,7 +81,7 @@ def impossible(pod: Pod) -> list[str]:
 
 
 def objection(obj: AnyObject, store: "Store") -> str:
-    """Return the API server's words about a pod or a claim that asks for too much or too little."""
+    """Return the error message if a pod or a claim violates a LimitRange, or an empty string."""
     if not isinstance(obj, Pod | PersistentVolumeClaim):
         return ""
     found = [

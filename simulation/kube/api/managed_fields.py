@@ -1,8 +1,8 @@
-"""Who manages which field of an object: what `apply --server-side` goes by.
+"""Field ownership (managedFields) for server-side apply.
 
-An update gives its manager the fields that it changes. An apply gives it those that the manifest names, also
-if they are so already, and takes away what the manifest names no more. To change what somebody else has set
-is a conflict, unless it is forced. Follows merge/update.go of sigs.k8s.io/structured-merge-diff.
+An update gives its manager the fields that it changes. An apply gives its manager every field in the manifest,
+changed or not, and removes the fields that the manifest has dropped. Changing another manager's field is a
+conflict unless the apply is forced. Follows merge/update.go in sigs.k8s.io/structured-merge-diff.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -68,7 +68,7 @@ def noted(
     calendar: "Calendar",
     now: "Instant",
 ) -> AnyObject:
-    """Return an object that says who manages what a client's write has changed."""
+    """Return an object with its field managers updated for a client's write."""
     patch = write.patch
     is_apply = patch is not None and patch.type == "apply"
     name = patch.manager if patch is not None and is_apply else write.manager
@@ -121,7 +121,7 @@ def _losing(each: Manager, lost: set[Path]) -> Manager:
 
 
 def _taken_over(managers: Managers, name: str) -> Managers:
-    """Let whoever applies on the server have what `kubectl apply` had set before."""
+    """Transfer the fields that client-side `kubectl apply` set to the server-side manager."""
     earlier = next((each for each in managers if each.name == EARLIER), None)
     if earlier is None:
         return managers
@@ -134,7 +134,7 @@ def _taken_over(managers: Managers, name: str) -> Managers:
 
 
 def kept(live: AnyObject, content: Json, patch: Patch) -> Json:
-    """Return what an apply leaves: without what it set before, names no more, and nobody else has."""
+    """Return the content without the fields that this manager no longer applies and no other manager owns."""
     managers, kind = _taken_over(managers_of(live), patch.manager), kind_of(live)
     mine = {path for each in managers if each.name == patch.manager for path in paths(each.fields)}
     theirs = {
@@ -152,7 +152,7 @@ def kept(live: AnyObject, content: Json, patch: Patch) -> Json:
 def conflicting(
     old: AnyObject, new: AnyObject, patch: Patch | None, calendar: "Calendar"
 ) -> Refused | None:
-    """Return whose fields an apply would change, or None."""
+    """Return the conflict error if an apply would change another manager's fields, or None."""
     if patch is None or patch.force or not patch.manager:
         return None
     touched = _changes(old, new, calendar)[0].keys() & named(kind_of(new), patch.body)
@@ -187,7 +187,7 @@ def _age(each: Manager) -> tuple[str, int, str]:
 
 
 def shown(obj: AnyObject, calendar: "Calendar") -> AnyObject:
-    """Return an object whose JSON says who manages its fields."""
+    """Return an object whose JSON includes metadata.managedFields."""
     listed = [
         {
             "apiVersion": each.api_version,

@@ -1,8 +1,7 @@
-"""What the API server fills into an object beyond static defaults: addresses and tolerations.
+"""Mutating admission.
 
-Static defaults are filled in when a manifest is read; what is here needs the state of the cluster
-or an admission plugin (DefaultTolerationSeconds, ServiceAccount, Priority, DefaultIngressClass, the
-IP allocators).
+Static defaults are applied when a manifest is decoded. The values here depend on cluster state or come from an
+admission plugin: DefaultTolerationSeconds, ServiceAccount, Priority, DefaultIngressClass and the IP allocators.
 """
 
 from typing import TYPE_CHECKING
@@ -52,7 +51,7 @@ def fill_in(obj: "AnyObject", store: "Store", settings: Settings, dice: Dice) ->
 
 
 def with_template_counted(new: DaemonSet, current: DaemonSet | None) -> DaemonSet:
-    """Note on a DaemonSet how often its template has changed (registry/apps/daemonset/strategy.go)."""
+    """Record a DaemonSet's template generation (registry/apps/daemonset/strategy.go)."""
     number = 1
     if current is not None:
         known = current.metadata.annotations.get(TEMPLATE_GENERATION, "1")
@@ -62,7 +61,7 @@ def with_template_counted(new: DaemonSet, current: DaemonSet | None) -> DaemonSe
 
 
 def with_class(ingress: Ingress, store: "Store") -> Ingress:
-    """Give a new Ingress the default class; of several the newest (DefaultIngressClass)."""
+    """Give a new Ingress the default class, or the newest of several defaults (DefaultIngressClass)."""
     is_told = CLASS_ANNOTATION in ingress.metadata.annotations
     if ingress.spec.ingress_class_name is not None or is_told:
         return ingress
@@ -96,7 +95,7 @@ def with_selector(job: Job) -> Job:
     selector = spec.selector or LabelSelector({UID_LABEL: meta.uid})
     return replace(
         job,
-        # Whoever reads a Job without labels is shown those of its template.
+        # A Job without labels gets its template's labels.
         metadata=replace(meta, labels=meta.labels or labels),
         spec=replace(spec, selector=selector, template=template, manual_selector=False),
         status=JobStatus(),
@@ -104,7 +103,7 @@ def with_selector(job: Job) -> Job:
 
 
 def foreign_selector(obj: "AnyObject") -> str:
-    """Return what is wrong with a new Job that was copied together with another one's selector."""
+    """Return the error message if a new Job was copied along with another Job's selector."""
     if not isinstance(obj, Job) or obj.spec.manual_selector:
         return ""
     given = obj.spec.template.metadata.labels.get(UID_LABEL, "")
@@ -115,7 +114,7 @@ def foreign_selector(obj: "AnyObject") -> str:
 
 
 def unknown_class(obj: "AnyObject", store: "Store") -> str:
-    """Return the API server's words about a pod whose priority class does not exist."""
+    """Return the error message if a pod's PriorityClass doesn't exist."""
     name = obj.spec.priority_class_name if isinstance(obj, Pod) else ""
     if not name or name in SYSTEM_CLASSES or store.get("PriorityClass", name) is not None:
         return ""
@@ -125,7 +124,7 @@ def unknown_class(obj: "AnyObject", store: "Store") -> str:
 
 
 def foreign_priority(obj: "AnyObject", store: "Store") -> str:
-    """Return the API server's words about a pod that gives itself another priority than its class."""
+    """Return the error message if a pod sets a priority that differs from its class."""
     if not isinstance(obj, Pod) or obj.spec.priority is None:
         return ""
     given, bare = obj.spec.priority, replace(obj, spec=replace(obj.spec, priority=None))
@@ -140,7 +139,7 @@ def foreign_priority(obj: "AnyObject", store: "Store") -> str:
 
 
 def second_default(obj: "AnyObject", store: "Store") -> str:
-    """Return the API server's words about a PriorityClass that wants to be the default beside another."""
+    """Return the error message if a PriorityClass would be a second global default."""
     if not isinstance(obj, Unsimulated) or obj.actual_kind != "PriorityClass":
         return ""
     names = [each.metadata.name for each in store.list(CLASS) if each.rest.get("globalDefault")]
@@ -153,7 +152,7 @@ def second_default(obj: "AnyObject", store: "Store") -> str:
 
 
 def with_account(pod: Pod, store: "Store") -> Pod:
-    """Give a new pod what its ServiceAccount says and it does not (serviceaccount/admission.go)."""
+    """Apply a ServiceAccount's settings where a new pod omits them (serviceaccount/admission.go)."""
     account = store.get(
         "ServiceAccount", f"{pod.metadata.namespace}/{pod.spec.service_account_name or 'default'}"
     )
@@ -167,9 +166,9 @@ def with_account(pod: Pod, store: "Store") -> Pod:
 
 
 def unknown_account(obj: "AnyObject", store: "Store") -> str:
-    """Return the API server's words about a pod whose ServiceAccount does not exist.
+    """Return the error message if a pod's ServiceAccount doesn't exist.
 
-    The account "default" is taken for granted: a controller makes it as soon as there is a namespace.
+    The "default" account is assumed to exist, because a controller creates it with each namespace.
     """
     name = obj.spec.service_account_name if isinstance(obj, Pod) else ""
     namespace = obj.metadata.namespace

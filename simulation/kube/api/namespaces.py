@@ -1,4 +1,4 @@
-"""Whether there is a namespace for an object that is about to come."""
+"""NamespaceLifecycle admission plugin: rejects new objects in a missing or terminating namespace."""
 
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Namespace
@@ -9,7 +9,7 @@ ENDING = "because it is being terminated"
 
 
 def refused_by_namespace(cluster: Cluster, obj: AnyObject) -> Refused | None:
-    """Do as the admission plugin NamespaceLifecycle, which runs before anything is validated."""
+    """Return the error if an object's namespace is missing or terminating. Runs before validation."""
     info, meta = KINDS.get(kind_of(obj)), obj.metadata
     if info is None or not info.namespaced:
         return None
@@ -27,5 +27,5 @@ def refused_by_namespace(cluster: Cluster, obj: AnyObject) -> Refused | None:
 
 
 def comes_too_late(result: Result) -> bool:
-    """Tell whether nothing will ever be made there again, so that no controller tries or complains."""
+    """Return whether a write failed because its namespace is terminating. Controllers don't retry or report that."""
     return isinstance(result, Refused) and result.message.endswith(ENDING)

@@ -1,8 +1,8 @@
-"""What an API server answers to a GET, by its path: objects, lists of them, and its own health.
+"""GET handler: serves objects, lists and health checks by URL path.
 
-A list with `resourceVersion=0` may be of any age, so an API server answers it from its watch cache,
-with or without a quorum of etcd. Everything else takes a quorum. Sources:
-staging/apiserver/pkg/storage/cacher/delegator.go and ready.go ("storage is (re)initializing").
+A list with `resourceVersion=0` may be stale, so the server answers it from the watch cache even if etcd has no
+quorum. Everything else needs a quorum. Sources: staging/apiserver/pkg/storage/cacher/delegator.go and ready.go
+("storage is (re)initializing").
 """
 
 from typing import TYPE_CHECKING, Any
@@ -67,7 +67,7 @@ VERSION = '{\n  "major": "1",\n  "minor": "36",\n  "gitVersion": "v1.36.2"\n}'
 
 
 class Place(Record):
-    """What a path names."""
+    """The kind, namespace and name in a URL path."""
 
     kind: KindInfo
     namespace: str
@@ -77,7 +77,7 @@ class Place(Record):
 
 
 def place_of(path: str) -> Place | None:
-    """Read /api/v1/namespaces/default/pods/web, /apis/apps/v1/deployments and the like."""
+    """Parse a path such as /api/v1/namespaces/default/pods/web or /apis/apps/v1/deployments."""
     root, *words = path.strip("/").split("/")
     group = ""
     if root == "apis" and words:
@@ -101,7 +101,7 @@ def _has(info: KindInfo, version: str) -> bool:
 
 
 def answer(cluster: "ApiCluster", server: str, url: str) -> str | Refused | None:
-    """Return what a server answers; None if that takes a quorum of etcd and there is none."""
+    """Return a server's response, or None if the request needs an etcd quorum and there is none."""
     path, _, query = url.partition("?")
     asked = parse_qs(query, keep_blank_values=True)
     has_quorum = cluster.can_write_from(server)
@@ -180,7 +180,7 @@ def _one(cluster: "ApiCluster", place: Place, view: View) -> AnyObject | None:
 
 
 def line_of(cluster: "ApiCluster", obj: AnyObject, api_version: str) -> str:
-    """Return an object on one line, as the API server writes it."""
+    """Return an object as one line of JSON, as the API server writes it."""
     content = in_version(to_json(obj, cluster.calendar), api_version)
     return _line({"kind": content["kind"], **content})
 

@@ -1,8 +1,8 @@
-"""The admission plugin PodSecurity: the labels of a namespace say what its pods must not ask for.
+"""PodSecurity admission plugin: a namespace's labels restrict what its pods may request.
 
-`enforce` refuses pods. `warn` warns whoever writes a pod or something that makes pods, and is no
-reason to refuse it. `audit` is noted in the API server's audit log, which nobody sees here.
-Follows staging/src/k8s.io/pod-security-admission/admission.
+`enforce` rejects pods. `warn` returns a warning to a client that writes a pod or a workload, but accepts the
+write. `audit` writes to the audit log, which isn't visible here. Follows
+staging/src/k8s.io/pod-security-admission/admission.
 """
 
 import re
@@ -32,7 +32,7 @@ SEVERAL = 2
 
 
 def objection(obj: AnyObject, store: "Store") -> str:
-    """Return the API server's words about a pod that its namespace does not allow, or an empty text."""
+    """Return the error message if a pod's namespace doesn't allow it, or an empty string."""
     if not isinstance(obj, Pod):
         return ""
     labels = _labels(obj.metadata.namespace, store)
@@ -41,10 +41,7 @@ def objection(obj: AnyObject, store: "Store") -> str:
 
 
 def warnings(obj: AnyObject, store: "Store", before: AnyObject | None = None) -> tuple[str, ...]:
-    """Return what the API server warns of when an object is written.
-
-    before: what it takes the place of.
-    """
+    """Return the warnings for writing an object. before: the object that it replaces."""
     if isinstance(obj, Namespace):
         return _about_pods(obj, before, store) if isinstance(before, Namespace) else ()
     labels = _labels(obj.metadata.namespace, store)
@@ -58,7 +55,7 @@ def warnings(obj: AnyObject, store: "Store", before: AnyObject | None = None) ->
 
 
 def wrong_labels(obj: AnyObject, before: AnyObject | None = None) -> list[str]:
-    """Return what is wrong with a namespace's labels; those it had already may stay."""
+    """Validate a namespace's pod security labels. Invalid labels that it already had are allowed."""
     found = _wrong(obj)
     return found if found != _wrong(before) else []
 
@@ -121,7 +118,7 @@ def _same_pods(obj: AnyObject, before: AnyObject | None) -> bool:
 
 
 def _about_pods(new: Namespace, old: Namespace, store: "Store") -> tuple[str, ...]:
-    """Return which pods are there that a namespace would not let in any more."""
+    """Return warnings about existing pods that violate a namespace's new policy."""
     wanted, had = (_policy(each.metadata.labels, "enforce") for each in (new, old))
     is_relaxed = wanted[1] == had[1] and LEVELS.index(wanted[0]) <= LEVELS.index(had[0])
     if wanted == had or wanted[0] == PRIVILEGED or is_relaxed:

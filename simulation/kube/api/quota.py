@@ -1,7 +1,7 @@
-"""What a lab may hold: bounds that a browser and a shared server can carry.
+"""Lab quota: limits that keep a lab small enough for a browser and a shared server.
 
-They are told in the API's own words for a quota, and for a full etcd. Pods of the nodes themselves
-(of DaemonSets, and mirrors of static pods) are as many as there are nodes, so they do not count.
+Violations are reported with the API's own messages for an exceeded quota or a full etcd. DaemonSet pods and
+mirror pods don't count, because their number follows the number of nodes.
 """
 
 import msgspec
@@ -53,13 +53,13 @@ OBJECTS_PER_NODE = 10
 
 
 def pods_of(cluster: Cluster, namespace: str) -> tuple[int, int]:
-    """Return how many pods a namespace has, and how many it may have."""
+    """Return a namespace's pod count and its limit."""
     used = cluster.store.indexes.count("pod/namespace", namespace)
     return used, cluster.quota.get(namespace, PODS_PER_NAMESPACE_MAX)
 
 
 def shown(cluster: Cluster) -> list[ResourceQuota]:
-    """Return the quotas of all namespaces as objects; they are not stored, so no client can lift them."""
+    """Return every namespace's quota as an object. They aren't stored, so no client can raise them."""
     found = []
     for each in cluster.store.list(Namespace):
         name = each.metadata.name
@@ -77,7 +77,7 @@ def shown(cluster: Cluster) -> list[ResourceQuota]:
 
 
 def refusal(cluster: Cluster, obj: AnyObject, kind: str) -> Refused | None:
-    """Return why one more object does not fit, or None."""
+    """Return the error if one more object would exceed the quota, or None."""
     room = max(OBJECTS_MAX, 4 * _pods_max(cluster)) + OBJECTS_PER_NODE * len(cluster.machines)
     if _held(cluster) >= room:
         message = "etcdserver: mvcc: database space exceeded"
@@ -95,7 +95,7 @@ def refusal(cluster: Cluster, obj: AnyObject, kind: str) -> Refused | None:
 
 
 def too_large(obj: AnyObject) -> Refused | None:
-    """Return why an object does not fit into the API, or None."""
+    """Return the error if an object is too large for the API, or None."""
     size = sum(len(f"{key}{value}".encode()) for key, value in obj.metadata.annotations.items())
     if size > ANNOTATIONS_BYTES_MAX:
         text = f"metadata.annotations: Too long: may not be more than {ANNOTATIONS_BYTES_MAX} bytes"

@@ -1,7 +1,7 @@
-"""What a client reads: the objects of a kind, also of those that are not in the store.
+"""Object reads: lists and gets objects of any kind, including those that aren't in the store.
 
-Events lie in a log, Endpoints are another form of EndpointSlices, Leases are renewed by silent
-writes, and every namespace has a quota that is not stored: these are made on request.
+Some objects are built on request: Events come from a log, Endpoints are derived from EndpointSlices, Leases are
+renewed by silent writes, and every namespace has a quota that isn't stored.
 """
 
 from collections.abc import Callable
@@ -31,7 +31,7 @@ MADE_ON_REQUEST = (
     *("Gateway", "GatewayClass", "HTTPRoute", "IPAddress", "Lease", "ResourceQuota"),
     "ServiceCIDR",
 )
-"""Kinds of which there is more than lies in the store."""
+"""Kinds that have objects beyond those in the store."""
 NANOSECONDS = 1_000_000
 """In a millisecond."""
 HEALTH_PORTS = {"controller-manager": 10257, "scheduler": 10259}
@@ -62,7 +62,7 @@ def every(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
 
 
 def get(cluster: "ApiCluster", kind: str, namespace: str, name: str) -> AnyObject | None:
-    """Return one object, or None; for kinds without namespaces that is empty."""
+    """Return one object, or None. The namespace is empty for cluster-scoped kinds."""
     if kind in MADE_ON_REQUEST:
         for each in every(cluster, kind):
             if (each.metadata.namespace, each.metadata.name) == (namespace, name):
@@ -72,17 +72,17 @@ def get(cluster: "ApiCluster", kind: str, namespace: str, name: str) -> AnyObjec
 
 
 def at(cluster: "ApiCluster", kind: str, key: str) -> AnyObject | None:
-    """Return the object of a key, "namespace/name" or a name alone, or None."""
+    """Return the object with a key ("namespace/name", or only a name), or None."""
     namespace, _, name = key.rpartition("/")
     return get(cluster, kind, namespace, name)
 
 
 def _names_of(rows: list[EventRow], born: int) -> list[str]:
-    """Return a name for each event: its object's, and the nanosecond in which it was first said.
+    """Return a name for each event: its object's name plus the nanosecond of its first occurrence.
 
-    Instants are milliseconds, in which much happens at once: what was said tells the nanoseconds.
+    Many events share a millisecond, so the nanoseconds come from a hash of the event.
 
-    born: the first second of the lab since 1970.
+    born: the lab's start time, in seconds since 1970.
     """
     taken: set[str] = set()
     found = []

@@ -1,8 +1,8 @@
-"""The subresource `resize`: CPU and memory of the containers of a pod, which no other change can reach.
+"""The `resize` subresource: the only way to change the CPU and memory of a pod's containers.
 
-Whatever else a request says of the pod is passed over. Follows ValidatePodResize of
-pkg/apis/core/validation and podResizeStrategy of pkg/registry/core/pod. That a node has not so much is for
-its kubelet to find: the API server refuses it only since v1.37.
+Everything else in the request is ignored. Follows ValidatePodResize in pkg/apis/core/validation and
+podResizeStrategy in pkg/registry/core/pod. The kubelet detects a resize that exceeds the node's capacity; the
+API server rejects it only from v1.37.
 """
 
 from typing import Any
@@ -31,7 +31,7 @@ OF_POD = "pods with pod-level resources cannot be resized"
 
 
 def resized(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
-    """Return a pod that asks for the amounts that a patch says, or why it is refused."""
+    """Return a pod with the resources from a patch, or the error."""
     name, before = pod.metadata.name, to_json(pod, cluster.calendar)
     if MIRROR in pod.metadata.annotations:
         return _refusal(name, [forbidden("[]", "static pods cannot be resized")])

@@ -1,8 +1,8 @@
-"""ResourceQuotas: an object that would exceed one is refused, and one that comes is charged at once.
+"""ResourceQuota admission plugin: rejects objects that would exceed a quota, and charges the rest immediately.
 
-The plugin counts up and never down. What became free is counted anew by a controller, so nothing is
-given back while no kube-controller-manager runs. The quota that each namespace of a lab has by itself
-is told in `quota.py`. Follows staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota.
+The plugin only increases usage. A controller recalculates it after deletions, so nothing is released while no
+kube-controller-manager runs. Each namespace's built-in quota is in `quota.py`. Follows
+staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota.
 """
 
 from decimal import Decimal
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 replace = msgspec.structs.replace
 GROWING = ("PersistentVolumeClaim", "Service")
-"""Kinds that may count more after a change."""
+"""Kinds whose usage can increase in an update."""
 
 
 class Reader(Protocol):
@@ -33,7 +33,7 @@ class Reader(Protocol):
 
 
 def objection(obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None) -> str:
-    """Return the API server's words about an object that a quota has no room for, or an empty text."""
+    """Return the error message if an object would exceed a quota, or an empty string."""
     for quota in _quotas(obj, store):
         hard = read(quota.status.get("hard"))
         if isinstance(obj, Pod) and before is None:
@@ -56,7 +56,7 @@ def objection(obj: AnyObject, store: "Store", now: Instant, before: AnyObject | 
 def charged(
     obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None
 ) -> list[ResourceQuota]:
-    """Return the quotas that an object counts against, with what it adds to them."""
+    """Return the quotas that an object counts against, with its usage added."""
     found: list[ResourceQuota] = []
     for quota in _quotas(obj, store):
         asked = _added(obj, before, read(quota.status.get("hard")), now)
@@ -67,7 +67,7 @@ def charged(
 
 
 def counted(quota: ResourceQuota, reader: Reader, now: Instant) -> ResourceQuota:
-    """Return a quota with what its namespace holds at the moment."""
+    """Return a quota with its namespace's current usage."""
     hard = read(quota.spec.get("hard"))
     namespace, name = quota.metadata.namespace, quota.metadata.name
     inside = [

@@ -1,7 +1,7 @@
-"""What the API server does to a new pod that names a RuntimeClass.
+"""RuntimeClass admission plugin.
 
-Follows plugin/pkg/admission/runtimeclass: the pod gets the class's overhead, and may only run where
-the class says that its runtime is.
+Follows plugin/pkg/admission/runtimeclass: a new pod gets its class's overhead, and is restricted to the nodes
+that have the runtime.
 """
 
 from typing import TYPE_CHECKING
@@ -19,7 +19,7 @@ replace = msgspec.structs.replace
 
 
 def objection(obj: "AnyObject", store: "Store") -> str:
-    """Return the API server's words about a pod that does not go with its RuntimeClass, or ""."""
+    """Return the error message if a pod conflicts with its RuntimeClass, or an empty string."""
     why = _objection(obj, store) if isinstance(obj, Pod) else ""
     # The plugin runs before a name is generated, so it can only tell the beginning.
     name = obj.metadata.generate_name or obj.metadata.name

@@ -1,7 +1,7 @@
-"""The subresource `scale`: how many pods an object asks for, whatever kind it is.
+"""The `scale` subresource: the replica count of any scalable kind.
 
-Who changes the number of a workload's pods need not know its kind: `kubectl scale` and an autoscaler
-read `scale_of(obj)` and send `size_of(replicas)`.
+Clients don't need to know the workload's kind: `kubectl scale` and autoscalers read `scale_of(obj)` and send
+`replicas_patch(replicas)`.
 """
 
 from typing import Any
@@ -33,11 +33,11 @@ def scale_of(obj: AnyObject) -> Scale | None:
 
 
 def size_of(replicas: int) -> Patch:
-    """Return the patch that asks for a number of pods, and changes nothing else."""
+    """Return a patch that sets only the replica count."""
     return Patch("merge", {"spec": {"replicas": replicas}})
 
 
 def scaled(obj: AnyObject, replicas: int, because: Reason) -> Write:
-    """Return the write by which an autoscaler asks for another number of pods."""
+    """Return the write that an autoscaler sends to change the replica count."""
     assert scale_of(obj) is not None, f"a {kind_of(obj)} has no number of pods"
     return Write("patch", obj, because, require_uid=obj.metadata.uid, patch=size_of(replicas))

@@ -1,7 +1,6 @@
-"""Label and field selectors as clients send them: `app=web,tier in (a, b)`, `status.phase!=Running`.
+"""Label and field selector parser: `app=web,tier in (a, b)`, `status.phase!=Running`.
 
-Follows apimachinery/pkg/labels and pkg/fields. By which fields a kind can be selected stands with
-the kind (`KindInfo.selectable`).
+Follows apimachinery/pkg/labels and pkg/fields. Each kind lists its selectable fields in `KindInfo.selectable`.
 """
 
 import re
@@ -27,7 +26,7 @@ OF_ALL_KINDS = ("metadata.name", "metadata.namespace")
 
 
 class BadSelector(ValueError):
-    """A selector that the API server does not understand, and its answer."""
+    """A selector is invalid. The message is the API server's response."""
 
     def __init__(self, message: str) -> None:
         super().__init__(message)
@@ -35,7 +34,7 @@ class BadSelector(ValueError):
 
 
 def label_selector(text: str) -> LabelSelector:
-    """Return the selector that a text means; raise BadSelector if it means none."""
+    """Parse a label selector. Raise SelectorError if it is invalid."""
     return LabelSelector(match_expressions=tuple(_Parser(text).expressions()))
 
 
@@ -47,7 +46,7 @@ class _Parser:
         self.at = 0
 
     def next(self) -> str:
-        """Return the next sign or word, and go on; at the end it is empty."""
+        """Consume and return the next token, or an empty string at the end."""
         token = self.tokens[self.at]
         self.at = min(self.at + 1, len(self.tokens) - 1)
         return token
@@ -118,7 +117,7 @@ class _Parser:
 def select(
     objects: list[AnyObject], kind: str, labels: str = "", fields: str = ""
 ) -> list[AnyObject]:
-    """Return the objects of a kind that both selectors mean; raise BadSelector."""
+    """Return the objects that match both selectors. Raise SelectorError."""
     info = KINDS[kind]
     asked = (
         f'Unable to find "{info.located}" that match label selector "{labels}", field selector '

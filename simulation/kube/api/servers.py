@@ -1,9 +1,8 @@
-"""The API servers: requests come in, log entries go out, answers come back.
+"""API server: turns requests into log entries and sends the responses.
 
-Every control plane node runs one. It batches the writes of a few milliseconds into one entry,
-hands it to its own member of etcd and answers when that member has applied it. Conflicts are
-judged by `admission.commit` when the entry is applied. Whatever gets no answer in time is
-*Unknown*: it may still be applied later, and nothing here pretends otherwise.
+Every control plane node runs one. It batches a few milliseconds of writes into one entry, proposes the entry to
+its local etcd member, and responds once that member has applied it. `dispatch.commit` detects conflicts when
+the entry is applied. A request that times out is *Unknown*: it may still be applied later.
 """
 
 from abc import abstractmethod
@@ -25,7 +24,7 @@ HOP: Duration = 1
 
 
 class Reply(Record):
-    """Whom to tell: the purpose of a reply handler, its subject and its data."""
+    """The recipient of a response: a reply handler's purpose, subject and data."""
 
     purpose: str
     subject: str
@@ -47,7 +46,7 @@ class Request(State):
     batch: int = 0
     """The number of the batch that holds it, once it has been proposed."""
     expires: Instant = 0
-    """When its client gives up, if nothing has come by then."""
+    """When the client times out if no response has arrived."""
     stuck: bool = False
     """Its answer is known and does not get through."""
 
@@ -307,7 +306,7 @@ class Api:
                 cluster.timeline.at(due, "api/reply", item.client, (item.request,), Phase.API)
 
     def reply(self, cluster: ServersCluster, event: Event) -> None:
-        """An answer reaches its client, unless the client cannot be reached any more."""
+        """Deliver a response to its client, if the client is still reachable."""
         request = self.state.requests.get(int(event.data[0]))
         if request is None:
             return
@@ -328,7 +327,7 @@ class Api:
         handler(cluster, request.reply.subject, request.reply.data, results)
 
     def released(self, cluster: ServersCluster) -> None:
-        """Cables changed: what waited on those that are held no more goes on."""
+        """Resume the messages that were waiting on links that are no longer held."""
         waiting, self.state.held = self.state.held, []
         for purpose, number in waiting:
             request = self.state.requests.get(number)

@@ -1,8 +1,7 @@
-"""Addresses of Services and ports of the nodes: what is asked for, and what the allocators choose.
+"""Cluster IP and node port allocator for Services.
 
-Follows pkg/registry/core/service/{ipallocator,portallocator} and storage/alloc.go. Whatever a Service
-holds is found through the indexes of the store, so no write looks at
-Services that hold none.
+Follows pkg/registry/core/service/{ipallocator,portallocator} and storage/alloc.go. Existing allocations are
+found through the store's indexes, so a write never scans Services that have none.
 """
 
 from contextlib import suppress
@@ -30,7 +29,7 @@ FAMILY, SINGLE, DUAL = "IPv4", "SingleStack", "RequireDualStack"
 
 
 def unavailable_families(service: Service) -> list[str]:
-    """Return the API server's words about families of addresses that the cluster has not: it has IPv4."""
+    """Return errors for IP families that the cluster lacks. It only has IPv4."""
     spec, rest = service.spec, service.spec.rest
     if spec.type == "ExternalName":
         return []
@@ -46,7 +45,7 @@ def unavailable_families(service: Service) -> list[str]:
             f'spec.clusterIPs[0]: {wrong}["{spec.cluster_ip}"]: IPv6 is not configured on this cluster'
         ]
     if spec.cluster_ip == HEADLESS and not spec.selector:
-        # Whoever writes the endpoints may give them any address.
+        # Manually managed endpoints may use any address.
         return []
     found = []
     if policy == DUAL:
@@ -60,9 +59,9 @@ def unavailable_families(service: Service) -> list[str]:
 
 
 def objection(service: Service, store: "Store", key: str = "") -> str:
-    """Return the API server's words about an address or a port that a Service cannot have.
+    """Return the error message if a Service can't have the IP address or port that it requests.
 
-    key: the Service itself, if it exists: what it holds it may keep.
+    key: the Service's key if it already exists, so that it can keep its allocations.
     """
     spec = service.spec
     if spec.type != "ExternalName" and spec.cluster_ip not in ("", HEADLESS):
@@ -138,7 +137,7 @@ def _ports_held(store: "Store", key: str = "") -> set[int]:
 
 
 def filled(service: Service, store: "Store", dice: Dice) -> Service:
-    """Return a Service with the address and the ports of the nodes that it did not ask for."""
+    """Return a Service with a cluster IP and node ports allocated where it requested none."""
     spec = service.spec
     if spec.type != "ExternalName" and not spec.cluster_ip:
         key = f"{service.metadata.namespace}/{service.metadata.name}"

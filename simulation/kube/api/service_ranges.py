@@ -1,7 +1,7 @@
-"""The ServiceCIDR of the cluster, and an IPAddress for each address that a Service holds.
+"""The cluster's ServiceCIDR, and an IPAddress object for each Service IP.
 
-An API server keeps both beside its Services (pkg/controlplane/controller/defaultservicecidr,
-pkg/registry/core/service/ipallocator); here they are made when somebody asks.
+A real API server stores both (pkg/controlplane/controller/defaultservicecidr,
+pkg/registry/core/service/ipallocator). Here they are built on read.
 """
 
 from typing import Any
@@ -27,7 +27,7 @@ LABELS = {
 
 
 def ranges(cluster: Cluster) -> list[AnyObject]:
-    """Return the ranges from which Services get addresses: the cluster's own, and what people added."""
+    """Return the cluster's default ServiceCIDR and those that users added."""
     if not cluster.control_plane():
         return []
     spec = {"spec": {"cidrs": [str(ADDRESSES)]}}
@@ -37,7 +37,7 @@ def ranges(cluster: Cluster) -> list[AnyObject]:
 
 
 def _ready(cluster: Cluster, each: AnyObject) -> AnyObject:
-    """Return a range with what its controller writes into it at once."""
+    """Return a ServiceCIDR with the status that its controller would set immediately."""
     since = each.metadata.creation_timestamp or 0
     condition = {
         "lastTransitionTime": cluster.calendar.rfc3339(since),
@@ -51,7 +51,7 @@ def _ready(cluster: Cluster, each: AnyObject) -> AnyObject:
 
 
 def addresses(cluster: Cluster) -> list[AnyObject]:
-    """Return the addresses that Services hold."""
+    """Return an IPAddress for each allocated Service IP."""
     found = {
         service.spec.cluster_ip: service.metadata
         for service in cluster.store.list(Service)

@@ -1,4 +1,4 @@
-"""Refusals as the API server writes them for whoever asks without kubectl: a Status in JSON."""
+"""Status responses: API errors as JSON, for clients other than kubectl."""
 
 import json
 
@@ -7,7 +7,7 @@ from simulation.kube.store.writes import Refused
 
 
 def status_of(refused: Refused, asked: Question) -> str:
-    """Return the Status of a refusal, indented as for a person (metav1.Status)."""
+    """Return an error as an indented metav1.Status."""
     details = {
         "name": asked.name,
         "group": asked.group,

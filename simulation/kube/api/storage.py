@@ -1,7 +1,7 @@
-"""What the API server does to claims and volumes beyond static defaults.
+"""Storage admission plugins for claims and volumes.
 
-Admission plugins: StorageObjectInUseProtection holds what is in use, DefaultStorageClass gives a claim
-without a class the default one, PersistentVolumeClaimResize says which may grow.
+StorageObjectInUseProtection protects objects that are in use, DefaultStorageClass assigns the default class to
+a claim that has none, and PersistentVolumeClaimResize decides which claims may grow.
 """
 
 import msgspec
@@ -20,7 +20,7 @@ FINALIZERS = {"PersistentVolume": VOLUME_IN_USE, "PersistentVolumeClaim": CLAIM_
 
 
 def admitted(obj: AnyObject, store: Store) -> AnyObject:
-    """Return a new object as it is stored."""
+    """Return a new object with the storage plugins' changes applied."""
     finalizer = FINALIZERS.get(kind_of(obj))
     if finalizer is None:
         return obj
@@ -36,7 +36,7 @@ def admitted(obj: AnyObject, store: Store) -> AnyObject:
 
 
 def with_phase_noted(new: AnyObject, current: AnyObject | None, now: str) -> AnyObject:
-    """Note on a volume since when it is what it is (registry/core/persistentvolume/strategy.go)."""
+    """Record when a volume entered its phase (registry/core/persistentvolume/strategy.go)."""
     if not isinstance(new, Unsimulated):
         return new
     status = {"phase": "Pending", **(new.rest.get("status") or {})}
@@ -46,7 +46,7 @@ def with_phase_noted(new: AnyObject, current: AnyObject | None, now: str) -> Any
 
 
 def unresizable(live: AnyObject, new: AnyObject, store: Store) -> str:
-    """Return the API server's words about a claim that asks for more room and cannot get it."""
+    """Return the error message if a claim requests more storage but can't be expanded."""
     if not isinstance(live, PersistentVolumeClaim) or not isinstance(new, PersistentVolumeClaim):
         return ""
     had, wants = (quantities.parse(volumes.asked_for(each)) for each in (live, new))

@@ -1,4 +1,4 @@
-"""Kinds that have got a struct: their objects in a lab of an earlier release get it, too."""
+"""Storage migration: converts Unsimulated objects from an earlier release once their kind has a struct."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from simulation.kube.objects.kinds import KINDS, AnyObject
 
 
 def structured(obj: AnyObject, calendar: Calendar) -> AnyObject:
-    """Read what was kept as it was written again, if its kind is more than that today."""
+    """Decode an Unsimulated object into its kind's struct, if the kind now has one."""
     if not isinstance(obj, Unsimulated) or obj.actual_kind not in KINDS:
         return obj
     if KINDS[obj.actual_kind].struct is Unsimulated:
@@ -20,7 +20,7 @@ def structured(obj: AnyObject, calendar: Calendar) -> AnyObject:
 
 
 def give_structs(objects: dict[str, dict[str, AnyObject]], calendar: Calendar) -> None:
-    """Do so with all objects of a store."""
+    """Migrate every object in a store."""
     for kind, held in objects.items():
         if kind in KINDS and KINDS[kind].struct is not Unsimulated:
             for key in [key for key, obj in held.items() if isinstance(obj, Unsimulated)]:

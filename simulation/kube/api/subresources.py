@@ -1,10 +1,9 @@
-"""The subresources `status`, `scale`, `ephemeralcontainers` and `resize`: parts that are changed alone.
+"""The `status`, `scale`, `ephemeralcontainers` and `resize` subresources.
 
-A change of the whole object leaves its status as it is, and a change of the status leaves the rest:
-so whoever reports and whoever asks cannot undo each other's work. `scale` is a small object of its own,
-the same for every kind that has a number of pods (`scaling`). By `ephemeralcontainers` a container is
-added to a pod that runs, which no other change can do; by `resize` its containers get other amounts
-(`resizing`).
+An update to the main resource leaves the status unchanged, and an update to the status leaves the rest
+unchanged, so controllers and users can't undo each other's work. `scale` is a small separate object that is the
+same for every scalable kind. `ephemeralcontainers` is the only way to add a container to a running pod, and
+`resize` changes its containers' resources.
 """
 
 from typing import Any
@@ -40,7 +39,7 @@ REJECTED = "The request is invalid: the server rejected our request due to an er
 
 
 def part_of(obj: AnyObject, name: str) -> AnyObject | Refused:
-    """Return what a subresource shows of an object."""
+    """Return a subresource of an object."""
     if name == STATUS and _has_status(obj):
         return obj
     if name in (EPHEMERAL, RESIZE) and isinstance(obj, Pod):
@@ -69,7 +68,7 @@ def _has_status(obj: AnyObject) -> bool:
 
 
 def patched_part(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
-    """Return an object with a patch applied to one of its subresources, or why it is refused."""
+    """Return an object with a patch applied to one of its subresources, or the error."""
     shown = part_of(live, patch.subresource)
     if isinstance(shown, Refused):
         return shown

@@ -1,8 +1,7 @@
-"""What comes of a manifest, of a patch, and of an object that takes the place of another.
+"""Manifest pipeline: turns a client's manifest, patch or replacement into an object.
 
-The one way by which anything that a client writes becomes an object: strict decoding, defaults,
-validation, and what may not change. Whoever sends it, kubectl, the page, a lesson or an autoscaler,
-is told the same in the same words.
+Every client write takes this path: strict decoding, defaulting, validation and immutability checks. kubectl,
+the page, lessons and autoscalers therefore all get the same errors.
 """
 
 from typing import Any
@@ -41,9 +40,9 @@ CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 def received(
     cluster: Cluster, kind: str, content: Json, live: AnyObject | None = None
 ) -> AnyObject | Refused:
-    """Return the object that a manifest means, defaults filled in, or why it is refused.
+    """Return a manifest's object with defaults applied, or the error.
 
-    live: what it takes the place of.
+    live: the object that it replaces.
     """
     charge_for(content, per_value=10, bytes_per_unit=10)
     version = str(content.get("apiVersion") or KINDS[kind].version).rpartition("/")[2]
@@ -77,7 +76,7 @@ def received(
 
 
 def patched(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
-    """Return an object with a patch applied, or why the patch is refused."""
+    """Return an object with a patch applied, or the error."""
     kind, before = kind_of(live), to_json(live, cluster.calendar)
     content = merging.merged(kind, before, patch)
     if isinstance(content, Refused):
@@ -90,9 +89,9 @@ def patched(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refu
 
 
 def updated(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Refused:
-    """Return an object whose content is replaced, or why that is refused.
+    """Return an object with its content replaced, or the error.
 
-    What only the API server writes stays as it is: status, uid and the times of the metadata.
+    Server-managed fields are kept: the status, the UID and the metadata timestamps.
     """
     kind, before = kind_of(live), to_json(live, cluster.calendar)
     content = converted(content)

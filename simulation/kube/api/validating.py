@@ -1,6 +1,6 @@
-"""The admission plugins that only judge, in the order in which an API server asks them.
+"""Validating admission chain: runs the plugins that only accept or reject, in the API server's order.
 
-They see an object as it would be stored: with its name, and with what other plugins have filled in.
+They see the object as it would be stored, with its name and the mutating plugins' changes.
 """
 
 from simulation.kube.api import limit_ranges, pod_security, resource_quotas
@@ -18,9 +18,9 @@ CLIENT_SIGNER, MASTERS = "kubernetes.io/kube-apiserver-client", "system:masters"
 
 
 def refusal(cluster: Cluster, obj: AnyObject, before: AnyObject | None = None) -> Refused | None:
-    """Return why an object may not be stored in its namespace, or None.
+    """Return the error if a plugin rejects an object, or None.
 
-    before: what it takes the place of.
+    before: the object that it replaces.
     """
     store, name = cluster.store, obj.metadata.name
     wrong = pod_security.wrong_labels(obj, before)

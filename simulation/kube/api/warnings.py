@@ -1,7 +1,7 @@
-"""What the API server warns of beside its answer when a client writes an object.
+"""API warnings that accompany the response to a client's write.
 
-Follows the WarningsOnCreate and WarningsOnUpdate functions of pkg/registry/*/strategy.go, and the words of
-pkg/api/*/warnings.go. Controllers read no warnings, so nobody looks for any in what they write.
+Follows WarningsOnCreate and WarningsOnUpdate in pkg/registry/*/strategy.go, with the messages of
+pkg/api/*/warnings.go. Controllers ignore warnings, so their writes aren't checked.
 """
 
 from collections.abc import Iterator
@@ -52,7 +52,7 @@ WORKLOADS = ("CronJob", "Deployment", "Job", "ReplicaSet", "ReplicationControlle
 def warnings(
     obj: AnyObject, store: "Store", calendar: "Calendar", before: AnyObject | None = None
 ) -> tuple[str, ...]:
-    """Return what a client is warned of that has written an object; before: what was in its place."""
+    """Return the warnings for writing an object. before: the object that it replaces."""
     kind = kind_of(obj)
     found = [DEPRECATED[kind]] if kind in DEPRECATED else []
     if before is None or _counts(obj, before):

@@ -1,8 +1,8 @@
-"""Who has seen what: the watches that clients hold on API servers.
+"""Watches that clients hold on API servers.
 
-A watch belongs to a machine (its kubelet and kube-proxy share one connection here), or to one of the
-elected processes. It is a cursor on one API server. When the connection breaks
-the cursor stands still, and what lives there goes on with what it last knew.
+A watch belongs to a machine (whose kubelet and kube-proxy share one connection here) or to a leader-elected
+process. It is a cursor on one API server. When the connection breaks, the cursor stops, and the client keeps
+working from its last known state.
 """
 
 from abc import abstractmethod
@@ -71,13 +71,13 @@ class WatchesCluster(ServersCluster):
 
     @abstractmethod
     def relisted(self, watch: Watch) -> None:
-        """A watch was away for too long and lists everything anew."""
+        """Handle a watch that was disconnected for too long and has to relist."""
 
 
 class News:
     """Changes, sorted once by the machines whose business they are.
 
-    A kubelet's watch has a field selector: it hears of its own Node and of the pods bound to it.
+    A kubelet's watch has a field selector: it only receives its Node and the pods bound to it.
     Routing tables concern every machine, and so may what pods refer to.
     """
 

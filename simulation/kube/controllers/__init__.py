@@ -1,4 +1,8 @@
-"""The controllers: one file, one reconciler. They do not import each other."""
+"""Controllers of kube-controller-manager.
+
+Each controller has its own module or package, and controllers don't import each other. Shared code is in
+`framework/`.
+"""
 
 from simulation.kube.controllers.cronjob import CronJobController
 from simulation.kube.controllers.daemonset import DaemonSetController
@@ -57,4 +61,4 @@ RECONCILERS = (
     ServiceAccountTokens(),
     EndpointSliceMirroringController(),
 )
-"""In the order in which news are handed to them."""
+"""All controllers, in the order in which they receive watch events."""

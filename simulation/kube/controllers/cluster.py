@@ -1,4 +1,4 @@
-"""The cluster as kube-controller-manager sees it, and the leases of the elected processes."""
+"""Cluster state that kube-controller-manager uses, including the leader election leases."""
 
 from simulation.kube.controllers import heartbeats
 from simulation.kube.controllers.leader_election import ElectionCluster, LeaderElection

@@ -1,8 +1,8 @@
-"""Creates a Job whenever a CronJob is due.
+"""CronJob controller.
 
-Watches CronJobs and the Jobs they own; writes Jobs and the CronJob's status. After a pause only the
-latest time that was missed is made up for. A Job's name holds the minute it was due, so that nobody
-creates it twice. Follows pkg/controller/cronjob/cronjob_controllerv2.go.
+Creates a Job whenever a CronJob is due. Watches CronJobs and their Jobs, and writes Jobs and the CronJob's
+status. After a pause, only the most recent missed run is started. A Job's name contains its scheduled
+minute, so it can't be created twice. Follows pkg/controller/cronjob/cronjob_controllerv2.go.
 """
 
 from collections.abc import Iterable

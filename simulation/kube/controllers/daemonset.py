@@ -1,10 +1,10 @@
-"""Keeps one pod of a DaemonSet on every node that fits.
+"""DaemonSet controller.
 
-Watches DaemonSets, their pods and nodes. The pods are bound by the default scheduler, to the node
-that the controller names in their affinity. A node's failed pod is deleted at ever longer intervals
-and replaced when it is gone, because a kubelet that rejects pods would reject the next one as fast
-as it comes. Each template is kept as a revision, whose hash its pods carry. An update goes on only while nothing is missing and nothing is too many (`rules/daemons`).
-Follows pkg/controller/daemon.
+Keeps one pod on every eligible node. Watches DaemonSets, their pods and nodes. The default scheduler binds
+each pod to the node named in its affinity. A failed pod is deleted with increasing backoff and replaced
+once it's gone, because a kubelet that rejects one pod would reject the next immediately. Each template is
+stored as a revision, and pods carry its hash. A rolling update proceeds only while no pod is missing or in
+excess (see rules/daemons.py). Follows pkg/controller/daemon.
 """
 
 from collections.abc import Iterable, Mapping
@@ -248,7 +248,7 @@ def target_node(pod: Pod) -> str:
 
 
 def _pods_by_node(pods: list[Pod]) -> dict[str, list[Pod]]:
-    """Return the pods of each node; one that has ended and is being deleted is none any more."""
+    """Group pods by node, leaving out finished pods that are being deleted."""
     found: dict[str, list[Pod]] = {}
     for pod in pods:
         if not (is_finished(pod) and is_terminating(pod)):

@@ -1,8 +1,9 @@
-"""Rolls out a Deployment: one ReplicaSet a template, old ones shrink as the new one grows.
+"""Deployment controller.
 
-Watches Deployments, their ReplicaSets and, for strategy Recreate, their pods; writes ReplicaSets
-and the Deployment's status. One visit scales in one direction only; every change it makes wakes
-it again. Follows pkg/controller/deployment (sync.go, rolling.go, recreate.go, progress.go).
+Keeps one ReplicaSet per template and scales old ones down as the new one scales up. Watches Deployments,
+their ReplicaSets and, for the Recreate strategy, their pods. Writes ReplicaSets and the Deployment's
+status. One sync scales in only one direction, and each write triggers another sync. Follows
+pkg/controller/deployment (sync.go, rolling.go, recreate.go, progress.go).
 """
 
 import msgspec
@@ -72,14 +73,14 @@ class DeploymentController:
             return Rollout(deployment, sets, now, tools).last_words()
         sets, patches = owners.claimed(deployment, view, REPLICA_SETS_BY_OWNER)
         if patches:
-            # What is adopted gets another version; the next visit goes on with that.
+            # Adoption changes the resourceVersion, so continue in the next sync.
             return Outcome((patches,))
         rollout = Rollout(deployment, sets, now, tools)
         return rollout.next_step(view)
 
 
 class Rollout:
-    """One look at a Deployment and its ReplicaSets."""
+    """One sync of a Deployment and its ReplicaSets."""
 
     def __init__(
         self, deployment: Deployment, sets: list[ReplicaSet], now: Instant, tools: Tools
@@ -103,7 +104,7 @@ class Rollout:
         """Return the writes of this visit: annotations alone, or scaling and then the status."""
         synced = self._synced()
         if synced is not None:
-            # It gets another version; the next visit goes on with that.
+            # This write changes the resourceVersion, so continue in the next sync.
             return Outcome(((synced,),))
         before = self.deployment.status
         self.deployment = marked(self.deployment, self.new, self.now)
@@ -118,7 +119,7 @@ class Rollout:
         return Outcome((tuple(writes),), deadline_in(self.deployment, status, self.now))
 
     def _only_scaled(self, before: DeploymentStatus) -> tuple[list[Write], DeploymentStatus]:
-        """Follow a new size, with no word on progress; a pause goes on while that happens (sync)."""
+        """Apply a new replica count without reporting progress. This also runs while paused (sync)."""
         noted = self._noted([])
         writes = [*self._proportional(), *noted]
         status = self.deployment.status
@@ -147,7 +148,7 @@ class Rollout:
         return Outcome(((self._write("patch", carrier, "deployment-counted", ("status",)),),))
 
     def status(self) -> DeploymentStatus:
-        """Return how far the rollout has come, with its conditions."""
+        """Return the rollout's status, including its conditions."""
         return status_of(self.deployment, self.new, self.old, self.unavailable, self.now)
 
     def _counted(self) -> DeploymentStatus:

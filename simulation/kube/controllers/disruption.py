@@ -1,8 +1,8 @@
-"""Works out how many pods each disruption budget can spare, and writes it into its status.
+"""Disruption controller.
 
-Watches budgets and pods; writes the status of budgets, and takes back a DisruptionTarget condition
-that nothing followed from. It evicts no pod and protects none: the eviction API reads what is
-written here. Follows pkg/controller/disruption/disruption.go.
+Computes how many disruptions each PodDisruptionBudget allows. Watches budgets and pods, writes the budgets'
+status and clears stale DisruptionTarget conditions. It doesn't evict or protect pods itself: the eviction
+API reads the status. Follows pkg/controller/disruption/disruption.go.
 """
 
 from collections.abc import Iterable
@@ -77,7 +77,7 @@ def _state_of_target(pod: Pod) -> str:
 
 
 class DisruptionController:
-    """Counts what may be missing on purpose."""
+    """Keeps the status of each PodDisruptionBudget up to date."""
 
     name = "disruption"
     watches = {"PodDisruptionBudget": _of_budget, "Pod": _of_pod}
@@ -151,7 +151,7 @@ def _tell(
 
 
 def _stale_target(pod: Pod | None, now: Instant) -> Outcome:
-    """A pod that was to be disrupted and was not is no target any more after two minutes."""
+    """Clear a pod's DisruptionTarget condition if no disruption followed within two minutes."""
     target = condition(pod, TARGET) if pod is not None else None
     if pod is None or target is None or target.status != "True" or is_finished(pod):
         return Outcome()

@@ -1,7 +1,8 @@
-"""Keeps the EndpointSlices of a Service in step with the pods that its selector means.
+"""EndpointSlice controller.
 
-Watches Services, pods and what others do to its slices; writes EndpointSlices. A pod is *ready* as an endpoint when it is Ready
-and not being deleted. Follows staging/src/k8s.io/endpointslice.
+Keeps a Service's EndpointSlices in sync with the pods that its selector matches. Watches Services, pods and
+outside changes to its slices, and writes EndpointSlices. An endpoint is ready when its pod is Ready and not
+being deleted. Follows staging/src/k8s.io/endpointslice.
 """
 
 from collections.abc import Iterable
@@ -228,7 +229,7 @@ def _count_ready(endpoints: tuple[Endpoint, ...]) -> int:
 
 
 def endpoints_of(service: Service, pods: list[Pod], view: View) -> list[Endpoint]:
-    """Return the endpoints of the pods that a Service's selector means."""
+    """Return the endpoints of the pods that a Service selects."""
     selector = service.spec.selector or {}
     found = []
     for pod in pods:
@@ -244,14 +245,14 @@ def endpoints_of(service: Service, pods: list[Pod], view: View) -> list[Endpoint
 
 
 def has_endpoint(pod: Pod, include_terminating: bool = True) -> bool:
-    """Tell whether a pod is listed at all, ready or not."""
+    """Return whether a pod is listed as an endpoint, ready or not."""
     if is_finished(pod) or not pod.status.pod_ip:
         return False
     return include_terminating or not is_terminating(pod)
 
 
 def endpoint(service: Service, pod: Pod, zone: str | None = None) -> Endpoint:
-    """Return one pod as an endpoint, in the zone of its node if that has one."""
+    """Convert a pod to an endpoint, with its node's zone if there is one."""
     serving, terminating = is_ready(pod), is_terminating(pod)
     ready = service.spec.publish_not_ready_addresses or (serving and not terminating)
     return Endpoint(
@@ -305,7 +306,7 @@ def is_sidecar(container: Container) -> bool:
 
 
 def target_port(port: ServicePort, pod: Pod | None) -> int | None:
-    """Return the number of the port that a Service's port leads to in a pod."""
+    """Return the pod's port number that a Service port targets."""
     target = port.target_port
     if target is None or target == 0:
         return port.port

@@ -1,7 +1,8 @@
-"""Makes EndpointSlices of the Endpoints that a user wrote for a Service without a selector.
+"""EndpointSlice mirroring controller.
 
-Watches Services, Endpoints and what others do to its slices; writes EndpointSlices, one for each subset.
-Follows pkg/controller/endpointslicemirroring.
+Mirrors the user-written Endpoints of a Service without a selector into EndpointSlices, one per subset.
+Watches Services, Endpoints and outside changes to its slices. Follows
+pkg/controller/endpointslicemirroring.
 """
 
 from collections.abc import Iterable
@@ -50,7 +51,7 @@ def _of_slice(change: Change) -> Iterable[str]:
 
 
 class EndpointSliceMirroringController:
-    """Lets traffic reach addresses that somebody listed by hand."""
+    """Mirrors manually managed Endpoints into EndpointSlices."""
 
     name = "endpointslice-mirroring"
     watches = {

@@ -1,6 +1,7 @@
-"""Makes the claims that pods bring along: a volume of type `ephemeral` lives as long as its pod.
+"""Ephemeral volume controller.
 
-Follows pkg/controller/volume/ephemeral.
+Creates the claim for each `ephemeral` volume, which lives as long as its pod. Follows
+pkg/controller/volume/ephemeral.
 """
 
 from collections.abc import Iterable

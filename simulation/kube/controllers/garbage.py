@@ -1,8 +1,8 @@
-"""Deletes what was owned by an object that is gone: cascading deletion.
+"""Garbage collector: cascading deletion.
 
-Watches everything that can be owned and everything that owns. In the background the owner goes
-first and its dependents follow; in the foreground it stays until the last of them, and of theirs,
-is gone. Follows pkg/controller/garbagecollector.
+Deletes objects whose owner is gone, and watches every kind that can own or be owned. In background
+deletion, the owner is removed first and its dependents follow. In foreground deletion, the owner stays
+until all of its direct and indirect dependents are gone. Follows pkg/controller/garbagecollector.
 """
 
 from collections.abc import Callable, Iterable
@@ -49,7 +49,7 @@ WATCHES: dict[str, Callable[[Change], Iterable[str]]] = dict.fromkeys(OWNERS, _o
 
 
 class GarbageCollector:
-    """Follows owners into deletion."""
+    """Deletes the dependents of deleted owners."""
 
     name = "garbage-collector"
     watches = WATCHES

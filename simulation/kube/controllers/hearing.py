@@ -1,7 +1,8 @@
-"""Which controllers have business with a change, at a glance.
+"""Watch predicates.
 
-Fifteen controllers watch pods, and most changes of a pod are reports of its kubelet. Who looks only
-at the fate of pods need not be asked about those, and who looks after its own pods not about others.
+Filters watch events so that controllers skip irrelevant pod updates. Fifteen controllers watch pods, and
+most pod changes are status updates from a kubelet. Controllers that only care about a pod's lifecycle skip
+those updates, and controllers that manage their own pods skip the pods of other owners.
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -24,19 +25,19 @@ _OF_OWNER: dict[KeysOf, str] = {}
 
 
 def of_fate(keys_of: KeysOf) -> KeysOf:
-    """Mark what finds nothing in a mere report about a pod that lives on where it was."""
+    """Mark a key function as ignoring updates in which a pod stays active and keeps its spec."""
     _OF_FATE.add(keys_of)
     return keys_of
 
 
 def of_owner(kind: str, keys_of: KeysOf) -> KeysOf:
-    """Mark what finds nothing in news about a pod that belongs to another kind of owner."""
+    """Mark a key function as ignoring pods that another kind of owner controls."""
     _OF_OWNER[keys_of] = kind
     return keys_of
 
 
 class Hearing:
-    """Who watches what."""
+    """Selects the controllers that need to see a watch event."""
 
     def __init__(self, watches: Mapping[str, Mapping[str, KeysOf]]) -> None:
         self._owning = set(_OF_OWNER.values())
@@ -48,7 +49,7 @@ class Hearing:
                 self._watching.setdefault(kind, []).append((name, keys_of))
 
     def of(self, change: Change) -> Watching:
-        """Return the controllers that may have business with a change."""
+        """Return the controllers that a change may affect."""
         watching = self._watching.get(change.kind if change.kind in KINDS.own else CUSTOM_KINDS)
         if watching is None:
             return []
@@ -72,7 +73,7 @@ class Hearing:
 
 
 def _is_report(old: AnyObject | None, new: AnyObject | None) -> bool:
-    """Tell whether a pod lives on where it was."""
+    """Return whether a change leaves a pod active, with the same spec."""
     if not isinstance(old, Pod) or not isinstance(new, Pod):
         return False
     return old.spec is new.spec and is_active(new) and is_active(old)

@@ -1,11 +1,10 @@
-"""Leases of nodes, whose renewals are computed and not written.
+"""Node heartbeats.
 
-A kubelet renews its node's Lease every ten seconds, and the node controller looks every five. In a
-healthy cluster nothing follows from either, so neither is an event here. What is kept is since
-when a node renews, or when it last did; every value is computed when it is read. The only events
-are those that something follows from: the first look of the controller that finds a lease too old,
-the first look that finds a silent node renewing again, the look after a node's condition changed,
-and the turns of the nodes that wait to be tainted NoExecute.
+A kubelet renews its node's Lease every ten seconds, and the node controller checks every five. Neither has
+any effect in a healthy cluster, so they are computed on read instead of being simulated as events. The
+state only records when a node started renewing or last renewed. Events are scheduled only where they have
+an effect: the first check that finds an expired lease, the first check that finds a silent node renewing
+again, the check after a node's condition changes, and each waiting node's turn to get a NoExecute taint.
 """
 
 from abc import abstractmethod

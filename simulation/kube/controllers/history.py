@@ -1,7 +1,8 @@
-"""ControllerRevisions: the templates that the pods of a StatefulSet or DaemonSet have been made from.
+"""ControllerRevision history for StatefulSets and DaemonSets.
 
-A template that comes back gets its old revision, with a new number. Follows
-pkg/controller/history/controller_history.go and pkg/controller/daemon/update.go.
+Each revision holds a template that pods were created from. When a template is used again, its old revision
+is reused with a new number. Follows pkg/controller/history/controller_history.go and
+pkg/controller/daemon/update.go.
 """
 
 import json
@@ -49,7 +50,7 @@ def revisions_of(owner: Revised, view: View) -> list[Unsimulated]:
 def newest(
     owner: Revised, known: list[Unsimulated], calendar: Calendar
 ) -> tuple[Unsimulated, tuple[Write, ...]]:
-    """Return the revision of an object's present template, and the write that makes it the newest."""
+    """Return the revision of the owner's current template, and the writes that make it the newest."""
     label, code = HASH_LABEL, ""
     if isinstance(owner, DaemonSet):
         label, code = DAEMON_HASH_LABEL, pod_template_hash(owner.spec.template)
@@ -92,7 +93,7 @@ def template_in(revision: Unsimulated, calendar: Calendar) -> PodTemplateSpec:
 
 
 def outdated(owner: Revised, known: list[Unsimulated], in_use: set[str]) -> tuple[Write, ...]:
-    """Return what deletes the oldest revisions beyond revisionHistoryLimit that no pod is made from."""
+    """Return writes that delete the oldest unused revisions beyond revisionHistoryLimit."""
     unused = [each for each in known if each.metadata.name not in in_use]
     surplus = unused[: max(len(unused) - owner.spec.revision_history_limit, 0)]
     because = Reason("revision-forgotten", {"owner": owner.metadata.name})

@@ -1,8 +1,8 @@
-"""Gives workloads as many pods as their load needs.
+"""HorizontalPodAutoscaler controller.
 
-Looks at each HorizontalPodAutoscaler every 15 s, and never earlier, whatever changes meanwhile; writes
-the number of pods of its target and its own status. What it makes of the numbers stands in
-rules/autoscaling. Follows pkg/controller/podautoscaler/horizontal.go.
+Scales workloads to match their load. It syncs each autoscaler every 15 s and never sooner, whatever changes
+in between. It writes the target's replica count and the autoscaler's status. The calculation is in
+rules/autoscaling/decisions.py. Follows pkg/controller/podautoscaler/horizontal.go.
 """
 
 from typing import Any
@@ -40,7 +40,7 @@ replace = msgspec.structs.replace
 
 
 class NoScale(Exception):
-    """The target of an autoscaler has no number of pods to be set."""
+    """The autoscaler's target has no scale subresource that can be set."""
 
 
 class HorizontalPodAutoscalerController:
@@ -112,7 +112,7 @@ def _reported(autoscaler: HorizontalPodAutoscaler, status: Any) -> tuple[Write, 
 
 
 def target_of(view: View, namespace: str, reference: CrossVersionObjectReference) -> AnyObject:
-    """Return what an autoscaler scales; raise NoScale with the API server's words if it cannot."""
+    """Return an autoscaler's target, or raise ScaleUnavailableError with the API server's message."""
     info = KINDS.get(reference.kind)
     group = reference.api_version.rpartition("/")[0]
     if info is None or info.group != group:
@@ -126,7 +126,7 @@ def target_of(view: View, namespace: str, reference: CrossVersionObjectReference
 
 
 def scale_of(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject) -> Scale:
-    """Return the pods of an autoscaler's target, and who else scales them."""
+    """Return the target's scale, its pods and any other autoscalers that select them."""
     namespace = autoscaler.metadata.namespace
     now = scaling.scale_of(target)
     assert now is not None, f"{target.metadata.name} has no number of pods"

@@ -1,8 +1,8 @@
-"""Writes into every Ingress of the lab's class where it can be reached.
+"""Ingress status controller.
 
-In a real cluster the leader among the ingress controller's pods does this once a minute
-(ingress-nginx, internal/ingress/status/status.go); here it happens when there is something to say,
-and stops when no ingress pod is ready.
+Writes the load balancer address into every Ingress of the lab's class. In a real cluster, the leader among
+the ingress controller's pods does this once a minute (ingress-nginx, internal/ingress/status/status.go).
+Here it happens whenever the status changes, and stops when no ingress pod is ready.
 """
 
 from collections.abc import Iterable
@@ -36,7 +36,7 @@ def _of_controller(change: Change) -> Iterable[str]:
 
 
 class IngressStatusWriter:
-    """Tells an Ingress its address."""
+    """Publishes the address of each Ingress."""
 
     name = "ingress-status"
     watches = {

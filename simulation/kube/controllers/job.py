@@ -1,8 +1,8 @@
-"""Runs pods until as many have succeeded as a Job asks for, or too many have failed.
+"""Job controller.
 
-Watches Jobs and the pods they own; writes pods and the Job's status. A pod that has ended is counted
-once, whatever becomes of it (`rules/jobs/census`); what ends a Job early stands in `rules/jobs/endings`.
-Follows pkg/controller/job.
+Runs pods until enough have succeeded or too many have failed. Watches Jobs and their pods, and writes pods
+and the Job's status. A finished pod is counted exactly once, even if it's deleted (rules/jobs/census.py).
+The rules for finishing early are in rules/jobs/endings.py. Follows pkg/controller/job.
 """
 
 from collections.abc import Iterable, Sequence
@@ -49,7 +49,7 @@ class _Plan(Record):
 
 
 class JobController:
-    """Creates the pods that a Job needs, and says how far it is."""
+    """Creates a Job's pods and reports its progress."""
 
     name = "job"
     watches = {"Job": lambda change: (change.key,), "Pod": owners.concerned("Job")}
@@ -83,7 +83,7 @@ class JobController:
         plan = _Plan(count.active) if goal is not None else _plan(job, count, failures, now)
         made = 0 if tools.refused else len(plan.creations)
         active = len(count.active) - len(plan.deletions) + made
-        # Pods that are not needed any more have not failed: they are let go uncounted.
+        # Pods that are no longer needed haven't failed, so release them without counting them.
         doomed: tuple[Pod, ...] = plan.deletions if goal is None else ()
         if goal is not None and goal.type == endings.SUCCESS:
             doomed = *plan.deletions, *(e for e in count.terminating if e not in count.settled)
@@ -184,7 +184,7 @@ def _least(pods: Sequence[Pod], count: int, now: Instant) -> list[Pod]:
 
 
 def _replacements(job: Job, count: Census, missing: int, now: Instant) -> _Plan:
-    """Return the next pods where each index has failures, and a back-off, of its own."""
+    """Plan the next pods of a Job that tracks failures and backoff per index."""
     taken = indexes_of(count.active, job) | count.succeeded_indexes | count.failed_indexes
     dues = {
         index: retries.due(sum(census.failures_of(pod)) + 1, retries.finished_at(pod))
@@ -224,7 +224,7 @@ def _status(
     now: Instant,
     tools: Tools,
 ) -> JobStatus:
-    """Return how far a Job has come, once what is planned has been done."""
+    """Return the Job's status as it will be after the plan is carried out."""
     stay = [pod for pod in count.active if pod not in plan.deletions]
     status = replace(
         count.status,
@@ -256,7 +256,7 @@ def _ended(job: Job, status: JobStatus, goal: Condition, now: Instant, tools: To
 
 
 def _suspended(job: Job, status: JobStatus, now: Instant, tools: Tools) -> JobStatus:
-    """Say whether a Job is suspended, if it ever was; its time begins anew when it is resumed."""
+    """Update the Suspended condition. Resuming a Job resets its start time."""
     others = tuple(each for each in status.conditions if each.type != "Suspended")
     was = any(each.type == "Suspended" and each.status == "True" for each in status.conditions)
     if bool(job.spec.suspend) == was:
@@ -347,7 +347,7 @@ def _without_mark(pod: Pod) -> Pod:
 
 
 def _freed(pod: Pod) -> Write:
-    """Take the finalizer from a pod that its Job need not count any more."""
+    """Remove the tracking finalizer from a pod that its Job no longer needs to count."""
     because = Reason("job-lets-go", {"pod": pod.metadata.name})
     uid = pod.metadata.uid
     return Write("patch", _without_mark(pod), because, ("metadata.finalizers",), require_uid=uid)

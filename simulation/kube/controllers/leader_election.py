@@ -1,9 +1,9 @@
-"""Leader election of kube-scheduler and kube-controller-manager.
+"""Leader election for kube-scheduler and kube-controller-manager.
 
-Follows client-go's leaderelection with its defaults: a lease of 15 s, renewed every 2 s; a holder
-that cannot renew for 10 s stops and its process exits; another one may take the lease when it has
-seen no renewal for 15 s by its own clock, and it looks every 2.0 to 4.4 s. Renewals in calm are
-silent: only a lease that runs out and one that is taken are events.
+Follows client-go's leaderelection with its defaults. A lease lasts 15 s and is renewed every 2 s. A leader
+that can't renew for 10 s stops, and its process exits. A candidate checks every 2.0 to 4.4 s and may take
+the lease after seeing no renewal for 15 s on its own clock. Routine renewals aren't events: only expiry and
+takeover are.
 """
 
 from abc import abstractmethod

@@ -1,6 +1,6 @@
-"""The leases of nodes and of the elected processes, as the API shows them.
+"""Lease objects for nodes and leader election, as the API shows them.
 
-Their renewals are silent writes: none is stored, and when each was last made is computed here.
+Renewals aren't stored. This module computes the time of the latest renewal on read.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 def _made(
     cluster: "ControllersCluster", namespace: str, name: str, first: Instant
 ) -> dict[str, Any]:
-    """Return which lease of a name it is, and since when: one that is deleted is written anew."""
+    """Return the identity and creation time of a lease. A deleted lease is created again."""
     key = f"{namespace}/{name}"
     incarnation = cluster.store.incarnation("Lease", key)
     return {
@@ -29,7 +29,7 @@ def _made(
 
 
 def silent_leases(cluster: "ControllersCluster") -> list[AnyObject]:
-    """Leases of nodes and of the two elected processes; their renewals are silent writes."""
+    """Return the Leases of all nodes and both elected components, with computed renewal times."""
     found: list[AnyObject] = []
     for node in cluster.store.list(Node):
         name = node.metadata.name

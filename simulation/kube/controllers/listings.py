@@ -1,7 +1,7 @@
-"""Which EndpointSlice names each pod, so that a visit looks only at pods that have changed.
+"""Cache of which EndpointSlice lists each pod, so that a sync only checks the pods that changed.
 
-Worked out from what the watch has brought, and kept in the controller manager's memory. Whoever has none
-looks at all pods, and finds the same.
+Derived from watch events and kept in the controller manager's memory. Without the cache, the controller
+checks all pods and gets the same result.
 """
 
 from itertools import compress, count
@@ -19,7 +19,7 @@ ZONE = "topology.kubernetes.io/zone"
 
 
 class Listing:
-    """The slices of one Service."""
+    """Maps the pods of one Service to the slices that list them."""
 
     def __init__(self, slices: list[EndpointSlice]) -> None:
         self.slice_of: dict[str, str] = {}
@@ -35,7 +35,7 @@ class Listing:
 
 
 class Listings:
-    """All Services of a namespace that have been looked at."""
+    """The caches of all Services in a namespace that have been synced."""
 
     def __init__(self, namespace: str) -> None:
         self._namespace = namespace

@@ -1,8 +1,9 @@
-"""kube-controller-manager: runs the reconcilers of the instance that holds its lease.
+"""Controller manager.
 
-One informer view, one queue a controller, one rate limiter a controller's client. A visit hands a
-reconciler the view and carries out what it returns, batch by batch: the next batch only after the
-last has succeeded. Everything it knows dies with the process; the next holder starts from a list.
+Runs the reconcilers of the kube-controller-manager instance that holds the lease. All controllers share one
+informer view, and each has its own work queue and client rate limiter. A sync passes the view to a
+reconciler and applies the writes it returns, one batch at a time. A batch starts only after the previous
+one succeeds. All of this state is lost when the process exits, so the next leader starts with a fresh list.
 """
 
 from abc import abstractmethod
@@ -59,7 +60,7 @@ def _unheard(*_: object) -> None:
 
 
 class Outcome(Record):
-    """What a visit wants changed."""
+    """The writes and follow-up work that one sync asks for."""
 
     batches: tuple[tuple[Write, ...], ...] = ()
     again_in: Duration | None = None
@@ -74,7 +75,7 @@ class Outcome(Record):
 
 
 class Tools(Record):
-    """What a reconciler may use beside its view."""
+    """Everything a reconciler may use besides its informer view."""
 
     dice: Dice
     settings: Settings
@@ -101,7 +102,7 @@ class Tools(Record):
 
 
 class Reconciler(Protocol):
-    """Brings one kind of object closer to what its spec asks for."""
+    """A controller that moves one kind of object toward its desired state."""
 
     @property
     def name(self) -> str:
@@ -119,7 +120,7 @@ class Reconciler(Protocol):
 
 
 class ManagerState(State):
-    """What a checkpoint keeps of the controller manager."""
+    """Checkpointed state of the controller manager."""
 
     holder: str = ""
     term: int = 0
@@ -140,7 +141,7 @@ class ManagerCluster(HeartbeatsCluster):
 
 
 class Manager:
-    """The controllers, while an instance holds their lease."""
+    """Runs the controllers while an instance holds the lease."""
 
     def __init__(
         self, reconcilers: Iterable[Reconciler], state: ManagerState | None = None

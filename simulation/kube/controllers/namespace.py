@@ -1,7 +1,8 @@
-"""Empties a namespace that is being deleted, then lets it go.
+"""Namespace controller.
 
-Follows pkg/controller/namespace/deletion: its pods are deleted first, then everything else, and only
-when nothing is left does the namespace itself disappear. What holds it up stands in its conditions.
+Empties a namespace that is being deleted: pods first, then everything else. The namespace is removed only
+when nothing is left, and its conditions list whatever blocks that. Follows
+pkg/controller/namespace/deletion.
 """
 
 from collections import Counter

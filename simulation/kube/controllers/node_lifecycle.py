@@ -1,10 +1,9 @@
-"""Judges nodes by their heartbeats: conditions, taints, and the pods' Ready condition.
+"""Node lifecycle controller.
 
-Watches nodes and pods; is also called when a silent node's lease grows too old, when a silent node
-is heard again and when it is a node's turn to be tainted. It writes node conditions and taints and
-sets Ready=False on the pods of a node that it lost. Whose turn it is, if any node's, is
-decided for all nodes together by `rules/zones.py`: this controller carries it out.
-Follows pkg/controller/nodelifecycle/node_lifecycle_controller.go.
+Sets node conditions and taints from heartbeats, and sets Ready=False on the pods of a lost node. Watches
+nodes and pods. It also runs when a node's lease expires, when a silent node renews again, and when it's a
+node's turn to be tainted. rules/zones.py decides those turns for all nodes together, and this controller
+carries them out. Follows pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 """
 
 from collections.abc import Iterable
@@ -48,9 +47,9 @@ TAINTS = {
 STOPPED = ("NodeStatusUnknown", "Kubelet stopped posting node status.")
 NEVER_POSTED = ("NodeStatusNeverUpdated", "Kubelet never posted node status.")
 POD = "pod:"
-"""A key that stands for a pod which was just bound: its node may not be ready."""
+"""Prefix of the queue key for a pod that was just bound, since its node may not be ready."""
 KNOWN = "node:"
-"""A note of a node that this holder has met; another one registers it anew."""
+"""Prefix of the note for a node that this leader has seen. A new leader registers the node again."""
 
 
 def _matters(change: Change) -> Iterable[str]:
@@ -77,7 +76,7 @@ def _bound(change: Change) -> Iterable[str]:
 
 
 class NodeLifecycleController:
-    """Decides who is Ready as far as the cluster can know."""
+    """Tracks node health from heartbeats."""
 
     name = "node-lifecycle"
     watches = {"Node": _matters, "Pod": _bound}
@@ -178,7 +177,7 @@ def _not_ready(pod: Pod, now: Instant) -> Pod:
 
 
 def no_schedule(node: Node, now: Instant) -> tuple[Taint, ...]:
-    """Return a node's taints with the NoSchedule ones that its conditions call for, at once."""
+    """Return a node's taints with the NoSchedule taints that its conditions require. These have no delay."""
     wanted = [UNSCHEDULABLE] if node.spec.unschedulable else []
     for each in node.status.conditions:
         key = TAINTS.get((each.type, each.status))

@@ -1,10 +1,9 @@
-"""Which dependents a controller has: it lets go of some and takes in others, by its selector.
+"""ControllerRef management: adopting and releasing dependents by selector.
 
-A dependent that it controls and whose labels no longer match is released; one without a controller
-whose labels match is adopted. Both are patches of the dependent's ownerReferences, which hold only
-for the version that was looked at: two controllers never adopt the same one. There is no search for
-orphans: they are filed by namespace, and controllers by a label that their selector asks for.
-Follows pkg/controller/controller_ref_manager.go.
+A controller releases a dependent whose labels no longer match, and adopts a matching one that has no
+controller. Both patch the dependent's ownerReferences with a resourceVersion precondition, so two
+controllers never adopt the same object. No scan is needed: orphans are indexed by namespace, and
+controllers by a label that their selector requires. Follows pkg/controller/controller_ref_manager.go.
 """
 
 from collections.abc import Callable, Iterable
@@ -27,7 +26,7 @@ from simulation.kube.store.writes import Write
 replace = msgspec.structs.replace
 
 ORPHAN = "orphan "
-"""Begins a key that stands for a dependent without a controller: one may adopt it."""
+"""Prefix of the queue key for a dependent that has no controller and may be adopted."""
 
 FIELDS = ("metadata.owner_references",)
 
@@ -39,7 +38,7 @@ D = TypeVar("D", bound=Dependent)
 
 
 def concerned(kind: str) -> Callable[[Change], Iterable[str]]:
-    """Return whom a changed dependent concerns: its owners of a kind, or possible ones."""
+    """Return a key function that maps a changed dependent to its current or possible owners of a kind."""
 
     def keys(change: Change) -> Iterable[str]:
         old, new = change.old, change.new
@@ -68,7 +67,7 @@ def _became_free(change: Change) -> bool:
 
 
 def wanted_by(key: str, view: View, dependent: type[D], index: Index[C]) -> tuple[str, ...]:
-    """Return the keys of the controllers whose selectors match the orphan that a key stands for."""
+    """Return the keys of the controllers whose selectors match the orphan with this key."""
     orphan = view.get(dependent, key.removeprefix(ORPHAN))
     if orphan is None or owner_uid(orphan):
         return ()
@@ -80,9 +79,9 @@ def wanted_by(key: str, view: View, dependent: type[D], index: Index[C]) -> tupl
 def claimed(
     owner: Owner, view: View, index: Index[D], may: Callable[[D], bool] = lambda each: True
 ) -> tuple[list[D], tuple[Write, ...]]:
-    """Return what a controller has from now on, and the patches that release and adopt.
+    """Return the dependents that an owner now controls, and the patches that release and adopt them.
 
-    `may` tells which dependents are released or adopted at all; others keep what they have.
+    Only dependents that pass `may` are released or adopted. The others keep their current owner.
     """
     owned = view.by(index, owner.metadata.uid)
     orphans = view.by(index, orphans_of(owner.metadata.namespace))
@@ -119,7 +118,7 @@ def _adopted(owner: Owner, obj: Dependent) -> Write:
 
 
 def controller_reference(owner: Owner) -> OwnerReference:
-    """Return what a dependent says of the object that controls it."""
+    """Return the OwnerReference that marks an object as a dependent's controller."""
     kind, meta = kind_of(owner), owner.metadata
     return OwnerReference(KINDS[kind].api_version, kind, meta.name, meta.uid, True, True)
 

@@ -1,8 +1,8 @@
-"""Brings claims and volumes together, and says what becomes of a volume that is given back.
+"""PersistentVolume controller.
 
-A claim of a class that binds late waits until the scheduler has chosen a node for a pod. Volumes are made
-by others (`provisioner`), which this controller asks by an annotation. Follows pkg/controller/volume/
-persistentvolume/pv_controller.go.
+Binds claims to volumes and reclaims released volumes. A WaitForFirstConsumer claim waits until the
+scheduler has chosen a node for a pod. This controller doesn't create volumes: it asks a provisioner through
+an annotation. Follows pkg/controller/volume/persistentvolume/pv_controller.go.
 """
 
 from collections.abc import Iterable

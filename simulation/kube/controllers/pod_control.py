@@ -1,7 +1,8 @@
-"""What becomes of the pods and Jobs that a controller asks for or asks away, as events of their owner.
+"""Pod control events.
 
-Follows pkg/controller/controller_utils.go, RealPodControl: the ReplicaSet and DaemonSet controllers
-speak this way, others do not; so does the CronJob controller of its Jobs.
+Records an event on the owner when a controller creates or deletes a pod or a Job. Follows RealPodControl in
+pkg/controller/controller_utils.go. The ReplicaSet and DaemonSet controllers use its wording and others
+don't. The CronJob controller reports on its Jobs in the same way.
 """
 
 from simulation.kube.api.namespaces import comes_too_late
@@ -33,7 +34,7 @@ GONE = "NotFound"
 
 
 def answered(cluster: Cluster, by: str, write: Write, result: Result) -> str:
-    """Tell how a controller's write about a pod or a Job ended; return the refusal's words, if it is one."""
+    """Record an event for a pod or Job write. Return the error message if it was refused."""
     made, source = write.object, SPEAKERS.get(by)
     what = write.verb, kind_of(made)
     if source is None or what not in DONE:

@@ -1,8 +1,8 @@
-"""Removes pods that are left over: orphans, ended ones that are too many, and those stuck.
+"""Pod garbage collector.
 
-Watches nodes and pods; looks every 20 seconds, if there is anything to look for. A pod that is
-removed is called Failed first, so that its controller and its owner see what became of it.
-Follows pkg/controller/podgc/gc_controller.go.
+Removes orphaned pods, excess terminated pods and stuck pods. Watches nodes and pods, and runs every 20
+seconds if there are any candidates. A pod is marked Failed before it's removed, so that its controller and
+its owner can see what happened. Follows pkg/controller/podgc/gc_controller.go.
 """
 
 from collections.abc import Callable, Iterable
@@ -30,7 +30,7 @@ QUARANTINE: Duration = 40 * SECOND
 OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
 ORPHANS, TERMINATED, UNSCHEDULED, STUCK = "orphans", "terminated", "unscheduled", "out-of-service"
 BEGAN = "began"
-"""When this controller first looked: its looks lie on a grid from there."""
+"""When this controller first ran. Later runs follow at fixed intervals from that time."""
 GONE = "node:"
 """A note of when a node was first found missing."""
 ORPHANED = Condition("DisruptionTarget", "True", "DeletionByPodGC", "PodGC: node no longer exists")
@@ -63,7 +63,7 @@ def _is_out_of_service(node: Node) -> bool:
 
 
 class PodGarbageCollector:
-    """Force-deletes what would stay for ever."""
+    """Force-deletes pods that would otherwise stay forever."""
 
     name = "pod-gc"
     watches = {"Node": _of_node, "Pod": _of_pod}
@@ -160,7 +160,7 @@ LOOKS: dict[str, Callable[[View, Instant, Tools], Outcome]] = {
 def _removal(
     pod: Pod, because: Reason, now: Instant, target: Condition | None = None
 ) -> tuple[Write, Write]:
-    """Return what calls a pod Failed and what removes it at once."""
+    """Return the writes that mark a pod as Failed and force-delete it."""
     status, uid = pod.status, pod.metadata.uid
     if not is_finished(pod):
         conditions = status.conditions

@@ -1,8 +1,9 @@
-"""The provisioners that a lab has: they make a volume for a claim, and delete it when it is given back.
+"""Volume provisioners.
 
-Neither is part of Kubernetes, and neither is a pod here. rancher.io/local-path makes a folder on the node
-that a pod goes to, nfs.csi.k8s.io one on a file server outside of the cluster, which every node reaches.
-What each refuses, it refuses in its own words.
+They create a volume for a claim and delete it once it's released. rancher.io/local-path creates a directory
+on the pod's node. nfs.csi.k8s.io creates one on a file server outside the cluster that every node can
+reach. Neither is part of Kubernetes, and neither runs as a pod here. Each uses the real provisioner's error
+messages.
 """
 
 from collections.abc import Iterable
@@ -40,7 +41,7 @@ def _claim_changed(change: Change) -> Iterable[str]:
 
 
 class VolumeProvisioner:
-    """Makes volumes for claims, and deletes those that nobody has any more."""
+    """Creates volumes for claims and deletes released ones."""
 
     name = "volume-provisioner"
     watches = {

@@ -1,9 +1,9 @@
-"""Keeps an object at the number of pods it asks for: a ReplicaSet, and what is like one.
+"""Shared replica controller for ReplicaSets and ReplicationControllers.
 
-Watches these and the pods they own or could own; writes pods and the owner's status, nothing else.
-A pod whose labels no longer match is released, one without a controller that matches is adopted.
-The decision is taken from what exists now, never from the event that woke it, so it may be called
-twice, late, or after a restart and still be right. Follows pkg/controller/replicaset.
+Watches the owners and the pods they own or could adopt, and writes only pods and the owner's status. It
+releases pods whose labels no longer match and adopts matching orphans. Level-triggered: it decides from
+current state, never from the event that woke it, so running it twice, late or after a restart is safe.
+Follows pkg/controller/replicaset.
 """
 
 import re
@@ -156,7 +156,7 @@ def _related(owner: Replicated, view: View) -> list[Pod]:
 
 
 def ranked(pod: Pod, now: Instant) -> ranking.RankedPod:
-    """Return what decides when a pod is deleted."""
+    """Return the fields of a pod that determine its deletion order."""
     since, created = ready_since(pod), pod.metadata.creation_timestamp
     cost = pod.metadata.annotations.get(DELETION_COST, "0")
     return ranking.RankedPod(

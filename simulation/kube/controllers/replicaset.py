@@ -1,4 +1,4 @@
-"""Keeps each ReplicaSet at its number of pods (pkg/controller/replicaset)."""
+"""ReplicaSet controller. Keeps each ReplicaSet at its desired number of pods (pkg/controller/replicaset)."""
 
 from simulation.kube.controllers.replicas import ReplicaController
 from simulation.kube.objects.workload import ReplicaSet

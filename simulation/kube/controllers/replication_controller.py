@@ -1,4 +1,7 @@
-"""Keeps each ReplicationController at its number of pods (pkg/controller/replication)."""
+"""ReplicationController controller.
+
+Keeps each one at its desired number of pods (pkg/controller/replication).
+"""
 
 from simulation.kube.controllers.replicas import ReplicaController
 from simulation.kube.objects.replication_controller import ReplicationController

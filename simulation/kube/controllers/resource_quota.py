@@ -1,6 +1,7 @@
-"""Counts anew what ResourceQuotas limit, when something of it has become free.
+"""ResourceQuota controller.
 
-Follows pkg/controller/resourcequota. What comes is counted by the API server itself, at once.
+Recalculates usage when resources are freed. The API server charges new objects itself, during admission.
+Follows pkg/controller/resourcequota.
 """
 
 from collections.abc import Callable, Iterable
@@ -45,7 +46,7 @@ class ResourceQuotaController:
             new = counted(quota, view, now)
             if new.status != quota.status:
                 because = Reason("quota-recounted", {"quota": quota.metadata.name})
-                # Whoever was charged in the meantime must not be forgotten.
+                # Don't overwrite usage that admission has charged since this read.
                 version = quota.metadata.resource_version
                 writes.append(Write("patch", new, because, ("status",), require_version=version))
         return Outcome((tuple(writes),)) if writes else Outcome()

@@ -1,8 +1,8 @@
-"""The claims of a StatefulSet's pods: who makes them, and with whom they go.
+"""PersistentVolumeClaims of StatefulSet pods: creation and retention.
 
-A claim that a pod had before is kept for it. By persistentVolumeClaimRetentionPolicy it belongs to the
-StatefulSet, and goes with it, or to a pod that a smaller number of replicas removes. Follows
-updateClaimOwnerRefForSetAndPod of pkg/controller/statefulset/stateful_set_utils.go.
+A replacement pod reuses its predecessor's claim. Depending on persistentVolumeClaimRetentionPolicy, a claim
+can be owned by, and deleted with, the StatefulSet or a pod that is being scaled down. Follows
+updateClaimOwnerRefForSetAndPod in pkg/controller/statefulset/stateful_set_utils.go.
 """
 
 from collections.abc import Iterator, Mapping
@@ -27,26 +27,26 @@ DELETE = "Delete"
 
 
 def name_of(template: Mapping[str, Any]) -> str:
-    """Return the name of a volumeClaimTemplate, which is that of the pod's volume."""
+    """Return the name of a volumeClaimTemplate, which is also the name of the pod's volume."""
     return str((template.get("metadata") or {}).get("name") or "")
 
 
 def claim_name(owner: StatefulSet, template: Mapping[str, Any], ordinal: int) -> str:
-    """Return what the claim of one pod is called: data-db-0."""
+    """Return the name of one pod's claim, such as data-db-0."""
     return f"{name_of(template)}-{owner.metadata.name}-{ordinal}"
 
 
 def claims_of(
     owner: StatefulSet, ordinal: int, view: View
 ) -> Iterator[tuple[Mapping[str, Any], str, PersistentVolumeClaim | None]]:
-    """Yield each template with the name of its claim and the claim, None if it is not there."""
+    """Yield each template with its claim's name and the claim, or None if the claim doesn't exist."""
     for template in owner.spec.volume_claim_templates:
         name = claim_name(owner, template, ordinal)
         yield template, name, view.get(PersistentVolumeClaim, f"{owner.metadata.namespace}/{name}")
 
 
 def missing(owner: StatefulSet, ordinal: int, view: View) -> list[PersistentVolumeClaim]:
-    """Return the claims that a pod needs and that are not there."""
+    """Return the claims that a pod needs and that don't exist yet."""
     made = []
     for template, name, there in claims_of(owner, ordinal, view):
         if there is not None:
@@ -66,7 +66,7 @@ def missing(owner: StatefulSet, ordinal: int, view: View) -> list[PersistentVolu
 
 
 def is_on_its_way_out(owner: StatefulSet, ordinal: int, view: View) -> bool:
-    """Tell whether a claim of a pod that is missing goes with the pod before it: the next one waits."""
+    """Return whether a claim is being deleted with the previous pod, so that the new pod must wait."""
     return any(
         claim is not None
         and (claim.metadata.deletion_timestamp is not None or _has_pod(claim.metadata))
@@ -75,7 +75,7 @@ def is_on_its_way_out(owner: StatefulSet, ordinal: int, view: View) -> bool:
 
 
 def corrected(owner: StatefulSet, pods: Mapping[int, Pod], view: View) -> tuple[Write, ...]:
-    """Return the patches that give each claim the owner that the policy says."""
+    """Return the patches that give each claim the owner that the retention policy requires."""
     writes = []
     for ordinal, pod in sorted(pods.items()) if owner.spec.volume_claim_templates else ():
         doomed = None if ordinal in ordinals_of(owner) else pod

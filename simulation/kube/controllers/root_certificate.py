@@ -1,6 +1,7 @@
-"""Publishes the cluster's root certificate into every namespace, for pods that talk to the API.
+"""Root CA certificate publisher.
 
-Follows pkg/controller/certificates/rootcacertpublisher. The certificate itself is not simulated.
+Publishes the cluster's root certificate in every namespace, for pods that call the API. The certificate
+itself isn't simulated. Follows pkg/controller/certificates/rootcacertpublisher.
 """
 
 from collections.abc import Iterable

@@ -1,7 +1,8 @@
-"""Writes a token into each Secret that is made for one, and deletes those whose account is gone.
+"""ServiceAccount token controller.
 
-Follows pkg/controller/serviceaccount/tokens_controller.go. Such a token never expires; pods get theirs from
-their kubelets, and people by `kubectl create token`.
+Writes a token into each token Secret, and deletes those whose ServiceAccount is gone. These tokens never
+expire. Pods get their tokens from the kubelet instead, and users from `kubectl create token`. Follows
+pkg/controller/serviceaccount/tokens_controller.go.
 """
 
 import base64
@@ -35,7 +36,7 @@ def _lost_account(change: Change) -> Iterable[str]:
 
 
 class ServiceAccountTokens:
-    """Fills what is empty."""
+    """Fills in empty token Secrets."""
 
     name = "serviceaccount-token"
     watches = {"Secret": _token, "ServiceAccount": _lost_account}

@@ -1,7 +1,7 @@
-"""Gives every namespace its "default" ServiceAccount.
+"""ServiceAccount controller.
 
-Follows pkg/controller/serviceaccount/serviceaccounts_controller.go: one that is deleted comes back,
-except in a namespace that is going away.
+Gives every namespace a "default" ServiceAccount, and recreates it unless the namespace is being deleted.
+Follows pkg/controller/serviceaccount/serviceaccounts_controller.go.
 """
 
 from collections.abc import Iterable
@@ -24,7 +24,7 @@ def _namespace_of_lost(change: Change) -> Iterable[str]:
 
 
 class ServiceAccountsController:
-    """Creates what is missing."""
+    """Creates missing default ServiceAccounts."""
 
     name = "serviceaccount"
     watches = {"Namespace": lambda change: (change.key,), "ServiceAccount": _namespace_of_lost}

@@ -1,8 +1,8 @@
-"""Keeps the pods of a StatefulSet: each with a name, and storage, of its own.
+"""StatefulSet controller.
 
-Watches StatefulSets and their pods; writes pods, their claims, revisions of the template, and the
-StatefulSet's status. In which order pods come and go is decided in `rules/statefulsets`. Follows
-pkg/controller/statefulset.
+Gives each pod a stable name and its own storage. Watches StatefulSets and their pods, and writes pods,
+claims, revisions and the StatefulSet's status. rules/statefulsets.py decides the order in which pods are
+created and deleted. Follows pkg/controller/statefulset.
 """
 
 from collections.abc import Iterator

@@ -1,7 +1,7 @@
-"""Lets a claim go when no pod uses it any more, and a volume when no claim has it.
+"""PVC and PV protection controller.
 
-Until then both are Terminating: a finalizer holds them. Follows pkg/controller/volume/pvcprotection and
-pvprotection.
+A finalizer keeps a deleted claim Terminating until no pod uses it, and a deleted volume until no claim is
+bound to it. Follows pkg/controller/volume/pvcprotection and pvprotection.
 """
 
 from collections.abc import Iterable
@@ -42,7 +42,7 @@ def _pod_gone(change: Change) -> Iterable[str]:
 
 
 class StorageProtection:
-    """Takes the finalizers from what nobody uses."""
+    """Removes the finalizers from unused claims and volumes."""
 
     name = "storage-protection"
     watches = {"PersistentVolumeClaim": _leaving, "PersistentVolume": _leaving, "Pod": _pod_gone}

@@ -1,8 +1,9 @@
-"""Evicts pods from nodes with NoExecute taints that they do not tolerate, or not for ever.
+"""Taint eviction controller.
 
-Watches nodes and pods; marks a pod with the DisruptionTarget condition and deletes it. Budgets are
-not asked. The toleration's time counts from when this controller saw the taint, so the next holder
-of its lease starts every toleration anew. Follows pkg/controller/tainteviction.
+Evicts pods that don't tolerate their node's NoExecute taints, or whose toleration has expired. Watches
+nodes and pods. It sets the DisruptionTarget condition and deletes the pod, ignoring disruption budgets.
+tolerationSeconds counts from when this controller saw the taint, so a new leader restarts every timer.
+Follows pkg/controller/tainteviction.
 """
 
 from collections.abc import Iterable
@@ -58,7 +59,7 @@ def _stays(old: Pod, new: Pod) -> bool:
 
 
 class TaintEvictionController:
-    """Deletes the pods of a node whose time is up."""
+    """Deletes pods whose eviction timers have expired."""
 
     name = "taint-eviction"
     watches = {"Node": _tainted, "Pod": _concerned}

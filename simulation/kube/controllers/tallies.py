@@ -1,8 +1,8 @@
-"""What a DaemonSet's status becomes when all that has changed is whether its pods are ready.
+"""Incremental DaemonSet status, for when only pod readiness has changed.
 
-When a zone falls silent, a thousand nodes change one after the other, and to look at all of them each time would take
-the square of their number. Worked out from what the watch has brought, and kept in the controller manager's
-memory. As soon as anything else has changed there is no answer, and the controller looks at all nodes.
+When a zone fails, a thousand nodes change one after another, and scanning all of them each time would take
+quadratic time. The cached status is derived from watch events and kept in the controller manager's memory.
+Any other change invalidates it, and the controller then scans all nodes.
 """
 
 from collections.abc import Callable
@@ -25,7 +25,7 @@ IsSame = Callable[[Node], bool]
 
 
 class Tally(Record):
-    """What a visit has left that found one pod on each node, and nothing to do."""
+    """The status from a sync that found one pod on each node and nothing to do."""
 
     status: DaemonSetStatus
     version: int
@@ -33,7 +33,7 @@ class Tally(Record):
 
 
 def counted(tally: Tally, owner: DaemonSet, view: View, is_same: IsSame) -> Tally | None:
-    """Return the tally as it is now, None if there is more to do than to count."""
+    """Apply recent readiness changes to a cached status. Return None if a full sync is needed."""
     changes = view.changes_since(tally.version)
     if changes is None or owner.spec.min_ready_seconds:
         return None

@@ -1,6 +1,7 @@
-"""Deletes Jobs that ended long enough ago, if they say how long that is.
+"""TTL-after-finished controller.
 
-Follows pkg/controller/ttlafterfinished: the Job goes in the foreground, its pods first.
+Deletes a finished Job once its ttlSecondsAfterFinished has passed. It uses foreground deletion, so the pods
+are removed first. Follows pkg/controller/ttlafterfinished.
 """
 
 from simulation.kernel.reasons import Reason

@@ -1,8 +1,9 @@
-"""The queue of a controller: keys without repetition, and when a key may be visited again.
+"""Controller work queue.
 
-Level-triggered, as client-go's work queue: a key that is queued twice is visited once, and a key
-is never visited while the answer to its own last write is outstanding. Each key remembers the
-oldest change that queued it, because that is why the next visit happens.
+Holds deduplicated keys and the time at which each may be synced again. It is level-triggered, like
+client-go's work queue: a key that is queued twice is synced once, and a key is never synced while its last
+write is still waiting for a response. Each key remembers the oldest change that queued it, which is the
+cause of its next sync.
 """
 
 from typing import TypeVar
@@ -30,7 +31,7 @@ class Queued(State):
 
 
 class Flight(State):
-    """The writes of one visit, while their answers are outstanding."""
+    """The writes of one sync that are still waiting for responses."""
 
     batches: tuple[tuple[Write, ...], ...]
     index: int = 0
@@ -43,7 +44,7 @@ class Flight(State):
 
 
 class QueueState(State):
-    """What one controller remembers between its visits."""
+    """The state that one controller keeps between syncs."""
 
     queued: dict[str, Queued] = {}
     flights: dict[str, Flight] = {}
@@ -51,12 +52,12 @@ class QueueState(State):
     refused: dict[str, str] = {}
     """Key to why the API server refused a pod that its last visit wanted."""
     wait_for: dict[str, int] = {}
-    """Key to the resourceVersion of its own last write: visit it when that has been seen."""
+    """Maps a key to the resourceVersion of its last write. The key is synced once the watch reaches it."""
     visits: int = 0
     tokens_at: Instant = 0
     """When the client's rate limiter would have been empty (virtual scheduling)."""
     wakes: list[Instant] = []
-    """When it will be woken, the earliest first: each instant stands on the timeline once."""
+    """Scheduled wake-up times, earliest first. Each one is on the timeline only once."""
     notes: dict[str, Note] = {}
     """What the controller remembers between visits; it dies with the process."""
     decisions: dict[str, Decision] = {}

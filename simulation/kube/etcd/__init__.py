@@ -1,1 +1,1 @@
-"""How the Raft group of etcd is put to work: on machines, over cables, with disks."""
+"""Simulated etcd: runs a Raft group on machines with network links and disks."""

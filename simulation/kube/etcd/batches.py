@@ -1,7 +1,8 @@
-"""What the entries of etcd's log hold: the writes of a few milliseconds, and what became of them.
+"""Write batches: the payloads of etcd's log entries.
 
-An entry of the consensus carries a number; what it stands for lies here, once for all members.
-Before an entry is applied its batch holds the writes themselves; afterwards only lines to be read.
+A batch holds a few milliseconds of writes and their results. A Raft entry carries only the batch number; the
+batch is stored here, once for all members. After the entry is applied, the batch keeps only readable
+summaries of its writes.
 """
 
 from simulation.kernel.reasons import Reason
@@ -25,7 +26,7 @@ class Line(Record):
 
 
 class Item(Record):
-    """The part of a log entry that stems from one request."""
+    """The part of a log entry that comes from one request."""
 
     request: int
     client: str
@@ -65,6 +66,6 @@ def _line(write: Write, result: Result | None = None) -> Line:
 
 
 def applied_item(item: Item, results: list[Result], unanswered: bool) -> Item:
-    """Return an item that was applied, without its objects: who wrote what, and how it ended."""
+    """Return an applied item without its objects: the writer, the writes and their results."""
     lines = tuple(map(_line, item.writes, results))
     return Item(item.request, item.client, (), (), lines, unanswered)

@@ -1,4 +1,4 @@
-"""The cluster as etcd's part of it sees it: members on machines, and who can talk to whom."""
+"""Cluster context for etcd: the members' machines and the connectivity between them."""
 
 from abc import abstractmethod
 

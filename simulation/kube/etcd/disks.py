@@ -1,4 +1,4 @@
-"""What a member's disk holds, how it stops, and when rivals have to stand to open a term together."""
+"""Helpers for etcd members: durable state, stopping a member and timing a split vote."""
 
 from collections.abc import Sequence
 
@@ -9,12 +9,12 @@ from simulation.raft.quorum import needed
 
 
 def facts(member: Member) -> tuple[int, str, int, int]:
-    """Return what has to be on disk before a member may speak of it."""
+    """Return the state that a member must persist before it sends messages that depend on it."""
     return member.term, member.vote, member.log.last_index, member.log.last_term
 
 
 def stop(instance: Instance) -> None:
-    """Let a member stop; what it had not said yet is never said."""
+    """Stop a member and discard its unsent messages."""
     instance.running = False
     instance.busy_until = 0
     instance.unsent = []
@@ -22,10 +22,10 @@ def stop(instance: Instance) -> None:
 
 
 def stand_at(state: ConsensusState, wires: Wires, names: Sequence[str]) -> dict[str, Duration]:
-    """Return when each member has to ask for pre-votes so that all have enough at one instant.
+    """Return when each member must request pre-votes so that all reach a quorum at the same instant.
 
-    Pre-votes would pull rivals apart: the member with the nearest neighbours hears first that it
-    may stand, and its vote requests turn the others into followers. So the far ones ask earlier.
+    Otherwise pre-voting would prevent a split vote: the member with the closest peers would become a candidate
+    first, and its vote requests would turn the others into followers. So distant members start earlier.
     """
     wanted = {
         name: _heard_after(wires, name, names, len(state.instances[name].member.membership.voters))

@@ -1,12 +1,12 @@
-"""The consensus in the world: members on machines, messages that take time, silence at rest.
+"""Raft group driver: runs the members on machines and delivers their messages.
 
-A member ticks every 100 ms at an offset of its machine's own; a message takes the latency of its
-cable and is lost if the way is cut or the receiver is off, when it leaves or when it arrives.
-While the group is at rest there is no event at all (see silence.py); a proposal, a cut or a
-switched machine wakes it. A member that no other can hear ticks by itself and wakes none.
+A member ticks every 100 ms, at an offset specific to its machine. A message takes the latency of its link. It
+is lost if the link is cut or the receiver is off, either when it is sent or when it arrives. A quiescent
+group schedules no events (see `etcd/silence.py`); a proposal, a cut link or a power change wakes it. An
+isolated member ticks alone and doesn't wake the others.
 
-What happens within one instant is ordered: deliveries and ticks by member, then the question
-whether the group is at rest, then proposals. So ticked and silent runs agree to the millisecond.
+Events within one instant are ordered: deliveries and ticks by member, then the quiescence check, then
+proposals. That makes ticked and quiescent runs agree to the millisecond.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -55,7 +55,7 @@ def elect_at_start(
 
 
 class Consensus:
-    """All members of one group, and the wires between them."""
+    """All members of one Raft group and the links between them."""
 
     def __init__(
         self,
@@ -90,7 +90,7 @@ class Consensus:
         leader: str = NO_MEMBER,
         rules: Rules | None = None,
     ) -> None:
-        """Found the group; with a leader named it is elected at once, before time passes."""
+        """Bootstrap the group. If a leader is named, it is elected before any time passes."""
         membership = Membership(tuple(sorted(names)))
         for name in membership.voters:
             self.state.instances[name] = Instance(
@@ -375,11 +375,11 @@ class Consensus:
                 self._apply(member.id, ready.committed, now)
 
     def _begins_to_write(self, instance: Instance, now: Instant) -> bool:
-        """Let a slow disk write what it lacks; tell whether it does.
+        """Start writing pending state to a slow disk. Return whether a write started.
 
-        As in etcd (server/etcdserver/raft.go): while a member writes, its clock stands still and
-        it hands nothing out. Before, it has applied what was committed, and a leader has sent its
-        messages; all others say nothing that is not on their disk.
+        As in etcd (server/etcdserver/raft.go), a member doesn't tick or produce output during the write. It
+        applies committed entries first, and a leader also sends its messages first. Other members send nothing
+        that isn't on disk yet.
         """
         on_disk = disks.facts(instance.member)
         if on_disk == instance.on_disk and not instance.owes:
@@ -390,7 +390,7 @@ class Consensus:
         return True
 
     def _synced(self, name: str, now: Instant) -> None:
-        """A slow disk has written: what waited for it goes out, and what came in meanwhile."""
+        """Finish a slow fsync: send the messages that waited for it and process what arrived during it."""
         instance = self.state.instances.get(name)
         if instance is None or instance.busy_until != now:
             return
@@ -403,7 +403,7 @@ class Consensus:
         self._rest.consider(now)
 
     def _forget(self, name: str, now: Instant) -> None:
-        """A member has no leader any more."""
+        """Make a member forget its leader."""
         instance = self.state.running(name)
         if instance is not None:
             self._let(name, Member.become_follower, now, instance.member.term, NO_MEMBER)

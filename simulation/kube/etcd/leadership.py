@@ -1,8 +1,8 @@
-"""Who leads etcd, as the story tells it: elections, split votes, and times without any leader.
+"""Leadership observer: records etcd's elections, split votes and leaderless periods in the story.
 
-Votes are the consensus's own affair; here they are watched. A group that could have a leader and
-finds none for long (messages too late, disks too slow, too much lost) takes no writes, and then
-leases run out as they do without a quorum.
+Raft runs the elections; this module only watches them. A group that has a quorum but fails to elect a leader
+for a long time (late messages, slow disks, packet loss) accepts no writes, so leases expire just as they do
+without a quorum.
 """
 
 from typing import TYPE_CHECKING
@@ -35,7 +35,7 @@ class LeadershipState(State):
 
 
 class Leadership:
-    """Watches the members of etcd."""
+    """Watches etcd's members for leadership changes."""
 
     def __init__(self, state: LeadershipState) -> None:
         self.state = state

@@ -1,7 +1,7 @@
-"""When a group is at rest, and what wakes it.
+"""Raft ticker: schedules member ticks, and suspends them while the group is quiescent.
 
-A group at rest has no events at all (silence.py): whether it is may be asked at the end of an instant. A
-member that is not ticks by its own clock.
+A quiescent group schedules no events (see `etcd/silence.py`). Quiescence can be checked at the end of an
+instant. Any member that isn't quiescent ticks on its own clock.
 """
 
 from simulation.kernel.dice import Dice
@@ -18,7 +18,7 @@ AFTER_ALL = "~"
 
 
 class Rest:
-    """The clocks of a group's members, and the silence in which they need none."""
+    """Schedules the ticks of a group's members, except while the group is quiescent."""
 
     def __init__(
         self,

@@ -1,13 +1,13 @@
-"""The law of motion of a consensus at rest, so that its heartbeats need no events.
+"""Raft quiescence: computes an idle group's heartbeats instead of scheduling them.
 
-A group at rest does nothing but beat: at each tick of the leader a heartbeat leaves for every
-follower, arrives, resets its timer and is answered; every election timeout the leader looks who has
-answered. All of that is a function of time. `is_calm` says when a group is at rest, `silence_of`
-notes since when, and `wake` brings its members to exactly the state that ticking all along would
-have produced, messages in flight included. A law test compares the two.
+An idle group only exchanges heartbeats. On each tick the leader sends one to every follower, which resets its
+timer and responds. Once per election timeout the leader checks who responded. All of this is a function of
+time. `is_calm` tests for quiescence, `detect_quiescence` records when it began, and `wake` puts the members
+in exactly the state that continuous ticking would have produced, including in-flight messages. A property
+test compares the two.
 
-What always holds in silence: one leader, whom all running members follow that are linked to
-another; equal logs, all of it committed and applied; nothing in flight; a majority answers.
+Invariants during quiescence: there is one leader, and every running member that is linked to another follows
+it; logs are equal, fully committed and applied; nothing is in flight; a majority responds.
 """
 
 from collections.abc import Callable, Mapping
@@ -22,7 +22,7 @@ from simulation.raft.quorum import Outcome
 from simulation.raft.roles import Role
 
 TICKS_UNTIL_HEARD = 3
-"""A follower at rest hears its leader before so many of its own ticks have passed."""
+"""A quiescent follower receives a heartbeat within this many ticks."""
 
 
 class Follower(Record):
@@ -34,7 +34,7 @@ class Follower(Record):
 
 
 class Silence(Record):
-    """Since when a group is at rest, and who belongs to it."""
+    """When a group became quiescent, and which members that includes."""
 
     since: Instant
     leader: MemberId
@@ -79,7 +79,7 @@ def silence_of(
     period: Duration,
     now: Instant,
 ) -> Silence | None:
-    """Return the silence of a group that is at rest, or None if it is not."""
+    """Return the group's quiescence record, or None if the group isn't quiescent."""
     leaders = [member for member in core.values() if member.role is Role.LEADER]
     if len(leaders) != 1 or not _is_leader_calm(leaders[0], core):
         return None
@@ -200,6 +200,6 @@ def _wake_leader(
 def last_beat_heard(
     silence: Silence, follower: Follower, leader_ticks: TickTimes, until: Instant
 ) -> Instant | None:
-    """Return when a follower heard the latest beat of this silence, None if none yet."""
+    """Return when a follower last received a heartbeat in this quiescent period, or None if it hasn't yet."""
     sent = leader_ticks.last_until(until - follower.there)
     return sent + follower.there if sent > silence.since else None

@@ -1,7 +1,7 @@
-"""What the consensus of the world remembers, and whom it tells.
+"""State and callbacks of the Raft group.
 
-Entries carry the data of their proposer. It is plain (a number, a text, bytes), so that a
-checkpoint needs no help to read it back; what is larger lies elsewhere under a number.
+Entries carry the proposer's data. It must be a plain value (a number, string or bytes) so that a checkpoint
+can decode it unaided. Larger payloads are stored elsewhere and referenced by number.
 """
 
 from typing import Any, Protocol
@@ -17,7 +17,7 @@ from simulation.raft.roles import Role
 
 
 class Wires(Protocol):
-    """The cables between machines, as messages meet them."""
+    """The links between machines, as seen by Raft messages."""
 
     def are_sound(self) -> bool:
         """Tell whether nothing was done to any cable."""
@@ -45,19 +45,19 @@ class Wires(Protocol):
 
 
 class Apply(Protocol):
-    """Told of each entry a member applies, in the order of its log."""
+    """Called for each entry that a member applies, in log order."""
 
     def __call__(self, member: str, index: int, term: int, data: Any, now: Instant) -> None: ...
 
 
 class Restore(Protocol):
-    """Told when a member jumps to a snapshot instead of applying entry by entry."""
+    """Called when a member restores a snapshot instead of applying entries one by one."""
 
     def __call__(self, member: str, index: int, term: int, now: Instant) -> None: ...
 
 
 class Change(Protocol):
-    """Told when a member takes another role or another term."""
+    """Called when a member's role or term changes."""
 
     def __call__(self, member: str, role: Role, term: int, now: Instant) -> None: ...
 
@@ -68,7 +68,7 @@ class Instance(State):
     member: Member
     running: bool = True
     tick_due: Instant = -1
-    """When the tick that lies on the timeline is due; -1 if none does."""
+    """When the next scheduled tick is due, or -1 if none is scheduled."""
     timer_from: Instant = 0
     """When the election timer was last set back."""
     fsync: Duration = 0
@@ -86,7 +86,7 @@ class Instance(State):
 
 
 class Flight(Record):
-    """A message on its way."""
+    """A message that was sent but hasn't arrived yet."""
 
     id: int
     message: Message
@@ -95,7 +95,7 @@ class Flight(Record):
 
 
 class Trace(Record):
-    """What the picture keeps of a message."""
+    """The details of a message that the visualization needs."""
 
     id: int
     sender: str
@@ -106,14 +106,14 @@ class Trace(Record):
 
 
 class Offer(Record):
-    """A proposal on its way to a member."""
+    """A proposal that hasn't reached its member yet."""
 
     member: str
     data: Any
 
 
 class ConsensusState(State):
-    """What a checkpoint keeps of the consensus."""
+    """The checkpointed state of the Raft group."""
 
     instances: dict[str, Instance] = msgspec.field(name="seats", default_factory=dict)
     flights: dict[int, Flight] = msgspec.field(default_factory=dict)

@@ -1,4 +1,4 @@
-"""What can be seen of a consensus: each member as it is, who serves reads, what is on the wires."""
+"""Read-only queries on the Raft group: member status, read availability and recent messages."""
 
 from typing import Any
 
@@ -61,9 +61,9 @@ def messages_since(state: ConsensusState, flight: int) -> list[Shown]:
 
 
 def has_quorum_view(state: ConsensusState, wires: Wires, name: str) -> bool:
-    """Tell whether a member could serve a linearizable read now.
+    """Return whether a member could serve a linearizable read now.
 
-    Its leader must be reached, and must reach a majority that still follows it.
+    It must reach its leader, and the leader must reach a majority that still follows it.
     """
     instances = state.instances
     leader = (
@@ -83,7 +83,7 @@ def has_quorum_view(state: ConsensusState, wires: Wires, name: str) -> bool:
         and instances[peer].member.leader == leader
         for peer in head.membership.everyone()
     }
-    # Before the first entry of its own term is committed a leader cannot answer.
+    # A leader can't serve reads until it has committed an entry in its current term.
     is_settled = head.log.term_at(head.log.committed) == head.term
     return is_settled and outcome(head.membership, follows) is Outcome.WON
 
@@ -95,7 +95,7 @@ def _hears(state: ConsensusState, wires: Wires, name: str, leader: str) -> bool:
 
 
 def holds(state: ConsensusState, data: Any) -> bool:
-    """Tell whether a proposed value is anywhere from where it may still come to be applied."""
+    """Return whether a proposed value still exists anywhere from which it could be applied."""
     if any(offer.data == data for offer in state.offers.values()):
         return True
     for instance in state.instances.values():
@@ -110,7 +110,7 @@ def holds(state: ConsensusState, data: Any) -> bool:
 
 
 def place_of(state: ConsensusState, data: Any) -> tuple[int, int]:
-    """Return (index, term) of the entry that holds a value in any log; zeros if none does."""
+    """Return (index, term) of the entry that holds a value in any log, or zeros if there is none."""
     for instance in state.instances.values():
         for entry in reversed(instance.member.log.entries):
             if entry.data == data:

@@ -1,4 +1,4 @@
-"""Messages on their way between members: sent, late, held, released, arrived or lost."""
+"""Raft transport: sends, delays, holds, delivers and drops messages between members."""
 
 from simulation.kernel.timeline import Phase, Timeline
 from simulation.kernel.units import Duration, Instant
@@ -41,7 +41,7 @@ def send(
 def launch(
     state: ConsensusState, timeline: Timeline, message: Message, sent: Instant, arrives: Instant
 ) -> None:
-    """Put a message on its wire, behind what is there already."""
+    """Put a message on its link, behind the messages already in flight."""
     sender, to, number, recent = message.sender, message.to, state.next_flight, state.recent
     wire = f"{sender}>{to}"
     latest = state.wires.get(wire, 0)
@@ -57,7 +57,7 @@ def launch(
 
 
 def land(state: ConsensusState, wires: Wires, flight: int) -> Message | None:
-    """Return the message that arrives; None if it is held or lost, or if its receiver is gone."""
+    """Return an arriving message, or None if it is held or lost or its receiver is gone."""
     found = state.flights.pop(flight, None)
     if found is None:
         # Its sender or its receiver is no more.
@@ -84,7 +84,7 @@ def lose(state: ConsensusState, message: Message) -> None:
 
 
 def release(state: ConsensusState, wires: Wires, timeline: Timeline, now: Instant) -> None:
-    """Send on, in order, what waited on wires that are held no more."""
+    """Send, in order, the messages that were waiting on links that are no longer held."""
     for wire in sorted(state.held):
         sender, to = wire.split(">")
         if wires.held(sender, to):
@@ -97,7 +97,7 @@ def release(state: ConsensusState, wires: Wires, timeline: Timeline, now: Instan
 
 
 def forget(state: ConsensusState, name: str) -> None:
-    """Drop all that is on its way from and to a member that is no more."""
+    """Drop all in-flight messages to and from a removed member."""
     state.flights = {
         number: flight
         for number, flight in state.flights.items()

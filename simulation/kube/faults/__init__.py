@@ -1,1 +1,1 @@
-"""Acts upon reality only: power, cables, processes, members."""
+"""Fault injection for power, links, processes and membership. Acts only on physical state."""

@@ -1,9 +1,8 @@
-"""What the latest fault that silences a node does to users and pods, and when it is over.
+"""Fault impact: tracks how the latest node outage affects users and pods, and when it ends.
 
-It is remembered with how things stood when it began, so that what follows from it is told apart
-from what was so before and from what a learner does later. Watches the traffic, the machines and
-what is committed; changes nothing of them. A fault that is over stays over: scaling something an
-hour later is another story.
+A baseline is recorded when the fault starts, which separates its effects from earlier problems and from what
+the learner does later. This module observes traffic, machines and committed state without changing them. A
+fault that has ended stays ended, so scaling something an hour later doesn't count toward it.
 """
 
 from simulation.kernel.reasons import Reason
@@ -21,7 +20,7 @@ from simulation.kube.store.indexes import PODS_BY_NODE, SLICES_BY_SERVICE
 
 FAULTS = ("machine-off", "network-cut")
 HEARTBEATS = ("container-runtime", "kubelet")
-"""Processes without which a node is no longer believed in, though its pods may go on."""
+"""Processes that a node needs for its heartbeats. Its pods can keep running without them."""
 
 
 class Hurt(Record):
@@ -47,7 +46,7 @@ class Bare(State):
 
 
 class Aftermath(State):
-    """A fault that silences a node, and what came of it."""
+    """A fault that stops a node's heartbeats, and its effects."""
 
     fault: int
     """Its number in the ledger."""
@@ -56,8 +55,8 @@ class Aftermath(State):
     heartbeat_at: Instant | None
     """When the node was heard for the last time before."""
     usual: dict[str, Hurt]
-    """Route to how it fared before the fault, or better: who recovers from another fault meanwhile
-    can only be hurt anew by this one."""
+    """Baseline per route: its state before the fault, or its best state since. If a route recovers from
+    another fault, later harm counts toward this one."""
     had: dict[str, int]
     """Services that users ask for, and how many endpoints each had."""
     wanted: dict[str, int]
@@ -85,13 +84,13 @@ class AftermathCluster(ControllersCluster, NetworkCluster):
 
 
 def silences(reason: Reason) -> bool:
-    """Tell whether a fault is one after which a node is no longer heard."""
+    """Return whether a fault stops a node's heartbeats."""
     killed = reason.key == "process-killed" and reason.params.get("process") in HEARTBEATS
     return killed or reason.key in FAULTS
 
 
 def begins(cluster: AftermathCluster, number: int) -> Aftermath:
-    """Return the fault with that number in the ledger, with how things stand before it acts."""
+    """Return an impact record for a fault's ledger entry, with the state from before the fault."""
     node = str(cluster.ledger.entries[number].reason.params["node"])
     usual = fares(cluster)
     before = cluster.aftermath
@@ -111,7 +110,7 @@ def begins(cluster: AftermathCluster, number: int) -> Aftermath:
 
 
 def review(cluster: AftermathCluster) -> None:
-    """Something changed that may show what the fault does, or that it is over."""
+    """Reassess the fault's impact after a change, and check whether the fault has ended."""
     mark = cluster.aftermath
     if mark is None:
         return
@@ -131,7 +130,7 @@ def review(cluster: AftermathCluster) -> None:
 
 
 def suffered(mark: Aftermath, now: Instant) -> tuple[int, int]:
-    """Return the millionths of requests that were slow and that failed for it up to an instant."""
+    """Return the requests that the fault slowed and failed up to an instant, in millionths."""
     elapsed = now - mark.counted_at
     slow = mark.hurt.all - mark.hurt.failing
     return mark.slow + slow * elapsed, mark.failed + mark.hurt.failing * elapsed
@@ -207,14 +206,14 @@ def _endpoints(cluster: AftermathCluster, service: str) -> int:
 
 
 def dismiss(cluster: AftermathCluster, name: str) -> None:
-    """A machine is taken out on purpose: its return is not awaited, and its fault is past."""
+    """Stop tracking the fault of a machine that was removed on purpose and won't return."""
     mark = cluster.aftermath
     if mark is not None and mark.node == name:
         cluster.aftermath = None
 
 
 def is_heard(cluster: AftermathCluster, name: str) -> bool:
-    """Tell whether a machine runs, is reached, and has what its node is believed in for."""
+    """Return whether a machine is on, is reachable and runs the processes that heartbeats need."""
     machine = cluster.machines.get(name)
     if machine is None or not machine.is_on or cluster.links.is_cut(name, "*"):
         return False

@@ -1,7 +1,7 @@
-"""What can be done to cables: cut, slow down, make lossy, hold; each one way or both, and mended.
+"""Network link faults: cut, delay, packet loss and hold, in one or both directions.
 
-A fault of a machine's network (its other end is everything else) and a fault of one cable are two
-things: each is mended by itself.
+A fault on a machine's whole network (the other end is everything else) is separate from a fault on a single
+link. Each must be healed separately.
 """
 
 from typing import TYPE_CHECKING
@@ -22,7 +22,7 @@ Ways = list[tuple[str, str]]
 
 
 def cut(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
-    """Cut a cable, or everything that leads to a machine; what is on its way gets lost."""
+    """Cut one link or all links to a machine. Packets in flight are lost."""
     ways = _ways(cluster, a, b, one_way)
     if all(cluster.links.way(*way).cut for way in ways):
         raise _refused("already-cut", a, b, one_way)
@@ -30,7 +30,7 @@ def cut(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None
 
 
 def delay(cluster: "FaultsCluster", a: str, b: str, ms: Duration, one_way: bool = False) -> None:
-    """Let everything take so much longer."""
+    """Add latency to a link."""
     if not 0 < ms <= DELAY_MAX:
         raise Refused("delay-out-of-range", limit=DELAY_MAX)
     ways = _open_ways(cluster, a, b, one_way)
@@ -40,7 +40,7 @@ def delay(cluster: "FaultsCluster", a: str, b: str, ms: Duration, one_way: bool 
 
 
 def lose(cluster: "FaultsCluster", a: str, b: str, percent: int, one_way: bool = False) -> None:
-    """Let so many packets of a hundred get lost."""
+    """Drop a percentage of the packets on a link."""
     if not 0 < percent <= 100:
         raise Refused("loss-out-of-range")
     ways = _open_ways(cluster, a, b, one_way)
@@ -50,7 +50,7 @@ def lose(cluster: "FaultsCluster", a: str, b: str, percent: int, one_way: bool =
 
 
 def hold(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
-    """Let everything wait on its way until it is released."""
+    """Queue all packets on a link until it is released."""
     ways = _open_ways(cluster, a, b, one_way)
     if all(cluster.links.way(*way).held for way in ways):
         raise _refused("already-held", a, b)
@@ -58,7 +58,7 @@ def hold(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> Non
 
 
 def release(cluster: "FaultsCluster", a: str, b: str) -> None:
-    """Let go on what waits."""
+    """Deliver the packets that a held link has queued."""
     ways = [way for way in _ways(cluster, a, b, False) if cluster.links.way(*way).held]
     if not ways:
         raise _refused("not-held", a, b)
@@ -66,7 +66,7 @@ def release(cluster: "FaultsCluster", a: str, b: str) -> None:
 
 
 def heal(cluster: "FaultsCluster", a: str, b: str) -> None:
-    """Mend a cable; or, with one end, all that was done to a machine: its network, and its disk."""
+    """Repair a link. Given only one end, clear all network and disk faults of that machine."""
     if not b and disks.is_slow(cluster, a):
         disks.slow_disk(cluster, a, 0)
         if not any(a in pair and EVERYTHING in pair for pair in cluster.links.faulty_pairs()):

@@ -1,4 +1,4 @@
-"""The cluster as a learner can break it: all that is real, and what is remembered of its faults."""
+"""Cluster context for fault injection: the physical state and the record of its faults."""
 
 from abc import abstractmethod
 from typing import NoReturn
@@ -15,7 +15,7 @@ from simulation.machines.machines import Machine
 
 
 class FaultsCluster(AftermathCluster, KubeletCluster, SchedulerCluster):
-    """What can be broken and mended."""
+    """The parts of a cluster that can be broken and repaired."""
 
     removed: dict[str, Instant]
     """Machines that were taken away, and when, the earliest first."""
@@ -34,7 +34,7 @@ class FaultsCluster(AftermathCluster, KubeletCluster, SchedulerCluster):
         raise Refused("machine-removed", node=name, since=since)
 
     def refuse_missing(self, kind: str, key: str) -> NoReturn:
-        """Refuse a command about something that is not there, saying since when."""
+        """Reject a command whose target is missing, and report since when."""
         since = self.store.deleted_at(kind, key)
         if since is None:
             raise Refused("not-found", kind=kind, key=key)

@@ -1,9 +1,9 @@
-"""The four processes of a control plane node, each a static pod that can die alone.
+"""Control plane process faults.
 
-A process that ends is reality at once: etcd's member falls silent, an API server's connections
-break, an elected process stops working. Its kubelet starts the container again after a while, as
-it does for any other, and so counts a restart. What a power cut ends is another matter: when the
-machine has booted again all of them run.
+A control plane node runs four processes, each a static pod that can fail independently. An exit takes effect
+immediately: the etcd member stops responding, the API server's connections break, or the elected leader stops
+working. The kubelet restarts the container after a delay, like any other, and counts a restart. Power loss is
+different: all four run again once the machine has booted.
 """
 
 from typing import TYPE_CHECKING
@@ -21,7 +21,7 @@ PROCESSES = (ETCD, API_SERVER, "kube-controller-manager", "kube-scheduler")
 
 
 def kill(cluster: "FaultsCluster", node: str, process: str) -> None:
-    """Kill a process; what follows from its end follows in `ended`."""
+    """Kill a control plane process. `on_component_exited` handles the effects."""
     machine = cluster.machines[node]
     if process in machine.stopped:
         since = machine.stopped[process]
@@ -31,7 +31,7 @@ def kill(cluster: "FaultsCluster", node: str, process: str) -> None:
 
 
 def end(cluster: "FaultsCluster", node: str, process: str, cause: int) -> None:
-    """Let a process end, and its container with it."""
+    """Stop a control plane process and its container."""
     machine = cluster.machines[node]
     for key in sorted(machine.processes):
         found = machine.processes.get(key)
@@ -41,7 +41,7 @@ def end(cluster: "FaultsCluster", node: str, process: str, cause: int) -> None:
 
 
 def ended(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> None:
-    """A container ended: if it is one of these, its part in the cluster ends with it."""
+    """Take a control plane component out of service when its container exits. Ignore other containers."""
     machine = cluster.machines[node]
     known = machine.role == machines.CONTROL_PLANE and process in PROCESSES
     if not known or process in machine.stopped:
@@ -56,7 +56,7 @@ def ended(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> 
 
 
 def started(cluster: "FaultsCluster", node: str, process: str) -> None:
-    """A container runs: if it is one of these and was missing, it takes its part again."""
+    """Put a stopped control plane component back in service when its container starts."""
     machine = cluster.machines[node]
     if process not in PROCESSES or process not in machine.stopped:
         return
@@ -75,7 +75,7 @@ def started(cluster: "FaultsCluster", node: str, process: str) -> None:
 
 
 def booted(cluster: "FaultsCluster", node: str) -> None:
-    """A machine has booted: its processes run, as far as it has joined."""
+    """Start a booted machine's control plane processes, depending on how far it has joined."""
     machine = cluster.machines[node]
     if machine.role != machines.CONTROL_PLANE:
         return
@@ -94,7 +94,7 @@ def booted(cluster: "FaultsCluster", node: str) -> None:
 
 
 def power_gone(cluster: "FaultsCluster", node: str) -> None:
-    """A control plane node lost its power."""
+    """Handle power loss on a control plane node."""
     if cluster.etcd_runs(node):
         cluster.consensus.power_off(node, cluster.now)
     if node in cluster.api.state.servers:

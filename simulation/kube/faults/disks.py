@@ -1,4 +1,4 @@
-"""What can be done to the disk of a machine: fill it, or make each fsync of etcd slow."""
+"""Disk faults: a full disk, and slow fsyncs for etcd."""
 
 from typing import TYPE_CHECKING
 
@@ -47,7 +47,7 @@ def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:
 
 
 def is_slow(cluster: "FaultsCluster", name: str) -> bool:
-    """Tell whether a machine's disk is slow for its etcd."""
+    """Return whether a machine's disk slows down its etcd member."""
     instance = cluster.consensus.state.instances.get(name)
     return instance is not None and instance.fsync > 0
 

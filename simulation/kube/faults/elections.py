@@ -1,4 +1,4 @@
-"""What can be done to an election of etcd: let the members stand against each other."""
+"""Election faults: forces a split vote in etcd."""
 
 from typing import TYPE_CHECKING
 
@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 
 
 def provoke_split_vote(cluster: "FaultsCluster") -> None:
-    """Let the election timers of all members that hear each other run out at once."""
+    """Expire the election timers of all connected members simultaneously."""
     consensus = cluster.consensus
     heard = {name: cluster.members_in_touch(name) for name in consensus.state.instances}
     voters = consensus.membership().voters

@@ -1,7 +1,7 @@
-"""Machines come and go: plugged in, equipped with what every node runs, taken away, remembered.
+"""Machine inventory: adds, provisions and removes machines, and remembers removed ones.
 
-Only the machines and what every node has are changed here. Whether that is allowed, and what the
-story says of it, is decided in workers.py and members.py.
+This module changes only the machines and what every node runs. `faults/workers.py` and `faults/members.py`
+decide whether a change is allowed and record it in the story.
 """
 
 from typing import TYPE_CHECKING
@@ -32,7 +32,7 @@ def addresses_of_worker(number: int) -> tuple[str, str]:
 
 
 def plug_in(cluster: "FaultsCluster", machine: Machine) -> None:
-    """A machine stands in the room; nothing runs on it yet."""
+    """Connect a machine to the lab, with nothing running on it yet."""
     cluster.machines[machine.name] = machine
     cluster.removed.pop(machine.name, None)
     cluster.machines_changed()

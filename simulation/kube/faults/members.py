@@ -1,10 +1,10 @@
-"""Control plane nodes that join and leave while the lab runs, as kubeadm and etcdctl have it.
+"""Control plane membership changes, modeled on kubeadm and etcdctl.
 
-Joining: the machine boots and registers; its member is added as a learner, which hears everything
-and decides nothing; when it has caught up it is promoted to a voter, and the API server,
-controller manager and scheduler beside it start. Leaving: the member is removed, having handed
-over leadership if it leads, and then its machine and its Node are. One change at a time; a change
-that could cost the quorum is refused, as etcd's --strict-reconfig-check does.
+Joining: the machine boots and registers, and its etcd member is added as a non-voting learner. Once it has
+caught up, it is promoted to a voter, and the node's API server, controller manager and scheduler start.
+Leaving: the member transfers leadership if it is the leader, and is removed, followed by its machine and
+Node. Only one change runs at a time. A change that could lose quorum is rejected, as with etcd's
+--strict-reconfig-check.
 """
 
 from typing import TYPE_CHECKING

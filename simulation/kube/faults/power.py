@@ -1,7 +1,7 @@
-"""The power of a machine: off, on, or shut down in order.
+"""Power faults: power off, power on and graceful shutdown.
 
-An act upon reality is written into the ledger first; what follows names it as its cause. A fault
-that makes no sense is refused with a reason, and changes nothing.
+Each action is recorded in the ledger first, so its effects can cite it as their cause. An invalid fault is
+rejected with a reason and changes nothing.
 """
 
 from typing import TYPE_CHECKING
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 ZONE = "zone/"
 POOL = "pool/"
-"""What names many machines at once, as in `power-off zone/a` and `power-off pool/spot`."""
+"""Prefixes that select a group of machines, as in `power-off zone/a` and `power-off pool/spot`."""
 
 
 def power_off(cluster: "FaultsCluster", name: str) -> None:
@@ -77,7 +77,7 @@ def _all_on(cluster: "FaultsCluster", called: str) -> None:
 
 
 def lose_power(cluster: "FaultsCluster", name: str, reason: str = "machine-off") -> None:
-    """Take the power of a machine away: everything on it ends at once. The story gives the reason."""
+    """Cut a machine's power, which stops everything on it immediately. The reason appears in the story."""
     cause = cluster.fault(reason, f"Machine/{name}", node=name)
     _end_all(cluster, cluster.machines[name])
     cluster.reality_changed(cause)

@@ -1,7 +1,7 @@
-"""What can be done to processes: kill them, start them, or let them leak memory.
+"""Process faults: kill a process, start it or make it leak memory.
 
-A container is one process of a pod; a service is a process that runs on every machine. What the
-control plane's processes leave behind is in control_plane.py.
+A container is one process of a pod; a service is a process that runs on every machine. For control plane
+processes, see `faults/control_plane.py`.
 """
 
 from typing import TYPE_CHECKING
@@ -24,7 +24,7 @@ SERVICES = (KUBELET, RUNTIME, KUBE_PROXY)
 
 
 def leak(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
-    """Let the program of a pod take more memory, as one with a leak does."""
+    """Increase a pod's memory use to simulate a leak."""
     pod = cluster.store.get(Pod, pod_key)
     if pod is None:
         cluster.refuse_missing("Pod", pod_key)
@@ -57,7 +57,7 @@ def kill_container(
 
 
 def kill_process(cluster: "FaultsCluster", name: str, process: str) -> None:
-    """Kill a service of a machine: what it looked after goes on without it."""
+    """Kill a system service on a machine. Whatever it managed keeps running."""
     machine = _running(cluster, name, process)
     if process in control_plane.PROCESSES:
         control_plane.kill(cluster, name, process)
@@ -115,14 +115,14 @@ def _thaw_proxy(cluster: "FaultsCluster", name: str) -> None:
 
 
 def watch_connected(cluster: "FaultsCluster", name: str) -> None:
-    """A machine hears of the API again, and so does its kube-proxy if it runs."""
+    """Resume updates for a machine whose watch has reconnected, including its kube-proxy if that is running."""
     running = cluster.machines[name].processes.values()
     if any(each.container == KUBE_PROXY for each in running):
         solving.thaw(cluster, name)
 
 
 def container_started(cluster: "FaultsCluster", name: str, container: str) -> None:
-    """A container runs: if it is kube-proxy, the rules of its machine are kept up again."""
+    """Resume syncing a machine's proxy rules if the started container is kube-proxy."""
     if container != KUBE_PROXY:
         return
     if cluster.machines[name].stopped.pop(KUBE_PROXY, None) is not None:
@@ -131,6 +131,6 @@ def container_started(cluster: "FaultsCluster", name: str, container: str) -> No
 
 
 def container_ended(cluster: "FaultsCluster", name: str, container: str) -> None:
-    """A container has ended: without a kube-proxy the rules of its machine stay as they are."""
+    """Freeze a machine's proxy rules if it no longer has a running kube-proxy."""
     if container == KUBE_PROXY and name not in cluster.traffic.state.frozen:
         solving.freeze(cluster, name)

@@ -1,4 +1,4 @@
-"""Workers that are added and removed while the lab runs."""
+"""Adds and removes worker nodes in a running lab."""
 
 from typing import TYPE_CHECKING
 

@@ -1,1 +1,1 @@
-"""The kubelets: each runs the pods of one machine and reports what became of them."""
+"""Kubelet: runs the pods on one machine and reports their status."""

@@ -1,7 +1,7 @@
-"""What a kubelet refuses of a pod that is bound to its node.
+"""Kubelet admission: rejects bound pods that can't run on the node.
 
-The scheduler asks the same before, but a pod may name its node itself (`spec.nodeName`), and no scheduler looks
-at sysctls. Follows pkg/kubelet/lifecycle/predicate.go and pkg/kubelet/sysctl/allowlist.go.
+The scheduler runs the same checks first, but a pod can bypass it with `spec.nodeName`, and the scheduler
+doesn't check sysctls. Follows pkg/kubelet/lifecycle/predicate.go and pkg/kubelet/sysctl/allowlist.go.
 """
 
 from decimal import Decimal
@@ -24,12 +24,12 @@ TAINTED = "node(s) had taints that the pod didn't tolerate"
 
 
 def refusal(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> Verdict | None:
-    """Return why a pod may not run on a node, None if it may."""
+    """Return why a pod can't run on a node, or None if it can."""
     forbidden = _sysctl(pod)
     if forbidden:
         return Verdict("SysctlForbidden", f"forbidden sysctl: {forbidden}")
     if condition(pod, "PodScheduled") is not None:
-        # Whoever bound it has asked already.
+        # The scheduler ran these checks before it bound the pod.
         return None
     node = cluster.watches.view(cluster, kubelet.node).get(Node, kubelet.node)
     if node is None or (pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY:

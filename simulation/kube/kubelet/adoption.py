@@ -1,4 +1,4 @@
-"""The pods that a new lab starts with: they run already, and all parts of the cluster know."""
+"""Bootstraps a new lab's initial pods, already running and known to every component."""
 
 import msgspec
 
@@ -14,9 +14,9 @@ from simulation.machines.machines import next_pod_ip
 
 
 def adopt(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
-    """Put a pod that already runs into a new lab; return it as the API would know it.
+    """Add an already running pod to a new lab, and return its API object.
 
-    Used once, for the state that a lab starts with: every container is started and ready.
+    Used only for a lab's initial state: every container is started and ready.
     """
     kubelet = cluster.kubelets.state.kubelets[pod.spec.node_name]
     machine = cluster.machines[kubelet.node]

@@ -1,4 +1,4 @@
-"""The cluster as kubelets see it, and what they tell of their containers."""
+"""Cluster context for kubelets, including the notifications that they send about containers."""
 
 from abc import abstractmethod
 
@@ -47,7 +47,7 @@ class KubeletCluster(ApiCluster):
     def played(
         self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
     ) -> Played | None:
-        """Return what a container's command does meanwhile, None if nobody knows."""
+        """Return what a container's command does between two instants, or None if that is unknown."""
 
     @abstractmethod
     def container_ended(self, node: str, container: str) -> None:

@@ -1,8 +1,8 @@
-"""What a kubelet does to containers: start and probe them.
+"""Container startup: creates and starts containers and sets up their probes.
 
-How they stop is in stopping.py, and what comes of that in restarting.py. Every step ends with a timer
-that carries the container's attempt; whatever happens in between raises the attempt, so a timer that
-comes too late does nothing.
+See `kubelet/stopping.py` for termination and `kubelet/restarting.py` for what follows an exit. Every step
+ends by setting a timer tagged with the container's attempt number. Any intervening change increments that
+number, so a stale timer does nothing.
 """
 
 import msgspec
@@ -52,7 +52,7 @@ replace = msgspec.structs.replace
 
 
 def advance(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Start whatever is next: init containers one after the other, then the containers."""
+    """Start the next containers: init containers one at a time, then the app containers."""
     if run.stage != "started" or not _added_are_begun(cluster, kubelet, run):
         return
     for container in run.pod.spec.init_containers:
@@ -96,7 +96,7 @@ def _begin(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: Co
 
 
 def start(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    """Create and start a container whose image is there."""
+    """Create and start a container whose image is present."""
     if held.holds_container(cluster, kubelet, run, each):
         return
     each.attempt += 1
@@ -109,7 +109,7 @@ def start(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: Con
 def started(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """A container's process runs."""
+    """Handle the start of a container's process."""
     quiet(cluster, run, each.name)
     each.given, each.written, each.wait, each.is_server = {}, {}, None, False
     if references.has_any(run.pod, spec_of(run, each.name)):
@@ -173,7 +173,7 @@ def started(
 def _never_ran(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, trouble: str
 ) -> None:
-    """A container runtime could not start the process of a container: it has ended at once."""
+    """Mark a container as exited because the runtime couldn't start its process."""
     event(cluster, run, "Warning", "Failed", f"Error: {trouble}")
     each.answer = Answer("", CANNOT_START, 0, is_script=True, trouble=trouble)
     each.ended_at, each.ended_code = cluster.now, CANNOT_START
@@ -188,7 +188,7 @@ def with_settings(
     each: ContainerRun,
     behaviour: Behaviour,
 ) -> Behaviour:
-    """Return what a container does, with the ports that settings of its own name."""
+    """Return a container's behavior with the ports from its configuration files."""
     ports = ports_of(cluster, kubelet, run, each) if behaviour.ports else ()
     return replace(behaviour, ports=ports) if ports else behaviour
 
@@ -196,7 +196,7 @@ def with_settings(
 def has_started(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """The startup probe of a container has succeeded: what waits for a sidecar may start."""
+    """Mark a container as started, and start any containers that were waiting for it as a sidecar."""
     if each.stage != "running":
         return
     each.is_starting = False
@@ -212,7 +212,7 @@ def await_program(
     each: ContainerRun,
     behaviour: Behaviour,
 ) -> None:
-    """Come back when the program does something by itself."""
+    """Set timers for the actions that a container's program takes on its own."""
     filling.go_on(cluster, kubelet, run, each)
     for what, wait in runtime.coming(behaviour, each.started, cluster.now):
         timer(cluster, kubelet, run, each, f"kubelet/{what}", wait)
@@ -221,7 +221,7 @@ def await_program(
 def takes_memory(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """A program has touched all the memory that it wants; the kernel sees to its limit."""
+    """Charge a container for all the memory that its program uses. The kernel enforces the limit."""
     program = program_of(definition_of(run, each), cluster.dice)
     if runtime.take_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
         cluster.memory_taken(kubelet.node, run.uid)
@@ -235,7 +235,7 @@ def probe_failed(
     kind: str,
     said: str = "",
 ) -> None:
-    """A liveness or startup probe failed too often: the container is restarted."""
+    """Restart a container whose liveness or startup probe reached its failure threshold."""
     container = spec_of(run, each.name)
     probe = container.liveness_probe if kind == "Liveness" else container.startup_probe
     if each.stage != "running" or probe is None:
@@ -255,7 +255,7 @@ def probe_failed(
 def process_ends(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, code: int
 ) -> None:
-    """A process ends: that is reality at once, and the kubelet's knowledge within a second."""
+    """End a container's process immediately. The kubelet notices within a second."""
     if each.stage not in ("running", "stopping"):
         return
     runtime.end(cluster.machines[kubelet.node], run.uid, each.name)
@@ -268,7 +268,7 @@ def process_ends(
 
 
 def redefine(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: Pod) -> None:
-    """Act upon a pod whose containers got other images than those that run or are waited for."""
+    """Handle a pod update that changes the image of a running or waiting container."""
     known = {each.name: each.image for each in before.spec.init_containers + before.spec.containers}
     for each in run.runs():
         # Checkpoints of earlier releases do not say what a container is made of.
@@ -280,9 +280,9 @@ def redefine(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before
 def catch_up(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """Replace a container that is made of another image than its pod asks for by now.
+    """Replace a container whose image no longer matches the pod spec.
 
-    What is being pulled or started is left alone: the kubelet comes back when that is done.
+    A container that is being pulled or started is left alone. The kubelet checks it again afterward.
     """
     if each.image in ("", spec_of(run, each.name).image):
         return
@@ -303,7 +303,7 @@ WAITING_IN_VAIN = tuple(name for name, stage in CONTAINER_STAGES.items() if stag
 def configure_again(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """Try once more to start a container whose environment could not be made."""
+    """Retry starting a container whose environment couldn't be built."""
     if each.stage == "config-error":
         each.stage = "waiting"
         advance(cluster, kubelet, run)

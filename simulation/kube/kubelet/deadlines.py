@@ -1,7 +1,7 @@
-"""activeDeadlineSeconds: a pod that is on its node for longer is stopped and has failed.
+"""Active deadline: stops and fails a pod that has been on its node longer than activeDeadlineSeconds.
 
-Follows pkg/kubelet/active_deadline.go. A kubelet that was gone when the time was over finds that out
-when it goes on with the pod.
+Follows pkg/kubelet/active_deadline.go. If the kubelet was down when the deadline passed, it notices when it
+resumes managing the pod.
 """
 
 from simulation.kernel.timeline import Event
@@ -19,13 +19,13 @@ ACTIVE = ("admitted", "sandbox", "started")
 
 
 def deadline_of(run: PodRun) -> Instant | None:
-    """Return until when a pod may be active, None if for ever."""
+    """Return a pod's active deadline, or None if it has none."""
     seconds = run.pod.spec.rest.get("activeDeadlineSeconds")
     return None if seconds is None else run.admitted + int(seconds) * SECOND
 
 
 def await_deadline(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Come back when the time of a pod is over, if it has a deadline."""
+    """Set a timer for a pod's active deadline, if it has one."""
     due = deadline_of(run)
     if due is not None:
         data = (run.uid,)

@@ -1,7 +1,7 @@
-"""The environment variables of a container.
+"""Container environment variables.
 
-What ConfigMaps and Secrets say is taken when the container starts and stays until the next start. Follows
-makeEnvironmentVariables of pkg/kubelet/kubelet_pods.go.
+Values from ConfigMaps and Secrets are read when the container starts and don't change until the next start.
+Follows makeEnvironmentVariables in pkg/kubelet/kubelet_pods.go.
 """
 
 import base64
@@ -26,12 +26,12 @@ KEYED = re.compile(r"metadata\.(labels|annotations)\['(.+)'\]")
 
 
 def texts_of(view: View, kind: str, where: str) -> dict[str, str]:
-    """Return the texts of a ConfigMap or a Secret by their keys, none if it does not exist."""
+    """Look up a ConfigMap or Secret and return its data, which is empty if the object doesn't exist."""
     return texts_in(view.get(kind, where))
 
 
 def texts_in(found: object) -> dict[str, str]:
-    """Return the texts that a ConfigMap or a Secret holds, none if it is neither."""
+    """Return the data of a ConfigMap or Secret, which is empty for any other object."""
     if isinstance(found, Secret):
         return {key: decoded(text) for key, text in found.data.items()}
     return dict(found.data) if isinstance(found, ConfigMap) else {}
@@ -64,9 +64,9 @@ def given(view: View, pod: Pod, container: Container) -> dict[str, str]:
 
 
 def from_files(container: Container, written: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables that stand in files which an init container has written (fileKeyRef).
+    """Return the variables that come from files written by an init container (fileKeyRef).
 
-    written: the files of the pod's emptyDirs, as /VOLUME/PATH.
+    written: the files in the pod's emptyDir volumes, as /VOLUME/PATH.
     """
     found = {}
     for variable in container.env:
@@ -82,9 +82,9 @@ def from_files(container: Container, written: Mapping[str, str]) -> dict[str, st
 def variables(
     pod: Pod, container: Container, taken: Mapping[str, str], ip: str, machine: Machine
 ) -> dict[str, str]:
-    """Return the variables that a container's own specification gives it.
+    """Return the variables that a container's spec defines.
 
-    taken: what ConfigMaps and Secrets said when it started.
+    taken: the ConfigMap and Secret values from when the container started.
     """
     found, room = dict(taken), ENVIRONMENT_CHARACTERS_MAX
     for variable in container.env:
@@ -101,13 +101,13 @@ def variables(
 
 
 def named_in(container: Container) -> set[str]:
-    """Return the variables that a container's command has as $(NAME)."""
+    """Return the variables that a container's command references as $(NAME)."""
     words = container.command + container.args
     return {found[1] for word in words for found in EXPANDED.finditer(word) if found[1]}
 
 
 def addresses(services: Iterable[Service], pod: Pod) -> dict[str, str]:
-    """Return the variables about the Services that were there before a pod (pkg/kubelet/envvars)."""
+    """Return the variables for the Services that existed before a pod (pkg/kubelet/envvars)."""
     found: dict[str, str] = {}
     for service in services:
         meta, spec = service.metadata, service.spec
@@ -144,7 +144,7 @@ def is_too_large(container: Container, values: Mapping[str, str]) -> bool:
 
 
 def expanded(text: str, known: Mapping[str, str], room: int = ENVIRONMENT_CHARACTERS_MAX) -> str:
-    """Return a text with $(NAME) replaced, where that is known before; $$ is a dollar sign."""
+    """Expand $(NAME) references to variables that are already defined. $$ is a literal dollar sign."""
     return substitute(
         EXPANDED,
         lambda found: "$" if found[0] == "$$" else known.get(found[1], found[0]),
@@ -154,9 +154,10 @@ def expanded(text: str, known: Mapping[str, str], room: int = ENVIRONMENT_CHARAC
 
 
 def amount_of(pod: Pod, container: Container, asked: Mapping[str, Any], machine: Machine) -> str:
-    """Return what the downward API says of a container's requests and limits, in whole units.
+    """Return a container's request or limit for the downward API, in whole units.
 
-    Without a limit it is what the node has: ExtractContainerResourceValue of pkg/api/v1/resource/helpers.go.
+    A missing limit defaults to what the node has. See ExtractContainerResourceValue in
+    pkg/api/v1/resource/helpers.go.
     """
     name = asked.get("containerName") or container.name
     meant = next((one for one in pod.spec.containers if one.name == name), container)
@@ -175,7 +176,7 @@ def amount_of(pod: Pod, container: Container, asked: Mapping[str, Any], machine:
 
 
 def field_of(pod: Pod, path: str, ip: str, host_ip: str) -> str:
-    """Return what the downward API says of a pod."""
+    """Return the value of a pod field for the downward API."""
     keyed = KEYED.fullmatch(path)
     if keyed is not None:
         return str(getattr(pod.metadata, keyed[1]).get(keyed[2], ""))

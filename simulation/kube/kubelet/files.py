@@ -1,8 +1,8 @@
-"""The files that a container sees, and where what it writes is kept.
+"""Container filesystem: the files that a container sees, and where its writes are stored.
 
-Its own layer ends with the container, an emptyDir with the pod. A folder of the node stays on that node's
-disk; a shared volume follows whoever claims it. ConfigMaps and Secrets can be read only, and show what
-they say now.
+The writable layer lasts as long as the container, and an emptyDir as long as the pod. A host directory stays
+on its node's disk, and a shared volume follows the pod that claims it. ConfigMap and Secret volumes are
+read-only and show the object's current data.
 """
 
 import re
@@ -86,9 +86,9 @@ def mounts(
     each: ContainerRun,
     at: Instant | None = None,
 ) -> list[Mount]:
-    """Return what is mounted into a container, the deepest path first.
+    """Return a container's mounts, deepest path first.
 
-    at: when somebody looks at ConfigMaps and Secrets, if not now.
+    at: the instant at which to read ConfigMaps and Secrets. Defaults to now.
     """
     view = cluster.watches.view(cluster, kubelet.node)
     known = {volume["name"]: volume for volume in run.pod.spec.rest.get("volumes") or ()}
@@ -201,7 +201,7 @@ def may_write(run: PodRun, container: Container, mount: Mount) -> bool:
 
 
 def is_prepared(run: PodRun, mount: Mount) -> bool:
-    """Tell whether a container of the pod gives a volume to its users, as root may."""
+    """Return whether a root container in the pod mounts a volume and runs chown or chmod."""
     return any(
         GIVES.search(" ".join(each.command + each.args))
         and not users.numbers_of(run.pod, each)[0]
@@ -252,9 +252,9 @@ def place_of(
     each: ContainerRun,
     is_entered: bool = False,
 ) -> Place:
-    """Return a container as a small program in it sees it.
+    """Return the context in which a simple program runs inside a container.
 
-    is_entered: whether somebody works in it, who may look at all variables and at what room there is.
+    is_entered: whether this is an interactive use, which also needs all variables and the free disk space.
     """
     container, machine = definition_of(run, each), cluster.machines[kubelet.node]
     own = files_of(parse_reference(container.image)) | each.written
@@ -328,7 +328,7 @@ def ran(
     each: ContainerRun,
     words: tuple[str, ...],
 ) -> Said | None:
-    """Return what a small program does in a container, None if it is not known; nothing is written yet."""
+    """Return the result of a simple program in a container, or None if it is unknown. Writes aren't applied yet."""
     looks = any("env" in word or "$" in word for word in words)
     said = run(place_of(cluster, kubelet, pod, each, looks), words)
     if said is None or not said.written:
@@ -347,7 +347,7 @@ def trouble_with(
     path: str,
     text: str | None,
 ) -> str:
-    """Return what a shell says if a file cannot be written in a container."""
+    """Return the shell's error message if a file can't be written in a container."""
     mount = _mount_of(mounts(cluster, kubelet, pod, each), path)
     is_own = mount is None and not path.startswith(IN_MEMORY)
     if mount.read_only if mount is not None else is_own and is_read_only(definition_of(pod, each)):
@@ -373,7 +373,7 @@ def write(
     each: ContainerRun,
     written: Mapping[str, str | None],
 ) -> None:
-    """Keep what a program wrote: in a volume if one is mounted there, else in the container's layer."""
+    """Store a program's writes in the volume mounted at each path, or else in the container's writable layer."""
     there = mounts(cluster, kubelet, pod, each)
     for path, text in written.items():
         mount = _mount_of(there, path)
@@ -394,7 +394,7 @@ def write(
 
 
 def read(there: list[Mount], each: ContainerRun, path: str) -> str | None:
-    """Return what is kept of a file that somebody has written; there: what is mounted."""
+    """Return the stored content of a file that was written earlier. `there` lists the mounts."""
     mount = _mount_of(there, path)
     if mount is None:
         return each.written.get(path)
@@ -404,7 +404,7 @@ def read(there: list[Mount], each: ContainerRun, path: str) -> str | None:
 def room_at(
     cluster: KubeletCluster, kubelet: KubeletState, pod: PodRun, there: list[Mount], path: str
 ) -> Bytes:
-    """Return how much more can be written where a path leads to; there: what is mounted."""
+    """Return how many more bytes can be written at a path. `there` lists the mounts."""
     machine, mount = cluster.machines[kubelet.node], _mount_of(there, path)
     room = storage.room_in(pod, machine, mount.volume) if mount is not None else None
     return storage.free_disk(machine, storage.on_disk(kubelet, machine)) if room is None else room
@@ -415,7 +415,7 @@ def _mount_of(there: list[Mount], path: str) -> Mount | None:
 
 
 def is_full(cluster: KubeletCluster, text: str | None) -> bool:
-    """Tell whether a lab keeps no more of what is written in it."""
+    """Return whether the lab has reached its limit for storing written files."""
     return _held(cluster) + len(text or "") > WRITTEN_BYTES_MAX
 
 
@@ -430,7 +430,7 @@ def _held(cluster: KubeletCluster) -> int:
 
 
 def reclaimed(machines: dict[str, Machine], shared: Files, change: Change) -> None:
-    """Delete the files of a volume that is deleted itself, unless its reclaim policy keeps them."""
+    """Delete the files of a deleted PersistentVolume, unless its reclaim policy retains them."""
     volume = change.old
     if change.new is not None or volume is None:
         return

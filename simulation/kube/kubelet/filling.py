@@ -1,4 +1,4 @@
-"""Lets the script of a container fill files as time goes by, as `dd` does."""
+"""File growth: simulates a container script that fills files over time, as `dd` does."""
 
 from simulation.kube.kubelet import files
 from simulation.kube.kubelet.cluster import KubeletCluster
@@ -9,7 +9,7 @@ from simulation.machines.zeros import Zeros, size_of
 
 
 def go_on(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    """Write what a container's script has filled by now, and come back when it fills more."""
+    """Write what a container's script has produced so far, and set a timer for its next write."""
     container = spec_of(run, each.name)
     known = filled.read(container.command + container.args)
     if not known or each.stage != "running":

@@ -1,9 +1,8 @@
-"""Pods and containers that cannot start because a ConfigMap, a Secret, a volume or a folder is missing.
+"""Setup retries for pods and containers blocked by a missing ConfigMap, Secret, volume or host path.
 
-Their kubelet tries again and again: a volume after half a second, doubling up to two minutes, a
-container every ten to fifteen seconds. Nothing ticks for that: once the kubelet has heard of what
-was missing, the next of its tries is an event. Follows pkg/util/goroutinemap/exponentialbackoff
-and the kubelet's backOffPeriod.
+The kubelet retries a volume after half a second, doubling up to two minutes, and a container every 10 to 15
+seconds. Failed retries aren't scheduled: once the kubelet sees the missing object, only its next retry
+becomes an event. Follows pkg/util/goroutinemap/exponentialbackoff and the kubelet's backOffPeriod.
 """
 
 from simulation.kernel.units import MILLISECOND, SECOND, Instant
@@ -20,7 +19,7 @@ START_AGAIN = (10 * SECOND, 15 * SECOND)
 
 
 def holds_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
-    """Tell whether a volume keeps a pod from starting; then its kubelet says so again and again."""
+    """Return whether a volume blocks a pod from starting. If so, start a repeating warning event."""
     run.held_since = -1
     if not references.has_any(run.pod) and not node_folders.has_wishes(run.pod):
         return False
@@ -35,7 +34,9 @@ def holds_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bo
 def holds_container(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> bool:
-    """Tell whether a container's environment cannot be made; then its kubelet says so."""
+    """Return whether a container's environment can't be built. If so, record the error and start a repeating
+    event.
+    """
     trouble = _environment_trouble(cluster, kubelet, run, each)
     if not trouble:
         return False
@@ -48,7 +49,7 @@ def holds_container(
 
 
 def look_again(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """The kubelet heard of ConfigMaps or Secrets: set the try that will find what was missing."""
+    """Schedule the retries that will succeed now that the kubelet has seen new ConfigMaps or Secrets."""
     for run in kubelet.pods.values():
         is_held = run.held_since >= 0 and run.stage == "admitted"
         if is_held and not _volume_trouble(cluster, kubelet, run):

@@ -1,7 +1,7 @@
-"""postStart: a container whose hook fails is killed, and restarted like one that crashed.
+"""postStart lifecycle hook.
 
-Follows startContainer of pkg/kubelet/kuberuntime/kuberuntime_container.go. A command that is not known
-succeeds, as in a probe.
+A container whose hook fails is killed and restarted as if it had crashed. An unknown command succeeds, as in
+a probe. Follows startContainer in pkg/kubelet/kuberuntime/kuberuntime_container.go.
 """
 
 from simulation.kernel.units import Duration
@@ -24,7 +24,7 @@ def post_start_fails(container: Container, program: Behaviour) -> bool:
 
 
 def failed(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    """Kill a container because of its hook."""
+    """Kill a container whose postStart hook failed."""
     event(cluster, run, "Warning", "FailedPostStartHook", "PostStartHook failed")
     event(cluster, run, "Normal", "Killing", "FailedPostStartHook")
     stopping.terminate(cluster, kubelet, run, each, stopping.grace_of(run))

@@ -1,9 +1,9 @@
-"""The kubelets: what each knows of its pods, and what it does about it.
+"""Kubelet sync loop: handles pod additions, updates and deletions.
 
-A kubelet acts upon what its own watch has told it and upon nothing else. While it is cut off its
-pods go on, crash and are restarted; it neither hears of new ones nor of deletions, and its reports
-wait. A machine without power remembers what is on its disk: when it is back and has listed its
-pods, those that still belong to it get new sandboxes, and those that are to go are removed.
+A kubelet acts only on what its own watch has delivered. While it is disconnected, its pods keep running,
+crashing and restarting, but it sees no new or deleted pods and its status updates wait. A machine keeps its
+disk through a power loss. After it boots and lists its pods, those still assigned to it get new sandboxes and
+deleted ones are removed.
 """
 
 from collections.abc import Sequence
@@ -53,11 +53,11 @@ from simulation.machines.runtime import KILLED
 LIST_TIME: Duration = SECOND
 """From the start of a kubelet until it has listed its pods."""
 CONFLICT_RETRY: Duration = SECOND
-"""Another client wrote the pod meanwhile; by then the kubelet has heard of it."""
+"""Delay before retrying after a write conflict. By then the kubelet has seen the other client's write."""
 
 
 def heard(cluster: KubeletCluster, node: str, changes: Sequence[Change]) -> None:
-    """The watch of a kubelet brought news."""
+    """Handle the changes that a kubelet's watch delivered."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
         return
@@ -104,7 +104,7 @@ def _has_written(run: PodRun, pod: Pod) -> bool:
 
 
 def relisted(cluster: KubeletCluster, node: str) -> None:
-    """A kubelet lists its pods: it acts upon what is there, and upon what is missing."""
+    """Reconcile a kubelet's pods with a fresh list, including pods that are missing from it."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
         return
@@ -122,7 +122,7 @@ def relisted(cluster: KubeletCluster, node: str) -> None:
 
 
 def connected(cluster: KubeletCluster, node: str) -> None:
-    """A kubelet can reach an API server again."""
+    """Handle a kubelet reconnecting to an API server."""
     kubelet = cluster.kubelets.state.kubelets[node]
     if not cluster.kubelets.is_alive(cluster, node):
         return
@@ -135,13 +135,13 @@ def connected(cluster: KubeletCluster, node: str) -> None:
         run.in_flight = False
         run.asked += 1
         if run.stage == "removing" or status_of(run, address, cluster.now) != run.posted:
-            # The watch catches up first: what others wrote meanwhile must not be lost.
+            # Let the watch catch up first, so that other clients' writes aren't overwritten.
             due = cluster.now + CONFLICT_RETRY
             cluster.timeline.at(due, "kubelet/report", node, (run.uid, run.asked))
 
 
 def lost(cluster: KubeletCluster, node: str) -> None:
-    """A kubelet lost its connection."""
+    """Handle a kubelet losing its connection to the API server."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is not None:
         kubelet.connected = False
@@ -183,7 +183,7 @@ def _sync(
 def admit(
     cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, causes: tuple[int, ...]
 ) -> None:
-    """Take a pod on."""
+    """Start managing a pod."""
     if is_finished(pod) and pod.metadata.deletion_grace_period_seconds in (None, 0):
         # One that is to go and has no grace waits for its finalizers alone.
         return
@@ -225,7 +225,7 @@ def admit(
 def new_sandbox(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, wait: Duration
 ) -> None:
-    """Set a pod up on its machine, or wait for what it needs there."""
+    """Set up a pod's sandbox, or wait for what the pod needs on the node."""
     quiet(cluster, run)
     run.attempt += 1
     if held.holds_pod(cluster, kubelet, run):
@@ -238,7 +238,7 @@ def new_sandbox(
 
 
 def mount_again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Try once more to set up the volumes of a pod."""
+    """Retry setting up a pod's volumes."""
     if run.stage == "admitted":
         new_sandbox(cluster, kubelet, run, 0)
         report(cluster, kubelet, run)
@@ -296,7 +296,7 @@ def answered(
 
 
 def clean_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Drop the pod, or tell the API that nothing of it is left."""
+    """Drop a pod, or report to the API server that it is fully cleaned up."""
     if run.gone:
         forget(kubelet, run)
         if run.is_static:
@@ -318,7 +318,7 @@ def kill(
     cause: int,
     code: int = KILLED,
 ) -> None:
-    """End a container's process by a signal."""
+    """Kill a container's process with a signal."""
     kubelet = cluster.kubelets.state.kubelets[node]
     run = kubelet.pods.get(uid)
     each = run.container(container) if run is not None else None

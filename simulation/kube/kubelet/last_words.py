@@ -1,4 +1,4 @@
-"""Why a container ended, in its own words: its termination message (kuberuntime_container.go)."""
+"""Container termination messages. Follows kuberuntime_container.go."""
 
 from msgspec import UNSET
 
@@ -13,12 +13,12 @@ LOG_LINES, LOG_BYTES = 80, 2048
 
 
 def file_of(container: Container) -> str:
-    """Return the file that its last words are read from."""
+    """Return the file that a container's termination message is read from."""
     return str(container.rest.get("terminationMessagePath") or "/dev/termination-log")
 
 
 def last_words(cluster: KubeletCluster, run: PodRun, each: ContainerRun, code: int) -> str:
-    """Return what a container that ends leaves behind as its status's message."""
+    """Return the message for the status of a container that has exited."""
     if each.answer is not None and each.answer.trouble is not UNSET:
         return each.answer.trouble
     container = spec_of(run, each.name)

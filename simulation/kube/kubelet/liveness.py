@@ -1,8 +1,8 @@
-"""Probes of programs whose answers depend on more than themselves.
+"""Liveness probes for the API server, whose health depends on etcd.
 
-Most probes are worked out when a container starts (see `probes`). Whether an API server passes
-its own depends on its etcd, which comes and goes while it runs: api/health.py asks here when
-the kubelet will have had enough, and tells it then.
+Most probe results are computed when a container starts (see `prober`). An API server's result depends on its
+etcd, which can fail and recover at any time. So `api/health.py` calls this module to find out when the
+failure threshold will be reached, and again when it is.
 """
 
 from simulation.kernel.units import Instant
@@ -25,7 +25,7 @@ def _run_of(
 
 
 def fails_at(cluster: KubeletCluster, node: str, container: str, since: Instant) -> Instant | None:
-    """Return when the liveness probe has failed too often, if it fails from an instant on."""
+    """Return when a liveness probe that starts failing at an instant reaches its failure threshold."""
     found = _run_of(cluster, node, container)
     probe = spec_of(found[1], container).liveness_probe if found else None
     if found is None or probe is None:
@@ -34,7 +34,7 @@ def fails_at(cluster: KubeletCluster, node: str, container: str, since: Instant)
 
 
 def fail(cluster: KubeletCluster, node: str, container: str, text: str) -> None:
-    """The liveness probe has failed too often: the kubelet restarts the container."""
+    """Restart a container whose liveness probe reached its failure threshold."""
     found = _run_of(cluster, node, container)
     if found is not None:
         containers.probe_failed(cluster, *found, "Liveness", text)

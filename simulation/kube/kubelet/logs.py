@@ -1,7 +1,7 @@
-"""The log of a container, as its kubelet reads it: what the container has printed.
+"""Container logs, as served by the kubelet.
 
-Programs are not simulated line by line. A log says what the lab knows: when the program started,
-when it began to answer, how many requests reach it now, how it ended.
+Programs aren't simulated line by line. A log is generated from what the lab knows: when the program started,
+when it began serving, how many requests it receives now and how it exited.
 """
 
 from collections.abc import Iterator
@@ -29,9 +29,9 @@ WAITING = {
 def log_of(
     cluster: KubeletCluster, server: str, pod: Pod, name: str, previous: bool = False
 ) -> list[Line] | Refused:
-    """Return the log of a container that an API server asks for, or why there is none.
+    """Return the container log that an API server requests, or the reason why there is none.
 
-    previous: of the run before the latest restart.
+    previous: return the log from before the latest restart.
     """
     status = _status(pod, name)
     where = f'container "{name}" in pod "{pod.metadata.name}"'
@@ -40,7 +40,7 @@ def log_of(
         if reason:
             return _bad_request(f"{where} is waiting to start: {WAITING.get(reason, reason)}")
         return _bad_request(f"{where} is not available")
-    # Logs lie on the node: its kubelet is asked, and may not answer.
+    # Logs are stored on the node, so the request goes to its kubelet, which may be unreachable.
     trouble = logs_error(cluster, server, pod.spec.node_name, key_of(pod), name)
     if trouble:
         return Refused(500, "", trouble)
@@ -56,7 +56,7 @@ def log_of(
 
 
 def kept_logs(cluster: KubeletCluster, pod: Pod) -> Iterator[tuple[str, int, list[Line]]]:
-    """Return the logs that lie on a pod's node: container, number of its run, lines."""
+    """Yield the logs stored on a pod's node as (container, run number, lines)."""
     for status in pod.status.every_container:
         name, number = status.name, status.restart_count
         running, ended = status.state.running, status.state.terminated
@@ -88,7 +88,7 @@ def lines_of(
     finished: Instant | None,
     code: int,
 ) -> list[Line]:
-    """Return what a container printed that was begun then; finished: when it ended, if it has."""
+    """Return the output of a container that started at `begun` and, if it has exited, ended at `finished`."""
     container = next(each for each in pod.spec.every_container if each.name == name)
     each = _run_of(cluster, pod, name)
     if each is not None:
@@ -160,7 +160,7 @@ def _waited(wait: Wait, until: Instant, program: Behaviour) -> list[Line]:
 
 
 def answer_of(cluster: KubeletCluster, pod: Pod, name: str) -> Answer | None:
-    """Return what came of a container's program if it asks the network once."""
+    """Return the result of a container's program if it makes a single network request."""
     each = _run_of(cluster, pod, name)
     return each.answer if each is not None else None
 

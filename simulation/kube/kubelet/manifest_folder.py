@@ -1,8 +1,8 @@
-"""The folder of static pods, /etc/kubernetes/manifests: what lies there runs, and nothing else of its kind.
+"""Static pod file source: runs exactly the static pods defined in /etc/kubernetes/manifests.
 
-A kubelet looks at once when a file changes. It starts the pod by itself, whether an API server answers or
-not, and keeps a mirror of it in the API. A pod whose file was changed is stopped first; its mirror goes when
-nothing of it is left.
+The kubelet reacts to a file change immediately. It starts the pod whether or not an API server is reachable,
+and maintains a mirror pod in the API. If a file changes, the old pod is stopped first, and its mirror pod is
+deleted once it has been cleaned up.
 """
 
 from collections.abc import Iterable
@@ -25,7 +25,7 @@ FOLDER = "/etc/kubernetes/manifests"
 
 
 def changed(cluster: KubeletCluster, node: str, key: str, pod: Pod | None, cause: int) -> None:
-    """A file was written that describes a pod; None if it was taken away."""
+    """Handle a written manifest. `pod` is None if the file was removed."""
     kubelet = cluster.kubelets.state.kubelets[node]
     if kubelet.manifests is UNSET:
         kubelet.manifests = {}
@@ -49,7 +49,7 @@ def _look(
             run.gone, run.causes = True, causes or run.causes
             stop(cluster, kubelet, run)
         elif mirror is not None and _hash(mirror) != _hash(wanted):
-            # It is written anew when the old one is gone.
+            # The mirror pod is recreated once the old one is gone.
             write_mirror(cluster, kubelet, wanted, "delete", causes)
     elif wanted is not None:
         _start(cluster, kubelet, wanted, mirror, causes)
@@ -69,7 +69,7 @@ def _start(
     uid = mirror.metadata.uid if mirror is not None else _hash(pod)
     admit(cluster, kubelet, replace(pod, metadata=replace(pod.metadata, uid=uid)), causes)
     if not is_mirrored:
-        # An old mirror goes first, and is then written anew.
+        # An outdated mirror pod is deleted first, then recreated.
         verb = "create" if mirror is None else "delete"
         write_mirror(cluster, kubelet, pod, verb, causes)
 
@@ -79,14 +79,14 @@ def _hash(pod: Pod) -> str:
 
 
 def read(cluster: KubeletCluster, node: str) -> None:
-    """Look at all files: the kubelet has started."""
+    """Process all manifests when the kubelet starts."""
     kubelet = cluster.kubelets.state.kubelets[node]
     for key in list(kubelet.manifests) if kubelet.manifests is not UNSET else ():
         _look(cluster, kubelet, key)
 
 
 def taken_away(cluster: KubeletCluster, node: str, names: Iterable[str]) -> list[str]:
-    """Return those programs of the control plane whose files are gone from a node."""
+    """Return the control plane components whose manifests were removed from a node."""
     known = cluster.kubelets.state.kubelets[node].manifests
     changed = {} if known is UNSET else known
     return [name for name in names if changed.get(f"kube-system/{name}-{node}", name) is None]

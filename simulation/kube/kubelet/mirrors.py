@@ -1,4 +1,4 @@
-"""The mirrors of static pods in the API: the file on the disk is what counts, and they follow it."""
+"""Mirror pods: API copies of static pods. The manifest on disk is the source of truth."""
 
 import msgspec
 from msgspec import UNSET
@@ -18,7 +18,7 @@ from simulation.machines.machines import rename_owner
 def write_mirror(
     cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, verb: str, causes: tuple[int, ...]
 ) -> None:
-    """Create or delete the mirror of a static pod, as the file on the disk wants it."""
+    """Create or delete a mirror pod to match the manifest on disk."""
     key = key_of(pod)
     reason = Reason("kubelet-mirrors", {"pod": key, "node": kubelet.node})
     meta = msgspec.structs.replace(
@@ -35,20 +35,20 @@ def write_mirror(
 
 
 def described(kubelet: KubeletState, run: PodRun) -> Pod:
-    """Return a static pod as its file has it."""
+    """Return a static pod as its manifest defines it."""
     known = None if kubelet.manifests is UNSET else kubelet.manifests.get(run.key)
     return known or run.pod
 
 
 def is_orphan(kubelet: KubeletState, pod: Pod) -> bool:
-    """Tell whether a pod mirrors a file that was taken away."""
+    """Return whether a pod mirrors a manifest that was removed."""
     known, key = kubelet.manifests, key_of(pod)
     is_mirror = MIRROR in pod.metadata.annotations
     return is_mirror and known is not UNSET and key in known and known[key] is None
 
 
 def mirrored_by(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> PodRun | None:
-    """Return the static pod that a new mirror stands for, under its new uid."""
+    """Give a static pod the UID of its new mirror pod and return it, or return None if there is no match."""
     if MIRROR not in pod.metadata.annotations:
         return None
     key = f"{pod.metadata.namespace}/{pod.metadata.name}"

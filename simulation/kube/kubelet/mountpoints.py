@@ -1,7 +1,7 @@
-"""Folders that somebody mounts where an image has a file: a container runtime refuses to start that.
+"""Mount errors: the container runtime refuses to mount a directory over a file in the image.
 
-A volume is a folder; only with `subPath` one of its files is mounted. Of files of images those are known
-that people replace by their own.
+A volume is a directory, unless `subPath` selects one of its files. The only image files known here are those
+that people commonly override.
 """
 
 from typing import Any
@@ -42,7 +42,7 @@ def trouble(
     each: ContainerRun,
     container: Container,
 ) -> str:
-    """Return why a container cannot be started with what is mounted into it, an empty text if it can."""
+    """Return why a container's mounts prevent it from starting, or an empty string if they don't."""
     reference = parse_reference(container.image)
     known = (*COMMON, *FILES.get(reference.path if reference is not None else "", ()))
     mounts = container.rest.get("volumeMounts") or ()

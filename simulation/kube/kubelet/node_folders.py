@@ -1,7 +1,7 @@
-"""Whether a folder or a file is on a node that a hostPath volume wants to find there.
+"""hostPath type checks: whether the directory or file that a volume requires exists on the node.
 
-Of a node's own folders it is taken that they are there; below those that are left to people only what
-somebody has made. Follows checkTypeInternal of pkg/volume/hostpath/host_path.go.
+System directories are assumed to exist. Under user directories, only paths that were created in the lab
+exist. Follows checkTypeInternal in pkg/volume/hostpath/host_path.go.
 """
 
 from simulation.kube.kubelet.stages import KubeletState
@@ -15,13 +15,13 @@ WANTED = {"Directory": "a directory", "File": "a file"}
 
 
 def has_wishes(pod: Pod) -> bool:
-    """Tell whether a pod has a volume that asks for something to be on its node."""
+    """Return whether a pod has a volume that requires a path to exist on its node."""
     volumes = pod.spec.rest.get("volumes") or ()
     return any((each.get("hostPath") or {}).get("type") in WANTED for each in volumes)
 
 
 def missing(machine: Machine, kubelet: KubeletState, pod: Pod) -> str:
-    """Return which volume cannot be set up because its folder is not there, an empty text if all can."""
+    """Return the error for a volume whose host path is missing, or an empty string if all exist."""
     for volume in pod.spec.rest.get("volumes") or ():
         source = volume.get("hostPath") or {}
         path = str(source.get("path") or "").rstrip("/")

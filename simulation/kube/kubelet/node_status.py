@@ -1,8 +1,8 @@
-"""What a kubelet tells about its own machine: it registers the Node and keeps it Ready.
+"""Node status: registers the Node and keeps it Ready.
 
-A healthy node reports nothing: its lease is renewed silently elsewhere. A status is posted when
-the machine has started, and when the kubelet finds that the API no longer calls the node Ready;
-the kubelet looks every ten seconds of its own clock.
+A healthy node posts nothing, because its lease is renewed implicitly elsewhere. The kubelet posts a status
+after the machine starts, and when it finds that the API no longer shows the node as Ready. It checks every 10
+seconds on its own clock.
 """
 
 from hashlib import sha256
@@ -33,7 +33,7 @@ from simulation.machines.machines import CONTROL_PLANE, Machine
 
 STATUS_PERIOD: Duration = 10 * SECOND
 FIRST_POST: Duration = 500
-"""A kubelet that has just started posts at once, as soon as its runtime answers."""
+"""A newly started kubelet posts as soon as its container runtime responds."""
 EVICTION_THRESHOLD = 100 * MIB
 """memory.available of the default hard eviction threshold."""
 DISK_USABLE_PERCENT = 90
@@ -67,7 +67,7 @@ SHUTTING_DOWN = "node is shutting down"
 
 
 def node_object(machine: Machine, now: Instant, pods_max: int, ready: bool = True) -> Node:
-    """Return the Node that the kubelet of a machine registers."""
+    """Return the Node that a machine's kubelet registers."""
     is_control_plane = machine.role == CONTROL_PLANE
     labels = {
         "beta.kubernetes.io/arch": "amd64",
@@ -167,7 +167,7 @@ def is_ready(node: Node) -> bool:
 
 
 def heard(cluster: KubeletCluster, kubelet: KubeletState, node: Any) -> None:
-    """The kubelet sees its own Node; if that is wrong, it says so at its next look."""
+    """Handle an update to the kubelet's own Node. A wrong status is corrected at the next check."""
     kubelet.registered = kubelet.registered or isinstance(node, Node)
     is_wrong = not isinstance(node, Node) or not is_ready(node)
     if is_wrong or node.spec.unschedulable != kubelet.unschedulable:
@@ -175,7 +175,7 @@ def heard(cluster: KubeletCluster, kubelet: KubeletState, node: Any) -> None:
 
 
 def runtime_stopped(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """The container runtime fell silent: the kubelet says so once it has been silent for long."""
+    """Schedule a status update for when the container runtime has been down long enough to report."""
     _post_at_next_look(cluster, kubelet, RUNTIME_DOWN_AFTER)
 
 
@@ -190,7 +190,7 @@ def trouble_of(cluster: KubeletCluster, machine: Machine) -> str:
 
 
 def post_soon(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """The kubelet can report again: at once after a start, otherwise at its next look."""
+    """Schedule a status update: immediately after startup, otherwise at the next periodic check."""
     if not kubelet.listed:
         cluster.timeline.at(cluster.now + FIRST_POST, "kubelet/node-status", kubelet.node)
     else:
@@ -237,7 +237,7 @@ def post(cluster: KubeletCluster, happened: Event) -> None:
             reason = Reason("node-reports-trouble", params)
         write = Write("patch", changed, reason, fields=("status",))
     elif kubelet.registered:
-        # The Node was deleted. The kubelet goes on, and registers when it starts anew.
+        # The Node was deleted. The kubelet keeps running and registers again only after a restart.
         return
     else:
         reason = Reason("node-registers", {"node": kubelet.node})
@@ -259,7 +259,7 @@ TOLD = {
 
 
 def _tell(cluster: KubeletCluster, node: Node, status: NodeStatus, same_boot: bool) -> None:
-    """Record an Event for everything that the status says anew."""
+    """Record an Event for each change in the status."""
     name, before = node.metadata.name, _states(node.status.conditions)
     if not same_boot:
         text = f"Node {name} has been rebooted, boot id: {status.node_info.boot_id}"
@@ -272,7 +272,7 @@ def _tell(cluster: KubeletCluster, node: Node, status: NodeStatus, same_boot: bo
 
 
 def tell_started(cluster: KubeletCluster, node: str) -> None:
-    """Record an Event that a kubelet has started; its Node need not exist yet."""
+    """Record an Event that a kubelet has started. Its Node doesn't need to exist yet."""
     about = Node(metadata=ObjectMeta(name=node, uid=node))
     cluster.events.add(
         cluster.now, "kubelet", node, about, "Normal", "Starting", "Starting kubelet."
@@ -294,7 +294,7 @@ def _states(conditions: tuple[Condition, ...]) -> dict[str, str]:
 
 
 def post_now(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """Post the node's status at once, without waiting for the next look."""
+    """Post the node's status immediately, without waiting for the next periodic check."""
     cluster.timeline.at(cluster.now, "kubelet/node-status", kubelet.node)
 
 

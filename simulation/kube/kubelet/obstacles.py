@@ -1,7 +1,7 @@
-"""What keeps the program of a well-known image from serving though it may start: others, and names it does not find.
+"""Startup errors of well-known images: port conflicts and unresolvable hostnames.
 
-All containers of a pod have one address, so each port is free for one of them; nginx wants to know the address of
-every server that its settings name.
+All containers in a pod share one IP address, so only one of them can bind each port. nginx must resolve every
+server that its configuration names.
 """
 
 import re
@@ -41,7 +41,7 @@ def obstacle(
     each: ContainerRun,
     container: Container,
 ) -> Answer | None:
-    """Return how a container's program ends that cannot begin to serve, None if nothing keeps it from that."""
+    """Return the result of a program that can't start serving, or None if it can."""
     if any("$(" in variable.value for variable in container.env):
         machine = cluster.machines[kubelet.node]
         values = environment.variables(run.pod, container, each.given, run.ip, machine)

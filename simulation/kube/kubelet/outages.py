@@ -1,9 +1,8 @@
-"""What an outage leaves behind: power, the kubelet's process or its container runtime goes, and returns.
+"""Kubelet outages: loss and recovery of power, the kubelet process or the container runtime.
 
-While a kubelet is gone its machine's containers go on, unless the power went too. Who comes back
-finds what it left: `neglected` marks a pod without a kubelet meanwhile, `interrupted` one whose
-processes ended with the power. Nothing here decides what a pod needs next; that is containers.py
-and kubelet.py.
+Containers keep running while the kubelet is down, unless the machine lost power. Two flags guide recovery:
+`neglected` marks a pod that ran without a kubelet, and `interrupted` marks one whose processes died with the
+power. `kubelet/containers.py` and `kubelet/kubelet.py` decide what a pod needs next.
 """
 
 from simulation.kernel.timeline import Event
@@ -29,7 +28,7 @@ UNKNOWN_EXIT = 255
 
 
 def power_off(cluster: KubeletCluster, node: str) -> None:
-    """The power goes: nothing that was under way will ever finish."""
+    """Handle a power loss. Operations in progress never finish."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None:
         return
@@ -56,7 +55,7 @@ def power_off(cluster: KubeletCluster, node: str) -> None:
 
 
 def power_on(cluster: KubeletCluster, node: str) -> None:
-    """The machine has booted. Static pods start by themselves, all others after a list."""
+    """Handle a boot. Static pods start right away, and other pods start after the first list."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None:
         return
@@ -70,7 +69,7 @@ def power_on(cluster: KubeletCluster, node: str) -> None:
 
 
 def first_list(cluster: KubeletCluster, happened: Event) -> None:
-    """The first list after the machine's start: what was here before gets new sandboxes."""
+    """Handle the first pod list after a boot: existing pods get new sandboxes."""
     kubelet = cluster.kubelets.state.kubelets.get(happened.subject)
     if kubelet is None or kubelet.listed or not kubelet.connected:
         return
@@ -83,7 +82,7 @@ def first_list(cluster: KubeletCluster, happened: Event) -> None:
 
 
 def stopped(cluster: KubeletCluster, node: str, process: str) -> None:
-    """The kubelet's process, or its container runtime's, has ended; containers go on."""
+    """Handle an exit of the kubelet or the container runtime. Containers keep running."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None:
         return
@@ -104,7 +103,7 @@ def stopped(cluster: KubeletCluster, node: str, process: str) -> None:
 
 
 def started(cluster: KubeletCluster, node: str, process: str) -> None:
-    """The kubelet's process, or its container runtime's, runs again."""
+    """Handle a restart of the kubelet or the container runtime."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
         return
@@ -142,7 +141,7 @@ def _is_to_go(run: PodRun) -> bool:
 
 
 def _pick_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Go on with a pod whose processes may have gone on without a kubelet."""
+    """Resume managing a pod whose processes may have kept running without a kubelet."""
     if _is_to_go(run):
         if run.stage in ("stopped", "removing"):
             stopping.finish_stop(cluster, kubelet, run)
@@ -159,7 +158,7 @@ def _pick_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
 
 
 def _take_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Go on with a pod whose processes ended with the power."""
+    """Resume managing a pod whose processes died in a power loss."""
     run.interrupted = False
     if _is_to_go(run):
         stopping.finish_stop(cluster, kubelet, run)

@@ -1,4 +1,4 @@
-"""How and when the process of a container ends by itself, as far as that is known."""
+"""Predicts when a container's process exits on its own, and with which code."""
 
 import msgspec
 
@@ -10,7 +10,7 @@ from simulation.machines.images import Behaviour
 
 
 def answered(each: ContainerRun, behaviour: Behaviour) -> Behaviour:
-    """Return what a program does, with what came of it if it was followed or asks the network once."""
+    """Return a program's behavior, updated with the result of its script or its single network request."""
     answer = each.answer
     if answer is not None and answer.is_script:
         ends = None if answer.goes_on else answer.took
@@ -27,6 +27,6 @@ def exit_code_of(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> in
 
 
 def ends_in(cluster: KubeletCluster, each: ContainerRun, program: Behaviour) -> Duration | None:
-    """Return in how long a process ends by itself, None if it does not or nobody knows."""
+    """Return the time until a process exits on its own, or None if it never does or that is unknown."""
     after = None if each.wait is not None else answered(each, program).exits_after
     return None if after is None else max(0, each.started + after - cluster.now)

@@ -1,4 +1,4 @@
-"""What a web server in a container says to a path, by the files that the container sees."""
+"""Web servers in containers: builds HTTP responses from the files that the container sees."""
 
 from simulation.kube.kubelet import sources
 from simulation.kube.kubelet.cluster import KubeletCluster
@@ -14,7 +14,7 @@ from simulation.machines.web_servers import NGINX, OK, Page, answer, server_of
 
 
 def page(cluster: KubeletCluster, pod: Pod, port: int, path: str, client: str = "") -> Page | None:
-    """Return what is answered on a port of a pod to an address; None if that is not known."""
+    """Return a pod's response to a client on a port, or None if it is unknown."""
     kubelet = cluster.kubelets.state.kubelets.get(pod.spec.node_name)
     run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
     if kubelet is None or run is None:
@@ -27,7 +27,7 @@ def page(cluster: KubeletCluster, pod: Pod, port: int, path: str, client: str = 
 
 
 def is_web_server(run: PodRun, each: ContainerRun) -> bool:
-    """Tell whether a container serves files of its own."""
+    """Return whether a container serves files from its filesystem."""
     return server_of(parse_reference(definition_of(run, each).image)) is not None
 
 
@@ -40,7 +40,7 @@ def page_of(
     path: str,
     client: str = "",
 ) -> Page | None:
-    """Return what the program of a container answers; None if that is not known."""
+    """Return the response of a container's program, or None if it is unknown."""
     container = definition_of(run, each)
     reference = parse_reference(container.image)
     server = server_of(reference)
@@ -57,7 +57,7 @@ def page_of(
 def ports_of(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> tuple[int, ...]:
-    """Return where a web server listens by settings of its own; nothing if it has none."""
+    """Return the ports in a web server's custom configuration, which are empty if it has none."""
     server = server_of(parse_reference(definition_of(run, each).image))
     if server is not NGINX:
         return ()

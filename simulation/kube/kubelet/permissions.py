@@ -1,4 +1,4 @@
-"""Whether a container may write where it wants to: as whom it runs, and what is mounted there."""
+"""Permission errors: whether a program can write where it needs to, given its user and mounts."""
 
 from simulation.kube.kubelet import environment, files, users
 from simulation.kube.kubelet.cluster import KubeletCluster
@@ -18,7 +18,7 @@ def refused(
     each: ContainerRun,
     container: Container,
 ) -> Answer | None:
-    """Return how the program of an image ends that is not allowed what it needs, None if it is."""
+    """Return the result of a program that lacks a permission it needs, or None if it has them all."""
     reference = _own_program(container)
     if reference is None:
         return None

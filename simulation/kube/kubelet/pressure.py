@@ -1,9 +1,9 @@
-"""What a kubelet does when memory or disk of its machine run short.
+"""Eviction manager: responds to memory and disk pressure on a node.
 
-It looks every ten seconds of its own clock, if anything has changed: below a threshold it reports
-the pressure, frees what it can without harm and then evicts one pod. The pressure is reported for
-five minutes longer. Memory that is exhausted between two looks is the kernel's business.
-Follows pkg/kubelet/eviction/eviction_manager.go.
+If anything has changed, the kubelet checks every 10 seconds on its own clock. Below a threshold, it reports
+the pressure condition, reclaims what it safely can and then evicts one pod. The condition stays set for
+another five minutes. If memory runs out between two checks, the kernel's OOM killer acts instead. Follows
+pkg/kubelet/eviction/eviction_manager.go.
 """
 
 from operator import attrgetter
@@ -59,9 +59,9 @@ def shortages(machine: Machine, written: Bytes = 0) -> list[Shortage]:
 
 
 def review(cluster: KubeletCluster, node: str, owner: str = "") -> None:
-    """Something on a machine takes more: the kernel acts at once, the kubelet at its next look.
+    """Handle higher usage on a machine. The kernel acts immediately, and the kubelet at its next check.
 
-    Who knows that a single pod takes it names that owner: the limits of the others need no look.
+    If only one pod's usage grew, pass it as `owner` to skip checking the other pods' limits.
     """
     kubelet = cluster.kubelets.state.kubelets.get(node)
     machine = cluster.machines[node]
@@ -230,7 +230,7 @@ def _evict_one(
 
 
 def is_critical(run: PodRun) -> bool:
-    """Tell whether a pod is too important to be evicted by its kubelet."""
+    """Return whether a pod is exempt from eviction by its kubelet."""
     return run.is_static or (run.pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY
 
 
@@ -265,14 +265,14 @@ def _message(machine: Machine, run: PodRun, short: Shortage) -> str:
 def end(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, verdict: Verdict, grace: Duration
 ) -> None:
-    """Let the kubelet end a pod by its own decision: it stops, Failed, and stays to be seen."""
+    """Stop a pod on the kubelet's own decision. The pod stays visible in the Failed phase."""
     run.verdict = verdict
     run.grace = grace
     stopping.stop(cluster, kubelet, run)
 
 
 def rejection(kubelet: KubeletState, pod: Pod) -> Verdict | None:
-    """Return why a kubelet under pressure does not take a pod, None if it does."""
+    """Return why a node under pressure rejects a pod, or None if it admits it."""
     if kubelet.is_shutting_down:
         return Verdict("NodeShutdown", "Pod was rejected as the node is shutting down.")
     if not kubelet.pressures or (pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY:
@@ -286,9 +286,9 @@ def rejection(kubelet: KubeletState, pod: Pod) -> Verdict | None:
 
 
 def crowding(cluster: KubeletCluster, kubelet: KubeletState) -> Verdict | None:
-    """Return why a kubelet does not take one pod more, None if it does.
+    """Return why the kubelet has no room for another pod, or None if it does.
 
-    The scheduler counts as well, but a pod may name its node itself.
+    The scheduler also counts pods, but a pod can bypass it with `spec.nodeName`.
     """
     limit = cluster.settings.max_pods_per_node
     if len(kubelet.pods) < limit:
@@ -301,7 +301,7 @@ def crowding(cluster: KubeletCluster, kubelet: KubeletState) -> Verdict | None:
 
 
 def reject(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, verdict: Verdict) -> None:
-    """Refuse a pod that was bound here: it is Failed and never starts."""
+    """Reject a pod that is bound to this node. It becomes Failed and never starts."""
     run.verdict = Verdict(verdict.reason, f"Pod was rejected: {verdict.message}")
     run.stage = "stopped"
     event(cluster, run, "Warning", verdict.reason, verdict.message)

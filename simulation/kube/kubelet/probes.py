@@ -1,8 +1,9 @@
-"""When probes find out: pure arithmetic on the grid of a probe's period.
+"""Probe timing and results, computed from the probe's period without ticking.
 
-Nothing is ticked. Given from when to when a program answers, these say at which probe the kubelet
-will have noticed, with thresholds and initial delay. A program answers HTTP, TCP and gRPC where it
-listens, whatever the path, and HTTP until it is known to fail; a command that looks for a file in /tmp succeeds while it is there.
+Given the interval in which a program responds, these functions return the probe at which the kubelet notices,
+accounting for thresholds and the initial delay. A program passes HTTP, TCP and gRPC probes on the ports where
+it listens, whatever the path, and HTTP probes only until it is known to fail. A command that checks for a
+file in /tmp succeeds while the file exists.
 """
 
 import re
@@ -24,14 +25,14 @@ NEVER = FOR_EVER
 LOOKS_FOR = re.compile(r"^(cat|ls|test -[ef]|\[ -[ef])\s+(/\S+)")
 """A command that fails unless a file is there."""
 MADE = "/tmp/"
-"""Where an image has no files of its own."""
+"""A directory that is empty in every image."""
 
 WORD = re.compile(r"[\w./-]+(?=\s|$)")
 FAILS = re.compile(r"^(?:false|exit\s+0*[1-9][0-9]*)$")
 
 
 class Answers(Record):
-    """From when to when a probe succeeds."""
+    """The interval in which a probe succeeds."""
 
     since: Instant = NEVER
     until: Instant = NEVER
@@ -43,7 +44,7 @@ def first_probe(probe: Probe, started: Instant) -> Instant:
 
 
 def noticed_at(probe: Probe, started: Instant, since: Instant, threshold: int) -> Instant:
-    """Return when `threshold` probes in a row have found what is so since an instant."""
+    """Return when `threshold` consecutive probes have observed a state that began at `since`."""
     period = max(probe.period_seconds, 1) * SECOND
     first = first_probe(probe, started)
     missed = max(0, -(-(since - first) // period))
@@ -60,9 +61,9 @@ def ready_at(probe: Probe | None, started: Instant, serves_from: Instant) -> Ins
 def gives_up_at(
     probe: Probe, started: Instant, begins: Instant, answers: Answers
 ) -> Instant | None:
-    """Return when a liveness or startup probe has failed too often, if it comes to that.
+    """Return when a liveness or startup probe reaches its failure threshold, or None if it never does.
 
-    begins: from when it is asked at all.
+    begins: when probing starts.
     """
     if begins >= NEVER:
         return None
@@ -77,7 +78,7 @@ def gives_up_at(
 def failures(
     probe: Probe, started: Instant, begins: Instant, answers: Answers
 ) -> tuple[Rhythm | None, Rhythm | None]:
-    """Return when a probe fails before it succeeds, and after that, if it does."""
+    """Return the series of failures before and after a probe's success window. Either can be None."""
     period = max(probe.period_seconds, 1) * SECOND
     first, ends = noticed_at(probe, started, begins, 1), answers.since + PROBE_TIME
     before = Rhythm(first, period, until=ends) if first < ends else None
@@ -89,7 +90,7 @@ def failures(
 def answers_of(
     container: Container, probe: Probe, behaviour: Behaviour, started: Instant
 ) -> Answers:
-    """Return from when to when the program of a container that was started passes a probe."""
+    """Return the interval in which a started container's program passes a probe."""
     command = _command(probe)
     if command is None:
         is_known = behaviour.ports is not None and _port(probe)
@@ -107,9 +108,9 @@ def answers_of(
 
 
 def error_of(container: Container, probe: Probe, identity: str) -> str:
-    """Return why a probe cannot even be tried, an empty text if it can (pkg/kubelet/prober/prober.go).
+    """Return why a probe can't be run at all, or an empty string if it can (pkg/kubelet/prober/prober.go).
 
-    identity: of the pod, for the name of what its runtime tried to start.
+    identity: identifies the pod, and is used to name the process that the runtime tried to start.
     """
     words = (probe.rest.get("exec") or {}).get("command")
     port = _port(probe)
@@ -138,7 +139,7 @@ def _unknown(container: Container, probe: Probe) -> str:
 
 
 def file_of(probe: Probe) -> str:
-    """Return the file without which a probe's command fails, an empty text if there is none."""
+    """Return the file that a probe's command needs to succeed, or an empty string if there is none."""
     wanted = LOOKS_FOR.match(_command(probe) or "")
     return wanted[2] if wanted is not None else ""
 
@@ -176,12 +177,12 @@ def _port(probe: Probe) -> int | str:
 
 
 def refusal(kind: str, container: Container, probe: Probe, ip: str) -> str:
-    """Return the message of event Unhealthy for a probe that fails."""
+    """Return the message of the Unhealthy event for a failed probe."""
     return f"{kind} probe failed: {_detail(container, probe, ip)}"
 
 
 def failing(kind: str, code: int = 500) -> str:
-    """Return the message for a program that answers, but with an error (pkg/probe/http/http.go)."""
+    """Return the message for an HTTP probe that gets an error status (pkg/probe/http/http.go)."""
     return f"{kind} probe failed: HTTP probe failed with statuscode: {code}"
 
 

@@ -1,7 +1,7 @@
-"""What the probes of a running container will find, and when its kubelet acts upon it.
+"""Probe worker: schedules the probe results of a running container and acts on them.
 
-Nothing is ticked: `probes` says at which instant a threshold is reached, and a timer is set for it
-that carries the container's attempt, so whatever happens in between makes it stale.
+Probes aren't ticked. `probes` computes when a threshold is reached, and a timer is set for that instant. The
+timer is tagged with the container's attempt number, so any intervening change makes it stale.
 """
 
 from simulation.kernel.records import Record
@@ -28,7 +28,7 @@ class Finding(Record):
     later: str
     """Once it answers no more, or otherwise."""
     is_error: bool = False
-    """Whether it could not even be tried: then nothing comes of it but an event."""
+    """Whether the probe couldn't be run at all. The only effect is an event."""
 
 
 def begin(
@@ -40,9 +40,9 @@ def begin(
     behaviour: Behaviour,
     since: Instant | None = None,
 ) -> None:
-    """Work out what the probes of a running container will find; set a timer for each finding.
+    """Compute the probe results of a running container, and set a timer for each.
 
-    since: when they came first, if that was not now.
+    since: when probing first started. Defaults to now.
     """
     now, begins = cluster.now, cluster.now
     first = now if since is None else since
@@ -148,7 +148,7 @@ def _await_readiness(
 
 
 def ready(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    """The readiness probe succeeded often enough."""
+    """Handle a readiness probe reaching its success threshold."""
     if each.stage == "running" and not each.ready:
         each.ready = True
         report(cluster, kubelet, run)
@@ -157,7 +157,7 @@ def ready(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: Con
 def unready(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """The readiness probe has failed too often."""
+    """Handle a readiness probe reaching its failure threshold."""
     if each.stage == "running":
         each.ready = False
         report(cluster, kubelet, run)

@@ -1,8 +1,7 @@
-"""Images come over the network one at a time, and stay on the machine's disk.
+"""Image pulls: downloads images one at a time and caches them on the machine's disk.
 
-A pull takes a look-up at the registry and then the size over the bandwidth. What cannot be pulled
-is tried again after 10, 20, 40 … 300 s, and its state alternates between ErrImagePull and
-ImagePullBackOff as it does in Kubernetes.
+A pull takes a registry lookup plus the image size divided by the bandwidth. A failed pull is retried after
+10, 20, 40 … 300 s, and the container alternates between ErrImagePull and ImagePullBackOff, as in Kubernetes.
 """
 
 from simulation.kernel.units import SECOND, Duration
@@ -107,7 +106,7 @@ def _duration(
 def pulled(
     cluster: KubeletCluster, kubelet: KubeletState, ticket: str
 ) -> tuple[PodRun, ContainerRun, bool] | None:
-    """A pull is over; return its pod and container and whether the image is there."""
+    """Finish a pull. Return its pod, its container and whether the image is now present."""
     if ticket != kubelet.pulling:
         return None
     kubelet.pulling = ""
@@ -169,7 +168,7 @@ def _failed(
 def backs_off(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """The kubelet looks again and finds that it must wait."""
+    """Move a container from ErrImagePull to ImagePullBackOff."""
     if each.stage != "pull-failed":
         return
     image = image_of(run, each)
@@ -180,7 +179,7 @@ def backs_off(
 
 
 def again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    """The back-off is over."""
+    """Retry a pull after its back-off."""
     if each.stage in ("pull-failed", "pull-backoff"):
         ask(cluster, kubelet, run, each)
         report(cluster, kubelet, run)

@@ -1,7 +1,7 @@
-"""Whether an API server reaches a node's kubelet, for logs, exec, port-forward and the like.
+"""Connectivity from an API server to a kubelet, for logs, exec, port-forward and similar requests.
 
-These go from the API server to the kubelet and never through belief: a node that is called Ready
-may refuse, and one that is called Unknown may answer.
+These requests depend on the real network, not on the Node's status: a Ready node may refuse them, and an
+Unknown node may respond.
 """
 
 from simulation.kube.kubelet.cluster import KubeletCluster

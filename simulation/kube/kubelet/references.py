@@ -1,7 +1,7 @@
-"""What a pod needs of ConfigMaps, Secrets and claims, and what of it its kubelet does not find.
+"""Finds the ConfigMaps, Secrets and claims that a pod references but its kubelet can't see.
 
-A kubelet knows these objects as its watch last told it. The words are those of pkg/kubelet/
-kubelet_pods.go (makeEnvironmentVariables) and of the volume plugins.
+A kubelet knows these objects only as its watch last delivered them. The error messages come from
+pkg/kubelet/kubelet_pods.go (makeEnvironmentVariables) and the volume plugins.
 """
 
 from collections.abc import Iterator
@@ -35,7 +35,7 @@ class Needed(Record):
 
 
 def missing_in_volumes(view: View, pod: Pod) -> str:
-    """Return which volume cannot be set up and why, an empty text if all can."""
+    """Return the error for a volume that can't be set up, or an empty string if all can."""
     for needed in _of_volumes(pod):
         trouble = _trouble(view, pod, needed)
         if trouble and needed.kind == "PersistentVolumeClaim":
@@ -49,13 +49,13 @@ def missing_in_volumes(view: View, pod: Pod) -> str:
 
 
 def missing_in_environment(view: View, pod: Pod, container: Container) -> str:
-    """Return why the environment of a container cannot be made, an empty text if it can."""
+    """Return why a container's environment can't be built, or an empty string if it can."""
     found = (_trouble(view, pod, needed) for needed in _of_environment(container))
     return next((trouble for trouble in found if trouble), "")
 
 
 def has_any(pod: Pod, container: Container | None = None) -> bool:
-    """Tell whether volumes, or a container's environment, depend on anything at all."""
+    """Return whether a pod's volumes, or a container's environment, reference other objects."""
     needed = _of_volumes(pod) if container is None else _of_environment(container)
     return next(needed, None) is not None
 

@@ -1,8 +1,8 @@
-"""When the files that are made of a ConfigMap or a Secret follow a change.
+"""Refreshes ConfigMap and Secret volumes after the object changes.
 
-A kubelet writes them anew when it next looks after their pod: once in 60 to 90 seconds, and whenever the pod
-itself changes or a container ends. What is mounted by subPath stays as it was when the container started.
-Follows completeWork of pkg/kubelet/pod_workers.go and the atomic writer of pkg/volume/util.
+The kubelet rewrites the files at the pod's next sync: every 60 to 90 seconds, and whenever the pod changes or
+a container exits. A subPath mount keeps the content from when the container started. Follows completeWork in
+pkg/kubelet/pod_workers.go and the atomic writer in pkg/volume/util.
 """
 
 from collections.abc import Iterable
@@ -25,7 +25,7 @@ SYNC_TIME = (60 * SECOND, 90 * SECOND)
 
 
 def heard(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> None:
-    """A ConfigMap or a Secret was changed: remember what the files of its pods still show."""
+    """Remember the old data that pods keep seeing after a ConfigMap or Secret changes."""
     texts = _texts_of(change.old)
     if texts == _texts_of(change.new):
         return
@@ -58,20 +58,20 @@ def _is_worth_keeping(shown: Shown, now: Instant) -> bool:
 
 
 def is_alike(before: Pod, pod: Pod) -> bool:
-    """Tell whether a pod has changed in nothing that makes its kubelet look after it."""
+    """Return whether a pod update changes nothing that would trigger a sync."""
     one, other = before.metadata, pod.metadata
     return (before.spec, one.labels, one.annotations) == (pod.spec, other.labels, other.annotations)
 
 
 def look(shown: Iterable[Shown], now: Instant) -> None:
-    """The kubelet looks after a pod: its files say what the API says."""
+    """Bring a pod's ConfigMap and Secret files up to date during a sync."""
     for each in shown:
         if each.until is not None:
             each.until = min(each.until, now)
 
 
 def shown(run: PodRun, kind: str, name: str, at: Instant) -> dict[str, str] | None:
-    """Return what the files of a pod showed at an instant, None if it is what the API says now."""
+    """Return the outdated data that a pod's files held at an instant, or None if they matched the current object."""
     if run.shown is UNSET:
         return None
     found = (each for each in run.shown if _is_of(each, kind, name))

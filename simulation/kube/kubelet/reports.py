@@ -1,8 +1,8 @@
-"""What a kubelet tells the API server: pod statuses, last words, Kubernetes Events.
+"""Status manager: sends pod statuses, termination messages and Events to the API server.
 
-A report is sent when it would change something, one at a time a pod; what happens meanwhile is in
-the next one. While no API server can be reached nothing is lost: the report is worked out anew when
-the connection is back, or every ten seconds.
+A status is sent only if it changed, with one request in flight per pod. Later changes go into the next
+request. Nothing is lost while no API server is reachable: the status is recomputed on reconnection, or every
+10 seconds.
 """
 
 import msgspec
@@ -42,14 +42,14 @@ def repeated(
     reason: str,
     message: str,
 ) -> None:
-    """Record a warning that is repeated until `quiet` is called."""
+    """Record a warning that repeats until `stop_event_series` is called."""
     node, name = run.pod.spec.node_name, f"{run.uid}/{container}/{what}"
     about = ("kubelet", node, run.pod, "Warning", reason, message)
     cluster.events.begin(name, rhythm, cluster.now, *about)
 
 
 def quiet(cluster: KubeletCluster, run: PodRun, container: str = "") -> None:
-    """End what is said again and again of a container, or of the pod's volumes."""
+    """Stop the repeating warnings about a container, or about the pod's volumes."""
     series = cluster.events.state.series
     if not series:
         return
@@ -60,7 +60,7 @@ def quiet(cluster: KubeletCluster, run: PodRun, container: str = "") -> None:
 
 
 def report(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Send the status of a pod if it differs from what was last reported."""
+    """Send a pod's status if it differs from the last one sent."""
     if run.gone or run.in_flight or not kubelet.connected:
         return
     removing, status = run.stage == "removing", _status(cluster, kubelet, run)
@@ -106,7 +106,7 @@ def _status(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> PodS
 
 
 def report_again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Report once more, on the basis of the newest version that the kubelet's watch has seen."""
+    """Send a pod's status again, based on the newest version that the kubelet's watch has seen."""
     pod = cluster.watches.view(cluster, kubelet.node).get(Pod, run.key)
     if isinstance(pod, Pod) and pod.metadata.uid == run.uid:
         heard_status(run, pod)
@@ -114,7 +114,7 @@ def report_again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) ->
 
 
 def heard_status(run: PodRun, pod: Pod) -> None:
-    """Take over what the watch says of a pod, unless the kubelet itself knows better."""
+    """Accept a pod's status from the watch, unless the kubelet has newer information."""
     # The file on the disk defines a static pod, whatever is written into its mirror.
     run.take(msgspec.structs.replace(pod, spec=run.pod.spec) if run.is_static else pod)
     if pod.metadata.resource_version > run.posted_version:
@@ -123,5 +123,5 @@ def heard_status(run: PodRun, pod: Pod) -> None:
 
 
 def forget(kubelet: KubeletState, run: PodRun) -> None:
-    """Drop a pod of which nothing is left."""
+    """Drop a pod that is fully cleaned up."""
     kubelet.pods.pop(run.uid, None)

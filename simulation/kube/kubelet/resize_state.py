@@ -1,7 +1,7 @@
-"""What a kubelet remembers of a pod whose containers have other amounts than it asks for.
+"""State of an in-place pod resize.
 
-Three amounts are told apart (KEP-1287): what the pod asks for, what the node has set aside for it, and what
-its containers have. They differ only while a resize waits or is under way; else nothing is remembered.
+KEP-1287 distinguishes three sets of resources: desired by the pod, allocated by the node and actually given
+to the containers. They differ only while a resize is pending or in progress. Otherwise nothing is stored.
 """
 
 from simulation.kernel.records import Record
@@ -32,7 +32,7 @@ class Resize(Record):
 
 
 def told_of(resize: Resize) -> list[tuple[str, str, str, int]]:
-    """Return the conditions of a pod that say how its resize stands: type, reason, message, generation."""
+    """Return a pod's resize conditions as (type, reason, message, generation)."""
     found = []
     if resize.pending:
         found.append((PENDING, resize.pending, resize.message, resize.asked))

@@ -1,8 +1,8 @@
-"""How a kubelet changes CPU and memory of containers that run.
+"""In-place pod resize: changes the CPU and memory of running containers.
 
-It first looks whether its node has what a pod asks for by now. What can never fit is Infeasible; what does
-not fit beside the other pods is Deferred, and tried again when one of them goes, or after three minutes.
-Then the containers get it: in place, or by a restart where their resizePolicy says so.
+The kubelet first checks whether the node can fit the new requests. A resize that can never fit is Infeasible.
+One that doesn't fit next to the other pods is Deferred, and is retried when a pod leaves or after three
+minutes. An accepted resize is applied in place, or by a restart if the container's resizePolicy requires one.
 Follows pkg/kubelet/allocation/allocation_manager.go and pkg/kubelet/kuberuntime/kuberuntime_manager.go.
 """
 
@@ -49,7 +49,7 @@ RESYNC: Duration = MINUTE
 
 
 def heard(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: Pod) -> None:
-    """Take note that a pod asks for other amounts, and see to it."""
+    """Record and handle a change to a pod's desired resources."""
     had = _asked(before)
     if run.is_static or had == _asked(run.pod):
         return
@@ -66,7 +66,7 @@ def _asked(pod: Pod) -> Amounts:
 
 
 def look(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Decide whether a pod gets what it asks for; what is set aside already is brought about."""
+    """Decide whether a pod's resize fits, and apply the resources that are already allocated."""
     resize, wanted = run.resize, _asked(run.pod)
     if resize is UNSET:
         return
@@ -149,7 +149,7 @@ def again(cluster: KubeletCluster, happened: Event) -> None:
 
 
 def retry(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """Something has become free on a node: look again at what waits for it."""
+    """Retry deferred resizes after resources were freed on a node."""
     for run in list(kubelet.pods.values()):
         if run.resize is not UNSET and run.resize.pending == DEFERRED and run.stage == "started":
             look(cluster, kubelet, run)
@@ -210,7 +210,7 @@ def _too_small(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, resi
 def _needs_restart(
     container: Container, old: ResourceRequirements, new: ResourceRequirements
 ) -> bool:
-    """Tell whether a container has to start anew to get other amounts, by its resizePolicy."""
+    """Return whether a container's resizePolicy requires a restart to apply new resources."""
     return any(
         getattr(old.requests, name) != getattr(new.requests, name)
         or getattr(old.limits, name) != getattr(new.limits, name)
@@ -222,7 +222,7 @@ def _needs_restart(
 
 
 def started(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> None:
-    """A container starts with what is set aside for it."""
+    """Give a starting container its allocated resources."""
     if run.resize is not UNSET and each.name in run.resize.allocated:
         _have(run, each.name)
         _settle(cluster, run)
@@ -266,7 +266,7 @@ def _told(container: Container) -> Json:
 
 
 def cpu_of(container: Container, behaviour: Behaviour) -> MilliCpu:
-    """Return the CPU that a program takes by itself: no more than its limit lets it."""
+    """Return the CPU that a program uses on its own, capped at its limit."""
     return min(behaviour.cpu, container.resources.limits.cpu or behaviour.cpu)
 
 

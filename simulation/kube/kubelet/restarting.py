@@ -1,4 +1,4 @@
-"""What a kubelet does when the process of a container has ended: restart it, now or later, or leave it."""
+"""Container restarts: applies the restart policy and crash back-off after a container exits."""
 
 from msgspec import UNSET
 
@@ -41,7 +41,7 @@ def exited(
     code: int,
     finished: int,
 ) -> None:
-    """The kubelet finds a container ended: restart it, now or later, or leave it."""
+    """Handle an exited container: restart it now, restart it later or leave it stopped."""
     each.attempt += 1
     each.ended_at = -1
     each.ready = False
@@ -85,7 +85,7 @@ def _reason(each: ContainerRun, code: int) -> str:
 
 
 def starts_again(run: PodRun, each: ContainerRun, code: int) -> bool:
-    """Tell whether a container that ended is started again; a sidecar is as long as others run."""
+    """Return whether an exited container is restarted. A sidecar is restarted as long as other containers run."""
     container = spec_of(run, each.name)
     if is_sidecar(container) and is_done(run):
         return False
@@ -120,7 +120,7 @@ def _policy(run: PodRun, container: Container, is_init: bool) -> str:
 def restart_later(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, finished: int
 ) -> None:
-    """Start a container again when its back-off is over."""
+    """Restart a container when its back-off expires."""
     delay = crash_delay(each, finished)
     if delay == 0:
         restart(cluster, kubelet, run, each)
@@ -150,7 +150,7 @@ def clock(duration: Duration) -> str:
 def backing_off(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """A container that ended waits for its back-off."""
+    """Move an exited container to CrashLoopBackOff."""
     if each.stage == "exited":
         fails(each, "crash-backoff", each.message)
         report(cluster, kubelet, run)
@@ -159,7 +159,7 @@ def backing_off(
 def restart(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """Start a container again; the image is asked for again first."""
+    """Restart a container, checking its image first."""
     finished = each.ended.finished if each.ended else cluster.now
     next_crash_delay(each, finished, cluster.now)
     each.stage = "waiting"

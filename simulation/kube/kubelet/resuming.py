@@ -1,4 +1,4 @@
-"""How a kubelet goes on with containers that run already, after it was gone or their files have changed."""
+"""Recovery of running containers after a kubelet outage or a change to their files."""
 
 from collections.abc import Mapping
 
@@ -32,10 +32,10 @@ from simulation.kube.rules.programs import program_of
 
 
 def resume(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Go on with the containers of a pod whose kubelet was gone for a while.
+    """Resume managing a pod's containers after a kubelet outage.
 
-    Those that run go on running and are probed from now; those that ended meanwhile are found
-    ended; whatever was under way begins anew.
+    Running containers keep running and are probed from now on. Exits during the outage are handled now, and
+    interrupted operations start over.
     """
     for each in run.runs():
         if each.ended_at >= 0:
@@ -65,7 +65,7 @@ def look_again(
     writer: ContainerRun,
     written: Mapping[str, str | None],
 ) -> None:
-    """Somebody has written files in a container: from now on probes may find something else."""
+    """Recompute probe results after files were written in a container."""
     for each in run.runs():
         container = spec_of(run, each.name)
         probes = (container.startup_probe, container.liveness_probe, container.readiness_probe)

@@ -1,7 +1,7 @@
-"""Follows the command of a new container: what it prints, which files it writes, how it ends.
+"""Container entrypoint: simulates a command to find its output, written files and exit code.
 
-The terminal's own shell runs it, in a time of its own, so all its steps are taken at once; an endless loop
-writes once. Of a command with a program that nobody knows only what its text says is known.
+The terminal's shell runs the command on a separate clock, so all steps are evaluated up front and an infinite
+loop writes only once. If the command calls an unknown program, only what its text reveals is known.
 """
 
 import msgspec
@@ -35,7 +35,7 @@ def begin(
     container: Container,
     behaviour: Behaviour,
 ) -> None:
-    """Follow a container's command if its text alone does not tell all."""
+    """Run a container's command if its behavior can't be inferred from the text alone."""
     if each.answer is not None and each.answer.saved:
         folder = str(container.rest.get("workingDir") or "").rstrip("/")
         saved = {
@@ -119,7 +119,7 @@ def _does_one_thing(
 def after_start(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    """Keep the files that the postStart hook of a container writes."""
+    """Store the files that a container's postStart hook writes."""
     hook = (spec_of(run, each.name).rest.get("lifecycle") or {}).get("postStart") or {}
     words = tuple(map(str, (hook.get("exec") or {}).get("command") or ()))
     now = cluster.now
@@ -129,9 +129,9 @@ def after_start(
 
 
 def _is_server(run: PodRun, each: ContainerRun, container: Container, behaviour: Behaviour) -> bool:
-    """Tell whether a script ends with a program that is meant to go on.
+    """Return whether a script ends with a program that should keep running.
 
-    Whoever is started again whenever it ends does not come to do one thing.
+    A container that is always restarted is assumed not to be a one-shot task.
     """
     words = container.command + container.args
     if behaviour.exits_after is None or words[0] not in SHELLS or len(words) < 3:

@@ -1,6 +1,6 @@
-"""Whose processes a container sees: its own, those of its pod, of the one it was added to, or of the node.
+"""PID namespaces: the processes that a container sees (its own, its pod's, its target's or the node's).
 
-A process is told by its command line, in the order in which they were started.
+Processes are represented by their command lines, in start order.
 """
 
 from collections.abc import Iterator
@@ -48,14 +48,14 @@ def _of_pod(run: PodRun) -> Iterator[str]:
 
 
 def target_of(run: PodRun, each: ContainerRun) -> ContainerRun | None:
-    """Return the container whose processes an ephemeral one was asked to share, if it runs."""
+    """Return the target container of an ephemeral container, if it is running."""
     name = str(definition_of(run, each).rest.get("targetContainerName") or "")
     target = run.container(name)
     return target if target is not None and target.stage in ("running", "stopping") else None
 
 
 def title_of(container: Container) -> str:
-    """Return the command line of a container's program, as far as its image tells it."""
+    """Return the command line of a container's program, as far as it is known from the image."""
     words = container.command + container.args
     if len(words) == 3 and words[0] in SHELLS and words[1] == "-c":
         # A shell that is told one program becomes that program.

@@ -1,8 +1,8 @@
-"""A machine that is shut down in order: its kubelet stops the pods before the power goes.
+"""Graceful node shutdown: the kubelet stops its pods before the machine powers off.
 
-Ordinary pods are stopped first, critical ones after them, each group within its part of the grace
-that the kubelet is configured with. Without one (the default) there is nothing in order about it:
-everything ends with the power. Follows pkg/kubelet/nodeshutdown.
+Regular pods stop first and critical pods second, each group within its share of the configured grace period.
+Without a grace period (the default), everything stops when the power goes off. Follows
+pkg/kubelet/nodeshutdown.
 """
 
 from simulation.kernel.timeline import Event
@@ -17,7 +17,7 @@ ENDED = ("stopped", "removing")
 
 
 def begin(cluster: KubeletCluster, kubelet: KubeletState) -> None:
-    """Say that the node is shutting down, and stop the ordinary pods."""
+    """Report that the node is shutting down, and stop the regular pods."""
     settings = cluster.settings
     kubelet.is_shutting_down = True
     node_status.post_now(cluster, kubelet)
@@ -36,7 +36,7 @@ def _stop(cluster: KubeletCluster, kubelet: KubeletState, critical: bool, slot: 
 
 
 def step(cluster: KubeletCluster, happened: Event) -> None:
-    """Go on when a group has stopped or its time is over; in the end the power goes."""
+    """Continue the shutdown when a group has stopped or timed out. Power off after the last group."""
     kubelet = cluster.kubelets.state.kubelets.get(happened.subject)
     boots, begun, group = map(int, happened.data)
     machine = cluster.machines.get(happened.subject)

@@ -1,7 +1,7 @@
-"""What a container does whose program lies among its files as a text: Python and JavaScript.
+"""Interpreted programs: containers that run Python or JavaScript source from their filesystem.
 
-People bring such a program in a ConfigMap, for an image that has nothing but the interpreter. What is read off
-its text is said in `machines/sources.py`.
+People supply such programs in a ConfigMap, with an image that contains only the interpreter. See
+`machines/sources.py` for what is inferred from the source.
 """
 
 import re
@@ -18,7 +18,7 @@ from simulation.machines.place import Place
 from simulation.machines.shell import Said
 
 INTERPRETERS = {"node": "library/node", "python": "library/python", "python3": "library/python"}
-"""Programs that run a text, and the images that have no text of their own."""
+"""Interpreter commands, and their images that contain no application code."""
 JAVA = ("library/amazoncorretto", "library/eclipse-temurin", "library/openjdk")
 INSTALLS = re.compile(r"(?:pip3?|python3? -m pip|npm)\s+(?:install|i)\s+(.*)")
 NO_FILE = 2
@@ -31,7 +31,7 @@ def begin(
     each: ContainerRun,
     container: Container,
 ) -> bool:
-    """Let a container do what the text says that it runs; tell whether there is one."""
+    """Simulate the source file that a container runs. Return whether it has one."""
     program = read(cluster, kubelet, run, each, container)
     process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, each.name))
     if program is None or process is None:
@@ -56,7 +56,7 @@ def read(
     each: ContainerRun,
     container: Container,
 ) -> sources.Program | None:
-    """Return what the text does that a container runs, None if it runs none that anybody can see."""
+    """Return the behavior of the source that a container runs, or None if no source is visible."""
     words, packages = _interpreted(container.command + container.args)
     if not words:
         return _without_archive(container)

@@ -1,9 +1,8 @@
-"""A pod's life as a table.
+"""Pod and container state on a node, with a table of lifecycle stages.
 
-A pod moves through a few stages, and so does each of its containers. What a stage looks like from
-outside (the container state the API shows, the word the picture uses) is written down here once;
-`containers.py`, `pulls.py` and `stopping.py` decide when it is left. Everything in the State records is what the kubelet
-and the container runtime of one machine remember.
+A pod and each of its containers move through a few stages. This module defines how each stage appears in the
+API and in the visualization. `kubelet/containers.py`, `kubelet/pulls.py` and `kubelet/stopping.py` decide the
+transitions. The State records hold everything that one machine's kubelet and container runtime remember.
 """
 
 import msgspec
@@ -23,14 +22,14 @@ PULL_BACKOFF_FIRST: Duration = 10 * SECOND
 STATUS_RETRY: Duration = 10 * SECOND
 """The kubelet's status manager tries again this often."""
 TERM_MINIMUM: Duration = 2 * SECOND
-"""However short the grace, SIGTERM is given this long before SIGKILL."""
+"""The minimum time between SIGTERM and SIGKILL, however short the grace period is."""
 
 SANDBOX_TIME = (150 * MILLISECOND, 450 * MILLISECOND)
 """The pod's network and cgroups."""
 START_TIME = (350 * MILLISECOND, 750 * MILLISECOND)
 """Creating and starting a container; docs put the mean at 0.57 s."""
 NOTICE_TIME = (50 * MILLISECOND, SECOND)
-"""The kubelet lists its containers once a second."""
+"""The delay until the kubelet notices an exit. It relists its containers once a second."""
 LOOKUP_TIME = (300 * MILLISECOND, 900 * MILLISECOND)
 """Asking a registry for a manifest."""
 CLEANUP_TIME = (200 * MILLISECOND, 800 * MILLISECOND)
@@ -66,7 +65,7 @@ REALITY_ORDER = ("running", "stopping", "pulling", "starting", "stopped", "none"
 
 
 class Ended(Record):
-    """How a container ended."""
+    """The details of a container's exit."""
 
     exit_code: int
     reason: str
@@ -78,13 +77,13 @@ class Ended(Record):
 
 
 class Answer(Record):
-    """What came of a program that was followed when it started."""
+    """The result of a program that was simulated when its container started."""
 
     text: str
     exit_code: int
     took: Duration
     after: tuple[Duration, ...] = ()
-    """When it printed its lines; all at once if empty."""
+    """When each line was printed. If empty, all lines were printed together."""
     is_script: bool = False
     """Whether it was followed to its end, and not only asked the network once."""
     goes_on: bool = False
@@ -96,12 +95,12 @@ class Answer(Record):
 
 
 class Played(Record):
-    """What a container's command does from one instant to another."""
+    """What a container's command does between two instants."""
 
     lines: tuple[Line, ...]
     exit_code: int = 0
     ended: Instant | None = None
-    """When it was done; None if it goes on."""
+    """When the command finished, or None if it is still running."""
     written: dict[str, str | None] = {}
     """Files that it wrote, and None for those that it removed."""
     breaks_off: bool = False
@@ -109,7 +108,7 @@ class Played(Record):
 
 
 class Wait(State):
-    """A script that waits for something, or has."""
+    """The progress of a script's wait loop, during and after the wait."""
 
     since: Instant
     every: Duration = 0
@@ -160,7 +159,7 @@ class ContainerRun(State):
     held_since: Instant = -1
     """Since when a missing ConfigMap or Secret keeps it from starting."""
     is_redefined: bool = False
-    """It is stopped because its image was changed, and starts again at once."""
+    """Whether it is being stopped because its image changed. It then restarts immediately."""
     image: str = ""
     """What it is made of, from the pull on; the pod may ask for another image by now."""
     answer: Answer | None = None
@@ -171,11 +170,11 @@ class ContainerRun(State):
     written: dict[str, str | None] = {}
     """Files that it wrote outside of all volumes, and None for those that it removed."""
     is_server: bool = False
-    """Its script ends with a program that is not known, and that is taken to go on."""
+    """Whether its script ends with an unknown program that is assumed to keep running."""
 
 
 class Verdict(Record):
-    """Why a kubelet ended a pod by its own decision: reason and message of the pod's status."""
+    """The status reason and message for a pod that the kubelet itself failed."""
 
     reason: str
     message: str
@@ -184,7 +183,7 @@ class Verdict(Record):
 
 
 class Shown(State):
-    """What the files that a pod has of a ConfigMap or a Secret showed until a change reached them."""
+    """The old data that a pod's ConfigMap or Secret volume holds until it is refreshed."""
 
     kind: str
     name: str
@@ -236,7 +235,7 @@ class PodRun(State):
     shown: list[Shown] | UnsetType = UNSET
     """Only if a ConfigMap or Secret was changed that it has as files, the oldest first."""
     is_stored: bool = False
-    """In a checkpoint: `pod` is as the store has it, and only its name stands here."""
+    """In a checkpoint: `pod` equals the stored object, so only its name is saved here."""
     is_posted: bool = False
     """In a checkpoint: `posted` is the status of `pod`, and is left out."""
 
@@ -301,16 +300,16 @@ class KubeletState(State):
 
 
 def fails(each: ContainerRun, stage: str, message: str) -> None:
-    """Note what keeps a container from starting; its status says so until it runs.
+    """Record why a container can't start. Its status shows the reason until it runs.
 
-    While the kubelet tries again nothing else is known: pkg/kubelet/reason_cache.go.
+    The reason stays unchanged while the kubelet retries. See pkg/kubelet/reason_cache.go.
     """
     each.stage, each.message = stage, message
     each.failing = CONTAINER_STAGES[stage].failing
 
 
 def forget_failure(each: ContainerRun) -> None:
-    """A container has started, or the kubelet that remembered its failure has ended."""
+    """Clear the recorded failure when the container starts or the kubelet exits."""
     each.failing = each.message = ""
 
 
@@ -328,7 +327,7 @@ def spec_of(run: PodRun, name: str) -> Container:
 
 
 def definition_of(run: PodRun, each: ContainerRun) -> Container:
-    """Return what a container is made of: an update of its pod reaches only the next incarnation."""
+    """Return the spec that a container is running with. Pod updates affect only its next instance."""
     container = as_run(spec_of(run, each.name), each)
     if run.resize is UNSET or each.name not in run.resize.allocated:
         return container
@@ -341,14 +340,14 @@ def image_of(run: PodRun, each: ContainerRun) -> str:
 
 
 def amounts_of(run: PodRun, name: str) -> ResourceRequirements:
-    """Return the CPU and memory that a container has."""
+    """Return the CPU and memory that a container currently has."""
     if run.resize is UNSET or name not in run.resize.actual:
         return spec_of(run, name).resources
     return run.resize.actual[name]
 
 
 def as_run(container: Container, each: ContainerRun) -> Container:
-    """Return a container's specification with what is known of the one that runs."""
+    """Return a container's spec, updated with what is known about its running instance."""
     if each.given:
         own = tuple(one for one in container.env if one.name not in each.given)
         taken = tuple(EnvVar(name, text) for name, text in each.given.items())
@@ -386,12 +385,12 @@ def is_sidecar(container: Container) -> bool:
 
 
 def restarts_after(policy: str, exit_code: int) -> bool:
-    """Tell whether a container that ended is started again."""
+    """Return whether a restart policy restarts a container that exited with this code."""
     return policy in ("", "Always") or (policy == "OnFailure" and exit_code != 0)
 
 
 def is_done(run: PodRun) -> bool:
-    """Tell whether a pod has nothing left to do: then its sidecars are stopped, too."""
+    """Return whether a pod has no work left, in which case its sidecars are stopped too."""
     policy = run.pod.spec.restart_policy
     steps = [
         run.init_containers[each.name]
@@ -452,7 +451,7 @@ def crash_delay(run: ContainerRun, finished: Instant) -> Duration:
 
 
 def next_crash_delay(run: ContainerRun, finished: Instant, now: Instant) -> None:
-    """Count a restart: the next one waits twice as long, up to five minutes."""
+    """Count a restart and double the next delay, up to five minutes."""
     failures = backoff.counted(CRASHES, _failures(run), finished, now)
     run.crash_delay, run.crash_delay_set = failures.wait, failures.counted_at
 
@@ -474,7 +473,7 @@ def owner_of(run: PodRun) -> str:
 
 
 def reality_of(run: PodRun) -> str:
-    """Return the picture's word for what really happens to a pod on its machine."""
+    """Return the visualization's label for a pod's actual state on its machine."""
     if run.stage in ("admitted", "sandbox"):
         return "starting"
     if run.stage in ("stopped", "removing"):

@@ -1,6 +1,6 @@
-"""The kubelets of all machines: what each keeps, and whether it runs.
+"""Kubelet registry: the state of each machine's kubelet, and whether it is running.
 
-What a kubelet does is in kubelet.py.
+For the kubelet's behavior, see `kubelet/kubelet.py`.
 """
 
 from msgspec import UNSET, UnsetType

@@ -1,7 +1,7 @@
-"""The pods that a control plane node runs from files on its disk, as kubeadm lays them down.
+"""Control plane static pods, as kubeadm defines them.
 
-No scheduler places them and no controller replaces them: the kubelet runs them by itself and keeps
-a mirror in the API, so that they can be seen. Deleting the mirror stops nothing.
+No scheduler places them and no controller replaces them. The kubelet runs them from manifests on disk and
+creates mirror pods to make them visible in the API. Deleting a mirror pod doesn't stop anything.
 """
 
 from hashlib import sha256
@@ -89,7 +89,7 @@ COMPONENTS = (
 
 
 def static_pods(machine: Machine, node_uid: str = "") -> tuple[Pod, ...]:
-    """Return the mirror pods of a machine; workers have none."""
+    """Return a machine's mirror pods. Workers have none."""
     if machine.role != CONTROL_PLANE:
         return ()
     return tuple(_mirror(component, machine, node_uid) for component in COMPONENTS)

@@ -1,4 +1,4 @@
-"""What a kubelet reports of a pod: its status, worked out from what the kubelet knows."""
+"""Generates a pod's API status from the kubelet's state."""
 
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
@@ -47,7 +47,7 @@ MET = ("True", "", "")
 
 
 def status_of(run: PodRun, address: str, now: Instant) -> PodStatus:
-    """Return the status of a pod as its kubelet would report it now."""
+    """Return the status that the kubelet would report for a pod now."""
     known = last_known(run)
     phase = phase_of(run)
     ip = run.ip
@@ -82,7 +82,7 @@ def _by_name(containers: Sequence[Container]) -> Sequence[Container]:
 
 
 def facts(run: PodRun) -> tuple[object, ...]:
-    """Return what a status is worked out from, beside the one before and the time of a change."""
+    """Return the inputs of a pod's status, except for the previous status and the transition time."""
     return (
         run.pod.spec,
         run.pod.metadata.generation,
@@ -94,7 +94,7 @@ def facts(run: PodRun) -> tuple[object, ...]:
 
 
 def last_known(run: PodRun) -> PodStatus:
-    """Return the newest status that the kubelet has seen: its own last report, or the watch's."""
+    """Return the newest status that the kubelet knows, from its own last update or from the watch."""
     if run.posted is not None and run.posted_version > run.pod.metadata.resource_version:
         return run.posted
     return run.pod.status
@@ -175,7 +175,7 @@ def _wanted(run: PodRun, phase: str) -> dict[str, tuple[str, str, str]]:
 def _initialised(run: PodRun) -> tuple[str, str, str]:
     """Return what is to be said of the init containers of a pod."""
     if any(each.creations for each in run.containers.values()):
-        # Once a container of its own has run a pod stays initialised, whatever its sidecars do.
+        # Once an app container has run, the pod stays initialized regardless of its sidecars.
         return MET
     waiting = [
         container.name

@@ -1,7 +1,7 @@
-"""How a pod stops: SIGTERM to what runs, SIGKILL when the grace is over, then the clean-up.
+"""Pod termination: SIGTERM, SIGKILL after the grace period, then cleanup.
 
-The grace begins when the kubelet hears of it, and includes the preStop hook. A process ends by its own
-behaviour or by the signal; containers.py then finds it ended and comes back to `finish_stop`.
+The grace period starts when the kubelet sees the deletion, and includes the preStop hook. A process exits on
+its own or from the signal. The kubelet then notices the exit and calls `finish_termination`.
 """
 
 from simulation.kernel.dice import Dice
@@ -30,7 +30,7 @@ _NO_DICE = Dice(0)
 
 
 def grace_of(run: PodRun) -> Duration:
-    """Return how long the containers of a pod are given after SIGTERM."""
+    """Return how long a pod's containers have to exit after SIGTERM."""
     if run.grace >= 0:
         return max(run.grace, TERM_MINIMUM)
     asked = run.pod.metadata.deletion_grace_period_seconds
@@ -40,12 +40,12 @@ def grace_of(run: PodRun) -> Duration:
 
 
 def grace_from(seconds: int) -> Duration:
-    """Return the time that so many seconds of grace are."""
+    """Convert a grace period in seconds to a duration."""
     return max(min(seconds, SECONDS_MAX) * SECOND, TERM_MINIMUM)
 
 
 def stop(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Stop all containers of a pod; its grace begins when the kubelet hears of it."""
+    """Stop all containers of a pod. The grace period starts when the kubelet sees the request."""
     run.stage = "stopping"
     run.attempt += 1
     quiet(cluster, run)
@@ -72,7 +72,7 @@ def terminate(
     each: ContainerRun,
     grace: Duration,
 ) -> None:
-    """Send SIGTERM, and SIGKILL when the grace is over."""
+    """Send SIGTERM, then SIGKILL when the grace period expires."""
     container = definition_of(run, each)
     behaviour = program_of(container, cluster.dice)
     hook = hook_time(container, "preStop")
@@ -127,7 +127,7 @@ def hook_fails(container: Container, name: str, program: Behaviour) -> bool:
 
 
 def finish_stop(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """All containers have ended: clean up, then tell the API."""
+    """Clean up after all containers have exited, then report to the API server."""
     run.stage = "stopped"
     run.attempt += 1
     wait = cluster.dice.between(*CLEANUP_TIME, "pod cleanup", run.uid)

@@ -1,8 +1,8 @@
-"""What pods write on the disk of their node, and which of them write more than they may.
+"""Ephemeral storage: tracks what pods write to their node's disk and finds pods over their limits.
 
-Follows localStorageEviction of pkg/kubelet/eviction/eviction_manager.go. A kubelet does not see it at once:
-the files of a volume are counted every one to two minutes (--volume-stats-agg-period, with as much jitter),
-those of a container every ten seconds, by containerd.
+Follows localStorageEviction in pkg/kubelet/eviction/eviction_manager.go. The kubelet sees usage with a delay.
+Volumes are measured every one to two minutes (--volume-stats-agg-period plus equal jitter), and containerd
+measures writable layers every 10 seconds.
 """
 
 from typing import Any
@@ -19,7 +19,7 @@ from simulation.machines.zeros import MARK, size_of
 
 STORAGE = "ephemeral-storage"
 LOOK_PERIOD: Duration = 10 * SECOND
-"""The eviction manager looks this often."""
+"""How often the eviction manager checks the node."""
 VOLUMES_COUNTED: Duration = 2 * MINUTE
 LAYERS_COUNTED: Duration = 10 * SECOND
 SYSTEM_DISK: Bytes = 2 * 1024**3
@@ -36,7 +36,7 @@ class Excess(Record):
 
 
 def next_look(cluster: KubeletCluster, node: str, since: Instant) -> Instant:
-    """Return when the eviction manager of a kubelet looks next."""
+    """Return when a kubelet's eviction manager next checks the node."""
     phase = cluster.dice.below(LOOK_PERIOD, "kubelet eviction phase", node)
     return since + LOOK_PERIOD - (since - phase) % LOOK_PERIOD
 
@@ -48,13 +48,13 @@ def free_disk(machine: Machine, written: Bytes = 0) -> Bytes:
 
 
 def on_disk(kubelet: KubeletState, machine: Machine) -> Bytes:
-    """Return what containers have written on a machine."""
+    """Return how many bytes containers have written on a machine."""
     there = [run for run in kubelet.pods.values() if run.stage in HOLDS_FILES]
     return sum(map(size_of, machine.written.values())) + sum(map(total_of, there))
 
 
 def total_of(run: PodRun) -> Bytes:
-    """Return what a pod takes of its node's disk."""
+    """Return how much of its node's disk a pod uses."""
     if not run.written and not any(each.written for each in run.runs()):
         return 0
     in_volumes = sum(
@@ -64,12 +64,12 @@ def total_of(run: PodRun) -> Bytes:
 
 
 def layer_of(each: ContainerRun) -> Bytes:
-    """Return what a container has written outside of all volumes."""
+    """Return how many bytes a container has written outside its volumes."""
     return sum(size_of(text) for text in each.written.values() if text)
 
 
 def room_in(run: PodRun, machine: Machine, name: str) -> Bytes | None:
-    """Return how much still fits into a volume that lies in memory; None if it does not lie there."""
+    """Return the free space in a memory-backed volume, or None for any other volume."""
     volume = next((each for each in _empty_dirs(run) if each["name"] == name), None)
     if volume is None or not _is_in_memory(volume):
         return None
@@ -79,7 +79,7 @@ def room_in(run: PodRun, machine: Machine, name: str) -> Bytes | None:
 
 
 def excess(run: PodRun) -> Excess | None:
-    """Return what a pod has written too much, None if it keeps within its limits."""
+    """Return the storage limit that a pod exceeds, or None if it is within its limits."""
     for volume in _empty_dirs(run):
         limit = _limit_of(volume)
         if 0 < limit < _in_volume(run, volume["name"]):
@@ -106,7 +106,7 @@ def excess(run: PodRun) -> Excess | None:
 
 
 def wrote(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    """Let the kubelet find out what a pod has written."""
+    """Schedule the check at which the kubelet notices a pod's writes."""
     machine, node = cluster.machines[kubelet.node], kubelet.node
     known = (*run.written.values(), *machine.written.values())
     layers = (text for each in run.runs() for text in each.written.values() if text)
@@ -129,7 +129,7 @@ def charge(
     volume: str,
     grown: Bytes,
 ) -> None:
-    """Count what a container writes into a volume in memory as memory of its own, as the kernel does."""
+    """Count writes to a memory-backed volume toward the container's memory, as the kernel does."""
     machine = cluster.machines[kubelet.node]
     process = machine.processes.get(process_key(run.uid, each.name))
     if grown and process is not None and room_in(run, machine, volume) is not None:

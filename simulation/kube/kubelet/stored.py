@@ -1,7 +1,7 @@
-"""What kubelets remember, as a checkpoint holds it: without the pods that stand in the store anyway.
+"""Checkpoint encoding for kubelet state, which omits pods that are already in the store.
 
-Most of what a kubelet knows of a pod is the object that its watch has brought, and its last report is that
-object's status. What the files of many pods showed before a change stands there once.
+A kubelet's copy of a pod is usually the object from its watch, and its last report is that object's status.
+Stale volume data that many pods share is saved only once.
 """
 
 import msgspec
@@ -17,7 +17,7 @@ replace = msgspec.structs.replace
 
 
 def without_pods(state: KubeletsState, store: Store) -> KubeletsState:
-    """Return what kubelets know beside the store."""
+    """Return the kubelets' state without the data that the store already holds."""
     texts = Texts()
     kubelets = {
         name: replace(
@@ -57,7 +57,7 @@ def _without(run: PodRun, store: Store, texts: Texts) -> PodRun:
 
 
 def give_back(state: KubeletsState, store: Store) -> None:
-    """Let kubelets remember what a checkpoint has left out."""
+    """Restore the data that a checkpoint omitted from the kubelets' state."""
     texts = [] if state.texts is UNSET else state.texts
     state.texts = UNSET
     for kubelet in state.kubelets.values():

@@ -1,4 +1,4 @@
-"""What happens when a kubelet's timer is due: stale ones are dropped here, the rest carried out."""
+"""Kubelet timer handlers: drop stale timers and dispatch the rest."""
 
 from collections.abc import Callable
 

@@ -1,6 +1,7 @@
-"""runAsNonRoot: a container does not start if it would run as root, or if nobody can tell.
+"""Security context: a container's user, group and capabilities.
 
-Follows verifyRunAsNonRoot of pkg/kubelet/kuberuntime/security_context.go.
+With runAsNonRoot, a container doesn't start if it would run as root or if its user can't be verified. Follows
+verifyRunAsNonRoot in pkg/kubelet/kuberuntime/security_context.go.
 """
 
 from typing import Any
@@ -28,7 +29,7 @@ USUAL = frozenset(
 
 
 def trouble(pod: Pod, container: Container) -> str:
-    """Return why a container may not run as whom it would, an empty text if it may."""
+    """Return why a container may not run as its user, or an empty string if it may."""
     if not _told(pod, container, "runAsNonRoot"):
         return ""
     meta, user = pod.metadata, _told(pod, container, "runAsUser")
@@ -48,7 +49,7 @@ def trouble(pod: Pod, container: Container) -> str:
 
 
 def numbers_of(pod: Pod, container: Container) -> tuple[int, int]:
-    """Return the user and the group as whom a container's processes run."""
+    """Return the user and group IDs of a container's processes."""
     user, group = (_told(pod, container, field) for field in ("runAsUser", "runAsGroup"))
     if user is None:
         reference = parse_reference(container.image)
@@ -58,7 +59,7 @@ def numbers_of(pod: Pod, container: Container) -> tuple[int, int]:
 
 
 def lacking(container: Container) -> frozenset[str]:
-    """Return which capabilities of those that every container gets were taken from one."""
+    """Return the default capabilities that a container has dropped."""
     context = container.rest.get("securityContext") or {}
     given = context.get("capabilities") or {}
     dropped, added = (
@@ -71,7 +72,7 @@ def lacking(container: Container) -> frozenset[str]:
 
 
 def name_of(number: int) -> str:
-    """Return how programs call a user or a group: only root has a name in every image."""
+    """Return the display name of a user or group ID. Only root has a name in every image."""
     return str(number) if number else "root"
 
 
@@ -86,7 +87,7 @@ def identity(pod: Pod, container: Container) -> str:
 
 
 def is_stranger(pod: Pod, container: Container) -> bool:
-    """Tell whether a container runs as somebody else than its image was made for, and not as root."""
+    """Return whether runAsUser overrides the image's user with a non-root user."""
     return bool(_told(pod, container, "runAsUser"))
 
 

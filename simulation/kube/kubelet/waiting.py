@@ -1,6 +1,6 @@
-"""Containers whose script waits for something: it is asked for until it is there.
+"""Wait loops: container scripts that poll until a dependency is available.
 
-The loops themselves are read in `machines/waiting`. Each try is made when the script would make it.
+The loops are parsed in `machines/waiting.py`. Each attempt happens at the time when the script would make it.
 """
 
 import re
@@ -36,14 +36,14 @@ def begin(
     waiting: Waiting,
     left: str = "",
 ) -> None:
-    """Let a script that has come to its loop try for the first time; left: what it is from there on."""
+    """Make the first attempt when a script reaches its loop. `left` is the script from the loop onward."""
     said = each.wait.found if each.wait is not None else ""
     each.wait = Wait(since=cluster.now, says=waiting.says, found=said, left=left)
     ask(cluster, kubelet, run, each, waiting)
 
 
 def again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    """The pause of a loop is over."""
+    """Make the next attempt after the loop's pause."""
     waiting = program_of(definition_of(run, each), cluster.dice).waits
     if waiting is not None and each.wait is not None and each.stage == "running":
         ask(cluster, kubelet, run, each, waiting)
@@ -56,7 +56,7 @@ def ask(
     each: ContainerRun,
     waiting: Waiting,
 ) -> None:
-    """Try once; go on with the script, or come back after the pause."""
+    """Make one attempt, then continue the script or schedule another attempt after the pause."""
     wait = each.wait
     assert wait is not None, "a script that tries waits"
     checks = checks_of(_expanded(cluster, kubelet, run, each, waiting.condition))

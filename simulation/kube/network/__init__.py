@@ -1,1 +1,1 @@
-"""Cables, service addresses, ingress routing and the traffic of users."""
+"""Cluster networking: Services, DNS, ingress, user traffic and metrics."""

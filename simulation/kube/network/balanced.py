@@ -1,6 +1,6 @@
-"""How users fare whose requests go to servers without an orchestrator.
+"""External load balancer for servers without an orchestrator.
 
-The balancer outside sends them to each server that answered its last health check on their port.
+Sends user requests to every server that passed its last health check on the route's port.
 """
 
 from simulation.kube.network.cluster import NetworkCluster
@@ -12,7 +12,7 @@ CAPACITY = 400_000
 
 
 def fare(cluster: NetworkCluster, route: str, rate: int) -> Rates:
-    """Return what becomes of the requests to a route, in thousandths a second."""
+    """Return the outcome rates for a route, in thousandths of a request per second."""
     port = cluster.outside.balancer.get(route, 0)
     known = [
         place.rpartition(":")[0]

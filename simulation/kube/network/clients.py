@@ -1,8 +1,8 @@
-"""Programs in pods that ask for a URL again and again, as load generators do.
+"""In-cluster clients: programs in pods that request a URL in a loop, such as load generators.
 
-Such a program waits for each answer before it asks anew, so it never overruns an endpoint: when answers
-get slow, it asks less. Its requests go through the kube-proxy of its own node, which picks a pod for
-each new connection and tries no other.
+A client waits for each response before it sends the next request, so it never overloads an endpoint: slower
+responses lower its rate. Requests go through the kube-proxy on the client's node, which picks one pod for
+each new connection and doesn't retry.
 """
 
 from simulation.kernel.records import Record
@@ -26,7 +26,7 @@ MILLI = 1_000
 
 
 def add(cluster: NetworkCluster, pod: Pod, container: str, asks: Asking) -> None:
-    """A program begins to ask."""
+    """Register a program that has started sending requests."""
     key = process_key(pod.metadata.uid, container)
     name = f"{pod.metadata.namespace}/{pod.metadata.name}"
     cluster.traffic.state.clients[key] = Client(name, pod.spec.node_name, key, asks)
@@ -44,7 +44,7 @@ class _Offer(Record):
 
 
 def solve(cluster: NetworkCluster) -> None:
-    """Find the rates that hold from now on; clients whose program has ended are forgotten."""
+    """Compute the clients' rates from now on, and drop clients whose program has exited."""
     clients = cluster.traffic.state.clients
     for key in [key for key in clients if not _runs(cluster, clients[key])]:
         del clients[key]

@@ -1,4 +1,4 @@
-"""The cluster as requests see it on their way."""
+"""Cluster context for networking."""
 
 from abc import abstractmethod
 

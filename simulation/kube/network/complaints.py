@@ -1,6 +1,6 @@
-"""Users begin to fail, and stop failing: two happenings of reality that stand in the story.
+"""Records in the story when user requests start and stop failing.
 
-Watches how requests fare before and after something changed; changes nothing.
+Compares request outcomes before and after a change, without affecting them.
 """
 
 from collections.abc import Collection
@@ -19,7 +19,7 @@ OVERLOADED = "overloaded"
 
 
 def failing(routes: dict[str, Route]) -> list[str]:
-    """Return the services whose users fail, or the routes that lead to none."""
+    """Return the Services whose requests fail, or the route itself if it leads to no Service."""
     found = {
         route.service.rpartition("/")[2] or name
         for name, route in routes.items()
@@ -29,16 +29,16 @@ def failing(routes: dict[str, Route]) -> list[str]:
 
 
 def overloaded(routes: dict[str, Route]) -> list[str]:
-    """Return the routes whose pods get more requests than they can answer."""
+    """Return the routes whose pods receive more requests than they can handle."""
     return [name for name, route in routes.items() if route.rates.failed.get(OVERLOADED)]
 
 
 def tell(
     cluster: NetworkCluster, before: list[str], after: list[str], crowded: Collection[str] = ()
 ) -> None:
-    """Write down that the first users fail, or that the last do not any more.
+    """Record that user requests have started failing, or that all of them have recovered.
 
-    crowded: the routes that are overloaded.
+    crowded: the overloaded routes.
     """
     if bool(before) == bool(after):
         return

@@ -1,9 +1,9 @@
-"""Names: what a pod's resolver asks, and what CoreDNS answers from its own copy of the API.
+"""DNS resolution: a pod's queries, and CoreDNS's answers from its cached copy of the API.
 
-A lookup is a packet to the Service kube-dns: the kube-proxy of the asking node picks a CoreDNS pod,
-and that pod answers from what its own node has heard. So DNS goes on without a control plane, with
-what it last knew, and two CoreDNS pods may give two answers. Follows the DNS specification of
-Kubernetes (kubernetes/dns, schema 1.1.0) and pkg/kubelet/network/dns/dns.go.
+A query is a packet to the kube-dns Service. The kube-proxy on the client's node picks a CoreDNS pod, which
+answers from what its own node has seen. So DNS keeps working from cached data without a control plane, and
+two CoreDNS pods can give different answers. Follows the Kubernetes DNS specification (kubernetes/dns, schema
+1.1.0) and pkg/kubelet/network/dns/dns.go.
 """
 
 import re
@@ -70,13 +70,13 @@ class Lookup(Record):
 
 
 def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
-    """Return what a pod's resolver finds out about a name.
+    """Resolve a name from inside a pod.
 
-    1. The name servers of /etc/resolv.conf are asked in turn; one that is silent costs the timeout of
-       an attempt.
-    2. Behind that of the cluster a CoreDNS pod is picked by the kube-proxy of the pod's node, anew for
-       each attempt.
-    3. One that answers is asked for each name of the search list until one exists.
+    1. Try the name servers in /etc/resolv.conf in order. One that doesn't respond costs one attempt's timeout.
+
+    2. For the cluster's name server, the node's kube-proxy picks a CoreDNS pod for each attempt.
+
+    3. Query the server that responds for each name in the search list until one exists.
     """
     name, resolver, guard = name.lower(), resolver_of(pod), Guard(cluster, pod)
     spent = 0
@@ -244,7 +244,7 @@ def _endpoint(front: Front, label: str) -> Found | None:
 
 
 def outside(cluster: NetworkCluster, name: str) -> Found:
-    """Return what the name servers of the world outside know: hosts that users ask for, and a few sites."""
+    """Resolve a name with external name servers, which know the lab's public hosts and a few sites."""
     hosts = [route.partition("/")[0] for route in cluster.traffic.state.routes]
     hosts += [rule.host for each in cluster.store.list(Ingress) for rule in each.spec.rules]
     for each in cluster.store.list("HTTPRoute"):
@@ -264,7 +264,9 @@ class Target(Record):
 
 
 def served(cluster: NetworkCluster, pod: Pod, name: str) -> tuple[str, tuple[Target, ...]]:
-    """Return a full name and its SRV records: `_PORT._PROTOCOL.SERVICE…`, or a Service with all its ports."""
+    """Return the fully qualified name and SRV records for `_PORT._PROTOCOL.SERVICE…`, or for all ports of a
+    Service.
+    """
     known = services_known(cluster, pod.spec.node_name)
     for full in resolver_of(pod).candidates(name.lower()):
         labels = full.removesuffix(f".{ZONE}").split(".")
@@ -297,7 +299,7 @@ def _targets(front: Front, ports: list[FrontPort], service: str) -> list[tuple[s
 
 
 def name_of(cluster: NetworkCluster, pod: Pod, address: str) -> str:
-    """Return the full name that CoreDNS knows for an address of a Service or its endpoints."""
+    """Return the fully qualified name that CoreDNS has for a Service or endpoint address."""
     for key, front in services_known(cluster, pod.spec.node_name).fronts.items():
         namespace, _, name = key.partition("/")
         full = f"{name}.{namespace}.svc.{ZONE}"

@@ -1,4 +1,4 @@
-"""The endpoints of Services, as a request from somewhere in the cluster finds them in reality."""
+"""Actual state of Service endpoints, as a request from inside the cluster finds them."""
 
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import (
@@ -43,9 +43,9 @@ def target_of(
     guard: Guard,
     protocol: str = TCP,
 ) -> Target:
-    """Return an endpoint as a request from a machine finds it in reality.
+    """Return the actual state of an endpoint for a request from a machine.
 
-    key: its pod, "namespace/name"; empty if nobody says whose address it is.
+    key: the endpoint's pod as "namespace/name", or empty if the address has no known owner.
     """
     key = key or pod_at(cluster, ip)
     pod = cluster.store.get(Pod, key)
@@ -66,7 +66,7 @@ def target_of(
 
 
 def pod_at(cluster: NetworkCluster, ip: str) -> str:
-    """Return the pod that has an address, an empty text if there is none."""
+    """Return the pod that has an IP address, or an empty string if there is none."""
     for name in sorted(cluster.machines):
         for process in cluster.machines[name].processes.values():
             if process.ip == ip:

@@ -1,4 +1,4 @@
-"""One request of a user on its way in: the balancer, an ingress controller, the endpoints of a Service."""
+"""Ingress entry point: traces a user request through the load balancer and a controller."""
 
 from collections.abc import Callable, Mapping
 
@@ -43,7 +43,7 @@ Ask = Callable[[NetworkCluster, Pod, Request], Trace]
 
 
 def by_ingress(cluster: NetworkCluster, request: Request, ask: Ask) -> Trace:
-    """Follow one request of a user through an ingress controller, try by try."""
+    """Trace one user request through an ingress controller, including retries."""
     host, path = request.header or request.host, request.path
     controllers = [
         pod for key, pod in ingress_pods(cluster) if cluster.traffic.state.rotation.get(key)
@@ -94,7 +94,7 @@ def _key(cluster: NetworkCluster, request: Request) -> Key:
 
 
 def shown(tables: Tables, host: str) -> Certificate:
-    """Return the certificate that an ingress controller shows for a host."""
+    """Return the certificate that an ingress controller presents for a host."""
     named = has_host(list(tables.certificates), host)
     return tables.certificates[named] if named else FAKE
 
@@ -109,10 +109,10 @@ def _told(certificate: Certificate) -> Text:
 def permission(
     cluster: NetworkCluster, controller: Pod, url: str, headers: Mapping[str, str], ask: Ask
 ) -> Permit:
-    """Return what somebody answers whom an ingress controller asks about a request."""
+    """Send an ingress controller's authentication subrequest, and return the status and challenge."""
     to = urls.read(url)
     if headers.get(SENT_FROM) or to is None:
-        # Who asks about its own question would do so for ever.
+        # Authenticating an authentication subrequest would recurse forever.
         return 0, ""
     headers = {**headers, SENT_FROM: "nginx-ingress-controller"}
     wanted = Request(to.host, to.path, to.port, scheme=to.scheme, query=to.query, headers=headers)

@@ -1,9 +1,8 @@
-"""How the requests of one route fare: rates in, rates out, no time passes.
+"""Flow model: computes the outcome rates of one route from its request rate, without advancing time.
 
-Everything is in thousandths of a request a second. nginx asks the endpoints in turn; an endpoint
-on a dead machine costs a connect timeout and the next one is tried, three tries at most; cables that
-are slow make answers late; a client gives up after three seconds. What comes out always adds up to
-what went in.
+Rates are in thousandths of a request per second. nginx uses the endpoints round-robin. An endpoint on a dead
+machine costs a connect timeout before the next is tried, up to three tries. Slow links delay responses, and a
+client gives up after three seconds. The outcome rates always add up to the input rate.
 """
 
 from simulation.kernel.messages import Text
@@ -20,10 +19,10 @@ READ_TIMEOUT: Duration = 60 * SECOND
 """proxy-read-timeout of ingress-nginx, longer than any client of the lab waits."""
 
 SLOW_FROM: Duration = SECOND
-"""An answer that comes this late is counted as slow: as late as after one connect timeout."""
+"""A response counts as slow from this latency, which equals one connect timeout."""
 
 GIVES_UP_AFTER: Duration = 3 * SECOND
-"""How long the lab's users wait."""
+"""How long the lab's users wait for a response."""
 
 ROUND_TRIPS = 2
 """One to open the connection, one for the request and its answer."""
@@ -53,7 +52,7 @@ class Target(Record):
 
 
 class Rates(Record):
-    """How the requests of a route fare."""
+    """The outcome rates of a route's requests."""
 
     ok: MilliRate = 0
     slow: MilliRate = 0
@@ -67,7 +66,7 @@ class Rates(Record):
 
 
 class Patience(Record):
-    """How long nginx waits for an endpoint, and how many it asks."""
+    """nginx's upstream timeouts and its maximum number of tries."""
 
     connect_timeout: Duration = CONNECT_TIMEOUT
     tries: int = TRIES_MAX
@@ -78,7 +77,7 @@ USUAL = Patience()
 
 
 def solve(rate: MilliRate, targets: list[Target], patience: Patience = USUAL) -> Rates:
-    """Return how a rate of requests fares with these endpoints."""
+    """Return the outcome rates for a request rate sent to these endpoints."""
     if rate == 0:
         return Rates()
     if not targets:
@@ -119,7 +118,7 @@ Share = tuple[Target, MilliRate, MilliRate]
 def _waiting(
     ok: MilliRate, slow: MilliRate, shares: list[Share]
 ) -> tuple[MilliRate, MilliRate, MilliRate]:
-    """Return (at once, slow, given up) when answers of some endpoints come late."""
+    """Return the (fast, slow, timed out) rates when some endpoints respond late."""
     total = ok + slow
     gone = sum(served for target, _, served in shares if target.late_ms >= GIVES_UP_AFTER)
     late = sum(served for target, _, served in shares if target.late_ms >= SLOW_FROM) - gone
@@ -132,11 +131,11 @@ def _waiting(
 
 
 def _shares(rate: MilliRate, patience: Patience, silent: int, answering: int) -> tuple[int, int]:
-    """Return how much is answered at once, and how much after a connect timeout or two.
+    """Return the rate served on the first try, and the rate served after one or two connect timeouts.
 
-    The tries of a request go to different endpoints, so of `count` endpoints the chance that the
-    first k are silent falls like silent/count · (silent-1)/(count-1) · …; those that refuse cost
-    nothing and are skipped.
+    Each try goes to a different endpoint. With `count` endpoints, the probability that the first k are silent
+    is silent/count · (silent-1)/(count-1) · …. Endpoints that refuse the connection cost no time and are
+    skipped.
     """
     alive = silent + answering
     first_silent = rate * silent // alive

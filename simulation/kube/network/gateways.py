@@ -1,7 +1,7 @@
-"""What Gateways and their HTTPRoutes make of requests: locations, as Ingresses have them, and certificates.
+"""Translates Gateways and HTTPRoutes into the same locations and certificates as Ingresses.
 
-Follows the specification of the Gateway API, v1. The lab's ingress controllers serve both kinds at one
-address; a real cluster has an implementation for each.
+Follows the Gateway API v1 specification. The lab's ingress controllers serve both APIs at one address,
+whereas a real cluster has a separate implementation for each.
 """
 
 from collections.abc import Iterator
@@ -37,7 +37,7 @@ class Place(Record):
 
 
 def rules_of(view: View) -> list[Rule]:
-    """Return every location of the HTTPRoutes that a Gateway of the lab has taken."""
+    """Return the locations of all HTTPRoutes that one of the lab's Gateways has accepted."""
     found: list[Rule] = []
     for route in _listed(view, "HTTPRoute"):
         for place in _places(view, route):
@@ -148,7 +148,7 @@ def _redirect(given: Json) -> str:
 
 
 def certificates_of(view: View) -> dict[str, Certificate]:
-    """Return what is shown to clients of the hosts that listeners for HTTPS name."""
+    """Return the certificate for each host that an HTTPS listener names."""
     found: dict[str, Certificate] = {}
     for gateway in _listed(view, "Gateway"):
         for listener in parts(part(gateway.rest, "spec"), "listeners"):

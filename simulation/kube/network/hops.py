@@ -1,4 +1,4 @@
-"""A request, and the stations that it passed."""
+"""Records for request tracing: the request, its hops and its outcome."""
 
 from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.records import Record

@@ -1,8 +1,8 @@
-"""What an ingress controller makes of the Ingresses it serves: locations, canaries and certificates.
+"""Translates Ingresses into locations, canaries and certificates.
 
-Follows createServers, getBackendServers and mergeAlternativeBackends of
-internal/ingress/controller/controller.go. Ingresses are read from the oldest on, so of two that say the
-same the older one holds.
+Follows createServers, getBackendServers and mergeAlternativeBackends in
+internal/ingress/controller/controller.go. Ingresses are processed oldest first, so the older one wins a
+conflict.
 """
 
 import base64
@@ -40,10 +40,10 @@ IMPLEMENTATION = "ImplementationSpecific"
 
 
 def served(view: View) -> list[Ingress]:
-    """Return the Ingresses of ingress-nginx's classes, the oldest first.
+    """Return the Ingresses of ingress-nginx's classes, oldest first.
 
-    Timestamps of the API are whole seconds; of Ingresses that were created within one, the last name
-    comes first (sortIngressSlice of store/store.go).
+    API timestamps have one-second resolution. Ties are sorted by name in descending order (sortIngressSlice in
+    store/store.go).
     """
     classes = view.list(IngressClass)
     found = [each for each in view.list(Ingress) if is_served(classes, each)]
@@ -58,7 +58,7 @@ def name_of(ingress: Ingress) -> str:
 
 
 def rules_of(view: View, ingresses: list[Ingress]) -> tuple[Rule, ...]:
-    """Return every location, with the canary that shares its requests."""
+    """Return every location, along with the canary that shares its requests."""
     rules: list[Rule] = []
     canaries: list[Rule] = []
     sources = _sources(view)
@@ -148,7 +148,7 @@ def _merge(rules: list[Rule], canary: Rule) -> None:
 
 
 def certificates_of(view: View, ingresses: list[Ingress]) -> dict[str, Certificate]:
-    """Return what is shown to clients of each host that an Ingress with a TLS section names."""
+    """Return the certificate for each host named by an Ingress that has a TLS section."""
     found: dict[str, Certificate] = {}
     for ingress in ingresses:
         if not ingress.spec.tls:
@@ -177,7 +177,9 @@ def _certificate(view: View, ingress: Ingress, host: str) -> Certificate:
 
 
 def certificate_of(view: View, key: str, host: str) -> Certificate:
-    """Return the certificate that a Secret has for a host, or the controller's own and why it is shown."""
+    """Return a Secret's certificate for a host, or the controller's default certificate and the reason for using
+    it.
+    """
     secret = view.get(Secret, key)
     if secret is None:
         return replace(FAKE, why=phrase("tls-no-secret", secret=key))

@@ -1,7 +1,7 @@
-"""What a machine's proxies know: the endpoints of each Service, as last heard.
+"""Proxy cache: the Services and endpoints that a machine's proxies last saw.
 
-While the machine's watch lives this is read from its view. When the watch breaks, the tables are
-frozen and stay as they were: kube-proxy's rules, nginx's upstreams and CoreDNS do not forget.
+While the machine's watch is connected, the data comes from its view. When the watch breaks, the data is
+frozen: kube-proxy's rules, nginx's upstreams and CoreDNS's records all stay as they were.
 """
 
 from simulation.kube.network.cluster import NetworkCluster
@@ -12,7 +12,7 @@ from simulation.kube.store.view import View
 
 
 def tables_known(cluster: NetworkCluster, machine: str) -> Tables:
-    """Return what an ingress controller on a machine knows now."""
+    """Return the routing tables that an ingress controller on a machine has now."""
     frozen = cluster.traffic.state.frozen.get(machine)
     if frozen is not None:
         return frozen.tables
@@ -28,7 +28,7 @@ def tables_known(cluster: NetworkCluster, machine: str) -> Tables:
 
 
 def services_known(cluster: NetworkCluster, machine: str) -> Services:
-    """Return what the kube-proxy and a CoreDNS of a machine know now."""
+    """Return the Services that kube-proxy and CoreDNS on a machine know now."""
     frozen = cluster.traffic.state.frozen.get(machine)
     if frozen is not None:
         return frozen.services
@@ -37,7 +37,7 @@ def services_known(cluster: NetworkCluster, machine: str) -> Services:
 
 
 def _common(cluster: NetworkCluster, view: View) -> Common:
-    """Return what was read off this view for other machines: hundreds may lose their watch at once."""
+    """Return the data already derived from this view for other machines. Hundreds can lose their watch together."""
     versions = view.version, cluster.store.version
     if cluster.traffic.common.versions != versions:
         cluster.traffic.common = Common(versions)

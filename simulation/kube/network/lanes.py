@@ -1,4 +1,4 @@
-"""Which colour a Service has in every picture: a number that it keeps as long as it is there."""
+"""Service colors: each Service keeps one color index (its lane) in every view until it is deleted."""
 
 from collections.abc import Iterable
 
@@ -9,13 +9,13 @@ from simulation.kube.store.store import Change
 
 
 def is_system(service: Service) -> bool:
-    """Tell whether a Service belongs to the cluster itself: pictures leave it out."""
+    """Return whether a Service belongs to the cluster itself. Visualizations omit these."""
     meta = service.metadata
     return meta.namespace in SYSTEM_NAMESPACES or meta.name == "kubernetes"
 
 
 def heard(cluster: NetworkCluster, change: Change) -> None:
-    """Give a new Service its colour, and free that of one that is gone."""
+    """Assign a color to a new Service, or free the color of a deleted one."""
     old, new = change.old, change.new
     if change.kind != "Service" or (old is not None and new is not None):
         return
@@ -27,7 +27,7 @@ def heard(cluster: NetworkCluster, change: Change) -> None:
 
 
 def lanes_of(services: Iterable[Service], before: dict[str, int]) -> dict[str, int]:
-    """Return the lane of each Service: the one it had, or for a new one the lowest that is free."""
+    """Return each Service's lane. Existing Services keep theirs, and new ones get the lowest free lane."""
     shown = [each for each in services if not is_system(each)]
     shown.sort(key=lambda each: each.metadata.creation_timestamp or 0)
     keys = [f"{each.metadata.namespace}/{each.metadata.name}" for each in shown]

@@ -1,7 +1,7 @@
-"""How users change what they ask for by themselves: evenly, in waves, or for a moment.
+"""Load patterns (ramp, wave and spike) and the distribution of keep-alive connections.
 
-A course is cut into steps, so that something happens some dozens of times on the way and not all
-the time. What it asks for at an instant follows from the instant alone.
+A pattern is divided into steps, so it causes a few dozen events instead of changing continuously. Its rate is
+a pure function of time.
 """
 
 from typing import Protocol
@@ -22,7 +22,7 @@ WHOLE = 1_000
 
 
 class Course(Record):
-    """From a rate to another one, in requests a second."""
+    """A change from one rate to another, in requests per second."""
 
     shape: str
     low: int
@@ -67,7 +67,7 @@ class Kept(Protocol):
 
 
 def weighed(route: Kept, backend: str, targets: list[Target]) -> list[Target]:
-    """Return endpoints with their parts of a route's requests: even ones, unless connections are kept."""
+    """Return endpoints weighted by their share of a route's requests. Shares are equal without keep-alive."""
     if not route.keeps:
         return targets
     answering = [each.pod for each in targets if each.state == ANSWERS]
@@ -76,9 +76,9 @@ def weighed(route: Kept, backend: str, targets: list[Target]) -> list[Target]:
 
 
 def reconnected(held: dict[str, int], answering: list[str]) -> dict[str, int]:
-    """Return how many parts of the connections each pod holds when some pods are gone or new.
+    """Return each pod's share of the connections after pods were added or removed.
 
-    Connections that broke are opened again, evenly to all that answer; a new pod gets no others.
+    Broken connections are reopened evenly across all responding pods. A new pod gets no other connections.
     """
     if not answering:
         return held

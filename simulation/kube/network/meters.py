@@ -1,8 +1,8 @@
-"""How much CPU the requests to each pod have taken so far: a counter that only grows.
+"""Cumulative CPU counters for the requests that each pod has served.
 
-A kubelet reports such counters, and a metrics-server tells the difference between its last two
-scrapes of them. Scrapes are silent: a counter remembers what it showed at the last two before its rate
-changed, and everything later follows from the rate.
+The kubelet exposes these counters, and metrics-server reports the difference between its last two scrapes.
+Scrapes aren't events: a counter stores its values at the two scrapes before its last rate change, and later
+values are computed from the rate.
 """
 
 from collections.abc import Mapping
@@ -25,7 +25,7 @@ class Scrapes(Record):
 
 
 class Meter(State):
-    """The counter of one pod, in thousandths of a core times milliseconds."""
+    """One pod's CPU counter, in millicore-milliseconds."""
 
     cpu: MilliCpu
     """What it takes now …"""
@@ -45,7 +45,7 @@ class Meter(State):
         return self.seen if scrape == scrapes.latest(self.since) else self.seen_before
 
     def turn(self, cpu: MilliCpu, now: Instant, scrapes: Scrapes) -> None:
-        """Go on at another rate."""
+        """Switch to a new rate."""
         latest = scrapes.latest(now)
         seen, seen_before = self.at(latest, scrapes), self.at(latest - scrapes.period, scrapes)
         self.used = self.at(now, scrapes)
@@ -60,9 +60,9 @@ class Meter(State):
 def follow(
     meters: dict[str, Meter], load: Mapping[str, MilliCpu], now: Instant, scrapes: Scrapes
 ) -> Instant:
-    """Let the counters go on by a new load; one that stood still for two scrapes is forgotten.
+    """Apply a new load to the counters, and drop any that have been idle for two scrapes.
 
-    Returns until when nothing becomes of them by the same load.
+    Return the instant until which the same load needs no further update.
     """
     until = FOREVER
     for pod, meter in list(meters.items()):

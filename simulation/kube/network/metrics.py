@@ -1,8 +1,8 @@
-"""The metrics APIs: what pods and machines use, as a metrics-server knows it, and other numbers.
+"""metrics-server: pod and node resource usage, plus custom and external metrics.
 
-A metrics-server scrapes every kubelet each 15 s and tells what lies between its last two scrapes, so its
-figures are old, and of a new container there are none. Follows pkg/storage/pod.go of
-metrics-server. The numbers of custom.metrics.k8s.io are those of the lab's own traffic.
+metrics-server scrapes every kubelet every 15 s and reports usage between its last two scrapes. So its values
+lag, and a new container has none. Follows pkg/storage/pod.go in metrics-server. The values in
+custom.metrics.k8s.io come from the lab's own traffic.
 """
 
 from collections.abc import Sequence
@@ -45,7 +45,7 @@ class Use(Record):
 
 
 class Reading(Record):
-    """What the containers of a pod used, in a window that ended at an instant."""
+    """The resource usage of a pod's containers in a window that ended at an instant."""
 
     at: Instant
     window: Duration
@@ -65,7 +65,7 @@ def scrapes_of(cluster: NetworkCluster) -> Scrapes:
 
 
 def reading_of(cluster: NetworkCluster, pod: Pod) -> Reading | None:
-    """Return the latest figures of a pod; None if there are none, not yet or not any more."""
+    """Return a pod's latest metrics, or None if none are available."""
     machine = _reached(cluster, pod.spec.node_name)
     if machine is None:
         return None
@@ -100,7 +100,7 @@ def cpu_now(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
 
 
 def node_use(cluster: NetworkCluster, name: str) -> Usage | None:
-    """Return the latest figures of a machine, None if its kubelet cannot be asked."""
+    """Return a node's latest metrics, or None if its kubelet is unreachable."""
     machine, scrapes = _reached(cluster, name), scrapes_of(cluster)
     if machine is None or scrapes.latest(cluster.now) - scrapes.period < machine.since:
         return None

@@ -1,4 +1,4 @@
-"""The metrics APIs by their paths, as `kubectl get --raw` and other clients ask them.
+"""REST paths of the metrics APIs, as used by `kubectl get --raw` and other clients.
 
 /apis/metrics.k8s.io/v1beta1/nodes, …/namespaces/default/pods/web-1
 /apis/custom.metrics.k8s.io/v1beta1/namespaces/default/pods/*/requests-per-second
@@ -33,7 +33,7 @@ class NotThere(Exception):
 
 
 def answer(cluster: NetworkCluster, path: str) -> Json | Refused | None:
-    """Return what a path of a metrics API holds, None if it is none."""
+    """Return the response for a metrics API path, or None for any other path."""
     root, _, rest = path.strip("/").partition("/")
     for api, read in ((RESOURCE, _resource), (CUSTOM, _custom), (EXTERNAL, _external)):
         if root == "apis" and f"{rest}/".startswith(f"{api}/"):

@@ -1,4 +1,4 @@
-"""What a request brings: the page of a web server whose files are known."""
+"""HTTP responses from simulated web servers."""
 
 import msgspec
 
@@ -13,7 +13,7 @@ NOT_ALLOWED = 405
 
 
 def read(cluster: NetworkCluster, done: Trace, path: str, method: str = "GET") -> Trace:
-    """Return an answer with what the pod that gave it says to a path."""
+    """Return a trace with the serving pod's response for a path."""
     pod = cluster.store.get(Pod, done.pod) if done.code == 200 and done.body is None else None
     if pod is None:
         return done

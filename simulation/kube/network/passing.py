@@ -1,4 +1,4 @@
-"""How the requests of users fare that one ingress controller gets, in rates."""
+"""Computes the outcome rates of user requests that pass through one ingress controller."""
 
 import msgspec
 
@@ -24,7 +24,7 @@ replace = msgspec.structs.replace
 
 
 class Controller(Record):
-    """An ingress controller that users are sent to."""
+    """An ingress controller that receives user traffic."""
 
     pod: Pod
     answers: bool
@@ -43,7 +43,7 @@ class Passed(Record):
 def through(
     cluster: NetworkCluster, controller: Controller, name: str, rate: MilliRate, count: int
 ) -> Passed:
-    """Follow the requests of a route through one of several controllers; count: how many there are."""
+    """Return the outcomes of a route's requests through one of `count` controllers."""
     end = _end(cluster, controller, name)
     if end.rule is None:
         fate = {end.failed: rate} if end.failed and rate else {}
@@ -98,7 +98,7 @@ def _asked_of(cluster: NetworkCluster, controller: Controller, rule: Rule) -> Mi
 def _solved(
     rate: MilliRate, targets: list[Target], patience: Patience, throttle: Throttle | None
 ) -> list[Rates]:
-    """Return how requests fare with endpoints, if only so many may be under way at once."""
+    """Return the outcome rates for a set of endpoints under a limit on concurrent requests."""
     solved = flows.solve(rate, targets, patience)
     most = at_once(throttle, solved.latency_ms)
     if not most or rate <= most:

@@ -1,6 +1,6 @@
-"""NetworkPolicies in force: what the agent of the pod network on each node drops.
+"""NetworkPolicy enforcement: the packets that each node's network agent drops.
 
-All agents go by the newest policies, also on a node that is cut off from the API servers.
+All agents use the latest policies, even on a node that is cut off from the API servers.
 """
 
 from simulation.kernel.messages import Text
@@ -35,7 +35,7 @@ def policies_of(cluster: NetworkCluster) -> list[Policy]:
 
 
 class Guard:
-    """What drops the packets of one sender."""
+    """Applies NetworkPolicies to the packets of one sender."""
 
     def __init__(self, cluster: NetworkCluster, sender: Pod | str) -> None:
         """Take a pod, or the name of a machine, or the internet."""
@@ -68,7 +68,7 @@ class Guard:
 
 
 def isolating(cluster: NetworkCluster, pod: Pod) -> dict[str, list[str]]:
-    """Return by direction the policies that limit whom a pod talks to."""
+    """Return the policies that isolate a pod, by direction."""
     policies = policies_of(cluster)
     if not policies or pod.spec.host_network:
         return {}
@@ -111,7 +111,7 @@ def machine_end(cluster: NetworkCluster, node: str) -> End:
 
 
 def concerns(cluster: NetworkCluster, change: Change) -> bool:
-    """Tell whether other packets are dropped after a change than before."""
+    """Return whether a change alters which packets are dropped."""
     if change.kind == KIND:
         return True
     if change.kind not in ("Namespace", "Pod") or not cluster.store.state.objects.get(KIND):

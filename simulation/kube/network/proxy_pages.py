@@ -1,7 +1,8 @@
-"""What a kube-proxy itself answers: how it works, whether it is well, and where a Service has pods.
+"""kube-proxy's HTTP endpoints: proxy mode, health and Service health checks.
 
-Follows cmd/kube-proxy/app/server.go and pkg/proxy/healthcheck. Load balancers outside ask the
-healthCheckNodePort of a Service with externalTrafficPolicy Local, and send users to machines that answer 200.
+Follows cmd/kube-proxy/app/server.go and pkg/proxy/healthcheck. For a Service with externalTrafficPolicy
+Local, external load balancers check the healthCheckNodePort and send traffic to the nodes that respond with
+200.
 """
 
 import json
@@ -22,7 +23,7 @@ TEXT = {"Content-Type": "text/plain; charset=utf-8"}
 
 
 def listener(cluster: NetworkCluster, machine: str, port: int, is_loopback: bool) -> str:
-    """Return the kube-proxy of a machine if it listens on a port, else an empty text."""
+    """Return a machine's kube-proxy if it listens on a port, or else an empty string."""
     processes = cluster.machines[machine].processes.values()
     name = next((each.owner_name for each in processes if each.owner_name.startswith(OWNER)), "")
     is_own = port == HEALTH_PORT or (port == METRICS_PORT and is_loopback)
@@ -31,7 +32,7 @@ def listener(cluster: NetworkCluster, machine: str, port: int, is_loopback: bool
 
 
 def page(cluster: NetworkCluster, pod: Pod, port: int, path: str) -> Page:
-    """Return what a kube-proxy says to a path."""
+    """Return kube-proxy's response for a path."""
     path = path.partition("?")[0]
     if port == METRICS_PORT:
         said = {"/proxyMode": "iptables", "/healthz": "ok"}.get(path)

@@ -1,7 +1,7 @@
-"""What machines knew when their watches broke, as a checkpoint holds it: what many know alike, once.
+"""Checkpoint encoding for frozen proxy caches, which saves shared data only once.
 
-A zone that goes dark leaves hundreds of proxies with the same thousands of endpoints. In memory they
-share them.
+A zone outage leaves hundreds of proxies with the same thousands of endpoints. In memory, they share that
+data.
 """
 
 from typing import TypeVar
@@ -22,7 +22,7 @@ class Memory(Record):
 
 
 class Remembered(State):
-    """What all such machines knew."""
+    """The frozen proxy caches of all machines, deduplicated."""
 
     tables: list[Tables] = []
     fronts: dict[str, list[Front]] = {}
@@ -31,7 +31,7 @@ class Remembered(State):
 
 
 def together(frozen: dict[str, Frozen]) -> Remembered:
-    """Put what machines know where a checkpoint holds it."""
+    """Deduplicate the machines' frozen caches for a checkpoint."""
     found = Remembered()
     for machine, known in frozen.items():
         fronts = {
@@ -43,7 +43,7 @@ def together(frozen: dict[str, Frozen]) -> Remembered:
 
 
 def apart(remembered: Remembered) -> dict[str, Frozen]:
-    """Return what each machine knows."""
+    """Return each machine's frozen cache from a checkpoint."""
     return {
         machine: Frozen(
             remembered.tables[known.tables],

@@ -1,4 +1,4 @@
-"""A pod's /etc/resolv.conf and /etc/hosts, as its kubelet writes them.
+"""Pod DNS configuration: /etc/resolv.conf and /etc/hosts, as the kubelet writes them.
 
 Follows pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig) and pkg/kubelet/kubelet_pods.go
 (managedHostsFileContent).
@@ -27,7 +27,7 @@ CLUSTER, HOST, NONE = "ClusterFirst", "Default", "None"
 
 
 class Resolver(Record):
-    """Whom a pod asks for names, and how."""
+    """A pod's name servers and resolver options."""
 
     servers: tuple[str, ...] = ()
     searches: tuple[str, ...] = ()
@@ -62,7 +62,7 @@ def search_list(namespace: str) -> tuple[str, ...]:
 
 
 def resolver_of(pod: Pod) -> Resolver:
-    """Return whom a pod asks: by its dnsPolicy, with what its dnsConfig adds."""
+    """Return a pod's resolver configuration from its dnsPolicy and dnsConfig."""
     policy = pod.spec.rest.get("dnsPolicy") or CLUSTER
     if policy == CLUSTER and pod.spec.host_network:
         policy = HOST
@@ -80,7 +80,7 @@ def resolver_of(pod: Pod) -> Resolver:
 
 
 def hosts_of(pod: Pod, ip: str) -> str:
-    """Return /etc/hosts of a pod with an address."""
+    """Return the /etc/hosts file for a pod with an IP address."""
     full = full_name_of(pod)
     # Within its domain it has its short name, too.
     name = full.partition(".")[0] or hostname_of(pod)
@@ -101,7 +101,7 @@ def hosts_of(pod: Pod, ip: str) -> str:
 
 
 def alias_of(pod: Pod, name: str) -> str:
-    """Return the address that a pod's hostAliases give a name, an empty text if they do not."""
+    """Return the address that a pod's hostAliases give a name, or an empty string if there is none."""
     for each in pod.spec.rest.get("hostAliases") or ():
         if name in (each.get("hostnames") or ()):
             return str(each["ip"])

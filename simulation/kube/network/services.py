@@ -1,7 +1,7 @@
-"""What kube-proxy and CoreDNS make of the API: addresses of Services and what lies behind them.
+"""Service map: the Service addresses and endpoints that kube-proxy and CoreDNS derive from the API.
 
-Both follow Services and EndpointSlices through a watch, and both go on with what they last heard
-when it breaks. Follows pkg/proxy/topology.go for the choice of endpoints.
+Both watch Services and EndpointSlices, and both keep using their last data if the watch breaks. Endpoint
+selection follows pkg/proxy/topology.go.
 """
 
 from collections.abc import Iterable
@@ -36,7 +36,7 @@ class Backend(Record):
 
 
 class FrontPort(Record):
-    """One port of a Service and what lies behind it."""
+    """One port of a Service and its backends."""
 
     number: int
     backends: tuple[Backend, ...] = ()
@@ -65,7 +65,7 @@ class NodePort(Record):
 
 
 class Front(Record):
-    """A Service as those see it who only look at its name and its address."""
+    """A Service as kube-proxy and CoreDNS see it."""
 
     cluster_ip: str = ""
     external_name: str = ""
@@ -86,7 +86,7 @@ class Front(Record):
 
     @property
     def is_headless(self) -> bool:
-        """Tell whether it has no address of its own."""
+        """Return whether the Service has no cluster IP."""
         return self.cluster_ip == HEADLESS
 
 
@@ -127,9 +127,9 @@ class Services(Record):
 
 
 def services_of(view: View, node: str, alike: dict[str, Front] | None = None) -> Services:
-    """Read off a view what the kube-proxy of a node programs.
+    """Build the Service map that a node's kube-proxy programs from a view.
 
-    alike: those that were read off this view for another node, and are the same on every one.
+    alike: entries that were built from this view for another node and are the same on every node.
     """
     fronts, alike = {}, {} if alike is None else alike
     there = view.get(Node, node)

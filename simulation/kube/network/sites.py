@@ -1,7 +1,7 @@
-"""The world outside of a lab, as far as people try whether a pod gets there: a few sites that everybody knows.
+"""External sites: a few well-known hosts that people use to test a pod's internet access.
 
-Their addresses are from a block that RFC 5737 keeps for examples. They answer by HTTP and HTTPS with a
-stand-in, and to `ping`.
+Their addresses come from a block that RFC 5737 reserves for documentation. They respond to `ping`, and serve
+a placeholder page over HTTP and HTTPS.
 """
 
 from simulation.kernel.messages import phrase
@@ -21,17 +21,17 @@ WEB_PORTS = (80, 443)
 
 
 def address_of(name: str) -> str:
-    """Return the address of a site, an empty text if it is none that is known."""
+    """Return a site's IP address, or an empty string if the site is unknown."""
     return ADDRESSES.get(name.removeprefix("www."), "")
 
 
 def is_site(address: str) -> bool:
-    """Tell whether somebody outside answers at an address."""
+    """Return whether an external host responds at an address."""
     return address in ADDRESSES.values() or address in PUBLIC_SERVERS
 
 
 def answer(host: str, address: str, port: int, hops: tuple[Hop, ...], spent: int) -> Trace:
-    """Return what a site says."""
+    """Return an external site's response."""
     if port not in WEB_PORTS or address in PUBLIC_SERVERS:
         return Trace(0, "", spent, (*hops, Hop(spent, host, phrase("hop-refused"))), REFUSED)
     page = f"<html><head><title>{host}</title></head></html>\n"

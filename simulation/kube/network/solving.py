@@ -1,6 +1,6 @@
-"""What becomes of the requests: solved when something changes that a request could meet.
+"""Traffic solver: recomputes request outcomes whenever something on a request's path changes.
 
-Nothing happens here while nothing changes; traffic.py adds up what was sent meanwhile.
+It does no work between changes. `network/traffic.py` accumulates the request totals for those intervals.
 """
 
 from simulation.kernel.timeline import Event, Phase
@@ -27,10 +27,10 @@ HEALTH_CHECK: Duration = 4 * SECOND
 
 
 def news(cluster: NetworkCluster, machine: str) -> None:
-    """A machine's proxies heard of new endpoints: they act within their next sync.
+    """Schedule a sync for a machine's proxies after they see new endpoints.
 
-    Users come in by the ingress controllers alone, so what other machines know costs nothing
-    unless a program there asks for something.
+    User traffic enters only through ingress controllers, so other machines are skipped unless they run a
+    client.
     """
     if machine not in asked_from(cluster):
         return
@@ -39,13 +39,13 @@ def news(cluster: NetworkCluster, machine: str) -> None:
 
 
 def asked_from(cluster: NetworkCluster) -> set[str]:
-    """Return the machines whose proxies lead requests on."""
+    """Return the machines whose proxies currently forward requests."""
     clients = {each.node for each in cluster.traffic.state.clients.values()}
     return clients | {pod.spec.node_name for _, pod in ingress_pods(cluster)}
 
 
 def freeze(cluster: NetworkCluster, machine: str) -> None:
-    """A machine's watch broke: its proxies keep what they know."""
+    """Freeze a machine's proxy cache when its watch breaks."""
     cluster.traffic.state.frozen[machine] = Frozen(
         tables_known(cluster, machine), services_known(cluster, machine)
     )
@@ -53,7 +53,7 @@ def freeze(cluster: NetworkCluster, machine: str) -> None:
 
 
 def thaw(cluster: NetworkCluster, machine: str) -> None:
-    """A machine's watch is back."""
+    """Resume updating a machine's proxy cache when its watch reconnects."""
     if cluster.traffic.state.frozen.pop(machine, None) is not None:
         cluster.traffic.solved = None
         news(cluster, machine)
@@ -97,10 +97,10 @@ def _measure(cluster: NetworkCluster) -> None:
 
 
 def _can_wait(cluster: NetworkCluster, event: Event) -> bool:
-    """Tell whether others have looked lately; if so, see to it that somebody looks again.
+    """Return whether traffic was solved recently enough to defer this update. If so, schedule a later one.
 
-    Among thousands of pods one more or less changes little, and a look at all takes its time. What people
-    do is seen at once.
+    With thousands of pods, one more or less changes little and a full solve is expensive. User actions always
+    take effect immediately.
     """
     state = cluster.traffic.state
     if not event.subject or len(cluster.store.state.objects.get("Pod", ())) <= SOLVED_AT_ONCE_MAX:
@@ -166,7 +166,7 @@ def _check_rotation(cluster: NetworkCluster) -> None:
 
 
 def check_health(cluster: NetworkCluster, event: Event) -> None:
-    """The balancer's health check: who does not answer leaves the rotation."""
+    """Run the load balancer's health check, and take unresponsive backends out of rotation."""
     rotation = _answering(cluster)
     if rotation != cluster.traffic.state.rotation:
         cluster.traffic.state.rotation = rotation

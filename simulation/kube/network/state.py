@@ -1,4 +1,4 @@
-"""What is kept of the users and of all else that sends requests."""
+"""Traffic state: user routes, in-cluster clients and frozen proxy caches."""
 
 import msgspec
 
@@ -53,14 +53,14 @@ class Client(State):
 
 
 class Frozen(Record):
-    """What the proxies of a machine knew when their watch broke."""
+    """The data that a machine's proxies had when their watch broke."""
 
     tables: Tables = Tables()
     services: Services = Services()
 
 
 class Common:
-    """What one view says to the proxies of all machines that have seen as much: never stored."""
+    """Proxy data shared by all machines with the same view version. Never checkpointed."""
 
     __slots__ = ("fronts", "tables", "versions")
 

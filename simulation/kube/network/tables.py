@@ -1,4 +1,4 @@
-"""What an ingress controller needs to know, read off a view: rules, endpoints and certificates."""
+"""Ingress controller routing tables: the rules, endpoints and certificates derived from a view."""
 
 from simulation.kernel.records import Record
 from simulation.kube.network import gateways
@@ -11,7 +11,7 @@ from simulation.kube.store.view import View
 
 
 class Peer(Record):
-    """One pod behind a Service, as a proxy knows it."""
+    """One pod behind a Service, as the ingress controller knows it."""
 
     pod: str
     """Empty if no EndpointSlice says whose address it is."""
@@ -44,7 +44,7 @@ class Tables(Record):
 
 
 def tables_of(view: View) -> Tables:
-    """Read the tables off a view."""
+    """Build the routing tables from a view."""
     ingresses = served(view)
     rules = (*rules_of(view, ingresses), *gateways.rules_of(view))
     certificates = {**gateways.certificates_of(view), **certificates_of(view, ingresses)}
@@ -52,7 +52,7 @@ def tables_of(view: View) -> Tables:
 
 
 def sources_of(view: View, tables: Tables) -> Sources | None:
-    """Return the versions of what these tables would be read from now, None if they are unknown."""
+    """Return the current versions of the objects that these tables depend on, or None if they are unknown."""
     ruling = tuple(view.changed_at(kind) for kind in RULING)
     if None in ruling:
         return None

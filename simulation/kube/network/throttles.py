@@ -1,6 +1,6 @@
-"""Limits that an Ingress sets for each client: who asked how much, and how much of it gets through.
+"""Per-client rate and connection limits of an Ingress.
 
-All who ask from outside have one address, as behind a balancer that puts its own in place of theirs.
+All external clients share one IP address, as they would behind a load balancer that uses source NAT.
 """
 
 from simulation.kernel.units import HOUR, SECOND
@@ -18,7 +18,7 @@ REMEMBERED = HOUR
 
 
 def refusal(cluster: NetworkCluster, controller: str, request: Request, rule: Rule) -> int:
-    """Return the status for a client that asks an ingress controller too often, 0 if it does not."""
+    """Return the HTTP status for a client that exceeds a rate limit, or 0 if it doesn't."""
     throttle = rule.options.throttle
     if throttle is None or not throttle.rates or request.leaves == NOTHING or not _holds(throttle):
         return 0
@@ -44,13 +44,13 @@ def _holds(throttle: Throttle) -> bool:
 
 
 def let_through(throttle: Throttle | None, rate: MilliRate, total: MilliRate) -> MilliRate:
-    """Return how much of a rate gets through when clients ask for so much of an Ingress in total."""
+    """Return how much of a rate is allowed, given the total rate of requests to the Ingress."""
     most = throttle.milli_rps if throttle is not None and _holds(throttle) else 0
     return rate * most // total if most and total > most else rate
 
 
 def at_once(throttle: Throttle | None, latency_ms: int) -> MilliRate:
-    """Return the rate at which as many requests are under way as a client may have; 0 without a limit."""
+    """Return the request rate at which a client reaches its connection limit, or 0 if there is no limit."""
     if throttle is None or not throttle.connections or not _holds(throttle):
         return 0
     return throttle.connections * MILLI * SECOND // max(latency_ms, 1)

@@ -1,8 +1,8 @@
-"""One request, followed from hop to hop: from outside by the ingress or a node's port, or from a pod.
+"""Request tracing: follows one request hop by hop from a pod, an ingress or a node port.
 
-A trace is taken at one instant and changes nothing. From inside, and by the port of a node, there is
-no ingress controller that would try another endpoint: kube-proxy picked one when the connection was
-opened, and if no answer comes from there, the client waits.
+A trace is taken at one instant and changes nothing. In-cluster and node port requests have no ingress
+controller to retry them. kube-proxy picks one endpoint when the connection opens, and if it doesn't respond,
+the client waits.
 """
 
 import re
@@ -70,7 +70,7 @@ class _Sender(Record):
 
 
 def from_outside(cluster: NetworkCluster, request: Request) -> Trace:
-    """Follow one request of a user: to a node's port, or by way of an ingress controller."""
+    """Trace one user request to a node port or through an ingress controller."""
     if _is_inside(request.host):
         return _not_from_outside(request.host)
     machine = _machine_at(cluster, request.host)
@@ -91,7 +91,7 @@ def from_outside(cluster: NetworkCluster, request: Request) -> Trace:
 
 
 def _is_taken(cluster: NetworkCluster, machine: str, request: Request) -> bool:
-    """Tell whether a machine leads a port of its own address to a Service or a pod."""
+    """Return whether a machine forwards a port on its address to a Service or a pod."""
     is_known = services_known(cluster, machine).outward(request.host, request.port) is not None
     return is_known or _host_port(cluster, machine, request.port) is not None
 
@@ -115,7 +115,7 @@ def _not_from_outside(host: str) -> Trace:
 
 
 def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
-    """Follow one request that a pod sends: its name, its address, and who answers there."""
+    """Trace one request from a pod: name resolution, routing and response."""
     hops = [Hop(0, pod.metadata.name, phrase("hop-on-node", node=pod.spec.node_name))]
     machine = cluster.machines[pod.spec.node_name]
     if _is_itself(pod, own_ip(machine, pod.metadata.uid), request.host):
@@ -157,7 +157,7 @@ def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
 
 
 def by_kubelet(cluster: NetworkCluster, pod: Pod, port: int, path: str, first: Hop) -> Trace:
-    """Follow a request that the pod's kubelet hands to the pod's own 127.0.0.1."""
+    """Trace a request that the kubelet forwards to 127.0.0.1 inside a pod."""
     machine = cluster.machines[pod.spec.node_name]
     kubelet = phrase("place-process", process="kubelet", node=machine.name)
     hops = [first, Hop(1, kubelet, phrase("hop-kubelet-connects", port=port))]
@@ -168,7 +168,7 @@ def by_kubelet(cluster: NetworkCluster, pod: Pod, port: int, path: str, first: H
 def from_machine(
     cluster: NetworkCluster, machine: str, request: Request, before: tuple[Hop, ...]
 ) -> Trace:
-    """Follow a request that a program on a machine sends to an address of the cluster."""
+    """Trace a request from a program on a machine to a cluster address."""
     sender = _Sender(machine, Guard(cluster, machine))
     done = _connected(cluster, sender, request, [*before], before[-1].at_ms)
     return read(cluster, done, request.path, request.method)

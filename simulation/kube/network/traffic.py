@@ -1,7 +1,7 @@
-"""The users: how many requests they send, and how many were answered so far.
+"""User routes: the request rate of each route and its running totals.
 
-Totals are rate times time, with the remainder carried on, so that what was sent is always what was
-answered or failed. The rates themselves are found in solving.py.
+Totals are rate times elapsed time, with the remainder carried over, so requests sent always equal requests
+served plus requests failed. `network/solving.py` computes the rates.
 """
 
 from simulation.kernel.records import Record
@@ -22,7 +22,7 @@ INGRESS = "ingress-nginx"
 
 
 class Solved(Record):
-    """What rates were found from, beside what `Traffic.changed` tells."""
+    """The inputs of the last solve, apart from the changes reported through `Traffic.changed`."""
 
     tables: tuple[tuple[str, Tables], ...]
     """Machine to what the ingress controller there knew."""
@@ -64,7 +64,7 @@ class Traffic:
         over: Duration = 0,
         keeps: bool = False,
     ) -> None:
-        """Let the users ask for a route so many times a second, at once or by a course."""
+        """Set a route's requests per second, either immediately or following a load pattern."""
         route = self.state.routes.setdefault(name, Route())
         route.turns += 1
         usual = route.course.low if route.course and route.course.returns else route.rps
@@ -105,7 +105,7 @@ class Traffic:
         return route(list(rules), host, slash + path) is not None
 
     def changed(self, cluster: Cluster) -> None:
-        """Something changed that requests meet: solve anew at the end of this instant."""
+        """Schedule a solve for the end of this instant, because something on a request's path changed."""
         self.solved = None
         if self.state.solve_due != cluster.now:
             self.state.solve_due = cluster.now

@@ -1,4 +1,4 @@
-"""Where an ingress controller finds the endpoints of a Service: their addresses, or a name that stands for them."""
+"""Resolves an ingress controller's upstream to endpoints, by IP address or by DNS name."""
 
 from simulation.kube.network import dns
 from simulation.kube.network.cluster import NetworkCluster
@@ -13,7 +13,7 @@ from simulation.kube.objects.pod import Pod
 def targets_of(
     cluster: NetworkCluster, controller: Pod, tables: Tables, backend: str
 ) -> tuple[Target, ...]:
-    """Return the endpoints that an ingress controller knows of a Service's port."""
+    """Return the endpoints that an ingress controller knows for a Service port."""
     guard, machine = Guard(cluster, controller), controller.spec.node_name
     return tuple(
         target_of(cluster, machine, each.pod, each.ip, each.port, guard)

@@ -1,4 +1,4 @@
-"""What an ingress controller answers to a request that it has judged: its own word, or that of an endpoint."""
+"""Upstream proxying: answers a routed request from the ingress controller itself or from an endpoint."""
 
 from collections.abc import Callable
 from typing import NamedTuple
@@ -43,11 +43,11 @@ HASH_ROLL = 1_000_000
 """Each endpoint rolls once for each key; the highest keeps it, so others may come and go."""
 
 Key = tuple[str | int, ...]
-"""What tells one request from others, so that chance decides anew."""
+"""Identifies a request, so that each request gets independent random choices."""
 
 
 class Visit(NamedTuple):
-    """A request at an ingress controller."""
+    """A request that has reached an ingress controller."""
 
     cluster: NetworkCluster
     controller: Pod
@@ -58,7 +58,7 @@ class Visit(NamedTuple):
 
 
 def served(visit: Visit, hops: list[Hop], spent: Duration) -> Trace:
-    """Return what an ingress controller answers, by itself or after it asked endpoints."""
+    """Return an ingress controller's response, either generated locally or proxied from an endpoint."""
     asked, judged, name = visit.asked, visit.judged, visit.controller.metadata.name
     if judged.status:
         hops.append(Hop(spent, name, judged.why))
@@ -149,7 +149,7 @@ def _expires(cluster: NetworkCluster, options: Options) -> str:
 def hashed(
     cluster: NetworkCluster, options: Options, asked: Asked, targets: tuple[Target, ...]
 ) -> list[Target]:
-    """Return endpoints in the order in which they are asked: by `upstream-hash-by`, if that is set."""
+    """Return endpoints in the order in which they are tried, using `upstream-hash-by` if it is set."""
     key = hash_key(options, asked)
     if not key:
         return list(targets)
@@ -171,7 +171,7 @@ def _replaced(visit: Visit, done: Trace) -> Trace:
 
 
 def tries_of(options: Options) -> int:
-    """Return how many endpoints are asked: a Service's address is one."""
+    """Return how many endpoints are tried. A Service's cluster IP counts as one."""
     return 1 if options.service_upstream else options.tries or TRIES_MAX
 
 

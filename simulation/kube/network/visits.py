@@ -1,8 +1,8 @@
-"""What the lab's users do with what an ingress controller says, as rates.
+"""Browser model: how the lab's users react to an ingress controller's responses, as rates.
 
-They follow redirects as a browser does, have no cookies and no passwords, and turn back before the
-controller's own fake certificate. Any other certificate that names the host they accept, also one that
-a learner signed: there is no authority in a lab that could.
+Users follow redirects, have no cookies or passwords, and reject the controller's fake default certificate.
+They accept any other certificate that names the host, even one that a learner signed, because a lab has no
+certificate authority.
 """
 
 from collections.abc import Callable
@@ -32,7 +32,7 @@ REDIRECTS_FOLLOWED = 20
 
 
 class End(Record):
-    """Where a user ends."""
+    """Where a user's request ends up after redirects."""
 
     rule: Rule | None = None
     """The location that asks a Service; None if no Service is asked."""
@@ -41,9 +41,9 @@ class End(Record):
 
 
 def followed(tables: Tables, host: str, path: str, permission: Permission) -> End:
-    """Return where a user ends who asks for http://HOST/PATH.
+    """Return where a request for http://HOST/PATH ends up.
 
-    permission: what somebody answers who is asked whether a request may pass.
+    permission: returns the external authentication service's response.
     """
     rules = list(tables.rules)
     means = Means(lambda each: bool(has_host([*tables.certificates], each)), permission=permission)
@@ -67,7 +67,7 @@ def followed(tables: Tables, host: str, path: str, permission: Permission) -> En
 
 
 def shares(tables: Tables, rule: Rule, rate: MilliRate) -> list[tuple[str, MilliRate]]:
-    """Return how the requests of a location are shared between its Service and the canary."""
+    """Return how a location's requests are split between its Service and the canary."""
     backend = rule.backend
     if not tables.peers.get(backend) and rule.options.default_backend:
         backend = rule.options.default_backend
@@ -79,9 +79,9 @@ def shares(tables: Tables, rule: Rule, rate: MilliRate) -> list[tuple[str, Milli
 
 
 def patience_of(options: Options, way: Duration) -> Patience:
-    """Return how long nginx waits for an endpoint, and how many it asks.
+    """Return nginx's upstream timeouts and number of tries.
 
-    An answer's lateness counts from the user's own first packet; nginx waits without the way to it.
+    Latency is measured from the user's first packet, but nginx's timeouts exclude the time to reach nginx.
     """
     return Patience(
         options.connect_timeout or CONNECT_TIMEOUT,

@@ -1,1 +1,1 @@
-"""The objects of the API, each with what the simulation reads and changes; the rest is kept as given."""
+"""API types. Each struct has the fields that the simulation uses, and keeps the others as written."""

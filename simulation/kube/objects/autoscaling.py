@@ -1,4 +1,4 @@
-"""The HorizontalPodAutoscaler: bounds and metrics, and what came of them."""
+"""HorizontalPodAutoscaler types."""
 
 from typing import Any
 

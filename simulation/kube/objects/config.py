@@ -1,4 +1,4 @@
-"""Namespaces, configuration, identities, leases and events."""
+"""Namespace, ConfigMap, Secret, ServiceAccount, Lease, Event and PersistentVolumeClaim types."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ class NamespaceStatus(Record):
 
 
 class Namespace(KubeObject, frozen=True, gc=False, tag="Namespace"):
-    """A part of the cluster with names of its own."""
+    """A scope for object names."""
 
     spec: NamespaceSpec = NamespaceSpec()
     status: NamespaceStatus = NamespaceStatus()
@@ -79,13 +79,13 @@ class Event(KubeObject, frozen=True, gc=False, tag="Event"):
 
 
 class PersistentVolumeClaim(KubeObject, frozen=True, gc=False, tag="PersistentVolumeClaim"):
-    """A wish for storage."""
+    """A request for storage."""
 
     spec: dict[str, Any] = {}
     status: dict[str, Any] = {}
 
 
 class Unsimulated(KubeObject, frozen=True, gc=False, tag="Unsimulated"):
-    """An object of any other kind: stored and given back, and nothing comes of it."""
+    """An object of any other kind. ClusterLab stores and returns it but doesn't act on it."""
 
     actual_kind: str = ""

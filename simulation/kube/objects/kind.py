@@ -1,6 +1,7 @@
-"""What is told of a kind in one place: its names, and what the API server does with its objects.
+"""Kind descriptor: a kind's names, and how the API server handles its objects.
 
-A kind has a file of its own here, with its structs and an entry made by `kind`; `kinds.py` lists them.
+A kind has its own module in this package, with its structs and an entry built by `define_kind`. `kinds.py`
+lists the entries.
 """
 
 from collections.abc import Callable
@@ -13,7 +14,7 @@ GATEWAY_GROUP = "gateway.networking.k8s.io"
 
 
 class KindInfo(Record):
-    """A kind, as the API server's discovery tells of it, and its rules."""
+    """A kind's discovery information and rules."""
 
     kind: str
     group: str
@@ -48,7 +49,7 @@ class KindInfo(Record):
     columns: tuple[str, ...] = ()
     """What `kubectl get` shows between name and age."""
     cells: Callable[[Any], list[Any]] | None = None
-    """Returns what stands in these columns."""
+    """Returns the cells for these columns."""
     definition: dict[str, Any] = {}
     """What a CustomResourceDefinition says of this version of its kind; empty for Kubernetes' own."""
     other_versions: tuple[str, ...] = ()
@@ -100,7 +101,7 @@ def kind(
     in_all: bool = False,
     **rules: Any,
 ) -> KindInfo:
-    """Return the entry of a kind; rules: the fields of KindInfo from `simulated` on."""
+    """Return a kind's KindInfo. rules: its fields from `simulated` onward."""
     name = struct.__name__
     return KindInfo(
         name,

@@ -1,4 +1,4 @@
-"""All kinds: those with structs of their own, those that are kept as they were written, and custom ones."""
+"""Kind registry: kinds with structs, kinds that are stored as written, and custom kinds."""
 
 from collections.abc import Iterator, Mapping
 from contextvars import ContextVar

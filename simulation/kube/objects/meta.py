@@ -1,8 +1,8 @@
-"""What all objects share: metadata, conditions, selectors, amounts of resources.
+"""Types that all objects share: metadata, conditions, selectors and resource quantities.
 
-Attribute names are the API's, in snake case, with the API's nesting. Times are instants of the
-lab, amounts are integers; the codec turns both into the API's texts and back. `rest` holds what a
-user wrote and no field knows, so nothing is lost.
+Attributes have the API's names in snake case, and the API's nesting. Times are lab instants and quantities are
+integers; the codec converts both to and from the API's strings. `rest` holds any other fields that a user
+wrote, so nothing is lost.
 """
 
 from typing import Any
@@ -110,7 +110,7 @@ class LabelSelector(Record):
 
 
 def as_selector(given: LabelSelector | Labels | None) -> LabelSelector | None:
-    """Return the selector that plain labels mean: kinds of the core group have no more than those."""
+    """Return a LabelSelector for a plain label map, which is all that core kinds support."""
     return LabelSelector(given) if isinstance(given, dict) else given
 
 

@@ -1,4 +1,4 @@
-"""Nodes: the API's idea of a machine. The machine itself is reality and lives elsewhere."""
+"""Node types. A Node is the API's record of a machine; the machine itself is modeled elsewhere."""
 
 from typing import Any
 

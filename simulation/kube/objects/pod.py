@@ -1,4 +1,4 @@
-"""Pods: what should run, and what has been reported to run."""
+"""Pod types."""
 
 from typing import Any
 

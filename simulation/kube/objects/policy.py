@@ -1,4 +1,4 @@
-"""Budgets and quotas."""
+"""PodDisruptionBudget and ResourceQuota types."""
 
 from typing import Any
 

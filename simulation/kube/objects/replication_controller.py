@@ -1,7 +1,7 @@
-"""ReplicationControllers: what kept a number of pods in being before there were ReplicaSets.
+"""ReplicationController, the predecessor of ReplicaSet.
 
-Follows pkg/apis/core/v1/defaults.go and pkg/apis/core/validation. It is the smallest kind with a
-controller of its own, and the example of the recipe "A new kind" in CONTRIBUTING.md.
+Follows pkg/apis/core/v1/defaults.go and pkg/apis/core/validation. It is the smallest kind that has a
+controller, and the example for the recipe "A new kind" in CONTRIBUTING.md.
 """
 
 from typing import Any, ClassVar
@@ -30,7 +30,7 @@ class ReplicationControllerSpec(Record):
 
 
 class ReplicationControllerStatus(Record):
-    """How far a ReplicationController has come."""
+    """The observed state of a ReplicationController."""
 
     printed_when_empty: ClassVar[tuple[str, ...]] = ("replicas",)
 

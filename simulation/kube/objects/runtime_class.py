@@ -1,6 +1,6 @@
-"""RuntimeClasses: with what the containers of a pod are run, and what that takes of a node.
+"""RuntimeClass: selects a pod's container runtime and declares its overhead.
 
-Follows pkg/apis/node/validation. What a class does to new pods is told in `api/runtime_classes.py`.
+Follows pkg/apis/node/validation. Its admission plugin is in `api/runtime_classes.py`.
 """
 
 from typing import Any

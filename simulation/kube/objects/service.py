@@ -1,4 +1,4 @@
-"""Services, their endpoints, and the ways in from outside."""
+"""Service, EndpointSlice and Ingress types."""
 
 from typing import Any
 

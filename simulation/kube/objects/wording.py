@@ -1,6 +1,6 @@
-"""The words in which the API server refuses, and the forms that names must have.
+"""Field errors, and validators for names, labels, ports and addresses.
 
-Texts and patterns follow k8s.io/apimachinery/pkg/util/validation and .../field/errors.go.
+Messages and patterns follow k8s.io/apimachinery/pkg/util/validation and .../field/errors.go.
 """
 
 import ipaddress
@@ -73,11 +73,11 @@ NOT_NEGATIVE = "must be greater than or equal to 0"
 
 
 class Structure(dict[str, Any]):
-    """Fields of a Go structure, which are printed in its own order; those of a map are sorted."""
+    """The fields of a Go struct. They print in declaration order, whereas map keys are sorted."""
 
 
 def shown(value: Any) -> str:
-    """Return a value as error texts quote it: texts in quotes, structures as JSON."""
+    """Format a value for an error message: strings in quotes, structs as JSON."""
     if isinstance(value, dict):
         pairs = value.items() if isinstance(value, Structure) else sorted(value.items())
         return f"{{{','.join(f'{shown(key)}:{shown(each)}' for key, each in pairs)}}}"
@@ -87,7 +87,7 @@ def shown(value: Any) -> str:
 
 
 def shown_selector(given: dict[str, Any]) -> Structure:
-    """Return a label selector as error texts quote it."""
+    """Return a label selector in the form that error messages print."""
     expressions = [
         Structure(
             key=each.get("key") or "",
@@ -126,13 +126,13 @@ def not_found(path: str, value: Any) -> tuple[str, str]:
 
 
 def too_many(path: str, count: int, most: int) -> Found:
-    """Return what is wrong with a list that may hold only so much."""
+    """Return an error if a list has too many items."""
     text = f"{path}: Too many: {count}: must have at most {most} items"
     return [(path, text)] if count > most else []
 
 
 def one_of(path: str, value: Any, allowed: Iterable[str]) -> Found:
-    """Return what is wrong with a value that has to be one of a few."""
+    """Return an error if a value isn't one of the allowed values."""
     allowed = tuple(allowed)
     if value in allowed:
         return []
@@ -141,7 +141,7 @@ def one_of(path: str, value: Any, allowed: Iterable[str]) -> Found:
 
 
 def not_negative(path: str, owner: dict[str, Any], *names: str) -> Found:
-    """Return which of a structure's numbers are below zero."""
+    """Return an error for each of the named fields that is negative."""
     return [
         bad(f"{path}.{name}", owner[name], NOT_NEGATIVE)
         for name in names
@@ -178,7 +178,7 @@ def port_name(path: str, name: str) -> Found:
 
 
 def port_or_name(path: str, value: Any) -> Found:
-    """Return what is wrong with a port that is told by number or by name."""
+    """Validate a port that is given by number or by name."""
     return port_name(path, value) if isinstance(value, str) else port(path, value)
 
 
@@ -224,7 +224,7 @@ def http_header(path: str, name: str) -> Found:
 
 
 def is_address(text: str) -> bool:
-    """Tell whether a text is an IP address as Go reads it, which knows none with a zone, as in fe80::1%eth0."""
+    """Return whether Go parses a string as an IP address. It rejects zones, as in fe80::1%eth0."""
     try:
         ipaddress.ip_address(text)
     except ValueError:
@@ -312,7 +312,7 @@ def selector(path: str, given: dict[str, Any]) -> Found:
 
 
 def selects(given: dict[str, Any], of: dict[str, Any]) -> bool:
-    """Tell whether a label selector means something with these labels."""
+    """Return whether a label selector matches a set of labels."""
     for key, value in (given.get("matchLabels") or {}).items():
         if str(of.get(key)) != str(value) or key not in of:
             return False
@@ -352,7 +352,7 @@ def toleration(path: str, each: dict[str, Any]) -> Found:
 
 
 def amount_or_percent(path: str, value: Any) -> Found:
-    """Return what is wrong with a number or a share such as 25%."""
+    """Validate an integer or a percentage such as 25%."""
     if isinstance(value, str) and not PERCENT.fullmatch(value):
         return [bad(path, value, PERCENT_TEXT)]
     if isinstance(value, int) and value < 0:
@@ -361,7 +361,7 @@ def amount_or_percent(path: str, value: Any) -> Found:
 
 
 def at_most_all(path: str, value: Any) -> Found:
-    """Return what is wrong with a share above a hundred percent."""
+    """Return an error if a percentage exceeds 100%."""
     if isinstance(value, str) and PERCENT.fullmatch(value) and percent(value) > 100:
         return [bad(path, value, "must not be greater than 100%")]
     return []

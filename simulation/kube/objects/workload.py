@@ -1,4 +1,4 @@
-"""Workloads: what keeps pods in being."""
+"""Workload types: Deployment, ReplicaSet, DaemonSet, StatefulSet, Job and CronJob."""
 
 from typing import Any
 
@@ -44,7 +44,7 @@ class DeploymentSpec(Record):
 
 
 class DeploymentStatus(Record):
-    """How far a Deployment has come."""
+    """The observed state of a Deployment."""
 
     observed_generation: int = 0
     replicas: int = 0
@@ -75,7 +75,7 @@ class ReplicaSetSpec(Record):
 
 
 class ReplicaSetStatus(Record):
-    """How far a ReplicaSet has come."""
+    """The observed state of a ReplicaSet."""
 
     replicas: int = 0
     fully_labeled_replicas: int = 0
@@ -119,7 +119,7 @@ class DaemonSetSpec(Record):
 
 
 class DaemonSetStatus(Record):
-    """How far a DaemonSet has come."""
+    """The observed state of a DaemonSet."""
 
     current_number_scheduled: int = 0
     desired_number_scheduled: int = 0
@@ -155,7 +155,7 @@ class StatefulSetUpdateStrategy(Record):
 
 
 class StatefulSetPersistentVolumeClaimRetentionPolicy(Record):
-    """What becomes of a StatefulSet's claims."""
+    """Whether a StatefulSet's claims are kept or deleted."""
 
     when_deleted: str = "Retain"
     when_scaled: str = "Retain"
@@ -180,7 +180,7 @@ class StatefulSetSpec(Record):
 
 
 class StatefulSetStatus(Record):
-    """How far a StatefulSet has come."""
+    """The observed state of a StatefulSet."""
 
     replicas: int = 0
     ready_replicas: int = 0
@@ -196,7 +196,7 @@ class StatefulSetStatus(Record):
 
 
 class StatefulSet(KubeObject, frozen=True, gc=False, tag="StatefulSet"):
-    """Pods with names of their own."""
+    """Manages pods with stable identities."""
 
     spec: StatefulSetSpec = StatefulSetSpec()
     status: StatefulSetStatus = StatefulSetStatus()
@@ -227,7 +227,7 @@ class UncountedTerminatedPods(Record):
 
 
 class JobStatus(Record):
-    """How far a Job has come."""
+    """The observed state of a Job."""
 
     active: int = 0
     ready: int | None = None
@@ -273,7 +273,7 @@ class CronJobSpec(Record):
 
 
 class CronJobStatus(Record):
-    """How far a CronJob has come."""
+    """The observed state of a CronJob."""
 
     last_schedule_time: Instant | None = None
     last_successful_time: Instant | None = None
@@ -282,7 +282,7 @@ class CronJobStatus(Record):
 
 
 class CronJob(KubeObject, frozen=True, gc=False, tag="CronJob"):
-    """Jobs by the clock."""
+    """Creates Jobs on a schedule."""
 
     spec: CronJobSpec = CronJobSpec()
     status: CronJobStatus = CronJobStatus()

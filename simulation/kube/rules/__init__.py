@@ -1,1 +1,1 @@
-"""Pure rules that controllers, kubectl and explainers share."""
+"""Pure rules that several cluster components, kubectl and the explainers share."""

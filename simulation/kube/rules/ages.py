@@ -1,4 +1,7 @@
-"""How kubectl prints ages: k8s.io/apimachinery/pkg/util/duration, all floors."""
+"""Age and duration formatting, as kubectl prints them.
+
+Follows k8s.io/apimachinery/pkg/util/duration. All values are rounded down.
+"""
 
 from simulation.kernel.units import SECOND, Duration, Instant
 
@@ -55,7 +58,7 @@ def short_human_duration(seconds: int) -> str:
 
 
 def age(created: Instant | None, now: Instant) -> str:
-    """Return the AGE cell of something that began at an instant."""
+    """Return the AGE column for an object created at the given time."""
     if created is None:
         return "<unknown>"
     return human_duration(whole_seconds(now - created))

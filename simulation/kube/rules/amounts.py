@@ -1,7 +1,7 @@
-"""Amounts of resources by name, as quotas and limit ranges add them up and compare them.
+"""Resource lists: the amounts that quotas and limit ranges add up and compare.
 
-In whole units (cores, bytes, pieces), so an amount of one object can be held against what somebody
-has written into another.
+Amounts are in whole units (cores, bytes, counts), so values from different objects can be compared
+directly.
 """
 
 from collections.abc import Iterable
@@ -18,12 +18,12 @@ MILLI = 1000
 
 
 def read(given: dict[str, Any] | None) -> Amounts:
-    """Return amounts that a manifest gives as texts."""
+    """Parse the quantities in a manifest's resource list."""
     return {name: quantities.parse(text) for name, text in (given or {}).items()}
 
 
 def of(resources: Resources) -> Amounts:
-    """Return what one list of resources says."""
+    """Convert a list of resources to amounts by name."""
     plain = {
         "memory": resources.memory,
         "ephemeral-storage": resources.ephemeral_storage,
@@ -36,7 +36,7 @@ def of(resources: Resources) -> Amounts:
 
 
 def printed(name: str, amount: Decimal) -> str:
-    """Return an amount as the API prints it: bytes with binary suffixes, all else with decimal ones."""
+    """Format an amount as the API does: binary suffixes for bytes, decimal suffixes for everything else."""
     last = name.rpartition(".")[2].rpartition("/")[2]
     if last.endswith(IN_BYTES) or last.startswith("hugepages-"):
         return quantities.print_bytes(quantities.rounded_up(amount))
@@ -44,7 +44,7 @@ def printed(name: str, amount: Decimal) -> str:
 
 
 def total(several: Iterable[Amounts]) -> Amounts:
-    """Return the sum of several amounts; what one lacks counts as nothing."""
+    """Add up resource lists. A missing resource counts as zero."""
     found: Amounts = {}
     for each in several:
         for name, amount in each.items():
@@ -60,7 +60,7 @@ def highest(one: Amounts, other: Amounts) -> Amounts:
 
 
 def of_pod(pod: Pod, field: str) -> Amounts:
-    """Return the requests or the limits of a pod at its hungriest moment (component-helpers/resource)."""
+    """Return a pod's peak requests or limits (component-helpers/resource)."""
     spec = pod.spec
     running = total(of(getattr(each.resources, field)) for each in spec.containers)
     sidecars: Amounts = {}
@@ -77,5 +77,5 @@ def of_pod(pod: Pod, field: str) -> Amounts:
 
 
 def of_whole(spec: PodSpec, field: str) -> Amounts:
-    """Return what a pod says of all its containers together (spec.resources)."""
+    """Return a pod's pod-level requests or limits (spec.resources)."""
     return read((spec.rest.get("resources") or {}).get(field))

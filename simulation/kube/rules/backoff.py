@@ -1,8 +1,8 @@
-"""How long something that keeps failing must wait, as client-go's Backoff counts it.
+"""Exponential backoff.
 
-The first failure costs nothing; every later one doubles the wait, up to a limit. What happened
-more than twice the limit ago is forgotten. A kubelet counts the ends of containers so (doBackOff),
-the DaemonSet controller failed pods. Follows client-go util/flowcontrol/backoff.go.
+The first failure has no delay, and each later one doubles it, up to a limit. Failures older than twice the
+limit are forgotten. The kubelet uses this for container exits (doBackOff), and the DaemonSet controller for
+failed pods. Follows client-go util/flowcontrol/backoff.go.
 """
 
 from simulation.kernel.records import Record
@@ -10,26 +10,29 @@ from simulation.kernel.units import SECOND, Duration, Instant
 
 
 class Backoff(Record):
-    """The first wait and the longest."""
+    """The initial and maximum delay."""
 
     first: Duration = 10 * SECOND
     limit: Duration = 300 * SECOND
 
 
 class Failures(Record):
-    """What is remembered of a thing that keeps failing: its wait, and since when it stands."""
+    """The current delay of something that keeps failing, and when it was last updated."""
 
     wait: Duration = 0
     counted_at: Instant = 0
 
 
 FORGOTTEN_AFTER = 2
-"""Times the limit: an entry that old begins anew."""
+"""An entry is reset once it's this many times older than the maximum delay."""
 
 
 def configured(reduced: bool = False, limit: Duration | None = None) -> Backoff:
-    """Return the kubelet's back-off: by default, with ReduceDefaultCrashLoopBackOffDecay, and
-    with crashLoopBackOff.maxContainerRestartPeriod, which always wins."""
+    """Return the kubelet's restart backoff.
+
+    `reduced` is ReduceDefaultCrashLoopBackOffDecay. `limit` is crashLoopBackOff.maxContainerRestartPeriod,
+    which always takes precedence.
+    """
     default = Backoff(SECOND, 60 * SECOND) if reduced else Backoff()
     if limit is None:
         return default
@@ -37,18 +40,18 @@ def configured(reduced: bool = False, limit: Duration | None = None) -> Backoff:
 
 
 def is_forgotten(backoff: Backoff, failures: Failures, event: Instant) -> bool:
-    """Tell whether the last failure was so long before an event that it does not count."""
+    """Return whether the last failure was too long before an event to count."""
     age = event - failures.counted_at
     return failures.wait == 0 or age > FORGOTTEN_AFTER * backoff.limit
 
 
 def wait_after(backoff: Backoff, failures: Failures, event: Instant) -> Duration:
-    """Return how long after an event nothing may be tried."""
+    """Return how long to wait after an event before trying again."""
     return 0 if is_forgotten(backoff, failures, event) else failures.wait
 
 
 def counted(backoff: Backoff, failures: Failures, event: Instant, now: Instant) -> Failures:
-    """Return what is remembered once a failure at an event has been counted now."""
+    """Return the entry after recording a failure that happened at `event`."""
     if is_forgotten(backoff, failures, event):
         return Failures(backoff.first, now)
     return Failures(min(2 * failures.wait, backoff.limit), now)

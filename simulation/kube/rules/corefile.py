@@ -1,8 +1,7 @@
-"""What a Corefile makes of a name: CoreDNS's settings, as far as exercises change them.
+"""CoreDNS Corefile parser and evaluator, covering the settings that exercises change.
 
-Understood are server blocks and the plugins rewrite, hosts, kubernetes and forward; of the others nothing
-can be seen in an answer. They take their turns in the order of CoreDNS's plugin.cfg, whatever order they
-are written in.
+Supports server blocks and the rewrite, hosts, kubernetes and forward plugins. Other plugins have no visible
+effect on a response. Plugins run in the order of CoreDNS's plugin.cfg, not in the order they're written.
 """
 
 import re
@@ -39,7 +38,7 @@ USUAL = """\
     loadbalance
 }
 """
-"""What kubeadm writes."""
+"""The Corefile that kubeadm writes."""
 PLACE = re.compile(r"\{(\d)\}")
 DEPTH = 3
 """Of braces: a server, a plugin, and what a few plugins have within."""
@@ -54,7 +53,7 @@ class Plugin(Record):
 
 
 class Block(Record):
-    """What is done with names of some zones."""
+    """The plugins that handle names in a set of zones."""
 
     zones: tuple[str, ...]
     plugins: tuple[Plugin, ...]
@@ -84,7 +83,7 @@ Nested = list[tuple[tuple[str, ...], "Nested"]]
 
 
 def blocks_of(text: str) -> tuple[Block, ...]:
-    """Return the server blocks of a Corefile; raise ValueError if CoreDNS could not read it."""
+    """Return a Corefile's server blocks. Raise ValueError if CoreDNS couldn't parse it."""
     words = (tuple(shlex.split(line, comments=True)) for line in text.splitlines())
     return tuple(
         Block(
@@ -121,7 +120,7 @@ def _is_in(name: str, zone: str) -> bool:
 
 
 def answer_of(blocks: tuple[Block, ...], name: str) -> Answer:
-    """Return how a name is found out: in the block with the longest zone that it belongs to."""
+    """Return how a name is resolved by the server block with the longest matching zone."""
     meant = [(len(zone), block) for block in blocks for zone in block.zones if _is_in(name, zone)]
     if not meant:
         return Answer(name, is_unknown=True)

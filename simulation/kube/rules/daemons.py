@@ -1,8 +1,8 @@
-"""Where a DaemonSet's pods belong, and which of them a rolling update replaces next.
+"""DaemonSet placement and rolling update rules.
 
-Works on what is there now. Follows NodeShouldRunDaemonPod and podsShouldBeOnNode in
-pkg/controller/daemon/daemon_controller.go and rollingUpdate in update.go, which goes through nodes
-in no order; here nodes whose old pod is the oldest come first.
+Decides from current state. Follows NodeShouldRunDaemonPod and podsShouldBeOnNode in
+pkg/controller/daemon/daemon_controller.go, and rollingUpdate in update.go. Upstream visits nodes in no
+particular order. Here, the nodes with the oldest pods come first.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -21,7 +21,7 @@ Judge = Callable[[Pod], bool]
 
 
 class Place(Record):
-    """What a node is to a DaemonSet."""
+    """Whether a daemon pod should run on a node, and whether an existing one may stay."""
 
     should_run: bool
     may_stay: bool
@@ -29,7 +29,7 @@ class Place(Record):
 
 
 class Bounds(Record):
-    """How far an update may go, in nodes."""
+    """The maxSurge and maxUnavailable of a rolling update, in nodes."""
 
     surge: int
     unavailable: int
@@ -38,7 +38,7 @@ class Bounds(Record):
 def places(
     template: PodTemplateSpec, tolerations: tuple[Toleration, ...], nodes: Sequence[Node]
 ) -> dict[str, Place]:
-    """Return what each node is to the pods of a template."""
+    """Return each node's eligibility for the pods of a template."""
     found = {}
     terms = required_nodes(template.spec.affinity)
     for node in nodes:
@@ -55,7 +55,7 @@ def places(
 
 
 def bounds(spec: DaemonSetSpec, desired: int) -> Bounds:
-    """Return the bounds of a rolling update; both zero means one at a time."""
+    """Resolve a rolling update's limits. If both are zero, it updates one node at a time."""
     rolling = spec.update_strategy.rolling_update or RollingUpdateDaemonSet()
     surge = scaled_value(rolling.max_surge, desired, round_up=True)
     unavailable = scaled_value(rolling.max_unavailable, desired, round_up=True)
@@ -63,14 +63,14 @@ def bounds(spec: DaemonSetSpec, desired: int) -> Bounds:
 
 
 def age(pod: Pod) -> tuple[bool, Instant, str]:
-    """Order pods of a node: those that have it first, then the oldest."""
+    """Sort key for a node's pods: scheduled pods first, then the oldest."""
     return not pod.spec.node_name, pod.metadata.creation_timestamp or 0, pod.metadata.name
 
 
 def excess(running: Sequence[Pod], surging: bool, is_new: Judge, is_available: Judge) -> list[Pod]:
-    """Return which running pods of one node are too many.
+    """Return the running pods on one node that should be deleted.
 
-    While an update surges, a node has two if the new one is not available and the old one is ready.
+    During a surge, a node keeps two pods while the old one is ready and the new one isn't available.
     """
     ordered = sorted(running, key=age)
     if not surging:
@@ -103,7 +103,7 @@ def _pairs(
 def replaceable(
     pods: Mapping[str, Sequence[Pod]], most: int, is_new: Judge, is_available: Judge
 ) -> list[Pod]:
-    """Return the old pods to delete without a surge: idle ones, then as many as may."""
+    """Return the old pods to delete without a surge: unavailable ones, then as many as the limit allows."""
     unavailable, idle, serving = 0, [], []
     for _, new, old, is_clear in _pairs(pods, is_new):
         if not is_clear or (new is None) == (old is None):
@@ -125,11 +125,11 @@ def surged(
     is_new: Judge,
     is_available: Judge,
 ) -> tuple[list[Pod], list[str]]:
-    """Return the old pods to delete and the nodes that get a new one beside the old.
+    """Return the old pods to delete, and the nodes that get a new pod next to the old one.
 
-    1. An old pod goes when the new one beside it is available.
-    2. An old pod that serves no requests gets a new one at once; of the others as many as may.
-    3. On a node that should have none any more, a pod goes once there are enough elsewhere.
+    An old pod is deleted once the new pod on its node is available. An unavailable old pod gets a new one
+    immediately, and the others as the surge limit allows. A pod on a node that is no longer eligible is deleted
+    once there are enough elsewhere.
     """
     waiting = available = 0
     doomed: list[Pod] = []

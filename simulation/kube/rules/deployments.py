@@ -1,7 +1,7 @@
-"""The arithmetic of a rollout: how many pods of which ReplicaSet.
+"""Rollout arithmetic: how many replicas each ReplicaSet gets.
 
-Follows pkg/controller/deployment (sync.go, rolling.go, progress.go) and
-pkg/controller/deployment/util/deployment_util.go. Plain numbers in, plain numbers out.
+Pure functions on numbers. Follows pkg/controller/deployment (sync.go, rolling.go, progress.go) and
+pkg/controller/deployment/util/deployment_util.go.
 """
 
 from simulation.kernel.records import Record
@@ -13,7 +13,7 @@ NO_DEADLINE = 2**31 - 1
 
 
 class Share(Record):
-    """One ReplicaSet as a rollout sees it."""
+    """The replica counts of one ReplicaSet in a rollout."""
 
     name: str
     replicas: int
@@ -24,14 +24,14 @@ class Share(Record):
 
 
 class Fenceposts(Record):
-    """How far a rollout may stray: pods too many, pods too few."""
+    """The resolved maxSurge and maxUnavailable of a rollout."""
 
     surge: int
     unavailable: int
 
 
 def scaled_value(value: int | str, total: int, round_up: bool) -> int:
-    """Return an absolute number for a number or a percentage; raise ValueError for neither."""
+    """Convert an integer or a percentage to an absolute number. Raise ValueError if it's neither."""
     if isinstance(value, int):
         return value
     if not value.endswith("%") or not (value.isascii() and value[:-1].lstrip("+").isdigit()):
@@ -43,7 +43,7 @@ def scaled_value(value: int | str, total: int, round_up: bool) -> int:
 
 
 def fenceposts(max_surge: int | str, max_unavailable: int | str, desired: int) -> Fenceposts:
-    """Resolve both bounds: surge rounds up, unavailable down, and they are not both zero."""
+    """Resolve maxSurge (rounded up) and maxUnavailable (rounded down). They're never both zero."""
     surge = scaled_value(max_surge, desired, round_up=True)
     unavailable = scaled_value(max_unavailable, desired, round_up=False)
     if surge == 0 and unavailable == 0:
@@ -147,7 +147,7 @@ def fraction(share: Share, desired: int, surge: int, status_replicas: int) -> in
 def proportional(
     desired: int, surge: int, shares: list[Share], status_replicas: int = 0
 ) -> dict[str, int]:
-    """Spread a change of the wanted number over the active ReplicaSets, by their sizes."""
+    """Distribute a change in replicas over the active ReplicaSets, in proportion to their sizes."""
     active = [each for each in shares if each.replicas > 0]
     total = sum(each.replicas for each in active)
     allowed = desired + surge if desired > 0 else 0

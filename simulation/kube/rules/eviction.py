@@ -1,8 +1,8 @@
-"""When a pod has to leave a node with NoExecute taints, and what becomes of a timer once set.
+"""Eviction timers for pods on nodes with NoExecute taints.
 
-A timer is kept as it was set: a longer or shorter toleration later does not move it, a swap of the
-taints does not either. It ends when all taints are tolerated for ever, or gone.
-Follows pkg/controller/tainteviction (processPodOnNode, addWork).
+A timer doesn't move once it's set, even if the toleration changes or one taint replaces another. It's
+canceled when all taints are gone or tolerated forever. Follows pkg/controller/tainteviction
+(processPodOnNode, addWork).
 """
 
 from collections.abc import Iterable
@@ -27,7 +27,7 @@ def timer_of(
     timer: Timer | None,
     now: Instant,
 ) -> Timer | None:
-    """Return a pod's timer after a look at its node's taints; None is no eviction at all."""
+    """Return a pod's timer after checking its node's taints, or None if it won't be evicted."""
     used: list[Toleration] = []
     harmful = [taint for taint in taints if taint.effect == NO_EXECUTE]
     if not harmful:

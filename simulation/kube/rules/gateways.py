@@ -1,4 +1,4 @@
-"""Which Gateways the lab serves, and which of their listeners take a route."""
+"""Gateway API rules: which Gateways the lab serves, and which listeners accept a route."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -14,7 +14,7 @@ CLASS = "nginx"
 
 
 def is_served(classes: Iterable[Any], gateway: Unsimulated) -> bool:
-    """Tell whether a Gateway is of the lab's own class, or of one that somebody made for the same controller."""
+    """Return whether a Gateway uses the built-in class, or another class with the same controller."""
     wanted = text(part(gateway.rest, "spec"), "gatewayClassName")
     made = [
         each.metadata.name
@@ -25,7 +25,7 @@ def is_served(classes: Iterable[Any], gateway: Unsimulated) -> bool:
 
 
 def listeners_of(gateway: Unsimulated, namespace: str, reference: Json) -> list[Json]:
-    """Return the listeners that take a route of a namespace, which may name one of them."""
+    """Return the listeners that accept a route from a namespace. The reference may name one listener."""
     found = []
     for each in parts(part(gateway.rest, "spec"), "listeners"):
         allowed = text(part(part(each, "allowedRoutes"), "namespaces"), "from", "Same")

@@ -1,4 +1,4 @@
-"""What a pod calls itself, as in GeneratePodHostNameAndDomain of pkg/kubelet/kubelet_pods.go."""
+"""Pod hostnames. Follows GeneratePodHostNameAndDomain in pkg/kubelet/kubelet_pods.go."""
 
 from simulation.kube.objects.pod import Pod
 
@@ -6,7 +6,7 @@ ZONE = "cluster.local"
 
 
 def full_name_of(pod: Pod) -> str:
-    """Return the name of a pod with its subdomain, an empty text if it has none."""
+    """Return a pod's fully qualified name, or an empty string if it has no subdomain."""
     rest, meta = pod.spec.rest, pod.metadata
     if not rest.get("subdomain") or pod.spec.host_network:
         return ""
@@ -14,7 +14,7 @@ def full_name_of(pod: Pod) -> str:
 
 
 def hostname_of(pod: Pod) -> str:
-    """Return what `hostname` prints in a pod; one in its node's network has the node's name."""
+    """Return what `hostname` prints in a pod. A hostNetwork pod uses its node's name."""
     if pod.spec.host_network:
         return pod.spec.node_name
     full = full_name_of(pod) if pod.spec.rest.get("setHostnameAsFQDN") else ""

@@ -1,9 +1,9 @@
-"""Whether NetworkPolicies let a connection through, and which of them is in its way.
+"""NetworkPolicy evaluation: whether a connection is allowed, and which policy blocks it.
 
-Follows the documentation of network policies: a pod is isolated for a direction as soon as one policy
-selects it for that, and then only what some policy allows gets through. Both ends have to agree. The
-machine that a pod runs on always reaches it, and a pod always reaches itself. Addresses are those behind
-a Service, as kindnet and most others see them.
+Follows the NetworkPolicy documentation. A pod is isolated in a direction once any policy selects it for
+that direction, and then only traffic that some policy allows gets through. Both ends must allow a
+connection. A pod can always be reached from its own node and from itself. Policies see the addresses behind
+a Service, as they do with kindnet and most other network plugins.
 """
 
 from collections.abc import Iterable
@@ -22,7 +22,7 @@ TCP = "TCP"
 
 
 class End(Record):
-    """One end of a connection: a pod, or with no name anything else that has an address."""
+    """One end of a connection: a pod or, if it has no name, any other address."""
 
     address: str = ""
     node: str = ""
@@ -44,17 +44,17 @@ class Policy(Record):
 
 
 class Wanted(Record):
-    """Where a connection goes to."""
+    """The port that a connection goes to."""
 
     port: int
     protocol: str = TCP
 
 
 def in_the_way(policies: Iterable[Policy], sender: End, receiver: End, wanted: Wanted) -> Text:
-    """Return why a connection is dropped, an empty text if it is not.
+    """Return why a connection is dropped, or an empty string if it's allowed.
 
-    1. The sender's policies of type Egress have to allow the receiver.
-    2. The receiver's policies of type Ingress have to allow the sender.
+    The sender's Egress policies must allow the receiver, and the receiver's Ingress policies must allow the
+    sender.
     """
     if (sender.namespace, sender.name) == (receiver.namespace, receiver.name) and sender.name:
         return ""

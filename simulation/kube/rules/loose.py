@@ -1,4 +1,7 @@
-"""Reads fields of objects that were kept before anybody checked them: what is of another type is not there."""
+"""Field access for unstructured objects.
+
+These objects were stored without validation, so a field of the wrong type is treated as missing.
+"""
 
 from typing import Any
 
@@ -6,30 +9,30 @@ Json = dict[str, Any]
 
 
 def part(given: Any, name: str) -> Json:
-    """Return a field that holds fields."""
+    """Return a field that holds a map."""
     found = given.get(name) if isinstance(given, dict) else None
     return found if isinstance(found, dict) else {}
 
 
 def parts(given: Any, name: str) -> list[Json]:
-    """Return what a list holds that has fields."""
+    """Return the maps in a list field."""
     found = given.get(name) if isinstance(given, dict) else None
     return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
 
 
 def texts(given: Any, name: str) -> list[str]:
-    """Return the texts of a list."""
+    """Return the strings in a list field."""
     found = given.get(name) if isinstance(given, dict) else None
     return [each for each in found if isinstance(each, str)] if isinstance(found, list) else []
 
 
 def text(given: Any, name: str, default: str = "") -> str:
-    """Return a text."""
+    """Return a string field."""
     found = given.get(name) if isinstance(given, dict) else None
     return found if isinstance(found, str) and found else default
 
 
 def number(given: Any, name: str, default: int = 0) -> int:
-    """Return a whole number."""
+    """Return an integer field."""
     found = given.get(name) if isinstance(given, dict) else None
     return found if isinstance(found, int) and not isinstance(found, bool) else default

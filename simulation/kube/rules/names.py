@@ -1,8 +1,8 @@
-"""Names and hashes, in Kubernetes' own alphabet.
+"""Generated names, UIDs and hashes, using the Kubernetes alphabet.
 
-Sources: k8s.io/apimachinery/pkg/util/rand (SafeEncodeString, String) and
-pkg/controller/controller_utils.go (ComputeHash). Random letters are keyed rolls here, so the same
-lab gives the same names.
+Follows k8s.io/apimachinery/pkg/util/rand (SafeEncodeString, String) and ComputeHash in
+pkg/controller/controller_utils.go. Random characters come from keyed rolls, so the same lab gets the same
+names.
 """
 
 import msgspec
@@ -22,13 +22,13 @@ _ENCODER = msgspec.json.Encoder(order="deterministic")
 
 
 def suffix(dice: Dice, parent: str, n: int) -> str:
-    """Return the five letters of a parent's n-th generated name."""
+    """Return the five-character suffix of a parent's nth generated name."""
     rolls = dice.series(SUFFIX_LENGTH, "name suffix", parent, n)
     return "".join([ALPHABET[roll % len(ALPHABET)] for roll in rolls])
 
 
 def uid(dice: Dice, kind: str, namespace: str, name: str, incarnation: int) -> str:
-    """Return a UUID (version 4 in form) for one life of one name."""
+    """Return a UUID in version 4 format for one incarnation of a name."""
     key = (kind, namespace, name, incarnation)
     number = dice.roll("uid, upper half", *key) << 64 | dice.roll("uid, lower half", *key)
     number = number & ~(0xF << 76) | 4 << 76

@@ -1,7 +1,7 @@
-"""Whom a kubelet sacrifices when memory or disk run short, and whom the kernel kills first.
+"""Eviction and OOM kill order under memory or disk pressure.
 
-Plain numbers in, plain numbers out. Follows pkg/kubelet/eviction/helpers.go, eviction/
-defaults_linux.go and pkg/kubelet/qos/policy.go.
+Pure functions on numbers. Follows pkg/kubelet/eviction/helpers.go, eviction/defaults_linux.go and
+pkg/kubelet/qos/policy.go.
 """
 
 from simulation.kernel.records import Record
@@ -16,7 +16,7 @@ CRITICAL_PRIORITY = 2_000_000_000
 
 
 class Eater(Record):
-    """A pod and what it takes of what is short."""
+    """A pod's usage and request of the resource under pressure."""
 
     uid: str
     used: Bytes
@@ -27,10 +27,10 @@ class Eater(Record):
 
 
 def in_order_of_eviction(eaters: list[Eater]) -> list[Eater]:
-    """Return the pods, the first to go first.
+    """Sort pods so that the first to be evicted comes first.
 
-    Those that use more than they requested go first, then those of lower priority, then those
-    that exceed their request by more.
+    Pods that exceed their request come first, then those with lower priority, then those that exceed their
+    request by more.
     """
     return sorted(eaters, key=_rank)
 
@@ -41,7 +41,7 @@ def _rank(eater: Eater) -> tuple[bool, int, int, str]:
 
 
 def oom_score_adjustment(eater: Eater, machine_memory: Bytes) -> int:
-    """Return what a kubelet adds to a container's badness in the eyes of the kernel."""
+    """Return the oom_score_adj that the kubelet sets for a container."""
     if eater.quality == "Guaranteed" or eater.priority >= CRITICAL_PRIORITY:
         return -997
     if eater.quality == "BestEffort":
@@ -50,7 +50,7 @@ def oom_score_adjustment(eater: Eater, machine_memory: Bytes) -> int:
 
 
 def in_order_of_the_kernel(eaters: list[Eater], machine_memory: Bytes) -> list[Eater]:
-    """Return the containers in the order in which the kernel kills when memory is exhausted."""
+    """Sort containers in the order that the kernel's OOM killer picks them."""
 
     def badness(eater: Eater) -> tuple[int, str]:
         share = 1000 * eater.used // machine_memory
@@ -73,9 +73,9 @@ def message(
     available: Bytes,
     greedy: list[tuple[str, Bytes, Bytes]] | None = None,
 ) -> str:
-    """Return what an evicted pod's status says.
+    """Return an evicted pod's status message.
 
-    greedy: (container, used, requested) of those that used more than they requested.
+    `greedy` holds (container, used, requested) for each container that exceeded its request.
     """
     text = (
         f"The node was low on resource: {resource}. Threshold quantity: {quantity(threshold)}, "

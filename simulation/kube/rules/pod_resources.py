@@ -1,6 +1,7 @@
-"""Resources of a pod as a whole: what its containers share, beside what each has for itself.
+"""Pod-level resources and in-place resize.
 
-Follows k8s.io/component-helpers/resource (helpers.go, IsSupportedPodLevelResource).
+Pod-level resources are shared by all containers, in addition to each container's own. Follows
+k8s.io/component-helpers/resource (helpers.go, IsSupportedPodLevelResource).
 """
 
 from collections.abc import Mapping
@@ -20,12 +21,12 @@ replace = msgspec.structs.replace
 
 
 def can_be_shared(resource: str) -> bool:
-    """Tell whether a pod as a whole can ask for a resource."""
+    """Return whether a resource can be set at the pod level."""
     return resource in ("cpu", "memory") or resource.startswith("hugepages-")
 
 
 def amounts_in(given: Mapping[str, Any] | None) -> Amounts:
-    """Return written amounts as numbers: CPU in thousandths, everything else in whole units."""
+    """Parse quantities: CPU in millicores, everything else in whole units."""
     return {
         name: quantities.milli(text) if name == "cpu" else quantities.whole(text)
         for name, text in (given or {}).items()
@@ -34,7 +35,7 @@ def amounts_in(given: Mapping[str, Any] | None) -> Amounts:
 
 
 def shared(pod: Pod) -> tuple[Amounts, Amounts]:
-    """Return what a pod as a whole asks for, and what it may take at most."""
+    """Return a pod's pod-level requests and limits."""
     given = pod.spec.rest.get("resources")
     if not given:
         return {}, {}
@@ -42,7 +43,7 @@ def shared(pod: Pod) -> tuple[Amounts, Amounts]:
 
 
 def with_amounts(pod: Pod, amounts: Mapping[str, ResourceRequirements]) -> Pod:
-    """Return a pod whose containers ask for other amounts."""
+    """Return a copy of a pod with different container resources."""
 
     def given(containers: tuple[Container, ...]) -> tuple[Container, ...]:
         return tuple(
@@ -58,7 +59,7 @@ def with_amounts(pod: Pod, amounts: Mapping[str, ResourceRequirements]) -> Pod:
 
 
 def is_resized(pod: Pod) -> bool:
-    """Tell whether a pod asks for other amounts than its containers have."""
+    """Return whether a pod's spec differs from the resources that its containers have."""
     # A loop, for it is asked of every pod before and after each change.
     for each in _statuses(pod):  # noqa: SIM110
         if each.resources is not UNSET:
@@ -67,7 +68,7 @@ def is_resized(pod: Pod) -> bool:
 
 
 def in_effect(pod: Pod) -> Pod:
-    """Return a pod that asks for what its containers have."""
+    """Return a copy of a pod whose spec has the resources that its containers have now."""
     if not is_resized(pod):
         return pod
     has = {each.name: each.resources for each in _statuses(pod) if each.resources is not UNSET}
@@ -75,9 +76,9 @@ def in_effect(pod: Pod) -> Pod:
 
 
 def counted(pod: Pod) -> Pod:
-    """Return a pod that requests what the scheduler counts: the most that it has or may still get.
+    """Return a copy of a pod with the requests that the scheduler counts: the larger of desired and actual.
 
-    What its node can never give it is not counted (determineContainerReqs).
+    An infeasible resize isn't counted (determineContainerReqs).
     """
     if not is_resized(pod):
         return pod

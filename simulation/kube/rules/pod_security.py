@@ -1,7 +1,7 @@
-"""The Pod Security Standards: what a pod must not ask for at the levels baseline and restricted.
+"""Pod Security Standards: the checks for the baseline and restricted levels.
 
-Follows staging/src/k8s.io/pod-security-admission/policy, a function here for a check there. Each
-returns the reason and the detail of what it forbids, in upstream's words, or nothing.
+Follows staging/src/k8s.io/pod-security-admission/policy, with one function per check. Each returns
+upstream's reason and detail for a violation, or nothing.
 """
 
 from collections.abc import Callable
@@ -51,7 +51,7 @@ Told = tuple[str, str]
 
 
 class Asked(Record):
-    """A pod, or the template of one, and the version of the standards that it is held to."""
+    """A pod or pod template, and the version of the standards to check it against."""
 
     spec: PodSpec
     annotations: dict[str, str]
@@ -396,7 +396,7 @@ _STRICTER: dict[Check, Check] = {
 
 
 def violations(level: str, asked: Asked) -> list[Told]:
-    """Return all that a level forbids of what a pod asks for."""
+    """Return all of a pod's violations of a level."""
     if level == PRIVILEGED:
         return []
     checks = [check for check, since in _BASELINE.items() if since <= asked.minor]

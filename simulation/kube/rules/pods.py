@@ -1,4 +1,4 @@
-"""Small questions about pods that many parts ask."""
+"""Pod helpers: conditions, readiness, restarts, label matching and QoS class."""
 
 from collections.abc import Sequence
 
@@ -88,7 +88,7 @@ def sidecar_restarts(pod: Pod) -> int:
 
 
 def matches(selector: LabelSelector | None, labels: dict[str, str]) -> bool:
-    """Tell whether labels satisfy a selector; no selector matches nothing."""
+    """Return whether labels satisfy a selector. A missing selector matches nothing."""
     if selector is None:
         return False
     if any(labels.get(key) != value for key, value in selector.match_labels.items()):
@@ -148,7 +148,7 @@ def set_condition(
 
 
 def qos_class(pod: Pod) -> str:
-    """Return the class that decides who is sacrificed first when memory is short."""
+    """Return a pod's QoS class, which decides what is killed first when memory runs low."""
     requests, limits = shared(pod)
     if requests or limits:
         # What the pod says as a whole counts alone (ComputePodQOS).

@@ -1,4 +1,4 @@
-"""What the program in a pod's container does, as far as its image, its command and its variables tell."""
+"""Container process model: infers what a container does from its image, command and environment."""
 
 import msgspec
 
@@ -25,11 +25,11 @@ FOREVER = ("sleep", "infinity")
 
 @recalled
 def program_of(container: Container, dice: Dice) -> Behaviour:
-    """Return what a container does; where that is not known, it listens on the ports it declares."""
+    """Return a container's behavior. If its ports aren't known, it listens on those it declares."""
     if _is_missing(container):
         return without_program((container.command + container.args)[0])
     if container.command[:1] == ("chroot",):
-        # In another root folder runs what stands behind it, a shell if nothing does.
+        # chroot runs the command that follows the directory, or a shell if there is none.
         command = (container.command + container.args)[2:] or ("sh",)
         container = msgspec.structs.replace(container, command=command, args=())
     lacks = _without_what_it_needs(container)
@@ -37,7 +37,7 @@ def program_of(container: Container, dice: Dice) -> Behaviour:
         return lacks
     behaviour = behaviour_of(container.image, container.command, container.args, dice)
     words = container.command + container.args
-    # What a base image runs by itself says nothing and ends at once.
+    # A base image's default command prints nothing and exits immediately.
     is_base = not words and behaviour.exits_after is not None and not behaviour.says
     if container.rest.get("stdin") and (is_base or _reads_lines(words)):
         # It waits for lines to run.
@@ -70,13 +70,13 @@ def _is_missing(container: Container) -> bool:
     """Tell whether a container is told to run a program that its image has not."""
     reference = parse_reference(container.image)
     image = reference.path.removeprefix("library/") if reference is not None else ""
-    # An image with a program of its own hands the arguments to that.
+    # An image with an entrypoint passes the arguments to it.
     words = container.command or (container.args if image in CLOSED else ())
     return bool(words) and lacks(container.image, words[0])
 
 
 def lacks(image: str, program: str) -> bool:
-    """Tell whether an image has no such program, as far as that is known."""
+    """Return whether an image is known not to contain an executable."""
     reference = parse_reference(image)
     if reference is None:
         return False
@@ -101,6 +101,6 @@ def _without_what_it_needs(container: Container) -> Behaviour | None:
 
 
 def is_read_only(container: Container) -> bool:
-    """Tell whether nothing can be written into the files that an image brings."""
+    """Return whether a container's root filesystem is read-only."""
     context = container.rest.get("securityContext") or {}
     return bool(context.get("readOnlyRootFilesystem"))

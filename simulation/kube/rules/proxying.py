@@ -1,6 +1,6 @@
-"""Which of a Service's endpoints a kube-proxy uses on its node, by policy, zone and readiness.
+"""kube-proxy endpoint selection by traffic policy, zone and readiness.
 
-Plain records in, addresses out. Follows pkg/proxy/topology.go (CategorizeEndpoints).
+Pure functions from records to addresses. Follows CategorizeEndpoints in pkg/proxy/topology.go.
 """
 
 from simulation.kernel.records import Record
@@ -20,7 +20,7 @@ class Candidate(Record):
 
 
 class Place(Record):
-    """Where a kube-proxy stands."""
+    """The node and zone that a kube-proxy runs in."""
 
     node: str = ""
     zone: str | None = None
@@ -29,7 +29,7 @@ class Place(Record):
 
 
 class Policies(Record):
-    """What a Service asks for."""
+    """A Service's traffic policies."""
 
     internal: str = "Cluster"
     external: str = "Cluster"

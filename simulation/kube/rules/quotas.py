@@ -1,4 +1,4 @@
-"""What an object counts against a ResourceQuota, and which objects a quota is about.
+"""ResourceQuota evaluators: an object's usage, and which objects a quota covers.
 
 Follows pkg/quota/v1/evaluator/core and staging/src/k8s.io/apiserver/pkg/quota/v1/generic.
 """
@@ -29,7 +29,7 @@ PLAIN = ("cpu", "memory", "ephemeral-storage")
 
 
 def usage(obj: AnyObject, now: Instant) -> Amounts:
-    """Return what an object counts, by the names that quotas use."""
+    """Return an object's usage, keyed by quota resource name."""
     info = KINDS[kind_of(obj)]
     found = {f"count/{info.full}": ONE}
     if info.plural in COUNTED and not info.group:
@@ -78,7 +78,7 @@ def _of_claim(claim: PersistentVolumeClaim) -> Amounts:
 
 
 def unsaid(pod: Pod, counted: list[str]) -> str:
-    """Return what a pod's containers have to say and do not: "limits.cpu for: web; …", or an empty text."""
+    """List the requests and limits that a pod must set but doesn't ("limits.cpu for: web; …"), if any."""
     missing: dict[str, list[str]] = {}
     for each in pod.spec.containers + pod.spec.init_containers:
         said = {f"requests.{name}" for name in of(each.resources.requests)}
@@ -92,7 +92,7 @@ def unsaid(pod: Pod, counted: list[str]) -> str:
 
 
 def is_about(quota: dict[str, Any], obj: AnyObject) -> bool:
-    """Tell whether the scopes of a quota's spec mean an object; without scopes it means all."""
+    """Return whether an object matches a quota's scopes. A quota without scopes matches everything."""
     wanted = [{"scopeName": name, "operator": "Exists"} for name in quota.get("scopes") or ()]
     wanted += (quota.get("scopeSelector") or {}).get("matchExpressions") or ()
     return all(_is_meant(each, obj) for each in wanted)

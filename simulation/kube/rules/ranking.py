@@ -1,8 +1,8 @@
-"""Which pod goes first when a ReplicaSet shrinks.
+"""Pod deletion order for scale-down.
 
-Follows pkg/controller/controller_utils.go (ActivePods, ActivePodsWithRanks): the less a pod is
-worth, the earlier it is deleted. Ages are compared by their power of two, so that pods of about
-the same age tie and are told apart by uid.
+The least valuable pods are deleted first. Ages are compared on a base-2 logarithmic scale, so pods of
+similar age tie and are ordered by UID. Follows ActivePods and ActivePodsWithRanks in
+pkg/controller/controller_utils.go.
 """
 
 from functools import cmp_to_key
@@ -58,7 +58,7 @@ def _by_age(
 ) -> int:
     """Compare ages that differ, the younger first; a missing time counts as the newest of all.
 
-    Ages of the same power of two are told apart by uid at once: nothing else is looked at.
+    Ages within the same power of two are ordered by UID, without checking any other field.
     """
     if mine is None or theirs is None:
         return -1 if mine is None else 1
@@ -75,7 +75,7 @@ def _bucket(age: Duration) -> int:
 
 
 def in_order_of_deletion(pods: list[RankedPod], ranked: bool = True) -> list[RankedPod]:
-    """Sort: deleted first comes first."""
+    """Sort pods so that the first to be deleted comes first."""
 
     def by_rank(one: RankedPod, other: RankedPod) -> int:
         return compare(one, other, ranked)
@@ -84,7 +84,7 @@ def in_order_of_deletion(pods: list[RankedPod], ranked: bool = True) -> list[Ran
 
 
 def to_delete(pods: list[RankedPod], related: list[RankedPod], count: int) -> list[RankedPod]:
-    """Return the pods that go; with all of them going the order does not matter."""
+    """Return the pods to delete. Order doesn't matter when all of them are deleted."""
     if count >= len(pods):
         return pods[:count]
     crowd: dict[str, int] = {}
@@ -112,7 +112,7 @@ def _with_rank(pod: RankedPod, rank: int) -> RankedPod:
 
 
 def slow_start(count: int, first: int = 1) -> list[int]:
-    """Return the sizes of the batches 1, 2, 4, 8, … that `count` calls are made in."""
+    """Split `count` calls into batches of size 1, 2, 4, 8 and so on."""
     sizes: list[int] = []
     size = min(first, count)
     while count > 0:

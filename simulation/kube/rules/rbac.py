@@ -1,4 +1,4 @@
-"""Role-based access control: whether rules allow what somebody wants to do.
+"""RBAC rule matching.
 
 Follows plugin/pkg/auth/authorizer/rbac/rbac.go and component-helpers/auth/rbac/validation.
 """
@@ -15,7 +15,7 @@ ANY = "*"
 
 
 class Question(Record):
-    """What somebody wants to do: with objects, or with an address that is none."""
+    """An action to authorize, on a resource or a non-resource URL."""
 
     verb: str
     group: str = ""
@@ -28,7 +28,7 @@ class Question(Record):
 
 
 def allows(rule: Rule, asked: Question) -> bool:
-    """Tell whether one rule allows something."""
+    """Return whether one rule allows a request."""
     if not _has(rule, "verbs", asked.verb):
         return False
     if asked.url:
@@ -58,7 +58,7 @@ def _is_below(given: str, url: str) -> bool:
 
 
 def single(rules: Iterable[Rule]) -> Iterator[tuple[Rule, Question]]:
-    """Yield rules taken apart: one verb, one resource, one name each, and the question that each answers."""
+    """Yield rules with one verb, resource and name each, along with the request that each allows."""
     for rule in rules:
         for verb in rule.get("verbs") or ():
             for url in rule.get("nonResourceURLs") or ():
@@ -72,7 +72,7 @@ def single(rules: Iterable[Rule]) -> Iterator[tuple[Rule, Question]]:
 
 
 def beyond(held: list[Rule], wanted: Iterable[Rule]) -> list[str]:
-    """Return what somebody would give who does not have it, as the API server lists it."""
+    """Return the wanted permissions that the held rules don't cover, as the API server lists them."""
     missing: dict[str, list[str]] = {}
     for one, asked in single(wanted):
         if not any(allows(each, asked) for each in held):

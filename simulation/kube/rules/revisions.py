@@ -1,4 +1,4 @@
-"""Revisions of a Deployment: which ReplicaSet stands for which template, and how it is annotated.
+"""Deployment revisions: matching ReplicaSets to templates, and their annotations.
 
 Follows pkg/controller/deployment/util/deployment_util.go.
 """
@@ -31,7 +31,7 @@ def revision_of(replicaset: ReplicaSet) -> int:
 
 
 def annotated(obj: AnyObject, name: str) -> int | None:
-    """Return the number in an annotation, None if there is none that fits into 64 bits."""
+    """Return an annotation as an integer, or None if it isn't a valid 64-bit integer."""
     text = obj.metadata.annotations.get(name, "")
     return int(text) if NUMBER.fullmatch(text) else None
 
@@ -44,7 +44,7 @@ def without_hash(template: PodTemplateSpec) -> PodTemplateSpec:
 
 
 def same_template(replicaset: ReplicaSet, template: PodTemplateSpec) -> bool:
-    """Tell whether a ReplicaSet stands for a template."""
+    """Return whether a ReplicaSet was created from this template."""
     return _are_alike(replicaset.spec.template, template)
 
 
@@ -54,22 +54,22 @@ def _are_alike(one: PodTemplateSpec, other: PodTemplateSpec) -> bool:
 
 
 def copied(annotations: dict[str, str]) -> dict[str, str]:
-    """Return the annotations that a Deployment and its newest ReplicaSet have in common."""
+    """Return the annotations that a Deployment shares with its newest ReplicaSet."""
     return {key: text for key, text in annotations.items() if key not in NOT_COPIED}
 
 
 def kept(annotations: dict[str, str]) -> dict[str, str]:
-    """Return the annotations of a Deployment that stay its own in a rollback."""
+    """Return the annotations that a Deployment keeps in a rollback."""
     return {key: text for key, text in annotations.items() if key in NOT_COPIED}
 
 
 def newest_annotations(
     annotations: dict[str, str], replicaset: ReplicaSet, latest: int
 ) -> dict[str, str]:
-    """Return how the newest ReplicaSet should be annotated (SetNewReplicaSetAnnotations).
+    """Return the annotations that the newest ReplicaSet should have (SetNewReplicaSetAnnotations).
 
-    It has what its Deployment has, and a revision above the latest of the others; the revisions
-    that it had before stay in a list of their own. What it has besides is left alone.
+    It gets the Deployment's annotations and a revision above all others. Its earlier revisions move to the
+    revision history, and its other annotations don't change.
     """
     wanted = {**replicaset.metadata.annotations, **copied(annotations)}
     if revision_of(replicaset) > latest:

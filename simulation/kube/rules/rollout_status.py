@@ -1,7 +1,7 @@
-"""How far a rollout has come: the status of a Deployment and its conditions.
+"""Deployment status and conditions.
 
-Follows pkg/controller/deployment (sync.go, progress.go). Computed from what exists now and from the
-conditions that stood there before, whose times tell how long nothing has moved.
+Computed from current state and the previous conditions, whose timestamps show how long a rollout has been
+stalled. Follows pkg/controller/deployment (sync.go, progress.go).
 """
 
 import msgspec
@@ -22,7 +22,7 @@ FOUND = "FoundNewReplicaSet"
 COMPLETE = "NewReplicaSetAvailable"
 TIMED_OUT = "ProgressDeadlineExceeded"
 PAUSED = Condition(PROGRESSING, "Unknown", "DeploymentPaused", "Deployment is paused")
-"""While it is paused the clock of its deadline stands still."""
+"""The progress deadline doesn't run while a Deployment is paused."""
 RESUMED = Condition(PROGRESSING, "Unknown", "DeploymentResumed", "Deployment is resumed")
 AVAILABLE = Condition(
     "Available", "True", "MinimumReplicasAvailable", "Deployment has minimum availability."
@@ -44,7 +44,7 @@ def status_of(
     unavailable: int,
     now: Instant,
 ) -> DeploymentStatus:
-    """Return how far the rollout has come, with its conditions; `unavailable` pods may be missing."""
+    """Return a rollout's status with all conditions. Up to `unavailable` pods may be unavailable."""
     status = counted(deployment, new, old, unavailable, now)
     conditions = _with_failure(status.conditions, [*([new] if new else []), *old], now)
     return replace(status, conditions=_with_progress(deployment, new, status, conditions, now))
@@ -57,7 +57,7 @@ def counted(
     unavailable: int,
     now: Instant,
 ) -> DeploymentStatus:
-    """Return the numbers, and whether they are enough: all that is told unless a rollout goes on."""
+    """Return the replica counts and availability, which is all that's reported outside a rollout."""
     newest_first = [*([new] if new else []), *old]
     available = sum(each.status.available_replicas for each in newest_first)
     total = sum(each.spec.replicas for each in newest_first)
@@ -78,9 +78,9 @@ def counted(
 
 
 def marked(deployment: Deployment, new: ReplicaSet | None, now: Instant) -> Deployment:
-    """Return a Deployment that says that it is paused, or no more, or that its ReplicaSet was found.
+    """Return the Deployment with its paused, resumed or found-ReplicaSet condition set.
 
-    That comes before anything is scaled (checkPausedConditions, getNewReplicaSet).
+    This happens before any scaling (checkPausedConditions, getNewReplicaSet).
     """
     if not _has_deadline(deployment):
         return deployment
@@ -97,9 +97,9 @@ def marked(deployment: Deployment, new: ReplicaSet | None, now: Instant) -> Depl
 
 
 def begun(deployment: Deployment, name: str, now: Instant) -> Deployment:
-    """Return a Deployment that knows of the ReplicaSet that was just made (getNewReplicaSet).
+    """Return the Deployment with a condition for the ReplicaSet that was just created (getNewReplicaSet).
 
-    If it was told in the same moment that a pause is over, that stands.
+    A resumed condition that was set at the same instant is kept.
     """
     current = condition(deployment, PROGRESSING)
     told = (current.reason, current.last_update_time) if current is not None else ("", None)
@@ -196,14 +196,14 @@ def _progress_said(
 
 
 def progress(status: DeploymentStatus) -> rules.Progress:
-    """Return the numbers of a status by which a rollout's progress is judged."""
+    """Return the status counts that measure a rollout's progress."""
     return rules.Progress(
         status.replicas, status.updated_replicas, status.ready_replicas, status.available_replicas
     )
 
 
 def news_of(deployment: Deployment, status: DeploymentStatus) -> str:
-    """Return what a new status tells: a rollout is over, or it is stuck, or just numbers."""
+    """Return whether a new status means that the rollout finished, stalled or only changed its counts."""
     before = condition(deployment, PROGRESSING)
     after = _of_type(status.conditions, PROGRESSING)
     if after is None or (before is not None and before.reason == after.reason):
@@ -212,7 +212,7 @@ def news_of(deployment: Deployment, status: DeploymentStatus) -> str:
 
 
 def deadline_in(deployment: Deployment, status: DeploymentStatus, now: Instant) -> Duration | None:
-    """Return when to look again whether the rollout has made no progress for too long."""
+    """Return how long to wait before checking the progress deadline again."""
     found = _of_type(status.conditions, PROGRESSING)
     if found is None or found.reason in {COMPLETE, TIMED_OUT, PAUSED.reason}:
         return None

@@ -1,9 +1,9 @@
-"""Which backend an Ingress sends a request to.
+"""Ingress routing: picks the backend for a request.
 
-Follows the Ingress documentation and ingress-nginx: hosts first (exact before wildcard before
-none), then paths (longest first, Exact before Prefix); of two rules that say the same the first one
-holds. Where any rule of a host is a regular expression or rewrites paths, all of them are matched as
-regular expressions, the longest first (docs/user-guide/ingress-path-matching.md).
+Follows the Ingress documentation and ingress-nginx. Hosts are matched first (exact, then wildcard, then
+any), and then paths (longest first, Exact before Prefix). If two rules are the same, the first wins. If any
+rule of a host uses a regular expression or a rewrite, all of its paths are matched as regular expressions,
+longest first (docs/user-guide/ingress-path-matching.md).
 """
 
 from collections.abc import Iterable
@@ -29,7 +29,7 @@ PREFIX = "Prefix"
 
 
 class Rule(Record):
-    """One host and path, and where it leads."""
+    """A host and path, and the backend they route to."""
 
     host: str
     path: str
@@ -96,7 +96,7 @@ def _order(rule: Rule, host: str) -> tuple[int, int, bool]:
 
 
 def route(rules: list[Rule], host: str, path: str) -> Rule | None:
-    """Return the rule that a request meets, or None."""
+    """Return the rule that matches a request, or None."""
     best_host = max((host_rank(each.host, host) for each in rules), default=0)
     server = [each for each in rules if host_rank(each.host, host) == best_host > 0]
     named = [each for each in server if not each.default]
@@ -110,7 +110,7 @@ def route(rules: list[Rule], host: str, path: str) -> Rule | None:
 
 
 def is_pattern(rule: Rule) -> bool:
-    """Tell whether a rule makes regular expressions of all paths of its host."""
+    """Return whether a rule turns all paths of its host into regular expressions."""
     options = rule.options
     return options.use_regex or options.rewrite_target not in ("", rule.path)
 

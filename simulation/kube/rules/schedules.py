@@ -1,8 +1,7 @@
-"""When a CronJob is due: reads its schedule and finds the next time.
+"""Cron schedule parser and next-run calculation.
 
-Follows robfig/cron, which Kubernetes reads schedules with, and pkg/controller/cronjob/utils.go. A clock
-that is put forward skips what would have been due in the missing hour; where it is put back, an hour
-comes twice.
+Follows robfig/cron, which Kubernetes uses, and pkg/controller/cronjob/utils.go. When clocks move forward,
+runs in the missing hour are skipped. When they move back, the hour occurs twice.
 """
 
 import re
@@ -53,7 +52,7 @@ class Schedule(Record):
 
 @cache
 def read(text: str) -> Schedule:
-    """Return what a schedule means that the API server has accepted."""
+    """Parse a schedule that the API server has accepted."""
     if text.startswith("@every "):
         spans = EVERY.findall(text.removeprefix("@every "))
         total = int(sum(float(number) * SPANS[unit] for number, unit in spans))
@@ -87,7 +86,7 @@ def _values(word: str, least: int, greatest: int, names: tuple[str, ...]) -> fro
 
 
 def next_after(text: str, after: Instant, calendar: Calendar, zone: str = "") -> Instant | None:
-    """Return the first time of a schedule after an instant, None if it is never due."""
+    """Return the first scheduled time after an instant, or None if there is none."""
     schedule = read(text)
     clock = calendar.clock(after, zone)
     if schedule.every:
@@ -129,7 +128,9 @@ def _is_day(schedule: Schedule, clock: Clock) -> bool:
 def latest(
     text: str, since: Instant, now: Instant, calendar: Calendar, zone: str = ""
 ) -> tuple[Instant | None, int]:
-    """Return the latest time that has come since an instant, and about how many have (mostRecentScheduleTime)."""
+    """Return the latest scheduled time since an instant, and roughly how many have passed
+    (mostRecentScheduleTime).
+    """
     first = next_after(text, since, calendar, zone)
     if first is None or now < first:
         return None, 0

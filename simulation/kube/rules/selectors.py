@@ -1,4 +1,4 @@
-"""Label selectors as Go prints them in the middle of a sentence."""
+"""Label selector formatting that matches Go's output in messages."""
 
 from collections.abc import Iterable, Mapping
 
@@ -7,7 +7,7 @@ Need = tuple[str, str, Iterable[str]]
 
 
 def in_go(labels: Mapping[str, str], needs: Iterable[Need] = ()) -> str:
-    """Return a selector with these labels and expressions."""
+    """Format labels and expressions the way Go prints a LabelSelector."""
     of_labels = "".join(f"{key}: {value}," for key, value in sorted(labels.items()))
     of_needs = "".join(
         f"LabelSelectorRequirement{{Key:{key},Operator:{operator},Values:[{' '.join(values)}],}},"

@@ -1,6 +1,6 @@
-"""The cluster's own authority, which signs whom the API server is to know.
+"""Cluster certificate authority, which signs client certificates for the API server.
 
-A request for a certificate names somebody: CN is the user, each O a group.
+In a certificate request, CN is the user and each O is a group.
 """
 
 import base64
@@ -41,7 +41,7 @@ def _bytes(text: str, wanted: str) -> bytes | None:
 
 @lru_cache(maxsize=64)
 def requested(request: str) -> Paper | None:
-    """Return what a CertificateSigningRequest asks for, None if its `spec.request` is no request."""
+    """Parse a CertificateSigningRequest's `spec.request`. Return None if it isn't a valid request."""
     try:
         text = base64.b64decode("".join(request.split()), validate=True).decode("ascii")
         content = _bytes(text, REQUEST)
@@ -51,7 +51,7 @@ def requested(request: str) -> Paper | None:
 
 
 def issued(paper: Paper, usages: Iterable[str], begins: str, ends: str, serial: int) -> str:
-    """Return the certificate that is asked for."""
+    """Return a signed certificate for a request."""
     asked = tuple(usages)
     uses = [USAGES[each] for each in asked if each in USAGES]
     purposes = [PURPOSES[each] for each in asked if each in PURPOSES]
@@ -71,7 +71,7 @@ def issued(paper: Paper, usages: Iterable[str], begins: str, ends: str, serial: 
 
 @lru_cache(maxsize=64)
 def holder(certificate: str) -> tuple[str, tuple[str, ...]] | None:
-    """Return the user and the groups that a certificate names, None if another authority signed it."""
+    """Return a certificate's user and groups, or None if another authority signed it."""
     try:
         content = _bytes(certificate, CERTIFICATE)
         paper = x509.certificate_of(content) if content is not None else None

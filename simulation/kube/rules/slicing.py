@@ -1,8 +1,8 @@
-"""How the endpoints of a Service are packed into EndpointSlices.
+"""EndpointSlice reconciler: packs a Service's endpoints into slices.
 
-An endpoint stays in the slice that names it, so one pod's news are one slice's, however many pods there
-are. Who is new comes into a slice with room, first into one that changes anyway. Follows
-reconcileByPortMapping of staging/src/k8s.io/endpointslice/reconciler.go.
+An endpoint stays in its slice, so a change to one pod updates one slice no matter how many pods there are.
+A new endpoint goes into a slice with room, preferably one that is already being updated. Follows
+reconcileByPortMapping in staging/src/k8s.io/endpointslice/reconciler.go.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -16,7 +16,7 @@ Ports = tuple[EndpointPort, ...]
 
 
 class Wanted(Record):
-    """A pod's endpoint, and the ports that a slice must have to name it."""
+    """A pod's endpoint, and the ports that its slice must have."""
 
     ports: Ports
     endpoint: Endpoint
@@ -31,7 +31,7 @@ class Filled(Record):
 
 
 class Packing(Record):
-    """What has to change."""
+    """The changes to make to a Service's slices."""
 
     filled: list[Filled]
     emptied: list[EndpointSlice]
@@ -41,12 +41,12 @@ class Packing(Record):
 
 
 def pod_of(endpoint: Endpoint) -> str:
-    """Return the name of the pod that an endpoint is, which is of the Service's own namespace."""
+    """Return the name of an endpoint's pod, which is in the Service's namespace."""
     return endpoint.target_ref.name if endpoint.target_ref is not None else ""
 
 
 def packed(endpoints: list[Endpoint], size: int = ENDPOINTS_PER_SLICE) -> list[list[Endpoint]]:
-    """Return the endpoints in slices of at most so many; there is always one slice."""
+    """Split endpoints into slices of at most `size`. There is always at least one slice."""
     starts = range(0, max(len(endpoints), 1), size)
     return [endpoints[start : start + size] for start in starts]
 
@@ -57,14 +57,14 @@ def repacked(
     touched: Collection[str] | None = None,
     size: int = ENDPOINTS_PER_SLICE,
 ) -> Packing:
-    """Return what has to change so that pods are listed as they are.
+    """Return the changes that bring the slices up to date with the pods.
 
     wanted: the pods that are looked at; None is one that shall not be listed.
     touched: names of the slices that may name one of them, None if any may.
 
-    1. What is named already is brought up to date where it is, unless its ports are others now.
-    2. Who is new fills up slices with the same ports.
-    3. The rest gets slices of its own; one that would be deleted is filled anew rather than replaced.
+    1. Existing endpoints are updated in place, unless their ports have changed.
+    2. New endpoints fill slices that have the same ports.
+    3. The rest go into new slices. A slice that would be deleted is reused instead.
     4. A Service without endpoints keeps one slice, without ports.
     """
     homeless = {key: each for key, each in sorted(wanted.items()) if each is not None}
@@ -130,7 +130,7 @@ def _staying(
     homeless: dict[str, Wanted],
     pods: dict[str, None],
 ) -> list[Endpoint]:
-    """Return what a slice goes on naming, and note who is listed otherwise from now on."""
+    """Return the endpoints that stay in a slice, and record the pods whose entries change."""
     found: list[Endpoint | None] = list(slice.endpoints)
     names = [each.target_ref.name if each.target_ref else "" for each in slice.endpoints]
     for place in [place for place, name in enumerate(names) if name in wanted]:

@@ -1,8 +1,8 @@
-"""What a StatefulSet does next: which pods it creates or deletes, and in which order.
+"""StatefulSet pod order: which pods to create or delete next.
 
-Pods are created from the lowest ordinal up and deleted from the highest down, one after the other,
-each when all others are available; podManagementPolicy Parallel waits only in updates. A name is free
-again when its pod is gone, so a pod on a lost node keeps its place until somebody decides. Follows
+Pods are created from the lowest ordinal up and deleted from the highest down, one at a time, and only when
+all others are available. With podManagementPolicy Parallel, only updates wait. A name is free only once its
+pod is gone, so a pod on a lost node isn't replaced until it's removed. Follows
 pkg/controller/statefulset/stateful_set_control.go.
 """
 
@@ -19,7 +19,7 @@ ORDINAL = re.compile(r"(.*)-([0-9]{1,10})")
 
 
 class Step(Record):
-    """A pod to be created, or to be deleted and why."""
+    """A pod to create, or a pod to delete and the reason."""
 
     ordinal: int
     pod: Pod | None = None
@@ -38,7 +38,7 @@ def ordinal_of(owner: StatefulSet, pod: Pod) -> int | None:
 
 
 def ordinals_of(owner: StatefulSet) -> range:
-    """Return the ordinals of the pods that are asked for."""
+    """Return the ordinals of the desired pods."""
     first = start_of(owner)
     return range(first, first + owner.spec.replicas)
 
@@ -50,7 +50,7 @@ def partition_of(owner: StatefulSet) -> int:
 
 
 def is_of_old(owner: StatefulSet, ordinal: int) -> bool:
-    """Tell whether a missing pod is created from the template before the newest."""
+    """Return whether a missing pod is created from the current revision instead of the update revision."""
     is_rolling = owner.spec.update_strategy.type == "RollingUpdate"
     return is_rolling and ordinal < partition_of(owner)
 
@@ -63,7 +63,7 @@ def is_healthy(owner: StatefulSet, pod: Pod | None, now: Instant) -> bool:
 
 
 def within_reach(owner: StatefulSet, pods: dict[int, Pod], now: Instant) -> list[int]:
-    """Return the ordinals of the pods that are looked after: others wait for one that is not well."""
+    """Return the ordinals that can be processed now. Later ones wait for an unhealthy pod."""
     is_ordered = owner.spec.pod_management_policy != "Parallel"
     reached: list[int] = []
     for ordinal in ordinals_of(owner):
@@ -81,10 +81,7 @@ def within_reach(owner: StatefulSet, pods: dict[int, Pod], now: Instant) -> list
 def next_steps(
     owner: StatefulSet, pods: dict[int, Pod], newest: str, most: int, now: Instant
 ) -> list[Step]:
-    """Return what can be done now, at most so much.
-
-    newest: the name of the newest template's revision.
-    """
+    """Return up to `most` actions that can be taken now. `newest` is the name of the update revision."""
     wanted, is_ordered = ordinals_of(owner), owner.spec.pod_management_policy != "Parallel"
     found: list[Step] = []
     is_blocked = False

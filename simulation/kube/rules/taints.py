@@ -1,4 +1,4 @@
-"""Taints and tolerations: who may stay where, and for how long.
+"""Taints and tolerations.
 
 Follows pkg/controller/tainteviction and k8s.io/api/core/v1/toleration.go.
 """
@@ -34,7 +34,7 @@ def tolerated(taint: Taint, tolerations: Iterable[Toleration]) -> bool:
 
 
 def minimum(tolerations: Iterable[Toleration]) -> Duration | None:
-    """Return the shortest tolerationSeconds: None if all are for ever, 0 if there are none."""
+    """Return the shortest tolerationSeconds: None if all are unlimited, 0 if there are no tolerations."""
     every = list(tolerations)
     if not every:
         return 0

@@ -1,7 +1,7 @@
-"""Label selectors and node selector terms, compiled so that matching is one loop.
+"""Label selectors and node selector terms, compiled so that matching takes one loop.
 
-A requirement that Kubernetes would reject (a value that is no label value, `Exists` with values)
-makes its whole term match nothing, as in the API machinery.
+As in the API machinery, an invalid requirement makes its whole term match nothing. Examples are an invalid
+label value and `Exists` with values.
 """
 
 import re
@@ -56,7 +56,7 @@ class Requirement(Record):
 
 
 def integer(text: str) -> int | None:
-    """Return the number that a text is; None for what Go's int64 cannot hold."""
+    """Parse an integer. Return None if it isn't a valid Go int64."""
     if INTEGER.match(text) is None:
         return None
     number = int(text)
@@ -160,7 +160,7 @@ class SpreadConstraint(Record):
 
 
 def requirements_of(given: Any) -> tuple[Requirement, ...]:
-    """Return the expressions of a selector as a manifest writes them."""
+    """Parse the expressions of a selector in a manifest."""
     return tuple(
         Requirement(each["key"], each["operator"], tuple(map(str, each.get("values") or ())))
         for each in given or ()
@@ -168,14 +168,14 @@ def requirements_of(given: Any) -> tuple[Requirement, ...]:
 
 
 def node_term(given: dict[str, Any]) -> NodeTerm:
-    """Return a term of a node's affinity as a manifest writes it."""
+    """Parse a node affinity term in a manifest."""
     return NodeTerm(
         requirements_of(given.get("matchExpressions")), requirements_of(given.get("matchFields"))
     )
 
 
 def required_nodes(affinity: dict[str, Any] | None) -> tuple[NodeTerm, ...] | None:
-    """Return the terms of which a pod's node has to match one, None if every node will do."""
+    """Return the terms that a pod's node must match one of, or None if any node will do."""
     required = ((affinity or {}).get("nodeAffinity") or {}).get(REQUIRED)
     if required is None:
         return None

@@ -1,6 +1,6 @@
-"""What a ServiceAccount proves itself with: a JSON Web Token.
+"""ServiceAccount JSON Web Tokens.
 
-It has the form and the claims of a real one. Its signature is made up: nobody here asks for it.
+A token has the format and claims of a real one. Its signature is fake, because nothing here verifies it.
 """
 
 import base64
@@ -15,7 +15,7 @@ AUTHORITY = "-----BEGIN CERTIFICATE-----\nThe certificate of a simulated cluster
 
 
 def signed(dice: Dice, claims: dict[str, object], name: str, now: Instant) -> str:
-    """Return a token with claims about an account of a name."""
+    """Return a token with these claims for the named ServiceAccount."""
     header = {"alg": "RS256", "kid": uid(dice, "key", "", "service-account", 0)}
     parts = [json.dumps(each, separators=(",", ":")).encode() for each in (header, claims)]
     signature = bytes(

@@ -1,7 +1,7 @@
-"""Claims and volumes: which volume can be a claim's, and on which nodes it can be used.
+"""Volume matching: which PersistentVolume can satisfy a claim, and which nodes can use it.
 
-Follows component-helpers/storage/volume (pv_helpers.go) and checkVolumeSatisfyClaim of pkg/controller/
-volume/persistentvolume. PersistentVolumes and StorageClasses are kept as they were written.
+PersistentVolumes and StorageClasses are stored as written. Follows component-helpers/storage/volume
+(pv_helpers.go) and checkVolumeSatisfyClaim in pkg/controller/volume/persistentvolume.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -49,7 +49,7 @@ COMMON_FIELDS = frozenset(
 
 
 class Where(Record):
-    """A node, as far as volumes care."""
+    """The fields of a node that volume node affinity matches against."""
 
     name: str
     labels: dict[str, str] = {}
@@ -59,7 +59,7 @@ class Where(Record):
 
 
 def class_of(claim: PersistentVolumeClaim) -> str:
-    """Return the name of a claim's StorageClass, an empty text if it wants none."""
+    """Return the name of a claim's StorageClass, or an empty string if it has none."""
     return str(
         claim.metadata.annotations.get(OLD_CLASS) or claim.spec.get("storageClassName") or ""
     )
@@ -76,7 +76,7 @@ def is_bound(claim: PersistentVolumeClaim) -> bool:
 
 
 def asked_for(claim: PersistentVolumeClaim) -> Any:
-    """Return how much storage a claim asks for, as it was written."""
+    """Return a claim's storage request, as written."""
     return ((claim.spec.get("resources") or {}).get("requests") or {}).get("storage") or "0"
 
 
@@ -110,20 +110,20 @@ def size_of(volume: AnyObject) -> Any:
 
 
 def claimant_of(volume: AnyObject) -> str:
-    """Return namespace/name of the claim that a volume is kept for, an empty text if there is none."""
+    """Return the namespace/name in a volume's claimRef, or an empty string if it has none."""
     reference = spec_of(volume).get("claimRef") or {}
     return f"{reference.get('namespace', '')}/{reference.get('name', '')}" if reference else ""
 
 
 def is_kept_for(volume: AnyObject, claim: PersistentVolumeClaim) -> bool:
-    """Tell whether a volume names a claim as its own."""
+    """Return whether a volume's claimRef points to a claim."""
     meta = claim.metadata
     uid = (spec_of(volume).get("claimRef") or {}).get("uid")
     return claimant_of(volume) == f"{meta.namespace}/{meta.name}" and uid in (None, "", meta.uid)
 
 
 def reference_to(claim: PersistentVolumeClaim) -> Json:
-    """Return what a volume says of the claim that has it."""
+    """Return the claimRef that points to a claim."""
     meta = claim.metadata
     return {
         "apiVersion": "v1",
@@ -136,7 +136,7 @@ def reference_to(claim: PersistentVolumeClaim) -> Json:
 
 
 def terms_of(volume: AnyObject) -> tuple[NodeTerm, ...] | None:
-    """Return the terms of which a volume's node has to match one, None if every node will do."""
+    """Return the terms that a volume's node must match one of, or None if any node will do."""
     required = (spec_of(volume).get("nodeAffinity") or {}).get("required")
     if required is None:
         return None
@@ -152,7 +152,7 @@ def is_reachable(terms: tuple[NodeTerm, ...] | None, node: Where) -> bool:
 
 
 def mismatch(volume: AnyObject, claim: PersistentVolumeClaim) -> str:
-    """Return why a volume that a claim asks for by name cannot be its own."""
+    """Return why the volume that a claim names can't satisfy it."""
     spec = spec_of(volume)
     if volume.metadata.deletion_timestamp is not None:
         return f'the volume is marked for deletion "{volume.metadata.name}"'
@@ -172,9 +172,9 @@ def best_match(
     is_late: bool = False,
     taken: Collection[str] = (),
 ) -> AnyObject | None:
-    """Return the smallest volume that will do (FindMatchingVolume).
+    """Return the smallest volume that satisfies a claim (FindMatchingVolume).
 
-    node: where it is needed, if the scheduler asks. is_late: whether only the scheduler may choose.
+    The scheduler passes the `node` that needs it. `is_late` means that only the scheduler may choose.
     """
     found = []
     selector = _selector(claim)
@@ -207,9 +207,9 @@ def best_match(
 def best_of_least(
     claim: PersistentVolumeClaim, volumes: Iterable[AnyObject], is_late: bool
 ) -> AnyObject | None:
-    """Return the volume for a claim that waits for no pod: whichever can do least comes first.
+    """Return the volume for a claim that binds immediately, trying the fewest access modes first.
 
-    One that is kept for the claim does not matter if its access modes are others (findByClaim).
+    A volume that is reserved for the claim is ignored if its access modes don't match (findByClaim).
     """
     by_modes: dict[int, list[AnyObject]] = {}
     for volume in volumes:
@@ -251,12 +251,12 @@ def default_class(classes: Iterable[AnyObject]) -> str:
 
 
 def binds_late(storage_class: AnyObject | None) -> bool:
-    """Tell whether the claims of a class wait for a pod."""
+    """Return whether a StorageClass uses WaitForFirstConsumer."""
     return storage_class is not None and storage_class.rest.get("volumeBindingMode") == LATE_BINDING
 
 
 def topologies_of(storage_class: AnyObject) -> tuple[NodeTerm, ...] | None:
-    """Return where volumes of a class can be made, None if everywhere."""
+    """Return where a StorageClass can provision volumes, or None if anywhere."""
     given = storage_class.rest.get("allowedTopologies")
     if not given:
         return None

@@ -1,9 +1,9 @@
-"""Disruption modes of zones, and whose turn it is to be tainted NoExecute.
+"""Zone disruption states and the rate-limited queue for NoExecute taints.
 
-When so much is lost that it is more likely the control plane that is cut off, evicting would do
-harm: the rate falls, or evicting stops. What the node controller remembers between its looks lives
-in `NodeMemory` and dies with the process. Follows pkg/controller/nodelifecycle (ComputeZoneState,
-handleDisruption, processTaintBaseEviction) and its scheduler/rate_limited_queue.go.
+When so many nodes are lost that the control plane is more likely the one cut off, eviction would do harm,
+so it slows down or stops. The node controller's state between checks is in `NodeMonitorState` and is lost
+when the process exits. Follows pkg/controller/nodelifecycle (ComputeZoneState, handleDisruption,
+processTaintBaseEviction) and its scheduler/rate_limited_queue.go.
 """
 
 from collections.abc import Iterable, Mapping
@@ -50,7 +50,7 @@ class Zone(State):
 
 
 class NodeMemory(State):
-    """What the node controller remembers between its looks."""
+    """The state that the node controller keeps between health checks."""
 
     zones: dict[str, Zone] = {}
     orders: dict[str, str] = {}
@@ -60,7 +60,7 @@ class NodeMemory(State):
 
 
 class Seen(Record):
-    """A node as the node controller looks at it."""
+    """A node as the node controller observes it."""
 
     name: str
     status: str
@@ -83,7 +83,7 @@ def counts_for_disruption(labels: Mapping[str, str]) -> bool:
 
 
 def state_of(ready: list[bool], unhealthy_percent: int = 55) -> ZoneState:
-    """Return the state of a zone whose nodes are ready or not."""
+    """Return a zone's state from the readiness of its nodes."""
     lost = ready.count(False)
     if lost and lost == len(ready):
         return ZoneState.FULL
@@ -102,11 +102,11 @@ def eviction_interval(state: ZoneState, size: int, settings: Settings) -> Durati
 
 
 def look(memory: NodeMemory, seen: Iterable[Seen], now: Instant, settings: Settings) -> bool:
-    """Look at all nodes; return whether every one of them got a fresh start.
+    """Check all nodes. Return whether all of them got a fresh start.
 
-    1. A node that is ready loses its taint, one whose state changed swaps it, both at once.
-    2. The others that are not ready wait for the turn of their zone.
-    3. The state of each zone sets the rate; if all zones are lost, all taints are taken back.
+    A ready node loses its taint, and a node whose state changed swaps its taint, both immediately. Other
+    unready nodes wait in their zone's queue. Each zone's state sets its rate. If all zones are down, all taints
+    are removed.
     """
     nodes = sorted(seen, key=lambda node: node.name)
     orders: dict[str, str] = {}
@@ -167,23 +167,23 @@ def _set_interval(zone: Zone, interval: Duration, now: Instant) -> None:
 
 
 def is_stopped(memory: NodeMemory) -> bool:
-    """Tell whether all zones are lost, so that no pod is evicted (master disruption mode)."""
+    """Return whether all zones are down, so that no pod is evicted (master disruption mode)."""
     return bool(memory.zones) and all(
         zone.state is ZoneState.FULL for zone in memory.zones.values()
     )
 
 
 def next_turn(zone: Zone, now: Instant) -> Instant | None:
-    """Return when the next waiting node of a zone is to be tainted, None if never."""
+    """Return when the next node in a zone's queue will be tainted, or None if never."""
     if not zone.waiting or zone.interval == NEVER:
         return None
     return max(now + QUEUE_PASS, zone.token_at)
 
 
 def take_turn(memory: NodeMemory, name: str, status: str, now: Instant) -> str:
-    """Spend a token of a zone upon the first node that waits there, and return its name.
+    """Spend one of a zone's tokens on the first node in its queue, and return the node's name.
 
-    status: what the node's Ready is now; a node that is ready again uses up its turn for nothing.
+    `status` is the node's current Ready status. A node that has recovered still uses up the token.
     """
     zone = memory.zones[name]
     node = zone.waiting.pop(0)

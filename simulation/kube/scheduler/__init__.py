@@ -1,1 +1,1 @@
-"""kube-scheduler: gives each pod a node, one pod at a time."""
+"""kube-scheduler: assigns pods to nodes, one pod at a time."""

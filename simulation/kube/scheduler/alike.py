@@ -1,9 +1,10 @@
-"""Chooses nodes for thousands of like pods as a cycle does, at the cost of what has changed.
+"""Equivalence classes of nodes, for scheduling thousands of identical pods.
 
-To the pods of one template many nodes mean the same: equal points for the room that is left, equally
-many like pods, the same zone. So nodes are sorted once, and anew when something about them changes, and
-a choice compares the few sorts that its window of nodes has. `cycle.py` says the same of each node by
-itself; it decides about pods that have an opinion about others, and about those that fit nowhere.
+Gives the same result as a full scheduling cycle, at a cost proportional to what changed. For the pods of
+one template, many nodes are equivalent: they have the same resource score, number of matching pods and
+zone. Each node is classified once and again when it changes, and a decision compares only the few classes
+in its search window. `cycle.py` evaluates nodes one by one, and handles pods whose constraints involve
+other pods and pods that fit nowhere.
 """
 
 from itertools import compress, islice
@@ -40,14 +41,14 @@ from simulation.kube.scheduler.plugins.pod_topology_spread import (
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 
 UNFIT = 0
-"""The number of the sort of nodes that a template does not fit."""
+"""The class number of nodes that a template doesn't fit on."""
 ABSENT: Bytes = -1
 """The size of an image that a node does not have."""
 EMPTY = Snapshot(())
 
 
 class Sort(NamedTuple):
-    """What a node is to a template."""
+    """The properties of a node that affect its score for one template."""
 
     room: int
     """Points for what would be left, and for its balance."""
@@ -98,7 +99,7 @@ class Template:
         """Up to which change of the table it is up to date."""
 
     def look_at(self, place: int) -> None:
-        """Sort one node anew."""
+        """Reclassify one node."""
         node, pod = self.order.nodes[place], self.pod
         like = matching_pods(node, pod.namespace, self.selector)
         zone = node.labels.get(ZONE)
@@ -165,7 +166,7 @@ _AFFINITY = NodeAffinity()
 
 
 class Templates:
-    """The templates that were asked for lately, over one table of nodes."""
+    """The node classes of recently scheduled templates, for one scheduler cache."""
 
     def __init__(self, table: NodeTable) -> None:
         self._table = table

@@ -1,4 +1,4 @@
-"""The cluster as its scheduler sees it."""
+"""Cluster state that the scheduler uses."""
 
 from simulation.kube.api.cluster import ApiCluster
 from simulation.kube.objects.pod import Pod

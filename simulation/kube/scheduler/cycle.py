@@ -1,12 +1,11 @@
-"""One scheduling cycle: from a pod and the nodes to a node, or to the reasons why there is none.
+"""Scheduling cycle: picks a node for a pod, or reports why none fits.
 
-1. The filters say which nodes fit.
-2. If one fits it is taken; if several do, the plugins score them and the highest sum wins.
-3. If none does, preemption is tried on paper, for the message and for a nomination.
+1. The filter plugins find the feasible nodes.
+2. A single feasible node is chosen directly. If there are several, the highest total score wins.
+3. If there are none, a preemption dry run provides the message and a nomination.
 
-Room that is being made for pods of the same or a higher priority is taken, though they are not there
-yet; a node has to fit with and without them (framework/runtime,
-RunFilterPluginsWithNominatedPods). Nothing is remembered and nothing is written: the caller does both.
+Room is reserved for nominated pods of equal or higher priority, and a node must fit both with and without
+them (framework/runtime, RunFilterPluginsWithNominatedPods). The caller keeps all state and does all writes.
 """
 
 from typing import Protocol
@@ -58,7 +57,7 @@ SCORERS: tuple[tuple[Scorer, int], ...] = (
 
 
 class Scheduled(Record):
-    """The pod has a node."""
+    """The node that was chosen for a pod."""
 
     node: str
     scores: dict[str, dict[str, int]]
@@ -90,9 +89,9 @@ def schedule(
     attempt: int = 0,
     nominated: tuple[PodInfo, ...] = (),
 ) -> Scheduled | Unschedulable:
-    """Choose a node for a pod, beginning the search at the start-th node.
+    """Choose a node for a pod, starting the search at index `start`.
 
-    nominated: pods that matter as much and for which room is being made.
+    `nominated` holds the nominated pods of equal or higher priority.
     """
     if not snapshot.nodes:
         return Unschedulable(NO_NODES, {}, ())

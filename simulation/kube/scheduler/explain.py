@@ -1,6 +1,6 @@
-"""Why a pod is where it is, or would be: every filter and every score of every node.
+"""Scheduling explanation: every filter result and score for every node.
 
-The same plugins that decide give the explanation; nothing is worked out a second time.
+It comes from the same plugins that make the decision, so no logic is duplicated.
 """
 
 from simulation.kernel.records import Record

@@ -1,8 +1,8 @@
-"""Which nodes a pod may run on, and the words for the others.
+"""Filter phase: finds the feasible nodes for a pod, and the reasons why the others don't fit.
 
-1. Every filter prepares; one may reject the pod outright.
-2. Nodes are filtered, beginning where the last cycle stopped, until enough of them fit.
-3. A node's reason is that of the first filter it fails.
+1. Each filter plugin prepares its state, and may reject the pod outright.
+2. Nodes are filtered, starting where the last cycle stopped, until enough are feasible.
+3. A node's reason comes from the first filter that it fails.
 """
 
 from typing import Any, Protocol
@@ -65,7 +65,7 @@ FILTERS: tuple[Filter, ...] = (
 
 
 class Filtered(Record):
-    """Which nodes fit, and what the others lack."""
+    """The feasible nodes, and why the others failed."""
 
     fitting: list[NodeInfo]
     verdicts: dict[str, Verdict]
@@ -114,7 +114,7 @@ def find_fitting(pod: PodInfo, snapshot: Snapshot, start: int = 0) -> Filtered:
 
 
 def judge(pod: PodInfo, node: NodeInfo, active: list[tuple[Filter, Any]]) -> tuple[str, Verdict]:
-    """Return the first filter that a node fails, with its verdict."""
+    """Return the first filter that a node fails, with its status."""
     for plugin, state in active:
         verdict = plugin.filter(pod, node, state)
         if verdict is not FITS and not verdict.ok:
@@ -123,7 +123,7 @@ def judge(pod: PodInfo, node: NodeInfo, active: list[tuple[Filter, Any]]) -> tup
 
 
 def nodes_wanted(count: int) -> int:
-    """Return how many fitting nodes end the search."""
+    """Return how many feasible nodes are enough to stop the search."""
     if count < ALL_NODES_BELOW:
         return count
     percent = max(5, 50 - count // 125)

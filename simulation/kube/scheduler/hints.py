@@ -1,7 +1,7 @@
-"""Queueing hints: which change may help a pod that found no node.
+"""Queueing hints: which cluster events may make an unschedulable pod fit.
 
-Each plugin that ruled nodes out says which changes could make it think again; a pod is tried
-again when any of them says so. Without hints every heartbeat would wake every waiting pod.
+Each plugin that rejected nodes says which events could change its result, and the pod is retried when any
+of them matches. Without hints, every heartbeat would wake every waiting pod.
 """
 
 from collections.abc import Callable
@@ -15,10 +15,10 @@ from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 
 
 class Happening(Record):
-    """A change in the scheduler's words.
+    """A change that matters to the scheduler.
 
-    A node as it is now, a placed pod that came or went, a PersistentVolumeClaim that is there, or
-    storage that claims can get.
+    It's an updated node, a scheduled pod that was added or removed, an existing PersistentVolumeClaim, or newly
+    available storage.
     """
 
     node: NodeInfo | None = None
@@ -119,7 +119,7 @@ VOLUME_PLUGINS = {"VolumeRestrictions", "VolumeBinding"}
 
 
 def may_help(plugins: tuple[str, ...], pod: PodInfo, happening: Happening) -> bool:
-    """Tell whether a change could make a pod schedulable that these plugins kept waiting."""
+    """Return whether an event could make a pod schedulable after these plugins rejected it."""
     if not plugins:
         # There were no nodes at all.
         return happening.node is not None

@@ -1,8 +1,7 @@
-"""What the scheduler keeps in mind about pods and nodes: kube-scheduler's PodInfo and NodeInfo.
+"""Scheduler framework types: PodInfo, NodeInfo, Snapshot and plugin results.
 
-A PodInfo is what a pod asks for, computed once. A NodeInfo is a node together with the pods that
-the scheduler believes to be there, the assumed ones included; sums are kept as pods come and go,
-so a cycle never adds them up again.
+A PodInfo holds a pod's requirements, computed once. A NodeInfo holds a node and its pods, including assumed
+ones. Totals are updated as pods are added and removed, so a cycle never recomputes them.
 """
 
 from simulation.kernel.records import Record, State
@@ -29,14 +28,14 @@ HostPort = tuple[str, str, int]
 
 
 class ClaimNeeds(Record):
-    """What a PersistentVolumeClaim of a pod asks of its node."""
+    """The node requirements of one of a pod's PersistentVolumeClaims."""
 
     name: str
     """namespace/name"""
     terms: tuple[NodeTerm, ...] | None = None
     """Where its volume can be used, or made; None is everywhere."""
     is_lost: bool = False
-    """Its volume does not exist any more."""
+    """The claim's volume no longer exists."""
     is_unbound: bool = False
     """It gets its volume when its first pod has a node."""
     selected: str = ""
@@ -155,7 +154,7 @@ class NodeInfo(State):
 
 
 class Budget(Record):
-    """A disruption budget as preemption sees it: which pods, and how many of them it can spare."""
+    """A PodDisruptionBudget as preemption sees it: its pods and the disruptions it allows."""
 
     namespace: str
     selector: Selector
@@ -184,7 +183,7 @@ class Snapshot(Record):
 
 
 class Verdict(Record):
-    """What a filter says about a node."""
+    """A filter plugin's result for one node."""
 
     reasons: tuple[str, ...] = ()
     resolvable: bool = False
@@ -207,13 +206,13 @@ SKIP = Skip()
 
 
 class Rejected(Record):
-    """The plugin rejects the pod on every node, before looking at any."""
+    """The plugin rejects the pod for all nodes without checking any."""
 
     message: str
 
 
 def default_normalised(raw: list[int], reverse: bool) -> list[int]:
-    """Scale to 0..100 by the greatest, as DefaultNormalizeScore does."""
+    """Scale scores to 0..100 relative to the highest (DefaultNormalizeScore)."""
     greatest = max(raw, default=0)
     if greatest == 0:
         return [100 if reverse else 0 for _ in raw]

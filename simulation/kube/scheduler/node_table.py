@@ -1,7 +1,7 @@
-"""The nodes as the scheduler believes them to be, assumed pods included.
+"""Scheduler cache: nodes and their pods, including assumed pods.
 
-Derived from what the scheduler's watch has told it and from its own bindings that are under way;
-it can be thrown away and rebuilt at any moment, and a law says that both agree.
+Derived from the scheduler's watch and its in-flight bindings. It can be discarded and rebuilt at any time,
+and an invariant checks that a rebuild gives the same result.
 """
 
 from itertools import takewhile

@@ -1,4 +1,4 @@
-"""From API objects to what the scheduler keeps in mind about them."""
+"""Conversion from API objects to the scheduler's PodInfo, NodeInfo and BudgetInfo."""
 
 from typing import Any
 
@@ -47,7 +47,7 @@ PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 
 class Needs(Record):
-    """What the containers of a pod request, one by one."""
+    """The requests of each container in a pod."""
 
     containers: tuple[Amounts, ...] = ()
     init_containers: tuple[tuple[Amounts, bool], ...] = ()
@@ -69,7 +69,7 @@ class Asked(Record):
 
 
 def effective_requests(needs: Needs) -> Amounts:
-    """Return what a pod needs at its hungriest moment, by resource."""
+    """Return a pod's peak request for each resource."""
     return _effective(needs, {})
 
 
@@ -79,9 +79,9 @@ def requests_of(pod: Pod) -> Amounts:
 
 
 def scored_requests(needs: Needs) -> tuple[MilliCpu, Bytes]:
-    """Return CPU and memory as they count on a pod's node: no container is thought to need nothing.
+    """Return the CPU and memory that count on a pod's node, with defaults for missing container requests.
 
-    Unless the pod as a whole asks for something: then only what nobody asks for is made up
+    If the pod has pod-level requests, a default applies only to a resource that nothing requests
     (getNonMissingContainerRequests).
     """
     missing = UNREQUESTED
@@ -92,9 +92,9 @@ def scored_requests(needs: Needs) -> tuple[MilliCpu, Bytes]:
 
 
 def own_score(needs: Needs) -> tuple[MilliCpu, Bytes] | None:
-    """Return CPU and memory as they count while a pod looks for its node, if they differ.
+    """Return the CPU and memory used to score the pod being scheduled, if they differ.
 
-    The score of NodeResourcesFit overlooks what the pod as a whole asks for (NewFit).
+    The NodeResourcesFit score ignores pod-level requests (NewFit).
     """
     if not needs.of_pod:
         return None
@@ -137,7 +137,7 @@ def _add(total: Amounts, more: Amounts) -> None:
 
 
 def pod_info(pod: Pod, default_selector: Selector | None = None) -> PodInfo:
-    """Return what the scheduler keeps in mind about a pod."""
+    """Convert a Pod to a PodInfo."""
     spec, meta = pod.spec, pod.metadata
     asked = _asked(pod)
     affinity = spec.affinity or {}
@@ -295,7 +295,7 @@ def _constraint(given: dict[str, Any], pod: Pod) -> SpreadConstraint:
 
 
 def node_facts(node: Node, info: NodeInfo) -> None:
-    """Bring a NodeInfo up to date with its Node; the pods stay."""
+    """Update a NodeInfo from its Node, keeping its pods."""
     info.labels = node.metadata.labels
     info.taints = node.spec.taints
     info.unschedulable = node.spec.unschedulable
@@ -306,9 +306,9 @@ def node_facts(node: Node, info: NodeInfo) -> None:
 
 
 class Latest:
-    """The pod that was asked about last: of the next one of its template most is known.
+    """Caches the last PodInfo, to reuse it for the next pod of the same template.
 
-    Of both nothing but name and number is their own, as long as they wait for a node.
+    Unscheduled pods of one template differ only in name and UID.
     """
 
     __slots__ = ("_known",)
@@ -378,7 +378,7 @@ def _compiled(selector: LabelSelector) -> Selector:
 
 
 def budget_info(budget: PodDisruptionBudget) -> Budget:
-    """Return a disruption budget as preemption looks at it."""
+    """Convert a PodDisruptionBudget to a BudgetInfo."""
     status = budget.status
     return Budget(
         budget.metadata.namespace,

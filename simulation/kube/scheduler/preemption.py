@@ -1,14 +1,14 @@
-"""Making room: which pods of lower priority would have to go, and from which node.
+"""Preemption: picks a node and the lower-priority pods to evict from it.
 
-1. Only nodes whose filter failed in a way that evicting pods could mend are candidates.
-2. On each, all pods of lower priority are taken away on paper; if the pod still does not fit, no.
-3. They are put back as long as the pod still fits, those first whose end would violate a
-   disruption budget, and of each sort the most important first: the rest are the victims.
-4. The node is nominated whose victims violate the fewest budgets; among equals, whose victims
-   matter least. A budget is a preference only: pods go in spite of it if nothing else helps.
+1. Only nodes whose filter failure can be resolved by evicting pods are candidates.
+2. On each, a dry run removes all lower-priority pods. If the pod still doesn't fit, the node is ruled out.
+3. Pods are added back as long as the pod still fits: first those whose eviction would violate a disruption
+   budget, and the most important first within each group. The rest are the victims.
+4. The node with the fewest budget violations is nominated, and ties go to the least important victims.
+   Budgets are best effort: pods are evicted despite them if there is no other option.
 
-Follows pkg/scheduler/framework/plugins/defaultpreemption (SelectVictimsOnNode,
-filterPodsWithPDBViolation) and framework/preemption (pickOneNodeForPreemption).
+Follows pkg/scheduler/framework/plugins/defaultpreemption (SelectVictimsOnNode, filterPodsWithPDBViolation)
+and framework/preemption (pickOneNodeForPreemption).
 """
 
 from simulation.kernel.records import Record
@@ -55,10 +55,10 @@ def preempt(
 
 
 def waits_for_room(pod: PodInfo, snapshot: Snapshot, resolvable: list[str]) -> bool:
-    """Tell whether victims on the pod's nominated node are still on their way out.
+    """Return whether victims on the pod's nominated node are still terminating.
 
-    A node that no eviction could mend is given up, and room may be made elsewhere
-    (plugins/defaultpreemption, PodEligibleToPreemptOthers).
+    If eviction can't make that node fit, the pod may preempt elsewhere (plugins/defaultpreemption,
+    PodEligibleToPreemptOthers).
     """
     node = next((each for each in snapshot.nodes if each.name == pod.nominated), None)
     if node is None or node.name not in resolvable:
@@ -121,7 +121,7 @@ def _cost(victims: list[PodInfo], number: int) -> tuple[int, ...]:
 
 
 def with_more(node: NodeInfo, pods: list[PodInfo]) -> NodeInfo:
-    """Return a copy of a node that some more pods have come to."""
+    """Return a copy of a node with these pods added."""
     copy = without(node, [each.key for each in pods])
     for pod in pods:
         copy.add(pod)

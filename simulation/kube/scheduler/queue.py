@@ -1,9 +1,9 @@
-"""The pods that wait for a node: active, backing off, or unschedulable until something changes.
+"""Scheduling queue: active, backoff and unschedulable pods.
 
-As kube-scheduler's queue: the active ones are served by priority, then by age. A pod that found
-no node waits in the unschedulable pool until an event that could help it, or five minutes; it then
-backs off for 1, 2, 4, 8, 10 s counted from its last attempt. When nothing is active, pods that
-back off are served early (since v1.33), unless it was an error that sent them there.
+As in kube-scheduler, active pods are ordered by priority and then by age. An unschedulable pod waits for an
+event that could help it, or for five minutes. It then backs off for 1, 2, 4, 8 or 10 s from its last
+attempt. Since v1.33, pods in backoff are popped early when no pod is active, unless an error caused the
+backoff.
 """
 
 from simulation.kernel.records import State
@@ -15,7 +15,7 @@ FLUSH_PERIOD: Duration = 30 * SECOND
 
 
 class Waiting(State):
-    """A pod without a node."""
+    """A pod in the scheduling queue."""
 
     key: str
     uid: str
@@ -121,7 +121,7 @@ class SchedulingQueue(State):
 
 
 def backoff_ends(waiting: Waiting) -> Instant:
-    """Return when the back-off of a pod is over, in whole seconds as the queue counts."""
+    """Return when a pod's backoff expires, in whole seconds as the queue counts it."""
     count = waiting.errors if waiting.failed_by_error else waiting.attempts
     if count == 0:
         return waiting.tried
@@ -130,6 +130,6 @@ def backoff_ends(waiting: Waiting) -> Instant:
 
 
 def flushed_at(waiting: Waiting, start: Instant) -> Instant:
-    """Return when the safety net moves an unschedulable pod, on the 30 s grid of the scheduler."""
+    """Return when the scheduler's 30 s periodic flush requeues an unschedulable pod."""
     due = waiting.tried + UNSCHEDULABLE_TIME_MAX - start
     return start + -(-due // FLUSH_PERIOD) * FLUSH_PERIOD

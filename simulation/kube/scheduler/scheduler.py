@@ -1,8 +1,8 @@
-"""kube-scheduler: one pod at a time, from the queue to a binding.
+"""Scheduler main loop: takes one pod at a time from the queue to a binding.
 
-Works only while a process holds the lease, on what that process's watch has told it. A pod that
-gets a node is assumed to be there at once; the binding travels to the API server meanwhile, within
-the client's rate. What the process knew dies with it: the next one starts from a list.
+Runs only while a process holds the lease, and sees only what that process's watch has delivered. A pod is
+assumed onto its node immediately, while the binding goes to the API server within the client's rate limit.
+All state is lost when the process exits, so the next leader starts with a fresh list.
 """
 
 from collections.abc import Iterable
@@ -74,7 +74,7 @@ class Scheduler:
         cluster.watches.remove(PROCESS)
 
     def relisted(self, cluster: "SchedulerCluster") -> None:
-        """The watch starts anew: rebuild the table and queue every pod without a node."""
+        """Rebuild the cache and queue every unscheduled pod after the watch restarts."""
         if not self.state.holder:
             return
         self._table = None

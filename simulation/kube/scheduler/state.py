@@ -1,4 +1,4 @@
-"""What a checkpoint keeps of the scheduler."""
+"""Checkpointed scheduler state."""
 
 import msgspec
 
@@ -8,7 +8,7 @@ from simulation.kube.scheduler.queue import SchedulingQueue, Waiting
 
 
 class Assumed(State):
-    """A binding that is under way or not heard of yet."""
+    """A pod whose binding is in flight or hasn't appeared in the watch yet."""
 
     node: str
     waiting: Waiting

@@ -1,6 +1,6 @@
-"""Whose turn it is among thousands of waiting pods, without a look at all of them.
+"""Heap of active pods, which finds the next of thousands without scanning them all.
 
-Derived from the queue, whose own `pop` says the same.
+Derived from the scheduling queue, whose own `pop` gives the same result.
 """
 
 from heapq import heapify, heappop, heappush
@@ -38,7 +38,7 @@ class Turns:
             heapify(self._heap)
             self._nominated = {key: True for key, each in active.items() if each.nominated}
         else:
-            # Who is put among the active stands behind all who were there.
+            # Newly activated pods are at the end of the dict, so scan it backward.
             for key, waiting in reversed(active.items()):
                 if waiting.queued < self._since:
                     break

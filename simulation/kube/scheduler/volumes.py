@@ -1,8 +1,8 @@
-"""What a pod's claims ask of its node, and what has to be written before the pod can be bound.
+"""Volume binder: the node requirements of a pod's claims, and the writes needed before the pod is bound.
 
-A claim that has its volume leads the pod to the nodes from which that can be used. One that waits for its
-first pod gets a volume that is there already, or the node's name for whoever makes it one. Follows pkg/
-scheduler/framework/plugins/volumebinding/binder.go.
+A bound claim restricts the pod to nodes that can use its volume. A WaitForFirstConsumer claim gets an
+existing volume, or the selected node's name for its provisioner. Follows
+pkg/scheduler/framework/plugins/volumebinding/binder.go.
 """
 
 import msgspec
@@ -36,7 +36,7 @@ class Choice(Record):
 
 
 def with_claims(info: PodInfo, pod: Pod, view: View) -> PodInfo:
-    """Note what a pod's claims ask of its node, or why one of them cannot be used (podHasPVCs)."""
+    """Add the node requirements of a pod's claims to its PodInfo, or why a claim is unusable (podHasPVCs)."""
     if not info.claims:
         return info
     needs: list[ClaimNeeds] = []
@@ -117,7 +117,7 @@ def _everywhere(volume: AnyObject) -> AnyObject:
 
 
 def choice(pod: PodInfo, node: Where, view: View) -> Choice:
-    """Return what is written so that the claims of a pod get their volumes (BindPodVolumes)."""
+    """Return the writes that give a pod's claims their volumes (BindPodVolumes)."""
     writes = []
     picked = chosen(pod, node) or {}
     for key, name in sorted(picked.items()):

@@ -1,4 +1,4 @@
-"""What the scheduler writes and says: the binding of a pod, or why it has no node and who has to go for it."""
+"""Scheduler writes and events: pod bindings, scheduling failures and the deletion of preemption victims."""
 
 from typing import TYPE_CHECKING
 
@@ -22,7 +22,7 @@ LEAST_PRIORITY = -(1 << 31)
 
 
 def tell(cluster: "SchedulerCluster", pod: Pod, kind: str, reason: str, message: str) -> None:
-    """Say an event about a pod in the scheduler's name."""
+    """Record a scheduler event for a pod."""
     cluster.events.add(cluster.now, NAME, "", pod, kind, reason, message)
 
 
@@ -52,7 +52,7 @@ def without_node(
     waiting: Waiting,
     outcome: Unschedulable,
 ) -> tuple[Write, ...]:
-    """Return the pod's condition, if it changes, and the deletions of victims."""
+    """Return the writes for an unschedulable pod: its condition, if it changed, and victim deletions."""
     earlier = next((each for each in pod.status.conditions if each.type == "PodScheduled"), None)
     same = earlier is not None and earlier.status == "False"
     since = earlier.last_transition_time if same and earlier is not None else cluster.now

@@ -1,1 +1,1 @@
-"""Belief: what the cluster has committed, and how it is read."""
+"""Object store: the cluster's committed state (its "belief"), and the ways to read it."""

@@ -1,7 +1,7 @@
-"""How many pods each controller has, by all that it counts of them.
+"""Pod counts per controller, grouped by labels and state.
 
-A controller of thousands looks at its pods after every few changes. Numbers tell it whether anything
-is to be done without a look at each pod. Derived from the pods alone, as an index is.
+A controller with thousands of pods syncs after every few changes. The counts tell it whether there is work to
+do without a scan of its pods. Like an index, they are derived from the pods alone.
 """
 
 from collections.abc import Iterable
@@ -22,7 +22,7 @@ def labels_of(pod: Pod) -> Labels:
 
 
 def sort_of(pod: Pod) -> Sort:
-    """Return what a controller counts of a pod."""
+    """Return the category that a pod is counted under."""
     return labels_of(pod), is_active(pod), is_ready(pod), is_terminating(pod)
 
 
@@ -39,7 +39,7 @@ def _count_alike(old: Pod, new: Pod) -> bool:
 
 
 class Census:
-    """The pods of each controller, counted."""
+    """The number of pods in each category, per controller."""
 
     __slots__ = ("_counts",)
 

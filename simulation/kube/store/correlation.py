@@ -1,7 +1,7 @@
-"""Which of a component's events reach the API server, and as what.
+"""Event correlator: aggregates similar events and filters spam.
 
-A component combines events that differ only in their words, and says no more than a burst about one
-object. Follows EventCorrelator in staging/src/k8s.io/client-go/tools/record/events_cache.go.
+A component combines events that differ only in their message, and sends at most one burst about an object.
+Follows EventCorrelator in staging/src/k8s.io/client-go/tools/record/events_cache.go.
 """
 
 from simulation.kernel.records import State
@@ -10,19 +10,19 @@ from simulation.kube.limits import SIMILAR_EVENTS_MAX, SUBJECTS_HEARD_MAX
 
 COMBINED = "(combined from similar events): "
 SIMILAR_FOR: Duration = 10 * MINUTE
-"""After so long a silence about an object nothing is similar any more."""
+"""After this long without an event about an object, aggregation starts over."""
 BURST = 25
-"""So many events of one type a component sends about an object at once (defaultSpamBurst)."""
+"""The number of events of one type that a component may send about an object in a burst (defaultSpamBurst)."""
 REFILL: Duration = 5 * MINUTE
-"""After so long it may send one more (defaultSpamQPS)."""
+"""The time after which it may send one more (defaultSpamQPS)."""
 FEW = 5
 """Events that are no beginning of a flood."""
 FREE = frozenset({"default-scheduler"})
-"""Who speaks through events.k8s.io, where every event is sent."""
+"""Components that use events.k8s.io, which sends every event."""
 
 
 class Heard(State):
-    """What one component has said about one object, of one type."""
+    """One component's recent events of one type about one object."""
 
     at: Instant
     credit: Duration = BURST * REFILL
@@ -36,7 +36,7 @@ class Heard(State):
 def correlated(
     known: dict[str, Heard], subject: str, now: Instant, reason: str, message: str
 ) -> tuple[str, int]:
-    """Return the message that is sent and how often it was said since the last time; 0 if it is not sent."""
+    """Return the message to send and its count since the last send. The count is 0 if it is dropped."""
     heard = known.pop(subject, None)
     if heard is None or is_over(heard, now):
         heard = Heard(now)
@@ -56,9 +56,10 @@ def correlated(
 
 
 def is_over(heard: Heard, now: Instant) -> bool:
-    """Tell whether what was said is forgotten, which a component does only when its memory is full.
+    """Return whether an entry can be dropped.
 
-    Few words are soon: each would make every checkpoint larger.
+    Upstream only evicts entries when its cache is full. Here, entries with few events expire early, because
+    each one makes every checkpoint larger.
     """
     silence, credit = now - heard.at, heard.credit + now - heard.at
     if credit > (BURST - FEW) * REFILL:

@@ -1,9 +1,8 @@
-"""Kubernetes Event objects: a bounded log beside the store, aggregated and expiring.
+"""Event log: a bounded log of Kubernetes Events, with aggregation and expiry.
 
-The real ones live in etcd for an hour; here they take no version and no log entry, because nothing
-follows from them. The story of a lab is never read from their texts. What a component repeats
-at known instants, such as a kubelet about a probe that fails, is a series: nothing ticks, its
-count is worked out when the log is read.
+Real Events stay in etcd for an hour. Here they live outside the store and need no resourceVersion or log entry,
+because nothing depends on them: a lab's story is never derived from their messages. An event that repeats at
+known times, such as a failing probe, is a series. It needs no timer, because its count is computed on read.
 """
 
 from collections import OrderedDict
@@ -38,14 +37,14 @@ class EventRow(State):
 
 
 class Rhythm(Record):
-    """When something happens again: first, then after a wait, which may double up to a limit."""
+    """A repeat schedule: a first instant, then an interval that may double up to a limit."""
 
     first: Instant
     every: Duration
     limit: Duration = 0
     """The longest wait; 0 if the wait stays the same."""
     until: Instant = FOR_EVER
-    """From when it does not happen any more."""
+    """The instant at which it stops repeating."""
 
     def by(self, now: Instant) -> tuple[int, Instant]:
         """Return how often it has happened by an instant, and when for the last time."""

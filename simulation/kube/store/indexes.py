@@ -1,6 +1,6 @@
-"""Pods by node, by owner and so on: functions of an object, kept by the store.
+"""Store indexes, such as pods by node and pods by owner.
 
-An index is derived: it can be rebuilt from the objects alone, and a law holds it to that.
+An index is derived from the objects alone, and an invariant checks that it equals a rebuild.
 """
 
 from collections.abc import Callable
@@ -25,12 +25,12 @@ def owner_uid(obj: AnyObject) -> str:
 
 
 def orphans_of(namespace: str) -> str:
-    """Return what the objects of a namespace without a controller are filed under."""
+    """Return the index key for a namespace's objects that have no controller."""
     return f"orphans/{namespace}"
 
 
 def owner_or_orphans(obj: AnyObject) -> str:
-    """Return the uid of the controlling owner, or the mark of its namespace's orphans."""
+    """Return the controlling owner's UID, or the namespace's orphans key."""
     return owner_uid(obj) or orphans_of(obj.metadata.namespace)
 
 
@@ -42,7 +42,7 @@ def selector_value(obj: Any) -> str:
 
 
 def label_values(obj: AnyObject) -> list[str]:
-    """Return what the selectors are filed under that may match an object."""
+    """Return the index keys of the selectors that might match an object."""
     labels = [("", ""), *sorted(obj.metadata.labels.items())]
     return [_label_value(obj, label) for label in labels]
 

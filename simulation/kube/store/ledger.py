@@ -1,7 +1,7 @@
-"""The ledger: everything that happened, each with its causes.
+"""Causal ledger: records everything that happened, with its causes.
 
-Changes of belief, happenings of reality, votes and traffic share one numbering. "Why?" is a walk
-up this ledger and nothing else. It is bounded: the oldest entries are forgotten first.
+Store changes, physical events, votes and traffic share one sequence of numbers. "Why?" is answered only by
+following causes through this ledger. It is bounded, and drops the oldest entries first.
 """
 
 from simulation.kernel.reasons import Reason

@@ -1,7 +1,8 @@
-"""Lets the pods of one owner share what is equal in them: of thousands, each holds only its own.
+"""Pod interner: lets the pods of one owner share their equal values.
 
-Nobody can tell: values never change. What they share is compared by one look, and lies in memory once.
-It also remembers what became of the latest template, for whoever creates the next pod of it.
+Values are immutable, so sharing is invisible. Shared values are stored once and compare by identity, which
+matters with thousands of pods. The interner also caches the pod that was last admitted from each owner's
+template, to speed up creating the next one.
 """
 
 import msgspec

@@ -1,8 +1,8 @@
-"""Belief: what the cluster has been told and has committed.
+"""Object store: the cluster's committed state (its "belief").
 
-One dict a kind. Every committed change gets the next resourceVersion and is kept for a while in a
-ring that serves watches. The store knows no consensus: it is handed writes whose log entry has
-been committed, in log order, and judges them: a conflict is decided here and nowhere else.
+Holds one dict per kind. Every committed change gets the next resourceVersion and stays for a while in a ring
+buffer that serves watches. The store knows nothing about consensus: it receives writes in log order after their
+entries are committed, and conflicts are decided only against its contents.
 """
 
 from collections import deque

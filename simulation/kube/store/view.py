@@ -1,8 +1,8 @@
-"""Knowledge: belief as of the resourceVersion that a client has seen.
+"""Store view: the store as of the resourceVersion that a client has seen (its "knowledge").
 
-A view overlays the newest objects with what the client has not heard of yet, taken from the ring
-of changes. A client lags by milliseconds, so the overlay is small; one that is cut off for long
-keeps tables of its own and does not read views at all.
+A view overlays the latest objects with their older versions from the ring buffer, for the changes that the
+client hasn't received yet. Clients lag by milliseconds, so the overlay is small. A client that is disconnected
+for long keeps its own tables and doesn't use views.
 """
 
 from typing import Any, overload

@@ -1,4 +1,4 @@
-"""Writes of claims and volumes, which the scheduler and a controller both change."""
+"""Write helpers for claims and volumes, which both the scheduler and a controller update."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ def noted(obj: Any, notes: dict[str, str]) -> Any:
 
 
 def patch(obj: AnyObject, because: Reason, *fields: str) -> Write:
-    """Return the write of a claim or volume, if it is still as it was seen."""
+    """Return a patch for a claim or a volume that applies only if the object is unchanged."""
     meta = obj.metadata
     # Scheduler and controller may choose the same volume at the same time.
     return Write(

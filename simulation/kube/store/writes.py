@@ -1,7 +1,7 @@
-"""What clients ask of the API server, and what it answers.
+"""Write requests to the API server, and their results.
 
-A Write is data: it travels inside a log entry of the consensus, waits in checkpoints and is judged
-when that entry is applied, never when it is proposed.
+A Write is plain data. It travels in a Raft log entry, is saved in checkpoints, and is checked when the entry is
+applied, never when it is proposed.
 """
 
 from typing import Any
@@ -58,7 +58,7 @@ class Write(Record):
     requester: Requester | None = None
     """On whose behalf it is asked for; None is somebody who may do everything."""
     part: str = ""
-    """The subresource that is meant, such as "scale", if it has rights of its own."""
+    """The target subresource, such as "scale", if it is authorized separately."""
     manager: str = ""
     """Who is noted at the fields that it changes; nobody if empty."""
 

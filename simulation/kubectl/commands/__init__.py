@@ -1,1 +1,1 @@
-"""What each command of kubectl reads, writes and waits for."""
+"""kubectl's commands: what each verb reads, writes and waits for."""

@@ -1,4 +1,4 @@
-"""What the cluster says of itself: version and cluster-info."""
+"""`kubectl cluster-info` and `kubectl version`."""
 
 import json
 from typing import TYPE_CHECKING, Any

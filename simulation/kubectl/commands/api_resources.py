@@ -1,4 +1,4 @@
-"""`kubectl api-resources` and `api-versions`: the kinds that the API server offers."""
+"""`kubectl api-resources` and `api-versions`: the resources and API versions that the server supports."""
 
 from typing import TYPE_CHECKING, Any
 

@@ -1,8 +1,8 @@
-"""What the API's OpenAPI tells of the fields of its structures besides their types: values, and which are required.
+"""OpenAPI field data: the enum values and required fields of the API's structures.
 
-Made of what an API server answers at /openapi/v3. `name!=*Type(A,B)` is a field that is required, a list of
-Type, and one of A and B. Types stand here only if `known_fields.py` does not have them, in the same letters;
-a field without any is a text.
+Derived from an API server's response at /openapi/v3. `name!=*Type(A,B)` is a required field that holds a
+list of Type and allows the values A and B. A type appears here only if `known_fields.py` lacks it, and uses
+the same notation. A field with no type in either table is a string.
 """
 
 SHAPES = """

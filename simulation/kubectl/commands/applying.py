@@ -1,4 +1,4 @@
-"""`apply`, `create -f`, `replace`, `edit`, `patch`: manifests become writes."""
+"""`kubectl apply`, `create -f` and `replace`: turn manifests into writes."""
 
 from typing import TYPE_CHECKING, Any
 
@@ -221,7 +221,7 @@ def _apply_one(world: "World", session: Session, call: Call, given: Given) -> No
         f"error when applying patch:\n{compact(patch.body)}\nto:\n{_named_in_full(given)}\n"
         f'for: "{document.file}": error when patching "{document.file}"'
     )
-    # A dry run of its own does not find out that nothing would change.
+    # A client-side dry run can't detect that nothing would change.
     same = "configured" if call.dry_run == "client" else "unchanged"
     amend(world, session, call, live, patch, "configured", same, context, document)
 
@@ -316,9 +316,9 @@ def _apply_on_the_server(world: "World", session: Session, call: Call, given: Gi
 
 
 def patch_of(world: "World", given: Given, live: AnyObject, is_noted: bool = True) -> Patch:
-    """Return the patch that brings an object to what a manifest says, as apply works it out.
+    """Return the patch that `apply` sends to make a live object match a manifest.
 
-    is_noted: whether it is remembered in the object, as `diff` does not do.
+    `is_noted` controls whether the patch updates the last-applied annotation, which `diff` doesn't do.
     """
     last = last_applied(live)
     before = remembered(last) if last else {}

@@ -1,7 +1,8 @@
-"""`kubectl run -i` and its kin: what a program prints is shown until it ends.
+"""Attached sessions, as in `kubectl run -i`: streams a container's output until it exits.
 
-Lines can be typed into a shell: each is run in the container on its own, until `exit`. Into another
-program nothing can be typed; Ctrl-C ends it, as the signal does in a terminal. `--rm` deletes the pod then. Follows pkg/cmd/run/run.go of kubectl.
+If the container runs a shell, each typed line runs separately in the container until `exit`. Other programs take
+no input, and Ctrl-C stops them as SIGINT would. With `--rm`, the pod is then deleted. Follows kubectl's
+pkg/cmd/run/run.go.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -53,12 +54,12 @@ PARTS = 1_000_000
 
 
 def wants_terminal(call: Call) -> bool:
-    """Tell whether a `run` stays with its program."""
+    """Return whether `kubectl run` stays attached to its container."""
     return call.on("stdin") or call.on("tty") or call.on("attach")
 
 
 def refuse_shell(session: Session, call: Call) -> None:
-    """Raise CommandError about a `run` that wants to be typed into where nobody can."""
+    """Raise CommandError if `run` needs interactive input where none is available."""
     if call.on("rm") and not (call.on("attach") or call.on("stdin")):
         raise usage_of("--rm should only be used for attached containers", "run")
     if call.on("tty") and not call.on("stdin"):
@@ -72,7 +73,7 @@ def refuse_shell(session: Session, call: Call) -> None:
 
 
 def refuse_shell_within(session: Session, call: Call, container: dict[str, Any]) -> None:
-    """Raise CommandError if a container that `debug` adds is a shell for which nobody can type."""
+    """Raise CommandError if `debug` adds a shell container where no interactive input is available."""
     if call.on("attach", default=call.on("stdin")) and container.get("stdin"):
         words = (*container.get("command", ()), *container.get("args", ()))
         image = str(container.get("image") or "")
@@ -93,9 +94,9 @@ def _refuse_within(session: Session, call: Call, container: Container) -> None:
 
 
 def attach_to(session: Session, call: Call, container: str = "") -> None:
-    """Stay with the pod that is about to be written: it is shown, not told of.
+    """Attach to the pod that is about to be written, showing its output instead of a confirmation.
 
-    container: which one to stay with, if not the one that can be typed into.
+    container: the container to attach to. The default is the one with stdin open.
     """
     session.shell_in = container
     for place, act in enumerate(session.acts):
@@ -107,7 +108,7 @@ def attach_to(session: Session, call: Call, container: str = "") -> None:
 
 
 def look(world: "World", session: Session, call: Call) -> bool:
-    """Print what is new; tell whether the program has ended, and plan what comes then."""
+    """Print new output. Return whether the program has exited, and plan what follows if so."""
     pod = world.store.get(Pod, session.aims[0].key)
     container = _attached(pod, session.shell_in) if pod is not None else None
     if pod is None or container is None:
@@ -188,7 +189,7 @@ def _begin(
 
 
 def interrupt(world: "World", session: Session) -> bool:
-    """Pass Ctrl-C on to the program; tell whether there is one."""
+    """Forward Ctrl-C to the program. Return whether there is one."""
     pod = world.store.get(Pod, session.aims[0].key) if session.aims else None
     found = _attached(pod, session.shell_in) if pod is not None else None
     if pod is None or found is None or not pod.spec.node_name or is_finished(pod):
@@ -203,7 +204,7 @@ def interrupt(world: "World", session: Session) -> bool:
 
 
 def entered(session: Session) -> dict[str, Any] | None:
-    """Return with which words lines are typed into the shell that a session waits for."""
+    """Return the argv and prompt for typing into the shell that a session is attached to."""
     if session.goal != ATTACHED or session.shell in ("", LEFT):
         return None
     namespace, _, name = session.aims[0].key.partition("/")

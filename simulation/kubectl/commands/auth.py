@@ -1,4 +1,4 @@
-"""`kubectl auth`: who one is to the API server, and what one may do."""
+"""`kubectl auth can-i` and `auth whoami`."""
 
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,8 @@
-"""`kubectl certificate approve` and `deny`: what becomes of a CertificateSigningRequest.
+"""`kubectl certificate approve` and `deny`.
 
-A signer of the control plane issues a certificate as soon as a request is approved; here both are one
-change. The API server knows its owner by it (`kubectl config set-credentials --client-certificate`).
+A control plane signer issues the certificate as soon as a CertificateSigningRequest is approved, so the
+simulator does both in one write. The API server authenticates the certificate's owner with it
+(`kubectl config set-credentials --client-certificate`).
 """
 
 import base64
@@ -34,7 +35,7 @@ NOTHING = "error: one or more CSRs must be specified as <name> or -f <filename>"
 
 
 def decide(world: "World", session: Session, call: Call) -> None:
-    """Plan the decision about each request that a command names."""
+    """Plan to approve or deny each CertificateSigningRequest that the command names."""
     approves = call.verb == "certificate approve"
     if not call.args and not call.has_files:
         raise CommandError(NOTHING)

@@ -1,4 +1,4 @@
-"""Verbs that change one thing about objects: scale, label, taint, set image, cordon."""
+"""Verbs that update one aspect of an object: scale, label, annotate, taint, cordon and set image."""
 
 import re
 from typing import TYPE_CHECKING, Any
@@ -141,7 +141,7 @@ def _mark(world: "World", session: Session, call: Call, field: str, what: str, w
             for key, value in sorted(old.items()):
                 session.say(world.now, f"{key}={value}")
             continue
-        # The cause of a change may always be written anew (annotate.go: validateNoAnnotationOverwrites).
+        # The change-cause annotation can always be overwritten (annotate.go: validateNoAnnotationOverwrites).
         clash = [key for key in new if old.get(key, new[key]) != new[key] and key != CHANGE_CAUSE]
         if clash and not may_overwrite:
             session.complain(world.now, _clash(what, clash, old))
@@ -174,7 +174,7 @@ def _nodes(world: "World", session: Session, call: Call) -> list[Node]:
     node = RESOURCES["Node"]
     wanted = [Target(node, name) for name in names] or [Target(node)]
     found, problems = collect(world, call, wanted)
-    # As kubectl does: only taint goes on after a name that is wrong.
+    # As in kubectl, only taint continues after a bad node name.
     for problem in problems if call.verb == "taint" else problems[:1]:
         session.complain(world.now, problem)
     return [each for _, each in found if isinstance(each, Node)]

@@ -1,4 +1,4 @@
-"""`kubectl explain` of a custom kind: its schema says it all."""
+"""`kubectl explain` for custom resources, based on the schema in their CustomResourceDefinition."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -17,7 +17,7 @@ OF_ALL: Json = {
 
 
 def custom_explained(resource: Resource, path: Sequence[str]) -> str:
-    """Return what a custom kind, or a field of it, is; raise CommandError if there is no such field."""
+    """Return the explanation of a custom resource or one of its fields. Raise CommandError for an unknown field."""
     schema = (resource.definition.get("schema") or {}).get("openAPIV3Schema") or {}
     schema = {**schema, "properties": {**OF_ALL, **(schema.get("properties") or {})}}
     owner: Json = {}

@@ -1,6 +1,6 @@
-"""`kubectl debug`: a container that is added to a pod, a copy of a pod, or a pod beside a node's processes.
+"""`kubectl debug`: adds an ephemeral container, copies a pod, or creates a debugging pod on a node.
 
-Follows pkg/cmd/debug/debug.go of kubectl.
+Follows kubectl's pkg/cmd/debug/debug.go.
 """
 
 from collections.abc import Iterator
@@ -47,7 +47,7 @@ FIXED = ("name", "command", "image", "lifecycle", "volumeDevices")
 
 
 def debug(world: "World", session: Session, call: Call) -> None:
-    """Plan the container in which somebody looks around."""
+    """Plan the writes that create the debugging container."""
     custom = _custom(session, call)
     _check(call)
     if call.given("target") and not call.on("quiet"):

@@ -344,7 +344,7 @@ OF_KINDS = {
 
 
 def described(owner: str, field: str) -> str:
-    """Return what is said of a field of a structure; an empty text if nothing is."""
+    """Return the description of a structure's field, or "" if it has none."""
     table = _table()
     return table.get((owner, field)) or table.get(("*", field)) or ""
 

@@ -1,7 +1,8 @@
-"""What kubectl sends of a change: only what differs, as a strategic merge patch.
+"""Two-way and three-way strategic merge patch generation.
 
-So whatever others change in the meantime stays as it is. Follows CreateThreeWayMergePatch of
-apimachinery/pkg/util/strategicpatch; the API server merges the patch (`kube/api/patches`).
+kubectl sends only the fields that differ, so concurrent changes to other fields survive. Follows
+CreateThreeWayMergePatch in apimachinery/pkg/util/strategicpatch. The API server applies the patch
+(`kube/api/patches`).
 """
 
 from typing import Any
@@ -13,17 +14,15 @@ Json = dict[str, Any]
 
 
 def two_way(of: str, before: Json, after: Json) -> Json:
-    """Return the patch that makes one structure of another; empty if they are the same."""
+    """Return the patch that turns `before` into `after`. It is empty if they are equal."""
     return three_way(of, before, after, before)
 
 
 def three_way(of: str, last: Json, new: Json, live: Json) -> Json:
-    """Return the patch by which `apply` brings a structure to what a manifest says.
+    """Return the patch that `apply` sends to make `live` match the manifest `new`.
 
-    What the last manifest had and the new one has not goes; what neither says stays as it is.
-
-    of: the structure's type in the table of fields; for a whole object, its kind.
-    last: what was applied the last time. new: what is applied now. live: what is there.
+    Fields that are in `last`, the previously applied manifest, but not in `new` are deleted. Fields in neither
+    are left alone. `of` is the structure's type in the field table, or the kind for a whole object.
     """
     patch: Json = {key: None for key in last if key not in new and key in live}
     for key, value in new.items():
@@ -100,7 +99,7 @@ def _add_items(
 
 
 def _are_told_apart(key: str, *lists: list[Any]) -> bool:
-    """Tell whether each item of a list has a key of its own."""
+    """Return whether the items of each list have distinct merge keys."""
     for items in lists:
         names = [each.get(key) if isinstance(each, dict) else None for each in items]
         if not all(isinstance(name, str | int) for name in names) or len(set(names)) < len(names):

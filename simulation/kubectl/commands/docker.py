@@ -1,7 +1,6 @@
-"""docker, and the files beside it, in the terminal of a lab whose servers have no orchestrator.
+"""docker and file commands in the terminal of a lab that has no orchestrator.
 
-The client is `simulation.docker`; here its words meet the terminal: pipes, sessions, and what a line
-prints.
+The client itself is `simulation.docker`. This module connects it to the terminal's pipes, sessions and output.
 """
 
 from typing import TYPE_CHECKING
@@ -24,12 +23,12 @@ NAMES = (client.NAME, "curl", *files.NAMES)
 
 
 def is_here(world: "World", words: tuple[str, ...] | list[str]) -> bool:
-    """Tell whether a line is one of those that only servers without an orchestrator know."""
+    """Return whether a command is one that only a lab without an orchestrator supports."""
     return bool(words) and words[0] in NAMES and bool(world.servers())
 
 
 def writes_file(words: list[str]) -> bool:
-    """Tell whether a line changes a file; raise CommandError if it makes no sense."""
+    """Return whether a line changes a file; raise CommandError if it is invalid."""
     try:
         line = files.understood(words)
     except DockerError as problem:
@@ -46,7 +45,7 @@ INSTEAD: dict[str, Text] = {
 
 
 def read(world: "World", words: list[str]) -> Output:
-    """Answer a command that only looks; one that changes something has to be a session."""
+    """Run a read-only command. A command that changes something needs a session."""
     if words[0] == "curl":
         return curl(world, words)
     try:

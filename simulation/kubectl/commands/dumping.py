@@ -1,4 +1,4 @@
-"""`kubectl cluster-info dump`: all that is asked for when somebody else is to find a fault."""
+"""`kubectl cluster-info dump`: collects cluster state and logs for troubleshooting."""
 
 from typing import TYPE_CHECKING
 

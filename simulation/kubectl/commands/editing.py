@@ -1,4 +1,4 @@
-"""`kubectl edit` and `apply edit-last-applied`: what the page's editor gives back is sent as a patch."""
+"""`kubectl edit` and `apply edit-last-applied`: send the text saved in the page's editor as a patch."""
 
 from typing import TYPE_CHECKING
 

@@ -1,4 +1,4 @@
-"""`kubectl events`: what components said about objects, oldest first."""
+"""`kubectl events`: lists events, oldest first."""
 
 from typing import TYPE_CHECKING
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def chosen(world: "World", call: Call) -> list[Event]:
-    """Return the events that namespace, --for and --types mean."""
+    """Return the events that match the namespace, --for and --types."""
     namespace = "" if call.on("all-namespaces") else call.namespace
     check(world, call, "list", RESOURCES["Event"], namespace)
     found = [each for each in every(world, "Event") if isinstance(each, Event)]

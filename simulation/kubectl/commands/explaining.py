@@ -1,6 +1,6 @@
-"""`kubectl explain`: what a kind or a field is, which fields it has, and what may stand in them.
+"""`kubectl explain`: describes a kind or a field, its subfields and their allowed values.
 
-Laid out as k8s.io/kubectl/pkg/explain/v2 does; the sentences are ours.
+The layout follows k8s.io/kubectl/pkg/explain/v2. The descriptions are ClusterLab's own.
 """
 
 import textwrap
@@ -100,7 +100,7 @@ def _fields(structure: str) -> Iterator[str]:
 def _below(structure: str, depth: int, above: tuple[str, ...]) -> Iterator[str]:
     """Yield the fields of a structure and all that lies below them.
 
-    above: the structures that it lies in; one that holds itself is not gone into again.
+    above: the enclosing structures. A recursive structure isn't expanded a second time.
     """
     for name, field in sorted(shapes()[structure].items()):
         yield from _line(name, field, "  " * depth)

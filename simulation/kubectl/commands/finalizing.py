@@ -1,6 +1,7 @@
-"""`kubectl replace --raw /api/v1/namespaces/NAME/finalize -f FILE`: lets a stuck namespace go.
+"""`kubectl replace --raw /api/v1/namespaces/NAME/finalize -f FILE`: releases a stuck namespace.
 
-What is left in it is not deleted by that. It is the one path to which something can be sent here.
+This doesn't delete the objects that remain in the namespace. It is the only path that `replace --raw`
+supports here.
 """
 
 import re
@@ -30,7 +31,7 @@ PATH = re.compile(r"/?api/v1/namespaces/([^/?]+)/finalize/?")
 
 
 def finalize(world: "World", session: Session, call: Call) -> None:
-    """Plan to give a namespace the finalizers that a file says."""
+    """Plan to replace a namespace's finalizers with those in a file."""
     path = PATH.fullmatch(call.flag("raw"))
     if path is None:
         raise not_here(f"kubectl replace --raw {call.flag('raw')}", APPLY)

@@ -1,8 +1,8 @@
-"""`kubectl port-forward`: ports of the learner's own computer that lead into a pod.
+"""`kubectl port-forward`: forwards ports on the workstation to a pod.
 
-The way is kubectl, an API server, the pod's kubelet, the pod's own 127.0.0.1. No Service, no kube-proxy
-and no NetworkPolicy is on it; of a Service or a workload one pod is chosen at the start, and with it the
-connection ends. Follows staging/src/k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
+Traffic goes through kubectl, an API server and the pod's kubelet to the pod's 127.0.0.1. It bypasses Services,
+kube-proxy and NetworkPolicies. For a Service or a workload, one pod is chosen at the start, and the connection
+ends with that pod. Follows staging/src/k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
 """
 
 from collections.abc import Iterable
@@ -32,7 +32,7 @@ LAST_PORT = 65_535
 
 
 def forward(world: "World", session: Session, call: Call) -> None:
-    """Open the ports that a call names."""
+    """Open the ports that a call specifies."""
     if len(call.args) < 2:
         raise usage_of("TYPE/NAME and list of ports are required for port-forward", "port-forward")
     pod = pod_meant(world, call)
@@ -131,7 +131,7 @@ def _range(text: str) -> str:
 
 
 def look_forwarded(world: "World", session: Session, call: Call) -> bool:
-    """Tell whether the connection to the pod is lost."""
+    """Return whether the connection to the pod is lost."""
     aim = session.aims[0]
     pod = world.store.get(Pod, aim.key)
     is_there = pod is not None and pod.metadata.uid == aim.uid and not is_finished(pod)
@@ -142,7 +142,7 @@ def look_forwarded(world: "World", session: Session, call: Call) -> bool:
 
 
 def ports_of(sessions: Iterable[Session]) -> dict[tuple[int, int], str]:
-    """Return the pods behind (local port, port of the pod)."""
+    """Return the target pod for each (local port, pod port) pair."""
     found = {}
     for session in sessions:
         if session.goal == GOAL and session.stage != DONE:

@@ -1,4 +1,4 @@
-"""`kubectl get`: tables and the other forms of what is in the cluster."""
+"""`kubectl get`: prints objects as a table or in another output format."""
 
 from typing import TYPE_CHECKING
 

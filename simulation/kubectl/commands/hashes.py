@@ -1,4 +1,4 @@
-"""The letters behind the name of a ConfigMap or a Secret that follow from what it holds."""
+"""Content hash suffix for the names of ConfigMaps and Secrets."""
 
 import hashlib
 import json

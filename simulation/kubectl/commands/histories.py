@@ -1,6 +1,6 @@
-"""The revisions of StatefulSets and DaemonSets, as `kubectl rollout history` and `rollout undo` know them.
+"""`kubectl rollout history` and `rollout undo` for StatefulSets and DaemonSets.
 
-Each is a ControllerRevision. Follows kubectl's pkg/polymorphichelpers (history.go, rollback.go).
+Each revision is a ControllerRevision. Follows kubectl's pkg/polymorphichelpers (history.go, rollback.go).
 """
 
 from typing import TYPE_CHECKING, Any
@@ -22,7 +22,9 @@ if TYPE_CHECKING:
 
 
 def overview(rows: list[tuple[int, str]]) -> str:
-    """Lay revisions and their causes out with two spaces: rollout history has a tab writer of its own."""
+    """Format revisions and their change causes. `rollout history` has its own tab writer, which pads with two
+    spaces.
+    """
     lines = [("REVISION", "CHANGE-CAUSE"), *((str(number), cause) for number, cause in rows)]
     width = max(len(first) for first, _ in lines) + 2
     return "\n".join(first.ljust(width) + second for first, second in lines)
@@ -38,7 +40,7 @@ def _template_of(revision: Unsimulated) -> dict[str, Any]:
 
 
 def history(world: "World", call: Call, obj: Revised) -> str:
-    """Return what `rollout history` prints of one."""
+    """Return the output of `rollout history` for one workload."""
     known, name = revisions_of(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     if call.flag("revision", "0") == "0":
         causes = [each.metadata.annotations.get(CHANGE_CAUSE, "<none>") for each in known]
@@ -53,7 +55,7 @@ def history(world: "World", call: Call, obj: Revised) -> str:
 
 
 def undo(world: "World", session: Session, call: Call, obj: Revised, wanted: int) -> None:
-    """Plan to go back to an earlier template; wanted: its revision, or 0 for the one before."""
+    """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
     known, name = revisions_of(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     chosen = [each for each in known if number_of(each) == wanted] if wanted else known[-2:-1]
     if not chosen:

@@ -1,7 +1,7 @@
-"""`kubectl config`: clusters, users and contexts that kubectl knows, and the namespace that it means.
+"""`kubectl config`: the kubeconfig's clusters, users and contexts, and the current namespace.
 
-One file for whoever types in the lab, as it would lie in ~/.kube/config. It leads to the lab's cluster; what
-somebody writes into it besides is kept, and leads nowhere.
+Everyone in a lab shares one file, the equivalent of ~/.kube/config. It points to the lab's cluster. Other
+clusters that a user adds are stored but can't be reached.
 """
 
 import base64
@@ -115,7 +115,7 @@ def context_of(world: "World", call: Call) -> Json:
 
 
 def understood(world: "World", call: Call) -> Call:
-    """Return a call with the namespace of its context; raise CommandError if it leads to another cluster."""
+    """Return the call with its context's namespace and user. Raise CommandError if it points to another cluster."""
     if call.verb.startswith("config") or call.on("help"):
         return call
     if call.given("kubeconfig"):
@@ -165,7 +165,7 @@ def _identity(world: "World", user: Json) -> dict[str, tuple[str, ...]]:
 
 
 def spoken(argv: tuple[str, ...], before: Call, after: Call) -> tuple[str, ...]:
-    """Return the words of a line with the user whom its context has told."""
+    """Return the command line with `--as` flags added for the user that its context selects."""
     if before.given("as") or not after.given("as"):
         return argv
     groups = (f"--as-group={each}" for each in after.every("as-group"))
@@ -231,7 +231,7 @@ def names(world: "World", call: Call) -> Output:
 
 
 def change(world: "World", session: Session, call: Call) -> None:
-    """Change the file and say what was done."""
+    """Modify the kubeconfig and report the change."""
     config = deepcopy(config_of(world))
     if call.verb in ("config set-cluster", "config set-credentials"):
         files = {**world.outside.files, **session.files}

@@ -1,4 +1,4 @@
-"""`kubectl logs`: whose logs are meant, and how much of them is shown."""
+"""`kubectl logs`: selects pods and containers, and prints the requested part of their logs."""
 
 from typing import TYPE_CHECKING
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 LINES = 10
 """Lines a selector shows of each pod unless --tail says otherwise."""
 STREAMS = 5
-"""Logs that -f follows at once unless --max-log-requests says otherwise."""
+"""The number of logs that -f can follow concurrently, unless --max-log-requests overrides it."""
 DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container"
 USAGE = (
     "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n"
@@ -185,7 +185,7 @@ def _labels_meant(found: AnyObject) -> dict[str, str]:
 
 
 def names_of(pod: Pod) -> list[str]:
-    """Return the names of a pod's containers, those that initialise first."""
+    """Return the names of a pod's containers, init containers first."""
     return [each.name for each in pod.spec.every_container]
 
 
@@ -197,20 +197,20 @@ def listed(pod: Pod) -> str:
 
 
 def default_of(pod: Pod) -> str:
-    """Return the container that is meant where none is named."""
+    """Return the container to use when the command names none."""
     wanted = pod.metadata.annotations.get(DEFAULT_CONTAINER, "")
     return wanted if wanted in names_of(pod) else pod.spec.containers[0].name
 
 
 def defaulted(pod: Pod) -> str:
-    """Return what kubectl says when it chose among several containers, or an empty text."""
+    """Return kubectl's "Defaulted container" message, or "" if there was no choice to make."""
     if len(names_of(pod)) < 2 or pod.metadata.annotations.get(DEFAULT_CONTAINER) in names_of(pod):
         return ""
     return f'Defaulted container "{default_of(pod)}" out of: {listed(pod)}'
 
 
 def invalid_container(pod: Pod, name: str) -> CommandError:
-    """Return the error of a container that a pod has not."""
+    """Return the error for a container that isn't in the pod."""
     return CommandError(
         f"error: container {name} is not valid for pod {pod.metadata.name} out of: {listed(pod)}"
     )

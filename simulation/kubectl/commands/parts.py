@@ -1,4 +1,4 @@
-"""`--subresource`: what kubectl shows and changes of an object is a part of it, such as its scale."""
+"""`--subresource`: reads and updates a subresource of an object, such as its scale."""
 
 from simulation.kernel.messages import Text, phrase
 from simulation.kube.api.manifests.reading import Document
@@ -23,7 +23,7 @@ NOT_SIMULATED: dict[str, Text] = {
 
 
 def subresource(call: Call) -> str:
-    """Return the part that a line is about, empty for the whole; raise CommandError if none is simulated."""
+    """Return the requested subresource, or "" for the whole object. Raise CommandError if it isn't simulated."""
     name = call.flag("subresource")
     if name in NOT_SIMULATED:
         raise not_here(f"kubectl {call.verb} --subresource={name}", NOT_SIMULATED[name])
@@ -31,13 +31,13 @@ def subresource(call: Call) -> str:
 
 
 def refuse_bulk(call: Call, wanted: list[Target]) -> None:
-    """Raise CommandError about a part of many objects: each has to be named."""
+    """Raise CommandError if --subresource is used without naming each object."""
     if subresource(call) and any(not each.name for each in wanted):
         raise CommandError("error: subresource cannot be used when bulk resources are specified")
 
 
 def part(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyObject]:
-    """Return what a line shows of an object; raise CommandError if that has no such part."""
+    """Return the requested subresource of an object. Raise CommandError if the object doesn't have it."""
     name = subresource(call)
     if not name:
         return resource, obj
@@ -48,12 +48,12 @@ def part(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyO
 
 
 def parts(call: Call, found: Found) -> Found:
-    """Return what a line shows of all that it found."""
+    """Return the requested subresource of each object."""
     return [part(call, *each) for each in found]
 
 
 def part_replaced(call: Call, document: Document) -> Patch:
-    """Return the patch that puts what a text says in the place of a part of an object."""
+    """Return the patch that replaces a subresource with the contents of a document."""
     name = subresource(call)
     field = "status" if name == STATUS else "spec"
     given = {"op": "add", "path": f"/{field}", "value": document.content.get(field) or {}}

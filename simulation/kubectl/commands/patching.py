@@ -1,4 +1,4 @@
-"""`kubectl patch`: changes as people write them."""
+"""`kubectl patch`."""
 
 from typing import TYPE_CHECKING
 

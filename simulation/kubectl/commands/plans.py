@@ -1,4 +1,4 @@
-"""Which verb does what: how its writes are planned, and what it waits for."""
+"""Dispatch tables for verbs that run as a session: how each plans its writes and what it waits for."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING
@@ -100,7 +100,7 @@ READING_VERBS = (
     "attach", "diff", "events", "get", "logs", "port-forward", "proxy", "rollout status", "wait", *kubeconfig.CHANGES,
 )  # fmt: skip
 CHANGES = tuple(verb for verb in PLANS if verb not in READING_VERBS)
-"""Verbs that ask for a change: the story says so when it is sent, and when it came to nothing."""
+"""Verbs that request a change. The story reports when one is sent and when it fails."""
 
 WRITES_AT_ONCE = ("create", "delete", "run", "scale", "replace")
 """Verbs whose first request is a write: without a quorum they fail after seconds instead of

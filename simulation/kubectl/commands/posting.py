@@ -1,4 +1,4 @@
-"""`kubectl create --raw /api/v1/namespaces/NAME/configmaps -f FILE`: sends a file to a path as it is."""
+"""`kubectl create --raw /api/v1/namespaces/NAME/configmaps -f FILE`: posts a file to an API path as is."""
 
 import re
 from typing import TYPE_CHECKING
@@ -30,7 +30,7 @@ NOT_ALLOWED = (
 
 
 def post(world: "World", session: Session, call: Call) -> None:
-    """Plan to create the object of a file at a path; the API server's answer is printed as it comes."""
+    """Plan to post a file's object to an API path, and print the response unchanged."""
     url = call.flag("raw")
     if call.given("output"):
         raise CommandError("error: --raw and --output are mutually exclusive")

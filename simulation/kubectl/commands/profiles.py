@@ -1,4 +1,4 @@
-"""What `kubectl debug --profile` lets a container do. Follows pkg/cmd/debug/profiles.go of kubectl."""
+"""Debugging profiles for `kubectl debug --profile`. Follows kubectl's pkg/cmd/debug/profiles.go."""
 
 from typing import Any
 
@@ -21,7 +21,7 @@ CONTEXTS: dict[str, Content] = {
     },
     "sysadmin": {"privileged": True},
 }
-"""What stands in the container's securityContext."""
+"""The container's securityContext for each profile."""
 AS_NODE = (DEFAULT, LEGACY, "netadmin", "sysadmin")
 """Profiles with which a container beside a node has the node's processes and network …"""
 WITH_FILES = (DEFAULT, LEGACY, "sysadmin")
@@ -30,7 +30,7 @@ PROBES = {"liveness": "livenessProbe", "readiness": "readinessProbe", "startup":
 
 
 def profile_of(call: Call) -> str:
-    """Return which profile a line means; raise CommandError if there is none of that name."""
+    """Return the requested profile. Raise CommandError if it is unknown."""
     name = call.flag("profile") or DEFAULT
     if name not in CONTEXTS:
         raise CommandError(f"error: unknown profile: {name}")

@@ -1,6 +1,6 @@
-"""`kubectl proxy`: a port of the learner's own computer behind which an API server answers.
+"""`kubectl proxy`: serves the Kubernetes API on a port of the workstation.
 
-Who asks there needs no token: kubectl adds its own. Follows staging/src/k8s.io/kubectl/pkg/cmd/proxy.
+Clients need no token, because kubectl adds its credentials. Follows staging/src/k8s.io/kubectl/pkg/cmd/proxy.
 """
 
 from collections.abc import Iterable
@@ -23,7 +23,7 @@ SIMULATED = ("as", "as-group", "address", "context", "disable-filter", "keepaliv
 
 
 def proxy(world: "World", session: Session, call: Call) -> None:
-    """Open the port that a call names, 8001 if none."""
+    """Open the port that a call specifies, 8001 by default."""
     other = next((name for name in call.flags if name not in SIMULATED), None)
     if other is not None:
         raise not_here(f"kubectl proxy --{other}", "kubectl proxy --port=8080")
@@ -42,12 +42,12 @@ def proxy(world: "World", session: Session, call: Call) -> None:
 
 
 def look(world: "World", session: Session, call: Call) -> bool:
-    """Tell whether it has ended: it serves until it is interrupted."""
+    """Return whether the proxy has stopped. It serves until it is interrupted."""
     return False
 
 
 def proxies_of(sessions: Iterable[Session]) -> dict[int, Requester]:
-    """Return on whose behalf requests to each open port are sent on."""
+    """Return the identity that each open proxy port forwards requests as."""
     return {
         int(session.aims[0].key): requester(parse(session.argv)) or LEARNER
         for session in sessions

@@ -1,6 +1,6 @@
-"""`kubectl get --raw`: what an API server answers to a path, kubectl's own caution left out.
+"""`kubectl get --raw`: requests a path from an API server without kubectl's usual safeguards.
 
-With it a learner can ask as informers ask: a list with `resourceVersion=0` may be of any age.
+It lets a learner read the way informers do: a list with `resourceVersion=0` can be arbitrarily stale.
 """
 
 import json
@@ -66,9 +66,9 @@ def _beyond(world: "World", call: Call, url: str) -> Output:
 
 
 def raw(world: "World", call: Call, server: str) -> Output | None:
-    """Answer a path through an API server; None if the answer takes a quorum and there is none.
+    """Request a path from an API server. Return None if that needs a quorum and there is none.
 
-    Raise CommandError if the path names nothing, or with the API server's own refusal.
+    Raise CommandError if the path doesn't exist or the API server rejects the request.
     """
     _check_line(call)
     url = call.flag("raw")

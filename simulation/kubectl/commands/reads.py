@@ -1,7 +1,7 @@
-"""Verbs that only read: which they are, and how one is answered.
+"""Dispatch for read-only verbs.
 
-`changes` tells when such a verb has to be a session all the same, as `get -w`. A read that no API server
-can answer at the moment waits, too.
+`needs_session` decides when such a verb must run as a session anyway, as `get -w` does. A read also waits
+while no API server can serve it.
 """
 
 from collections.abc import Callable
@@ -92,7 +92,7 @@ BY_FILE = ("describe", "get")
 
 
 def changes(call: Call) -> bool:
-    """Tell whether a call has to be a session."""
+    """Return whether a call must run as a session."""
     if call.on("help") or call.verb == "help":
         return False
     if call.verb in READS:
@@ -108,14 +108,14 @@ def changes(call: Call) -> bool:
 
 
 def answer(world: "World", call: Call, server: str = "") -> Output:
-    """Answer a call that only reads, after what kubectl says about its flags."""
+    """Run a read-only call, printing any warnings about its flags first."""
     output = read_by(world, call, server)
     said = "" if output.waits else "".join(f"{each}\n" for each in notices(world, call))
     return msgspec.structs.replace(output, stderr=said + output.stderr)
 
 
 def notices(world: "World", call: Call) -> list[str]:
-    """Return what kubectl says about flags before it does anything."""
+    """Return the warnings that kubectl prints about deprecated flags before it runs a command."""
     said = [text for name, text in DEPRECATED.items() if call.given(name)]
     if call.flag("dry-run") == "unchanged":
         date = world.calendar.date_of(world.now)
@@ -127,7 +127,7 @@ def notices(world: "World", call: Call) -> list[str]:
 
 
 def read_by(world: "World", call: Call, server: str = "") -> Output:
-    """Answer a call that only reads."""
+    """Run a read-only call without the flag warnings."""
     if call.on("help") or call.verb == "help":
         return Output(page_of(call.verb, call.args))
     if changes(call):
@@ -157,5 +157,5 @@ def _known_alone(world: "World", call: Call) -> str:
 
 
 def can_read(world: "World", server: str) -> bool:
-    """Tell whether an API server can answer a read: it asks etcd how far the log has come."""
+    """Return whether an API server can serve a read, for which it needs etcd's current commit index."""
     return world.can_write_from(server) if server else world.has_quorum()

@@ -1,4 +1,4 @@
-"""`kubectl auth reconcile`: roles and bindings get what a file gives them, and keep what they have.
+"""`kubectl auth reconcile`: adds a file's rules and subjects to roles and bindings, keeping existing ones.
 
 Follows pkg/registry/rbac/reconciliation and kubectl's auth/reconcile.go.
 """

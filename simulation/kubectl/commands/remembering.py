@@ -1,4 +1,4 @@
-"""What `kubectl apply` remembers of a manifest in an annotation: written, read, shown and set by hand."""
+"""The last-applied-configuration annotation, with `apply view-last-applied` and `set-last-applied`."""
 
 from typing import TYPE_CHECKING, Any
 
@@ -22,9 +22,9 @@ LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def remembered(content: dict[str, Any], typed: dict[str, Any] | None = None) -> dict[str, Any]:
-    """Return a manifest with the annotation in which apply remembers it.
+    """Return the manifest with its last-applied annotation added.
 
-    typed: what it says in its own version, if that is another one.
+    `typed` is the manifest in its original API version, if that differs.
     """
     meta = content.get("metadata") or {}
     if not isinstance(meta, dict) or not isinstance(meta.get("annotations") or {}, dict):
@@ -38,7 +38,7 @@ def remembered(content: dict[str, Any], typed: dict[str, Any] | None = None) -> 
 
 
 def last_applied(live: AnyObject) -> dict[str, Any]:
-    """Return what apply noted the last time; raise CommandError if something else was written there."""
+    """Return the last applied manifest. Raise CommandError if the annotation holds something else."""
     text = live.metadata.annotations.get(LAST_APPLIED)
     if not text:
         return {}
@@ -52,7 +52,7 @@ def last_applied(live: AnyObject) -> dict[str, Any]:
 
 
 def view(world: "World", session: Session, call: Call) -> None:
-    """Print the manifests that `kubectl apply` remembers of objects."""
+    """Print the last applied manifest of each object."""
     wanted = [each for each in targets(call, names_needed=True) if each.name]
     if not wanted and not call.has_files:
         raise CommandError("error: resource(s) were provided, but no name was specified")
@@ -69,7 +69,7 @@ def view(world: "World", session: Session, call: Call) -> None:
 
 
 def remember(world: "World", session: Session, call: Call) -> None:
-    """Plan to note the manifests of a call as applied, without applying them (set-last-applied)."""
+    """Plan to record the call's manifests as last applied, without applying them."""
     if not call.has_files:
         raise CommandError(NO_RESOURCES)
     for given in manifests(session, call):

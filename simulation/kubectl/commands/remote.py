@@ -1,7 +1,7 @@
-"""Commands that reach into a container, and the few others that a lab has not.
+"""`kubectl exec`, `attach` and `cp`, plus the small verbs `kustomize`, `completion`, `plugin` and `options`.
 
-Of programs only those are known that ask who is where (inside.py). What is wrong with the line, or
-with the pod that it names, is said as kubectl says it; only then comes what to try instead.
+Only some programs are simulated in containers. Errors in the command line or the pod are reported first, in
+kubectl's words, and only then does the lab suggest an alternative.
 """
 
 from collections.abc import Mapping
@@ -43,7 +43,7 @@ SHELLS = ("bash", "fish", "powershell", "zsh")
 
 
 def execute(world: "World", call: Call, may_write: bool = False) -> Output:
-    """Answer `kubectl exec`; may_write: whether a program may change files, which takes a session."""
+    """Run `kubectl exec`. `may_write` says whether the program can change files, which needs a session."""
     if not call.args and not call.has_files:
         raise CommandError("error: pod, type/name or --filename must be specified")
     if len(call.args) > 1 and not call.after:
@@ -93,7 +93,7 @@ def _running(world: "World", call: Call, pod: Pod) -> str:
 
 
 def attach(world: "World", session: Session, call: Call) -> None:
-    """Plan `kubectl attach`: what a program prints from now on, or a shell that waits for lines."""
+    """Plan `kubectl attach`: follow a program's output from now on, or open its shell for input."""
     if not call.args:
         raise CommandError("error: at least 1 argument is required for attach")
     pod = _entered(world, call)
@@ -111,7 +111,7 @@ def attach(world: "World", session: Session, call: Call) -> None:
 
 
 def _remote(call: Call) -> str:
-    """Return which end of `kubectl cp` lies in a container; raise CommandError unless one does."""
+    """Return the argument of `kubectl cp` that is in a container; raise CommandError unless exactly one is."""
     if len(call.args) != 2:
         raise CommandError("error: source and destination are required")
     remote = [each for each in call.args if ":" in each]
@@ -125,7 +125,7 @@ def _remote(call: Call) -> str:
 
 
 def copy(world: "World", call: Call, may_write: bool = False) -> Output:
-    """Answer `kubectl cp`; may_write: whether files of a container may change, which takes a session."""
+    """Run `kubectl cp`. `may_write` says whether the container's files can change, which needs a session."""
     remote = _remote(call)
     here = home.Home(world, lambda *given: Output(), world.sessions.given)
     local = {home.whole(each): text for each, text in here.texts().items()}
@@ -176,7 +176,7 @@ def _copied(files: Mapping[str, str], source: str, target: str) -> dict[str, str
 
 
 def pod_meant(world: "World", call: Call) -> Pod:
-    """Return the pod that a call names, or the first of its workload or Service; raise CommandError."""
+    """Return the pod that a call names, or the first pod of its workload or Service; raise CommandError."""
     kind, slash, name = call.args[0].rpartition("/")
     resource = find(kind) if slash else RESOURCES["Pod"]
     found = fetched(world, call, resource, name)
@@ -201,12 +201,12 @@ def _reached(world: "World", call: Call) -> Pod:
 
 
 def kustomize(world: "World", call: Call) -> Output:
-    """Answer `kubectl kustomize`."""
+    """Run `kubectl kustomize`."""
     return Output(*built(world.outside.files, call.args[0] if call.args else "."))
 
 
 def completion(world: "World", call: Call) -> Output:
-    """Answer `kubectl completion`."""
+    """Run `kubectl completion`."""
     if not call.args:
         raise usage_of("Shell not specified.", "completion")
     if len(call.args) > 1:
@@ -217,15 +217,15 @@ def completion(world: "World", call: Call) -> Output:
 
 
 def plugins(world: "World", call: Call) -> Output:
-    """Answer `kubectl plugin list`."""
+    """Run `kubectl plugin list`."""
     raise CommandError("error: unable to find any kubectl plugins in your PATH")
 
 
 def options(world: "World", call: Call) -> Output:
-    """Print the flags that each command takes."""
+    """Print the global flags."""
     told = "\n".join(flag_words.told("options", word) for word in sorted(GLOBAL.split()))
     return Output(f"The following options can be passed to any command:\n\n{told}")
 
 
 WRITING = {"cp": copy, "exec": execute}
-"""Reads that may leave something in a container; then they take a session."""
+"""Verbs that may write files in a container, in which case they need a session."""

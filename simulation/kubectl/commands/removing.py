@@ -1,4 +1,4 @@
-"""`delete` and `drain`: objects go, and the command waits until they are gone."""
+"""`kubectl delete` and `drain`: delete or evict objects, then wait until they are gone."""
 
 from typing import TYPE_CHECKING
 
@@ -164,7 +164,7 @@ def delete(world: "World", session: Session, call: Call) -> None:
             session.say(world.now, said)
             continue
         if resource.kind == "Endpoints" and world.store.get("Endpoints", key_of(obj)) is None:
-            # The controller that keeps them beside the slices writes them anew at once.
+            # The controller that keeps Endpoints alongside EndpointSlices recreates them immediately.
             session.say(world.now, said)
             continue
         propagation = CASCADES[call.flag("cascade", "background")]
@@ -274,7 +274,7 @@ def _rehearse(world: "World", session: Session, call: Call, node: str) -> None:
 
 
 def _begin(world: "World", session: Session, call: Call, node: str) -> None:
-    """Find out, once the node is cordoned and its turn has come, which of its pods are to be evicted."""
+    """Select the pods to evict from a cordoned node when the drain reaches it."""
     evicted, problems, warnings = _sorted_out(world, call, node)
     if problems:
         _not_drained(world, session, node, problems)
@@ -320,7 +320,7 @@ UNSORTED = -3
 
 
 def look_drained(world: "World", session: Session, call: Call) -> bool:
-    """Evict the pods that are due, one node after the other; return whether it is over."""
+    """Evict the pods that are due, one node at a time. Return whether the drain has finished."""
     _count_gone(world, session, call)
     if session.aims and session.deadline is not None and world.now >= session.deadline:
         _give_node_up(world, session, call)
@@ -339,7 +339,7 @@ def look_drained(world: "World", session: Session, call: Call) -> bool:
 
 
 def _count_gone(world: "World", session: Session, call: Call) -> None:
-    """Say which pods are gone, and ask again for those whose time has come."""
+    """Report the pods that are gone, and retry the evictions that are due."""
     done = "deleted" if call.on("disable-eviction") else "evicted"
     waiting: list[Aim] = []
     for aim in session.aims:
@@ -401,7 +401,7 @@ def _evict(world: "World", session: Session, call: Call, pod: Pod) -> None:
 
 
 def evict_answered(world: "World", session: Session, key: str, result: Result) -> None:
-    """Take the answer to an eviction; it may come when the node has been given up."""
+    """Handle the response to an eviction, which can arrive after the drain has given up on the node."""
     namespace, _, name = key.partition("/")
     if not any(aim.key == key for aim in session.aims):
         return

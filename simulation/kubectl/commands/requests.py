@@ -1,8 +1,8 @@
-"""What a verb asks of the API server: an object that is new, one in the place of another, or a patch.
+"""Write requests: plans the creates, replaces and patches that a verb sends to the API server.
 
-Nothing is merged or checked here. A verb first asks what would come of its request, as a dry run on
-the server does; so what is refused is told at once, and what changes nothing is not sent. The request
-itself is judged when it arrives, against what is there by then.
+Merging and validation are left to the server. A verb first tries its request as a server-side dry run, so it
+can report a rejection immediately and skip a request that changes nothing. The server validates the real
+request when it arrives, against the state at that time.
 """
 
 from copy import deepcopy
@@ -47,21 +47,21 @@ replace = msgspec.structs.replace
 
 
 def managers_shown(world: "World", call: Call, obj: AnyObject) -> AnyObject:
-    """Return an object that says who manages its fields, if that is to be printed."""
+    """Return the object with its managedFields, unless the output format hides them."""
     is_asked_for = call.on("show-managed-fields")
     is_hidden = call.flag("output") in ("yaml", "json", "kyaml") and not is_asked_for
     return obj if is_hidden else shown(obj, world.calendar)
 
 
 def dry_run_note(call: Call) -> str:
-    """Return what stands behind each line of a dry run."""
+    """Return the suffix for each line of output in a dry run."""
     return {"": "", "client": " (dry run)", "server": " (server dry run)"}[call.dry_run]
 
 
 def done(
     world: "World", session: Session, call: Call, resource: Resource, obj: AnyObject, word: str
 ) -> str:
-    """Return what is said about a finished write, in the form that -o asks for."""
+    """Return the output for a completed write, in the format that -o selects."""
     form = call.flag("output")
     resource, obj = part(call, resource, obj)
     obj = managers_shown(world, call, obj)
@@ -90,7 +90,7 @@ def perform(
     context: str = "",
     patch: Patch | None = None,
 ) -> None:
-    """Plan to create an object or to replace one, or only say what it would do."""
+    """Plan to create or replace an object. In a dry run, only print the result."""
     if call.on("record"):
         meta = obj.metadata
         annotations = {**meta.annotations, CHANGE_CAUSE: change_cause(session)}
@@ -119,10 +119,10 @@ def amend(
     context: str = "",
     document: Document | None = None,
 ) -> None:
-    """Plan a patch; raise Rejected if the API server would refuse it now.
+    """Plan a patch. Raise RejectedError if the API server would reject it now.
 
-    unchanged: what is said if nothing would change; None if the patch is sent all the same.
-    document: the manifest that the patch is made of, to tell where something is wrong.
+    `unchanged` is the word to print if nothing would change, or None to send the patch anyway. `document` is
+    the manifest behind the patch, used to locate errors.
     """
     resource = RESOURCES[kind_of(live)]
     if call.on("local"):
@@ -188,7 +188,7 @@ def try_amend(
     word: str,
     **how: Any,
 ) -> None:
-    """Plan a patch, or complain; the other objects of the line get theirs."""
+    """Plan a patch, or print the error so that the command can continue with its other objects."""
     try:
         amend(world, session, call, live, patch, word, **how)
     except Rejected as rejected:
@@ -202,7 +202,7 @@ def would_be(
     context: str = "",
     document: Document | None = None,
 ) -> AnyObject:
-    """Return what the API server would make of an object; raise Rejected."""
+    """Return the object as the API server would store it after a patch. Raise RejectedError if it wouldn't."""
     _, new = changed(world, Write("patch", live, ASKED, patch=patch))
     if isinstance(new, Refused):
         raise rejected_by(new, context, document)
@@ -212,13 +212,13 @@ def would_be(
 def difference(
     world: "World", live: AnyObject, wanted: AnyObject | dict[str, Any], is_strict: bool = False
 ) -> Patch:
-    """Return the patch that makes of an object what a verb wants it to be."""
+    """Return the patch that turns the live object into the desired one."""
     after = wanted if isinstance(wanted, dict) else to_json(wanted, world.calendar)
     return merge_of(live, two_way(kind_of(live), to_json(live, world.calendar), after), is_strict)
 
 
 def merge_of(live: AnyObject, body: dict[str, Any], is_strict: bool = False) -> Patch:
-    """Return a patch of the type that an object's kind takes."""
+    """Return a strategic merge patch, or a JSON merge patch for a custom resource."""
     return Patch("merge" if KINDS[kind_of(live)].custom else "strategic", body, is_strict)
 
 

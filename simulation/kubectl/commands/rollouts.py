@@ -1,4 +1,4 @@
-"""kubectl rollout: restart, pause, resume, undo, and the revisions that there are.
+"""`kubectl rollout restart`, `pause`, `resume`, `undo` and `history`.
 
 Follows kubectl's pkg/polymorphichelpers (rollback.go, history.go, objectrestarter.go).
 """
@@ -69,7 +69,7 @@ def restart(world: "World", session: Session, call: Call) -> None:
 
 
 def pause(world: "World", session: Session, call: Call) -> None:
-    """Plan to hold a Deployment's rollout, or to let it go on."""
+    """Plan to pause or resume a Deployment's rollout."""
     wanted = call.verb == "rollout pause"
     for resource, obj in found_by(world, session, call, names_needed=False):
         name = obj.metadata.name

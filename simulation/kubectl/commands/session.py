@@ -1,7 +1,7 @@
-"""What a session remembers: a command that changes something or takes lab time.
+"""Session state: the record of a command that changes something or takes lab time.
 
-Plain data, so a checkpoint can be taken in the middle of a drain. Who moves it along is
-`sessions`; what it does at each verb lies in the modules of the verbs.
+It is plain data, so a checkpoint can be taken in the middle of a drain. The terminal's session manager drives it,
+and each verb's module defines what the verb does.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -43,7 +43,7 @@ INTERRUPTED = 130
 
 
 class Line(Record):
-    """A line that was printed."""
+    """One line of output."""
 
     at: Instant
     stream: str
@@ -51,7 +51,7 @@ class Line(Record):
 
 
 class Act(Record):
-    """One write, and what is said when it has been committed."""
+    """A write, and the message to print once it is committed."""
 
     write: Write
     said: str
@@ -77,7 +77,7 @@ class Aim(Record):
 
 
 class Session(State):
-    """One command on its way."""
+    """The state of one running command."""
 
     id: str
     argv: tuple[str, ...]
@@ -147,7 +147,7 @@ class Session(State):
     status: int = 0
     """With which exit code that will end."""
     script: Progress | None = None
-    """Of a line that a shell runs: how far it has come."""
+    """For a shell script: its execution state."""
     namespace: str = ""
     """Which one kubectl's context meant when it began, if that is not the usual one."""
     parent: str = ""
@@ -239,7 +239,7 @@ class Session(State):
 
 
 class HomeState(State):
-    """What the computer at which the learner sits remembers, besides its files."""
+    """The state of the learner's workstation, apart from its files."""
 
     env: Env
     config: dict[str, Any] = {}
@@ -257,5 +257,5 @@ class SessionsState(State):
 
 
 def clipped(text: str) -> str:
-    """Return a text as the story tells it: a patch of some kilobytes would fill the page."""
+    """Shorten a command for the story, where a patch of several kilobytes would fill the page."""
     return text if len(text) <= STORY_COMMAND_MAX else f"{text[: STORY_COMMAND_MAX - 1]}…"

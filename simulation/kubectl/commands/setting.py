@@ -1,4 +1,4 @@
-"""`set env`, `set resources` and `diff`: changes of the containers of a template, made or shown."""
+"""`kubectl set env`, `resources`, `serviceaccount`, `selector` and `subject`, and `kubectl diff`."""
 
 import difflib
 import re
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 Content = dict[str, Any]
 UNUSUAL = re.compile(r"[^a-zA-Z0-9_]")
-"""Signs that stand in keys and not in names of variables."""
+"""Characters that are allowed in keys but not in environment variable names."""
 FAILED = 2
 """The status of `diff` when it could not compare."""
 
@@ -82,7 +82,7 @@ def _listed(
 
 
 def _value_of(world: "World", obj: AnyObject, source: str, asked: Content) -> str:
-    """Return what a key of a ConfigMap or a Secret holds; raise CommandError if it is not there."""
+    """Return the value of a ConfigMap or Secret key. Raise CommandError if it doesn't exist."""
     kind, name, key = KINDS_OF[source], asked.get("name"), str(asked.get("key"))
     held = at(world, kind, f"{obj.metadata.namespace}/{name}")
     if not isinstance(held, ConfigMap | Secret):

@@ -1,4 +1,4 @@
-"""Which fields a structure of the API has, for `kubectl explain`: the types that all of the lab knows, and what is told besides."""
+"""API schema for `kubectl explain`: the shared field types, combined with the OpenAPI field data."""
 
 import re
 from functools import cache
@@ -31,7 +31,7 @@ class Field(Record):
 
 @cache
 def shapes() -> dict[str, dict[str, Field]]:
-    """Return structure to its fields."""
+    """Return the fields of each structure, by structure name."""
     found = {
         name: {field: Field(type) for field, type in fields.items()}
         for name, fields in structures().items()
@@ -48,7 +48,7 @@ def shapes() -> dict[str, dict[str, Field]]:
 
 
 def at(kind: str, path: tuple[str, ...]) -> Field | None:
-    """Return the field at a path below a kind, the kind itself for an empty one; None if nothing is there."""
+    """Return the field at a path under a kind, or None. An empty path returns the kind itself."""
     found = Field(kind)
     for name in path:
         fields = shapes().get(found.below, {})

@@ -1,7 +1,7 @@
-"""From `-f` to objects: files of the editor or of a script, never the server's disk.
+"""Manifest loading for `-f` and `-k`.
 
-Everything that is wrong with a manifest is said twice: in kubectl's words, and as a problem with
-file, line and column, at which an editor can point.
+Files come from the editor or a script, never from the server's disk. Each manifest error is reported twice:
+as kubectl's message, and as a problem with a file, line and column that an editor can highlight.
 """
 
 from typing import TYPE_CHECKING, Any
@@ -68,7 +68,7 @@ class Given(Record):
 
 
 def sources(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
-    """Return (name, text) of all files that -f means; raise CommandError if one is missing."""
+    """Return (name, text) for each file that -f selects. Raise CommandError if one is missing."""
     found: list[tuple[str, str]] = []
     missing: list[CommandError] = []
     deep = call.on("recursive")
@@ -111,7 +111,7 @@ def _missing(name: str) -> CommandError:
 
 
 def manifests(session: Session, call: Call) -> list[Given]:
-    """Return all manifests of a call; raise CommandError about the first that cannot be read."""
+    """Return all of a call's manifests. Raise CommandError for the first that can't be parsed."""
     found: list[Given] = []
     troubles: list[str] = []
     if call.given("kustomize") and call.given("filename"):
@@ -148,7 +148,7 @@ def _understood(
         except NoSuchKind as problem:
             troubles.append(problem.text)
         except CommandError as problem:
-            # Nobody looks at what stands behind it in the same file.
+            # The rest of this file is skipped.
             broken = problem
             break
     if broken is not None:
@@ -282,7 +282,7 @@ def _with_namespace(
 
 
 def by_names(session: Session, call: Call) -> Call:
-    """Return a read whose manifests are replaced by the names of what they hold."""
+    """Return the call with its manifests replaced by TYPE/NAME arguments for their objects."""
     if not call.given("filename") and not call.given("kustomize"):
         return call
     found = manifests(session, call)
@@ -305,7 +305,7 @@ def _versioned(resource: Resource) -> str:
 
 
 def in_given_version(session: Session, call: Call, resource: Resource, name: str) -> Resource:
-    """Return a resource in the version in which a command's manifests have an object."""
+    """Return the resource in the API version that the object's manifest uses."""
     if resource.kind not in TRANSLATED or not call.has_files:
         return resource
     given = ((each.resource, each.name) for each in manifests(session, call))
@@ -315,7 +315,7 @@ def in_given_version(session: Session, call: Call, resource: Resource, name: str
 
 
 def wanted_by(session: Session, call: Call, names_needed: bool = True) -> list[Target]:
-    """Return what arguments or -f name."""
+    """Return the targets that the arguments or -f name."""
     if call.given("filename") or call.given("kustomize"):
         return [Target(each.resource, each.name) for each in manifests(session, call)]
     return targets(call, names_needed)
@@ -328,10 +328,10 @@ def found_by(
     nothing: str = "error: required resource not specified",
     names_needed: bool = True,
 ) -> Found:
-    """Return the objects that arguments or -f name; complaints go to the session.
+    """Return the objects that the arguments or -f name, and print any errors to the session.
 
-    nothing: what is said if the line names none.
-    names_needed: whether a kind alone is too little; otherwise it means all of that kind.
+    `nothing` is the error message if the command names no objects. Without `names_needed`, a bare resource type
+    selects all objects of that type.
     """
     if call.on("local"):
         return [_as_it_stands(world, each) for each in manifests(session, call)]
@@ -356,7 +356,7 @@ def _as_it_stands(world: "World", given: Given) -> tuple[Resource, AnyObject]:
 
 
 class Rejected(CommandError):
-    """The API server would not take a manifest; the text is its answer."""
+    """The API server rejected a manifest. The text is its response."""
 
     def __init__(self, text: str, problems: list[Problem]) -> None:
         super().__init__(text)
@@ -370,10 +370,10 @@ def admitted(
     context: str,
     live: AnyObject | None = None,
 ) -> AnyObject:
-    """Return the object that a manifest means, defaults filled in; raise Rejected.
+    """Return a manifest's object with defaults applied. Raise RejectedError if it is invalid.
 
-    context: what kubectl was doing, such as 'error when creating "web.yaml"'.
-    live: what it takes the place of.
+    `context` describes what kubectl was doing, such as 'error when creating "web.yaml"'. `live` is the object
+    that it replaces.
     """
     answer = received(world, resource.kind, document.content, live)
     if isinstance(answer, Refused):
@@ -385,7 +385,7 @@ OF_CLIENT = "into Go struct field ObjectMeta.metadata."
 
 
 def rejected_by(refused: Refused, context: str, document: Document | None) -> Rejected:
-    """Return a refusal in kubectl's words, and where in a manifest its causes lie."""
+    """Return kubectl's error for a rejection, with the location of each cause in the manifest."""
     causes = refused.causes if document is not None else ()
     places = [document.problem(path, text) for path, text in causes] if document else []
     if document is not None and OF_CLIENT in refused.message:
@@ -398,7 +398,7 @@ def rejected_by(refused: Refused, context: str, document: Document | None) -> Re
 def tolerated(
     session: Session, now: Instant, kind: str, content: dict[str, Any], warn: bool
 ) -> dict[str, Any]:
-    """Return a content without the fields that its kind has not; warn of them if asked to."""
+    """Return the content without unknown fields. With `warn`, print a warning for each."""
     for _, text in strict(kind, content) if warn else ():
         if text.startswith("unknown field"):
             session.say(now, f"Warning: {text}", STDERR)
@@ -409,7 +409,7 @@ STRICTNESS = {"true": "", "strict": "", "warn": "warn", "false": "drop", "ignore
 
 
 def as_validated(world: "World", session: Session, call: Call, given: Given) -> Given:
-    """Return a manifest as --validate leaves it: whole, or without its unknown fields."""
+    """Return the manifest unchanged or without its unknown fields, depending on --validate."""
     mode = call.flag("validate", "strict")
     if mode not in STRICTNESS:
         raise CommandError(
@@ -432,7 +432,7 @@ def as_validated(world: "World", session: Session, call: Call, given: Given) -> 
 
 
 def checked(world: "World", resource: Resource, content: dict[str, Any]) -> AnyObject:
-    """Return the object of a content that a command made; raise CommandError if it is invalid."""
+    """Return the object for a manifest that a command generated. Raise CommandError if it is invalid."""
     try:
         return admitted(world, resource, Document("", content, {}), "")
     except Rejected as rejected:

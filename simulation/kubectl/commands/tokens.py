@@ -1,4 +1,4 @@
-"""`kubectl create token`, and the token that a pod finds in its files."""
+"""`kubectl create token`, and the ServiceAccount token that is mounted into pods."""
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
@@ -82,7 +82,7 @@ def token(world: "World", call: Call) -> Output:
 
 
 def mounted(world: "World", pod: Pod) -> dict[str, str]:
-    """Return the files with which a program in a pod finds and asks the API server."""
+    """Return the files that a program in a pod uses to call the API server."""
     spec, meta = pod.spec, pod.metadata
     account = get(world, "ServiceAccount", meta.namespace, spec.service_account_name or "default")
     if account is None or spec.rest.get("automountServiceAccountToken") is False:

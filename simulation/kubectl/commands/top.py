@@ -1,6 +1,6 @@
-"""`kubectl top`: what machines and pods used, as the metrics-server reports it.
+"""`kubectl top`: node and pod resource usage, as reported by metrics-server.
 
-Follows pkg/cmd/top and pkg/metricsutil of kubectl.
+Follows kubectl's pkg/cmd/top and pkg/metricsutil.
 """
 
 from collections.abc import Sequence

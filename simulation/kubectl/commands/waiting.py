@@ -1,6 +1,7 @@
-"""Commands that wait: rollout status, wait, and the end of what was deleted.
+"""`kubectl wait`, `rollout status`, and waiting for deleted objects to disappear.
 
-Each goal is asked again and again (`GOALS`): it prints what is new and tells whether it is reached.
+The session polls its goal's function in `GOALS`, which prints any progress and returns whether the goal
+has been reached.
 """
 
 import re
@@ -38,7 +39,7 @@ FOREVER = 7 * 24 * HOUR
 
 
 def look_deleted(world: "World", session: Session, call: Call) -> bool:
-    """Tell whether all that was deleted is gone."""
+    """Return whether all deleted objects are gone."""
     session.aims = [
         aim
         for aim in session.aims

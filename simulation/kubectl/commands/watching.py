@@ -1,4 +1,4 @@
-"""Commands that follow what happens until Ctrl-C: get -w, events -w, logs -f."""
+"""Commands that stream output until Ctrl-C: `get -w`, `events -w` and `logs -f`."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING

@@ -1,1 +1,1 @@
-"""`kubectl describe`, one file for each family of kinds."""
+"""`kubectl describe`, with one module for each family of kinds."""

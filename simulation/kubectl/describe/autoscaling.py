@@ -1,4 +1,4 @@
-"""Autoscalers, described: what is measured against what is wanted, and what came of it."""
+"""Describer for HorizontalPodAutoscalers: current and target metrics, and the resulting status."""
 
 from typing import TYPE_CHECKING
 

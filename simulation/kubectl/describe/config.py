@@ -1,4 +1,4 @@
-"""Configuration, policies and whatever else, described."""
+"""Describers for configuration and policy objects, and the generic fallback describer."""
 
 import base64
 import re
@@ -51,7 +51,7 @@ def _bytes(text: Any) -> bytes:
 
 
 def secret(world: "World", content: Json) -> Lines:
-    """Describe a Secret: how much there is, not what."""
+    """Describe a Secret, showing the size of each value instead of its contents."""
     data = content.get("data") or {}
     lines = [*_head(content), "", f"Type:\t{content.get('type', '')}", "", "Data", "===="]
     shown = {key: f"{len(_bytes(data[key]))} bytes" for key in sorted(data)}
@@ -245,7 +245,7 @@ def priority_class(world: "World", content: Json) -> Lines:
 
 
 def generic(world: "World", content: Json) -> Lines:
-    """Describe an object of a kind that has no description of its own: all its fields."""
+    """Describe an object whose kind has no dedicated describer, by listing all its fields."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
     lines += labels("Labels", meta.get("labels"))
@@ -255,7 +255,7 @@ def generic(world: "World", content: Json) -> Lines:
 
 
 SAID = ("annotations", "labels", "managedFields", "name", "namespace")
-"""Metadata that stands above, or nowhere."""
+"""Metadata fields that are already printed in the header, or never printed."""
 WORDS = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-")
 ACRONYMS = ("api", "guid", "osb", "uid", "url")
 

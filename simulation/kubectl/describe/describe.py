@@ -1,7 +1,7 @@
-"""`kubectl describe`: one object in full, and what was said about it.
+"""`kubectl describe`: prints an object's details and its events.
 
-Each kind says its lines with tabs between the cells; what was said about an object follows, and all
-of it is aligned at the end.
+Each describer returns lines of tab-separated cells. The events are appended, and then the whole text is
+aligned.
 """
 
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""EndpointSlices and NetworkPolicies, described."""
+"""Describers for EndpointSlices and NetworkPolicies."""
 
 from typing import TYPE_CHECKING, Any
 

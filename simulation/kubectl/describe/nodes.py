@@ -1,4 +1,4 @@
-"""Nodes, described: conditions, amounts, and the pods that run there."""
+"""Describer for Nodes: conditions, resources and the pods on the node."""
 
 from typing import TYPE_CHECKING, Any
 

@@ -1,4 +1,4 @@
-"""Pods and templates of pods, described: containers, volumes, tolerations."""
+"""Describers for pods and pod templates: containers, volumes and tolerations."""
 
 from typing import TYPE_CHECKING, Any
 
@@ -155,7 +155,7 @@ def _toleration(each: Json) -> str:
 
 
 def template(world: "World", given: Json) -> Lines:
-    """Describe what a workload's pods are made from."""
+    """Describe a workload's pod template."""
     meta, spec = given.get("metadata") or {}, given.get("spec") or {}
     lines = ["Pod Template:", *labels("Labels", meta.get("labels"), "  ")]
     if meta.get("annotations"):

@@ -1,8 +1,7 @@
-"""Descriptions of roles and their bindings.
+"""Describers for roles and role bindings.
 
-Follows describeRole and describeRoleBinding of
-staging/src/k8s.io/kubectl/pkg/describe/describe.go: one line for each resource, with all that may be
-done with it.
+Follows describeRole and describeRoleBinding in staging/src/k8s.io/kubectl/pkg/describe/describe.go: one line
+for each resource, with all verbs allowed on it.
 """
 
 from collections.abc import Iterable
@@ -38,9 +37,9 @@ def role(world: "World", stored: Json) -> Lines:
 
 
 def rows(rules: Iterable[Json]) -> list[Lines]:
-    """Return what rules allow: a resource, an address, a name and the verbs in each row.
+    """Return table rows for policy rules: resource, non-resource URL, resource name and verbs.
 
-    As in kubectl, what several rules say of a resource stands in one row, and an address in one for each.
+    As in kubectl, rules for the same resource are merged into one row, but each rule for a URL gets its own.
     """
     of_resources: dict[Place, list[str]] = {}
     allowed: list[tuple[Place, list[str]]] = []

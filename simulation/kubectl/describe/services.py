@@ -1,4 +1,4 @@
-"""Services and Ingresses, described with the pods behind them."""
+"""Describers for Services and Ingresses, including their backend pods."""
 
 from typing import TYPE_CHECKING, Any
 

@@ -1,4 +1,4 @@
-"""Claims, volumes and StorageClasses, described."""
+"""Describers for PersistentVolumeClaims, PersistentVolumes and StorageClasses."""
 
 from typing import TYPE_CHECKING, Any
 

@@ -1,10 +1,10 @@
-"""Lines with tabs, aligned as Go's text/tabwriter aligns them for kubectl."""
+"""Column alignment that matches Go's text/tabwriter, and formatters that the describers share."""
 
 from typing import Any
 
 PADDING = 2
 ANNOTATION_WIDTH = 140
-"""Longer annotations stand on lines of their own, cut there."""
+"""A longer annotation moves to separate lines, which are truncated to this width."""
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 NONE, UNSET = "<none>", "<unset>"
 
@@ -13,9 +13,9 @@ Lines = list[str]
 
 
 def aligned(lines: Lines) -> str:
-    """Return lines with their tab-terminated cells aligned, column by column.
+    """Align the tab-terminated cells of the lines, column by column.
 
-    A column reaches over neighbouring lines only: a line without the cell ends it.
+    A column spans only adjacent lines: a line without that cell ends the column.
     """
     rows = [line.split("\t") for line in lines]
     widths = _measured(rows)
@@ -50,13 +50,13 @@ def _measured(rows: list[Lines]) -> list[list[int]]:
 
 
 def labels(title: str, values: dict[str, str] | None, before: str = "") -> Lines:
-    """Return labels one below the other, <none> if there are none."""
+    """Return one label per line, or <none> if there are no labels."""
     texts = [f"{key}={value}" for key, value in sorted((values or {}).items())] or [NONE]
     return _several(f"{before}{title}:", texts, before)
 
 
 def annotations(title: str, values: dict[str, str] | None, before: str = "") -> Lines:
-    """Return annotations one below the other; the one that apply keeps for itself is left out."""
+    """Return one annotation per line, omitting the last-applied annotation."""
     texts: Lines = []
     for key, value in sorted((values or {}).items()):
         if key == LAST_APPLIED:
@@ -75,7 +75,7 @@ def _shortened(line: str) -> str:
 
 
 def _several(head: str, texts: Lines, before: str) -> Lines:
-    # What follows stands below without the margin: an empty cell, as kubectl writes it.
+    # As in kubectl, continuation lines start with an empty cell instead of the indent.
     return [f"{head}\t{texts[0]}", *(f"\t{text}" for text in texts[1:])]
 
 
@@ -98,5 +98,5 @@ def selector(given: Json | None) -> str:
 
 
 def truth(value: Any) -> str:
-    """Return a truth value as Go prints it."""
+    """Return a boolean as Go prints it."""
     return "true" if value else "false"

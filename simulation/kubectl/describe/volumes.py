@@ -1,4 +1,4 @@
-"""What a volume is made of, in kubectl's words: those of pods, and PersistentVolumes."""
+"""Describers for the volume sources of pods and PersistentVolumes."""
 
 from collections.abc import Callable
 from typing import Any
@@ -21,7 +21,7 @@ def volumes(given: Any, before: str = "") -> Lines:
 
 
 def source(volume: Json) -> Lines:
-    """Return where a volume is, line by line."""
+    """Describe a volume's source."""
     name = next((each for each in volume if each != "name"), "")
     inside = volume.get(name) or {}
     teller = SOURCES.get(name)

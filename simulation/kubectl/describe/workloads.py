@@ -1,4 +1,4 @@
-"""Workloads, described: how many pods they ask for, how many there are, and their template."""
+"""Describers for workloads: desired and current replicas, and the pod template."""
 
 from typing import TYPE_CHECKING, Any
 

@@ -1,1 +1,1 @@
-"""From words to a Call: verbs, flags, resources, selectors, and what is said of a wrong line."""
+"""kubectl's command-line parsing: verbs, flags, resources, selectors, help and usage errors."""

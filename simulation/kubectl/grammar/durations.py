@@ -1,4 +1,4 @@
-"""Durations as Go reads and prints them: 90s, 1m30s."""
+"""Parsing and formatting of Go durations, such as 90s and 1m30s."""
 
 import re
 
@@ -20,7 +20,7 @@ def duration(text: str, flag: str = "--timeout") -> Duration:
 
 
 def duration_trouble(text: str) -> str:
-    """Return what is wrong with a duration, as Go words it; empty if nothing is."""
+    """Return Go's error message for an invalid duration, or "" if it is valid."""
     plain = text.removeprefix("-")
     parts = _parts(plain)
     if plain == "0":

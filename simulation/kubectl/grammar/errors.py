@@ -1,4 +1,4 @@
-"""What kubectl says when it cannot do what it was asked."""
+"""kubectl's errors and error messages."""
 
 from simulation.kernel.messages import message
 from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
@@ -8,7 +8,7 @@ BALANCER = "10.0.0.10:6443"
 
 
 class CommandError(Exception):
-    """The command ends here: its last words, and the status it ends with."""
+    """A command failed with this message and exit code."""
 
     def __init__(self, text: str, exit_code: int = 1) -> None:
         super().__init__(text)
@@ -16,25 +16,25 @@ class CommandError(Exception):
 
 
 class Mistyped(CommandError):
-    """The line itself is wrong, whatever the cluster is like."""
+    """The command line is invalid, regardless of the cluster's state."""
 
 
 class NotHere(CommandError):
-    """The line is a real command, which a lab does not simulate."""
+    """The command is real, but the lab doesn't simulate it."""
 
 
 def usage(text: str, verb: str) -> CommandError:
-    """Return the error of a line that was typed wrong, as cobra words it."""
+    """Return a usage error in cobra's format."""
     return Mistyped(f"error: {text}\nSee 'kubectl {verb} --help' for usage.".replace("  ", " "))
 
 
 def usage_of(text: str, verb: str) -> CommandError:
-    """Return the error of arguments that do not fit, as kubectl itself words it."""
+    """Return an error about invalid arguments in kubectl's own format."""
     return Mistyped(f"error: {text}\nSee 'kubectl {verb} -h' for help and examples")
 
 
 def required(*flags: str) -> CommandError:
-    """Return the error of a line that lacks a flag which it must have."""
+    """Return the error for missing required flags."""
     return Mistyped(
         "error: required flag(s) " + ", ".join(f'"{each}"' for each in flags) + " not set"
     )
@@ -49,12 +49,12 @@ NO_RESOURCES = (
 
 
 def not_found(resource: str, name: str) -> CommandError:
-    """Return the API server's answer about a name that does not exist."""
+    """Return the API server's NotFound error for a name."""
     return CommandError(f'Error from server (NotFound): {resource} "{name}" not found')
 
 
 def refused(address: str = BALANCER) -> str:
-    """Return the words about an address at which no API server listens."""
+    """Return the message for an address where no API server is listening."""
     return f"The connection to the server {address} was refused - did you specify the right host or port?"
 
 
@@ -71,7 +71,7 @@ CLIENT_TIMED_OUT = (
 
 
 def fault_of(problem: Exception) -> str:
-    """Return what is remembered of a bug of ours: what was raised, and in which function."""
+    """Summarize a ClusterLab bug: the exception type and the function that raised it."""
     trace = problem.__traceback__
     while trace is not None and trace.tb_next is not None:
         trace = trace.tb_next
@@ -89,7 +89,7 @@ def over_limit(problem: BaseException) -> str:
 
 
 def internal(fault: str) -> str:
-    """Return the answer to a command that met a bug of ours, as the API server words its own."""
+    """Return the message for a ClusterLab bug, worded like the API server's InternalError."""
     return (
         f'Error from server (InternalError): an error on the server ("{fault}") has prevented the '
         "request from succeeding"

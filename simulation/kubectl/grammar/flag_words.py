@@ -199,7 +199,7 @@ USUAL = {"": "false", "=": "''", "=*": "[]", "=?": "true"}
 
 
 def told(verb: str, word: str) -> str:
-    """Return what help prints of a flag; word: how the table of verbs writes it."""
+    """Return the help text for a flag. `word` is the flag's entry in the verb table."""
     name, equals, mark = word.partition("=")
     long, _, short = name.partition(":")
     value, words = _told().get(f"{verb} {long}") or _told().get(long) or (None, "")

@@ -1,10 +1,10 @@
-"""What becomes of flags before a verb sees them, and of those that no verb reads.
+"""Flag preprocessing, and the handling of flags that no verb reads.
 
-Each flag of `verbs.VERBS` is read by its verb, or does no harm here (`HARMLESS`, with the reason),
-or is refused (`ELSEWHERE`, with what comes near). None is taken and then forgotten: tests hold that
-for every flag of every verb.
+Every flag in `verbs.VERBS` is read by its verb, safely ignored (`IGNORED_FLAGS`, with the reason) or rejected
+(`UNSUPPORTED_FLAGS`, with the closest alternative). Tests check for every verb that no flag is silently
+dropped.
 
-A key names a flag for all verbs ("chunk-size"), or for one ("replace wait").
+A key names a flag for all verbs ("chunk-size") or for one verb ("replace wait").
 """
 
 from simulation.kernel.messages import Text, phrase
@@ -183,24 +183,24 @@ DURATIONS = ("duration", "pod-running-timeout", "since", "timeout")
 """Flags whose values are checked before anything else happens."""
 
 WITHOUT_VALUE = {"cascade": "background", "dry-run": "unchanged", "validate": "strict"}
-"""Flags that take a value only behind "=", and what they mean without one."""
+"""Flags that take a value only after "=", and their value without one (pflag's NoOptDefVal)."""
 
 DEPRECATED = {
     "cpu-percent": "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource "
     "quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
     "record": "Flag --record has been deprecated, --record will be removed in the future",
 }
-"""What kubectl says at once about a flag that it will lose."""
+"""The warning that kubectl prints first for each deprecated flag."""
 
 PROCESS = 4711
-"""The number of kubectl's process, which its own log lines name."""
+"""The process ID in kubectl's own log lines."""
 
 LOGGED_FROM = 6
 """From this level on kubectl logs its requests, which a learner would wait for in vain."""
 
 
 def refused(verb: str, flags: dict[str, tuple[str, ...]]) -> tuple[str, Text] | None:
-    """Return the first flag of a line that is not simulated and what comes near, or None."""
+    """Return the first flag that isn't simulated and its closest alternative, or None."""
     if verb in ALWAYS_ELSEWHERE:
         return None
     for name, values in flags.items():

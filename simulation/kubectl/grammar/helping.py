@@ -1,7 +1,7 @@
-"""Help: kubectl's overview, the page of a command, and what the terminal itself can do.
+"""Help pages: kubectl's overview, each command's page and the terminal's own help.
 
-Says nothing about a cluster, so it is the same in every lab. The overview has the form of
-k8s.io/kubectl/pkg/util/templates, but for the one line that says what is not simulated.
+Help doesn't depend on the cluster, so it is the same in every lab. The overview follows
+k8s.io/kubectl/pkg/util/templates, plus one line that lists the commands that aren't simulated.
 """
 
 from simulation.kernel.messages import message, not_simulated
@@ -12,7 +12,7 @@ from simulation.kubectl.grammar.verbs import NOT_HERE, VERBS
 
 DOCUMENTATION = "https://kubernetes.io/docs/reference/kubectl/generated/"
 ABSENT = sorted(each for each in NOT_HERE if " " not in each)
-"""Commands that are real and of which nothing is simulated."""
+"""Real kubectl commands that aren't simulated at all."""
 OPTIONS = (
     'Use "kubectl options" for a list of global command-line options (applies to all commands).'
 )
@@ -67,7 +67,7 @@ def docker_help() -> str:
 
 
 def overview() -> str:
-    """Return what `kubectl` prints when it is asked for nothing."""
+    """Return what `kubectl` prints without arguments."""
     width = max(len(name) for _, names in GROUPED for name in names.split()) + NAME_GAP
     groups = [f"{title}:\n{_listed(names.split(), width)}" for title, names in GROUPED]
     return "\n".join(
@@ -84,9 +84,9 @@ def overview() -> str:
 
 
 def page_of(verb: str, words: tuple[str, ...] = ()) -> str:
-    """Return what `kubectl VERB --help` prints: what it does, lines to try, its options, its usage.
+    """Return the output of `kubectl VERB --help`: summary, examples, options and usage.
 
-    words: what follows the verb; `create secret tls` has a page of its own.
+    `words` are the arguments after the verb, because a subcommand such as `create secret tls` has its own page.
     """
     if verb not in VERBS:
         return overview()
@@ -119,7 +119,7 @@ def page_of(verb: str, words: tuple[str, ...] = ()) -> str:
 
 def _usage(verb: str) -> str:
     before, after = usage_of(verb), "[options]"
-    # The one command whose options stand in the middle.
+    # One command has [options] in the middle of its usage line.
     return f"Usage:\n  kubectl {verb} {before}{'' if after in before else f' {after}'}\n"
 
 

@@ -1,6 +1,6 @@
-"""Whole numbers as people type them: ASCII digits, at most 64 bits.
+"""Integer parsing that matches Go's strconv: ASCII digits only, and at most 64 bits.
 
-Python's int() takes any digits that Unicode knows, and as many as there are; Go's strconv does not.
+Python's int() is too permissive: it accepts any Unicode digits, and any number of them.
 """
 
 import re
@@ -16,9 +16,9 @@ SIGNED, UNSIGNED, DECIMAL = "ParseInt", "ParseUint", "Atoi"
 
 
 def whole_number(text: str, flag: str = "", reader: str = SIGNED) -> int:
-    """Return the whole number of a flag; raise CommandError as pflag does.
+    """Parse a flag's integer value. Raise CommandError with pflag's message if it is invalid.
 
-    flag: empty if it is a part of something longer, which kubectl takes apart itself.
+    `flag` is empty if the number is part of a longer value that kubectl parses itself.
     """
     problem = number_trouble(text, reader)
     if problem:
@@ -32,7 +32,7 @@ def whole_number(text: str, flag: str = "", reader: str = SIGNED) -> int:
 
 
 def number_trouble(text: str, reader: str = SIGNED) -> str:
-    """Return what is wrong with a whole number, as strconv words it; empty if nothing is."""
+    """Return strconv's error message for an invalid integer, or "" if it is valid."""
     problem = ""
     if INTEGER.fullmatch(text) is None or (reader == UNSIGNED and text[0] in "+-"):
         problem = "invalid syntax"
@@ -42,7 +42,7 @@ def number_trouble(text: str, reader: str = SIGNED) -> str:
 
 
 def is_whole(text: str) -> bool:
-    """Tell whether a text is a number without a sign that fits into 64 bits."""
+    """Return whether the text is an unsigned integer that fits in 64 bits."""
     return DIGITS.fullmatch(text) is not None and int(text) <= LARGEST
 
 

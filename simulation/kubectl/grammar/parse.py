@@ -1,7 +1,7 @@
-"""A kubectl command line to a Call: the verb, its arguments and its flags.
+"""kubectl command-line parser: turns arguments into a Call with a verb, arguments and flags.
 
-Knows which flags each verb has and nothing of what they do. What is typed wrong gets the words of
-kubectl's own parser (cobra and pflag).
+Knows which flags each verb accepts, but not what they do. Error messages match kubectl's own parser (cobra
+and pflag).
 """
 
 from functools import partial
@@ -26,7 +26,7 @@ TRUTHS = ("1", "0", "t", "f", "T", "F", "true", "false", "TRUE", "FALSE", "True"
 
 
 class Call(Record):
-    """A command line, understood."""
+    """A parsed kubectl command line."""
 
     verb: str
     args: tuple[str, ...] = ()
@@ -238,7 +238,7 @@ def _without_flags(verb: str, words: list[str]) -> list[str]:
 
 
 def sort_of(call: Call, sorts: tuple[str, ...]) -> str:
-    """Return which sort of a Secret or a Service a line makes; raise CommandError if it names none."""
+    """Return the type of Secret or Service that the command creates. Raise CommandError if it names none."""
     sort = call.args[0] if call.args else ""
     if sort and sort not in sorts:
         common = _known(GLOBAL)
@@ -250,7 +250,7 @@ def sort_of(call: Call, sorts: tuple[str, ...]) -> str:
 
 
 def not_here(command: Text, instead: Text = "") -> CommandError:
-    """Return the answer to a command that is real, yet not simulated."""
+    """Return the error for a real command that ClusterLab doesn't simulate."""
     return NotHere(not_simulated(command, instead))
 
 

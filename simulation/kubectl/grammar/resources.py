@@ -1,4 +1,4 @@
-"""Words for resources: `po`, `deployments.apps`, `svc/web`, and the objects they mean."""
+"""Resource arguments: resolves `po`, `deployments.apps` and `svc/web` to resources and targets."""
 
 import msgspec
 
@@ -29,7 +29,7 @@ for _each in in_order():
 
 
 def find(word: str) -> Resource:
-    """Return the resource that a word means; raise CommandError if there is none."""
+    """Return the resource for a name or short name. Raise CommandError if it is unknown."""
     name, dot, group = word.lower().partition(".")
     named = [BY_NAME[name]] if name in BY_NAME else []
     for each in KINDS.defined.values():
@@ -54,7 +54,7 @@ def in_version(resource: Resource, version: str) -> Resource:
 
 
 def of_kind(kind: str, api_version: str = "") -> Resource | None:
-    """Return the resource of a manifest's kind, or None if Kubernetes has none of that name."""
+    """Return the resource for a manifest's kind, or None if the kind is unknown."""
     found = RESOURCES.get(kind)
     if found is None or not api_version:
         return found
@@ -71,7 +71,7 @@ class Target(Record):
 
 
 def targets(call: Call, names_needed: bool = False) -> list[Target]:
-    """Return what the arguments TYPE NAME…, TYPE/NAME… or TYPE,TYPE of a call mean."""
+    """Parse a call's TYPE NAME…, TYPE/NAME… or TYPE,TYPE arguments into targets."""
     words = list(call.args)
     if not words:
         return []

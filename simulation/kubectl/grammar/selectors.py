@@ -1,4 +1,4 @@
-"""Selectors on the command line: the API server reads them, and says what is wrong with one."""
+"""Label and field selector flags. Parsing and error messages come from the API server."""
 
 from simulation.kube.api import selectors
 from simulation.kube.objects.kinds import AnyObject
@@ -8,7 +8,7 @@ from simulation.kubectl.grammar.parse import Call
 
 
 def label_selector(text: str) -> LabelSelector:
-    """Return the selector that a text means; raise CommandError if it means none."""
+    """Parse a label selector. Raise CommandError if it is invalid."""
     try:
         return selectors.label_selector(text)
     except selectors.BadSelector as bad:
@@ -16,7 +16,7 @@ def label_selector(text: str) -> LabelSelector:
 
 
 def select(call: Call, kind: str, objects: list[AnyObject]) -> list[AnyObject]:
-    """Return the objects of a kind that -l and --field-selector of a call mean."""
+    """Return the objects that match the call's -l and --field-selector."""
     try:
         return selectors.select(objects, kind, call.flag("selector"), call.flag("field-selector"))
     except selectors.BadSelector as bad:

@@ -1,4 +1,4 @@
-"""The usage lines of kubectl's commands: what stands behind their names."""
+"""Usage lines of kubectl's commands: the arguments that follow each command's name."""
 
 USAGE = """
 annotate: [--overwrite] (-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N [--resource-version=version]
@@ -89,7 +89,7 @@ wait: ([-f FILENAME] | resource.group/resource.name | resource.group [(-l label 
 
 
 def usage_of(verb: str) -> str:
-    """Return what stands behind a command, `[flags]` if there is nothing special."""
+    """Return the arguments in a command's usage line, `[flags]` by default."""
     start = f"{verb}: "
     lines = (line for line in USAGE.splitlines() if line.startswith(start))
     return next((line.removeprefix(start) for line in lines), "[flags]")

@@ -1,4 +1,4 @@
-"""The tables of the command line: which verbs there are, and which flags each has."""
+"""Tables of kubectl's verbs and the flags that each accepts."""
 
 GLOBAL = (
     "namespace:n= server:s= context= cluster= user= kubeconfig= request-timeout= v:v= help:h as= "
@@ -160,4 +160,4 @@ APPLY, EDIT = "kubectl apply -f FILE", "kubectl edit"
 NOT_HERE = {
     "alpha": "",
 }
-"""Commands that kubectl has and a lab has not, and what comes near."""
+"""Real kubectl commands that aren't simulated, each with its closest alternative."""

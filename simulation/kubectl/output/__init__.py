@@ -1,1 +1,1 @@
-"""The forms in which a command prints: tables, JSONPath, YAML, and ClusterLab's own notes."""
+"""kubectl's printers: tables, JSON, YAML, templates and ClusterLab's own notes."""

@@ -1,7 +1,7 @@
-"""The order in which some verbs print fields as JSON: that of the API's own structures.
+"""Field order in JSON output.
 
-What `get` prints was read as a map, whose keys are sorted. `create`, `run`, `set` and their kin hold
-an object whose kind they know, and its fields come as they are declared.
+`get` reads an object as a map, so its keys are sorted. `create`, `run`, `set` and similar verbs hold a typed
+object, so its fields appear in the order in which the API's Go structs declare them.
 """
 
 from functools import cache
@@ -36,7 +36,7 @@ StatefulSetStatus: observedGeneration replicas readyReplicas currentReplicas upd
 """Structures that nobody writes, and of which the API's table says nothing."""
 
 UNKNOWN = "a"
-"""What the API's table calls a value that may be anything."""
+"""The API field table's type for a value that can be anything."""
 MAKING = ("autoscale", "expose", "run")
 GROUPS = ("create", "rollout", "set")
 """Verbs and groups of verbs that know the kind of what they hold; `create -f` does not."""
@@ -65,7 +65,7 @@ EMPTY: dict[str, dict[str, Any]] = {
 
 
 def knows_kinds(call: Call) -> bool:
-    """Tell whether a verb prints an object's fields as they are declared."""
+    """Return whether the verb prints fields in declaration order."""
     group, space, _ = call.verb.partition(" ")
     return call.verb in MAKING or (bool(space) and group in GROUPS)
 
@@ -83,7 +83,7 @@ def _fields(structure: str) -> dict[str, str]:
 
 
 def in_order(content: Any, type: str = "") -> Any:
-    """Return a JSON value with the fields of its structures as they are declared, others sorted."""
+    """Return a JSON value with struct fields in declaration order and other keys sorted."""
     if isinstance(content, list):
         return [in_order(each, inner(type)) for each in content]
     if not isinstance(content, dict):

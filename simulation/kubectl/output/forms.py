@@ -1,4 +1,4 @@
-"""What a command prints, and the forms that `-o` can give it."""
+"""Command output, and the printers for the formats that `-o` selects."""
 
 import json
 import re
@@ -41,13 +41,13 @@ FORMS = (
 
 
 class Output(Record):
-    """What a command printed, and the status it ended with."""
+    """A command's output and exit code."""
 
     stdout: str = ""
     stderr: str = ""
     exit_code: int = 0
     waits: bool = False
-    """Whether it cannot be answered at once and has to be run as a session."""
+    """Whether the command can't finish immediately and must run as a session."""
     mistyped: bool = False
     """Whether the line itself is wrong."""
     written: dict[str, str | None] = {}
@@ -61,7 +61,7 @@ EARLY = ("Warning: ", "Defaulted container ", "Found ", "Flag --")
 
 
 def apart(output: Output) -> tuple[str, str]:
-    """Return what an answer says on stderr before its stdout, and what after it."""
+    """Split stderr into the lines printed before stdout and the lines printed after it."""
     lines = output.stderr.splitlines(keepends=True)
     count = next((n for n, line in enumerate(lines) if not line.startswith(EARLY)), len(lines))
     return "".join(lines[:count]), "".join(lines[count:])
@@ -72,9 +72,9 @@ DECLARED = json.JSONEncoder(indent=4, ensure_ascii=False)
 
 
 def json_text(content: Any, is_declared: bool = False) -> str:
-    """Return JSON as kubectl prints it: four spaces; the beginning if it is too long.
+    """Return JSON as kubectl prints it, indented by four spaces. Long output is truncated.
 
-    is_declared: whether fields come as their structures declare them; else they are sorted.
+    With `is_declared`, fields are in declaration order instead of sorted.
     """
     pieces = DECLARED.iterencode(in_order(content)) if is_declared else ENCODER.iterencode(content)
     return "".join(_up_to_enough(pieces)).translate(FOR_PAGES) + "\n"
@@ -98,7 +98,7 @@ def _up_to_enough(pieces: Iterable[str]) -> Iterator[str]:
 
 
 def joined(blocks: Iterable[str], between: str) -> str:
-    """Return blocks of text, as many as are worth printing; those behind them are never made."""
+    """Join blocks of text until the output limit is reached. Later blocks are never generated."""
     return between.join(_up_to_enough(blocks))
 
 
@@ -138,7 +138,7 @@ def _yaml(world: "World", found: Found, as_list: bool) -> str:
 
 
 def print_content(world: "World", form: str, content: Any, is_declared: bool = False) -> str:
-    """Return a value that is no object of the API in one of the forms of -o; raise CommandError."""
+    """Format a value that isn't an API object in an -o format. Raise CommandError on failure."""
     name, _, argument = form.partition("=")
     if name == "yaml":
         return to_yaml(content)
@@ -164,7 +164,7 @@ def print_as(
     headers: bool = True,
     is_declared: bool = False,
 ) -> str:
-    """Return what was found in one of the forms of -o; raise CommandError if there is no such form."""
+    """Format objects in an -o format. Raise CommandError if the format is unknown."""
     name, _, argument = form.partition("=")
     if name in FROM_FILES:
         name, argument = FROM_FILES[name], _text_of(world, name, argument)
@@ -198,7 +198,7 @@ FROM_FILES = {
     "jsonpath-file": "jsonpath",
     "templatefile": "go-template",
 }
-"""Forms whose template lies in a file, and what they are without it."""
+"""Formats that read their template from a file, mapped to their inline equivalents."""
 
 
 def _text_of(world: "World", form: str, name: str) -> str:

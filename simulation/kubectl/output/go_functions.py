@@ -1,4 +1,4 @@
-"""The functions of a Go template, and how it prints values: Go's own and kubectl's two."""
+"""Go template functions and value formatting: Go's built-ins, plus kubectl's exists and base64decode."""
 
 import base64
 import binascii
@@ -12,13 +12,13 @@ from urllib.parse import quote_plus
 from simulation.kernel.budget import charge, charge_text, charge_value
 
 MISSING = object()
-"""What a field leads to that is not there: it is printed as <no value>."""
+"""The value of a field that doesn't exist. It prints as <no value>."""
 PLACE = re.compile(r"%([-+# 0]*)([0-9]{0,3})(?:\.([0-9]{1,3}))?([a-zA-Z%])")
 NUMBER_DIGITS = 17
 
 
 class Failed(Exception):
-    """A value is not what the template takes it for."""
+    """A value isn't what the template expects."""
 
     def __init__(self, why: str, node: str = "", at: int = -1) -> None:
         super().__init__(why)
@@ -26,7 +26,7 @@ class Failed(Exception):
 
 
 def truth(value: Any) -> bool:
-    """Tell whether a value holds: what is empty does not."""
+    """Return whether a value counts as true. Empty values are false."""
     return value is not MISSING and bool(value)
 
 
@@ -49,7 +49,7 @@ def shown(value: Any) -> str:
 
 
 def written(value: Any) -> str:
-    """Return a value as Go's %#v prints it: as it would stand in a program."""
+    """Return a value in Go syntax, as %#v prints it."""
     if isinstance(value, dict):
         pairs = (f"{written(key)}:{written(value[key])}" for key in sorted(value))
         return f"{kind_of(value)}{{{', '.join(pairs)}}}"

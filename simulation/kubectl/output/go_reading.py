@@ -1,4 +1,4 @@
-"""Reads a Go template into tuples, which `go_template` walks over."""
+"""Go template parser. Produces a tree of tuples for the interpreter."""
 
 import json
 import re
@@ -23,7 +23,7 @@ TOKEN = re.compile(
 
 
 class Reader:
-    """Reads a template."""
+    """Parses a Go template."""
 
     def __init__(self, template: str) -> None:
         self.template = template

@@ -1,7 +1,7 @@
-"""kubectl's -o go-template: Go's text/template over an object's JSON.
+"""Go template interpreter: runs text/template over an object's JSON, for kubectl's -o go-template.
 
-A template is read into tuples and walked over; all that it passes is counted, for ranges multiply. Knows
-pipelines, variables, range, if, with and Go's own functions, and the two of kubectl: exists, base64decode.
+Supports pipelines, variables, range, if, with, Go's built-in functions, and kubectl's exists and
+base64decode. Every step is counted, because nested ranges multiply the work.
 """
 
 import json
@@ -24,7 +24,7 @@ class _Leaving(Exception):
 
 
 def rendered(template: str, value: Any) -> str:
-    """Return what a template makes of a value; raise CommandError as kubectl does."""
+    """Render a template with a value. Raise CommandError with kubectl's message on failure."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
         raise CommandError(message("template-too-long"))
     writer = _Writer(value, template)

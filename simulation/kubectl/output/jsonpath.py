@@ -1,8 +1,8 @@
-"""kubectl's JSONPath templates and custom columns.
+"""JSONPath templates and custom columns, in kubectl's dialect.
 
-A template is text with expressions in braces; `{range …}…{end}` repeats. Expressions are read into
-steps once and walked over plain JSON values. Ranges multiply, so one count of steps and one of what is
-printed go through a whole answer.
+A template is text with expressions in braces, and `{range …}…{end}` loops. Each expression is parsed once
+into steps, which are evaluated against plain JSON values. Nested ranges multiply the work, so one step count
+and one output count cover a command's whole output.
 """
 
 import json
@@ -36,7 +36,7 @@ class Step(Record):
 
 
 class Walk(State):
-    """What one answer has cost so far."""
+    """The steps and output that a command has used so far."""
 
     characters: int = 0
     read: dict[str, tuple[Step, ...]] = {}
@@ -77,7 +77,7 @@ FILTER = re.compile(r"^@?(?P<path>.*?)\s*(?:(?P<op>==|!=|<=|>=|<|>)\s*(?P<value>
 
 
 def steps_of(path: str) -> tuple[Step, ...]:
-    """Return the steps of a path such as ".items[*].metadata.name"; raise CommandError."""
+    """Parse a path such as ".items[*].metadata.name" into steps. Raise CommandError if it is malformed."""
     if len(path) > TEMPLATE_CHARACTERS_MAX or BLANKS.search(path):
         raise CommandError(message("template-too-long"))
     text = path.strip().removeprefix("$").removeprefix("@")
@@ -89,7 +89,7 @@ def steps_of(path: str) -> tuple[Step, ...]:
         found = TOKEN.match(text, position)
         name = NO_INDEX.match(text, position)
         if name is not None:
-            # Names stand in single quotes there.
+            # A name in brackets must be in single quotes.
             raise CommandError(
                 f"error: error parsing jsonpath {{{path}}}, invalid array index {name[1]}"
             )
@@ -150,7 +150,7 @@ def _filter(text: str) -> Step:
 
 
 def values_at(steps: tuple[Step, ...], value: Any, walk: Walk | None = None) -> list[Any]:
-    """Return all values that a path leads to; a missing field leads to none."""
+    """Return all values that a path matches. A missing field matches nothing."""
     walk = walk or Walk()
     found = [value]
     for step in steps:
@@ -278,7 +278,7 @@ def compact(value: Any) -> str:
 
 
 FOR_PAGES = str.maketrans({each: f"\\u{ord(each):04x}" for each in "&<>\u2028\u2029"})
-"""Signs that Go's encoder writes so that a text may stand in a web page."""
+"""Characters that Go's JSON encoder escapes so that its output is safe to embed in HTML."""
 
 
 def _quoted(text: str) -> str:
@@ -289,7 +289,7 @@ def _quoted(text: str) -> str:
 
 
 def render(template: str, value: Any) -> str:
-    """Return what a JSONPath template makes of a value; raise CommandError if it is malformed."""
+    """Render a JSONPath template with a value. Raise CommandError if it is malformed."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
         raise CommandError(message("template-too-long"))
     parts = _parts(template)

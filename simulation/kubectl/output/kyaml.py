@@ -1,7 +1,7 @@
-"""KYAML, the form of YAML that kubectl prints for `-o kyaml`.
+"""KYAML printer, for `-o kyaml`.
 
-Braces and brackets, a comma behind everything, texts always in double quotes; a name has quotes only
-where it would read as something else (sigs.k8s.io/yaml/kyaml).
+KYAML is YAML with braces, brackets, trailing commas and double-quoted strings. A key is quoted only if it
+would otherwise parse as something else (sigs.k8s.io/yaml/kyaml).
 """
 
 import json
@@ -18,7 +18,7 @@ INDENT = "  "
 
 
 def pieces(value: Any) -> Iterator[str]:
-    """Yield a JSON value as KYAML, piece by piece."""
+    """Yield a JSON value as chunks of KYAML."""
     yield "---\n"
     yield from _value(value, 0)
     yield "\n"
@@ -41,7 +41,7 @@ def _value(value: Any, depth: int) -> Iterator[str]:
 
 
 def _list(items: list[Any], depth: int) -> Iterator[str]:
-    """Yield a list; structures stand close together, anything else has a line of its own."""
+    """Yield a list. Adjacent maps and lists share a line for their brackets, and other items get one line each."""
     yield "["
     if all(isinstance(each, dict | list) for each in items):
         for number, each in enumerate(items):
@@ -62,7 +62,7 @@ def _name(text: str) -> str:
 
 
 def _text(text: str, depth: int) -> str:
-    """Return a text in quotes, each of its lines on one of its own."""
+    """Return a quoted string, with one output line for each line in it."""
     if "\n" not in text:
         return f'"{_signs(text)}"'
     margin = INDENT * depth

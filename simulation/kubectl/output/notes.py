@@ -1,6 +1,6 @@
-"""ClusterLab's own notes: which objects are stored and not simulated, and which parts of them.
+"""ClusterLab's notes about objects and fields that are stored but not simulated.
 
-kubectl would show such an object as if it were waiting, and a learner would wait with it.
+Without a note, such an object looks pending in kubectl, and a learner would keep waiting for it.
 """
 
 from typing import TYPE_CHECKING
@@ -24,10 +24,7 @@ if TYPE_CHECKING:
 
 
 def note_about(resource: Resource, obj: AnyObject, name: str = "") -> str:
-    """Return what there is to say about one object, or an empty text.
-
-    name: what stands for its name, if it has none yet.
-    """
+    """Return the note for an object, or "". `name` is used if the object has no name yet."""
     what = f"{resource.typed}/{name or obj.metadata.name}"
     if _is_only_stored(resource, obj):
         return _stored_only(resource, what)
@@ -38,7 +35,7 @@ def note_about(resource: Resource, obj: AnyObject, name: str = "") -> str:
 
 
 def notes_about(found: Found) -> list[str]:
-    """Return what there is to say about objects, once for each kind."""
+    """Return the notes for a list of objects, once for each kind."""
     concerned: dict[str, Found] = {}
     for resource, obj in found:
         if _is_only_stored(resource, obj):
@@ -78,7 +75,7 @@ def _about_definition(obj: Unsimulated) -> list[str]:
 
 
 def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
-    """Return what there is to say about more replicas than a namespace may have pods."""
+    """Return the note for a workload that has more replicas than its namespace's pod quota allows."""
     wanted = getattr(getattr(obj, "spec", None), "replicas", 0)
     _, limit = pods_of(world, obj.metadata.namespace)
     what = f"{resource.typed}/{obj.metadata.name}"
@@ -96,7 +93,7 @@ def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
 
 
 def places_of(problems: list[Problem]) -> list[str]:
-    """Return where the fields stand that are wrong, as compilers write it."""
+    """Return a note with file:line:column for each invalid field."""
     named = [each for each in problems if each.file and each.path]
     return [
         message("note-field", field=f"{each.file}:{each.line}:{each.column}", remark=each.path)

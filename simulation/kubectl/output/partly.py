@@ -1,6 +1,7 @@
-"""Fields that an object of a simulated kind may set, and that nothing comes of in a lab.
+"""Fields of simulated kinds that ClusterLab stores but doesn't act on.
 
-What a real cluster would do with them is not guessed at: the terminal names them when the object is made.
+The simulator doesn't guess what a real cluster would do with them. Instead, the terminal lists them when the
+object is created.
 """
 
 from collections.abc import Callable, Iterator
@@ -63,7 +64,7 @@ OF_CLAIM = (
 
 
 def partly(obj: AnyObject) -> list[str]:
-    """Return a sentence about each field of an object that nothing comes of."""
+    """Return a note for each field of the object that the simulator ignores."""
     if isinstance(obj, PersistentVolumeClaim):
         return [_note(f"spec.{name}", key) for name, key in OF_CLAIM if obj.spec.get(name)]
     found = _pod_of(obj)

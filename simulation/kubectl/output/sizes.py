@@ -1,19 +1,19 @@
-"""How much room a text takes in a message.
+"""Encoded size of text in a message.
 
-A message is JSON in UTF-8, and its bound is one of bytes: a Korean character takes three, a control
-character six.
+Messages are UTF-8 JSON with a limit in bytes. A Korean character takes three bytes, and a control character
+takes six.
 """
 
 import msgspec
 
 
 def size_of(text: str) -> int:
-    """Return the bytes of a text in a message, its quotes included."""
+    """Return the size of a string in a message, in bytes and including its quotes."""
     return len(msgspec.json.encode(text))
 
 
 def fitting(text: str, bytes_max: int) -> str:
-    """Return as much of the beginning of a text as fits."""
+    """Return the longest prefix of the text that fits in `bytes_max`."""
     # Each round keeps the share that would fit if all characters took the same room.
     text = text[:bytes_max]
     while (size := size_of(text)) > bytes_max:

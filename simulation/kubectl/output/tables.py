@@ -1,4 +1,4 @@
-"""Tables as kubectl prints them: three spaces between columns, six characters at least."""
+"""Table printer. As in kubectl, columns are three spaces apart and at least six characters wide."""
 
 from simulation.kernel.budget import charge, charge_characters, charged
 from simulation.kernel.calendar import Calendar
@@ -12,9 +12,9 @@ WIDTH_MIN = 6
 
 
 def layout(rows: list[list[str]], widths: list[int] | None = None) -> list[str]:
-    """Return rows as aligned lines; the last column is not padded.
+    """Return rows as aligned lines, without padding the last column.
 
-    widths: those of earlier lines, which a watch remembers; they grow in place.
+    `widths` holds the column widths of a watch's earlier lines, and is updated in place.
     """
     widths = [] if widths is None else widths
     for cells in rows:

@@ -1,1 +1,1 @@
-"""Commands that change something or take lab time, and live through it."""
+"""Sessions: commands that change something or take lab time."""

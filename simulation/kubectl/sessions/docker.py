@@ -1,4 +1,4 @@
-"""Sessions of docker lines, and of lines that change the files beside them."""
+"""Sessions for docker commands, and for commands that change files in a Docker lab."""
 
 from typing import TYPE_CHECKING
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 def begin(world: "World", session: Session) -> Duration | None:
-    """Begin such a session; return how long until its next look, None if it is done."""
+    """Start the session. Return the delay until its next poll, or None if it has finished."""
     words = list(session.argv)
     try:
         line = files.understood(words)
@@ -51,7 +51,7 @@ def begin(world: "World", session: Session) -> Duration | None:
 
 
 def go_on(world: "World", session: Session) -> Duration | None:
-    """Take the next steps of a docker command; return how long until the next look."""
+    """Run the next steps of a docker command. Return the delay until the next poll."""
     assert session.invocation is not None, "a session without an invocation"
     told = client.go_on(world, session.invocation)
     for stream, text in told.lines:

@@ -1,8 +1,7 @@
-"""What comes through a pipe into `kubectl … -f -`: the output of reads and of dry runs.
+"""Piped input for `kubectl … -f -`: the output of reads and dry runs.
 
-A session keeps the words that stand before the pipe; when it begins they are answered from the world
-as it is then, so the journal needs no more than the line. Nothing here changes anything: what would,
-is refused before (`pipes.refuse_upstream`).
+A session stores the commands before the pipe and runs them against the world when it starts, so the journal only
+needs the line. Nothing here changes the world: `check_upstream` has already rejected commands that would.
 """
 
 from typing import TYPE_CHECKING
@@ -38,7 +37,7 @@ class Overheard(Session):
 
 
 def fed(world: "World", session: Session) -> Output:
-    """Return what the commands before a pipe print; it waits if no API server can answer one."""
+    """Return the output of the commands before the pipe. It waits if no API server can serve one of them."""
     text, stderr = session.files.get("-", ""), ""
     for place, part in enumerate(session.upstream):
         try:

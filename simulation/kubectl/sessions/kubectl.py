@@ -1,7 +1,7 @@
-"""Sessions of kubectl commands: a first read, then writes, then a goal that is waited for.
+"""Sessions for kubectl commands: an initial read, then writes, then a wait for a goal.
 
-The first read may have to wait for an API server that can answer it. Then the verb plans its writes, which are
-sent one after the other, as kubectl does. Nothing here decides what a verb does.
+The initial read may have to wait for an API server that can serve it. The verb then plans its writes, which are
+sent one at a time, as kubectl does. What each verb does is decided elsewhere.
 """
 
 from typing import TYPE_CHECKING
@@ -47,7 +47,7 @@ SLOW: dict[str, Duration] = {"drained": SECOND, forwarding.GOAL: SECOND, proxyin
 
 
 def begin(world: "World", session: Session) -> None:
-    """Begin such a session."""
+    """Start the session."""
     session.argv, session.upstream, session.pipes, call = understood(session.argv)
     if isinstance(call, CommandError):
         session.say(world.now, call.text, STDERR)
@@ -68,7 +68,7 @@ def begin(world: "World", session: Session) -> None:
 
 
 def go_on(world: "World", session: Session) -> None:
-    """Go on with one that waits."""
+    """Resume a waiting session."""
     call = call_of(session)
     if session.stage == READING:
         _read_upstream(world, session, call)
@@ -170,7 +170,7 @@ def hear(
     data: tuple[str | int, ...],
     results: tuple[Result, ...],
 ) -> None:
-    """Take the answer to a write, or to an eviction."""
+    """Handle the response to a write or an eviction."""
     call = call_of(session)
     if data[0] == "evict":
         removing.evict_answered(world, session, str(data[1]), results[0])

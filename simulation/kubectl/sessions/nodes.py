@@ -1,4 +1,4 @@
-"""Sessions of lines that change something on a machine of the cluster."""
+"""Sessions for ssh commands that change something on a node."""
 
 from typing import TYPE_CHECKING
 
@@ -17,9 +17,9 @@ if TYPE_CHECKING:
 
 
 def hand_on(world: "World", session: Session) -> bool:
-    """Let kubectl on a control plane node do a line that is nothing else; tell whether it does.
+    """If the line only runs kubectl on a control plane node, make it a kubectl session and return True.
 
-    It takes time there as it does anywhere, so it becomes a session of its own.
+    kubectl takes lab time there, as it does anywhere else.
     """
     try:
         words, *filters = pipeline(list(session.argv))
@@ -45,7 +45,7 @@ def hand_on(world: "World", session: Session) -> bool:
 
 
 def run(world: "World", session: Session) -> None:
-    """Run such a line, which takes no time."""
+    """Run the line, which takes no lab time."""
     try:
         words, *filters = pipeline(list(session.argv))
         session.pipes = [tuple(each) for each in filters]

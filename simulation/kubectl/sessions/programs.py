@@ -1,6 +1,6 @@
-"""What the programs of containers do, as the terminal's own shell and tools know it.
+"""Runs containers' commands with the terminal's shell and programs.
 
-The kubelets ask when a container starts, and whoever reads its log.
+The kubelet calls this when a container starts, and so does anything that reads the container's log.
 """
 
 from typing import TYPE_CHECKING
@@ -23,9 +23,9 @@ if TYPE_CHECKING:
 
 
 def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None:
-    """Return what comes of a program in a pod that asks the network once, None if nobody knows.
+    """Return the result of a pod's one-off network command, or None if it is unknown.
 
-    A bug of ours ends the program and not the lab.
+    A ClusterLab bug ends the program, not the lab.
     """
     try:
         if inside.asks_elsewhere(world, pod, words):
@@ -63,9 +63,9 @@ def played(
     begun: Instant,
     until: Instant,
 ) -> Played | None:
-    """Return what a container's command does from an instant to another, None if nobody knows.
+    """Return what a container's command does between two instants, or None if it is unknown.
 
-    A bug of ours leaves it unknown.
+    A ClusterLab bug also makes it unknown.
     """
     try:
         return entrypoint.played(world, pod, name, words, begun, until)

@@ -1,4 +1,4 @@
-"""Sessions of lines that a shell runs: each command that takes lab time is a session of its own within them."""
+"""Sessions for shell scripts. Each command that takes lab time runs as a child session."""
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
@@ -28,7 +28,7 @@ ROUND: Duration = 100
 
 
 def begin(world: "World", session: Session, line: str) -> Duration | None:
-    """Begin such a session; return how long until its next look, None if it is done."""
+    """Start the session. Return the delay until its next poll, or None if it has finished."""
     home = world.sessions.state.home
     session.script = Progress(line, copied(home.env) if home is not None else Env())
     session.stage = WAITING
@@ -36,7 +36,7 @@ def begin(world: "World", session: Session, line: str) -> Duration | None:
 
 
 def go_on(world: "World", session: Session) -> Duration | None:
-    """Run what can be run now; return how long until the next look."""
+    """Run as much as possible now. Return the delay until the next poll."""
     script = session.script
     assert script is not None, "a session without a line"
     host = Visited(world, session, script)
@@ -89,7 +89,7 @@ def say(world: "World", session: Session, stream: str, text: str) -> None:
 
 
 def flush(world: "World", session: Session) -> None:
-    """Print what has no end of a line."""
+    """Print any output that doesn't end with a newline."""
     script = session.script
     if script is not None and script.rest:
         session.say(world.now, script.rest, script.rest_stream)
@@ -97,7 +97,7 @@ def flush(world: "World", session: Session) -> None:
 
 
 def ended(world: "World", session: Session) -> None:
-    """End what the line waits for."""
+    """Cancel the child session that the script is waiting for."""
     script = session.script
     if script is not None and script.child in world.sessions.state.sessions:
         world.sessions.cancel(world, script.child)
@@ -105,7 +105,7 @@ def ended(world: "World", session: Session) -> None:
 
 
 class Visited(Home):
-    """The learner's computer while a session acts on it."""
+    """The workstation as a session uses it: commands can write files and take time."""
 
     def __init__(self, world: "World", session: Session, script: Progress) -> None:
         super().__init__(world, answer_program, session.files)
@@ -117,7 +117,7 @@ class Visited(Home):
     def run(
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
     ) -> Ran:
-        """Run a program, or go on with the one that runs."""
+        """Start a program, or resume the one that is running."""
         self.started = self.script.commands
         with self.world.sessions.repeats.acting():
             ran = (

@@ -1,12 +1,11 @@
-"""Sessions: commands as clients that live in lab time.
+"""Session manager: starts, polls and ends the commands that run in lab time.
 
-A session is a data state machine (`session.Session`), of one of three sorts: a kubectl command (`kubectl.py`),
-a docker command (`docker.py`), or a longer line that a shell runs (`scripts.py`). Here they begin, are looked
-at again, and end.
+A session is a state machine made of plain data (`Session`). It runs a kubectl command (`kubectl.py`), a docker
+command (`docker.py`) or a shell script (`scripts.py`).
 
-A session stands at the rim of the engine, as the program kubectl does outside the cluster: it reads
-the world, and all that it changes is a request that is sent (`Api.send` only puts it on its way). So
-a bug in what a verb does ends that command and not the lab (`_step`).
+A session is a client at the edge of the engine, just as kubectl runs outside the cluster. It reads the world and
+changes it only by sending requests (`Api.send` only dispatches them). A bug in a verb therefore ends that command
+and not the lab (`_step`).
 """
 
 from collections.abc import Callable, Iterator
@@ -39,7 +38,7 @@ if TYPE_CHECKING:
 
 
 class Sessions:
-    """All sessions of a lab."""
+    """Manages all sessions of a lab."""
 
     def __init__(self, state: SessionsState | None = None) -> None:
         self.state = state or SessionsState()
@@ -200,7 +199,7 @@ class Sessions:
         )
 
     def look(self, world: "World", event: Event) -> None:
-        """Go on with a session that waits."""
+        """Poll a waiting session."""
         session = self.state.sessions.get(event.subject)
         if session is None or session.stage == DONE or event.data[0] != session.looked:
             return
@@ -216,7 +215,7 @@ class Sessions:
         kubectl.go_on(world, session)
 
     def end(self, world: "World", session: Session, exit_code: int) -> None:
-        """End a session; the line that waited for it goes on."""
+        """End a session and resume the line that was waiting for it."""
         # Who was interrupted says no more.
         if exit_code != INTERRUPTED:
             session.tell_complaints(world.now)
@@ -263,7 +262,7 @@ REPLIES: dict[str, Callable[..., None]] = {
 
 
 def attach(world: "World", state: SessionsState) -> Sessions:
-    """Give a world its terminal; the lab keeps the state in its checkpoint."""
+    """Attach a terminal to a world. The lab keeps the state in its checkpoint."""
     world.sessions = Sessions(state)
     world.handlers.update(HANDLERS)
     world.replies.update(REPLIES)

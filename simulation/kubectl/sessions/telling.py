@@ -1,4 +1,4 @@
-"""What a session tells of itself: its lines, how it stands, and what it waits for."""
+"""Session status for clients: output lines, state and what the session is waiting for."""
 
 from typing import Any
 
@@ -22,9 +22,9 @@ WATCHES = ("events", "followed", "watched", ATTACHED)
 
 
 def told(session: Session, n: int, child: Session | None = None) -> dict[str, Any]:
-    """Return the lines from the n-th on, and how the session stands.
+    """Return a session's state and its output from line n onward.
 
-    child: the session of the command that it waits for.
+    child: the session of the command that it is waiting for.
     """
     first = max(0, n - session.dropped)
     reason = waiting_for(child or session)

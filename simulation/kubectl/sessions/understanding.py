@@ -1,4 +1,4 @@
-"""What a typed line means to a session: what it reads first, its command, the filters behind it."""
+"""Parses a session's argv into upstream commands, the kubectl call and downstream filters."""
 
 from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.units import SECOND, Duration
@@ -19,7 +19,7 @@ Words = tuple[str, ...]
 def understood(
     argv: tuple[str, ...],
 ) -> tuple[tuple[str, ...], list[Words], list[Words], Call | CommandError]:
-    """Return the plain kubectl words of a line, what it reads, the filters behind it, its meaning."""
+    """Return a line's kubectl words, its upstream commands, its filters, and the parsed call or error."""
     try:
         parts = pipeline(list(argv))
         place = receiver(parts)
@@ -54,14 +54,14 @@ def _watched(words: list[str]) -> list[str]:
 
 
 def is_long(call: Call) -> bool:
-    """Tell whether a verb that can also be a plain read is a session here."""
+    """Return whether a verb that can also be a plain read needs a session for this call."""
     if call.verb not in READS:
         return True
     return call.on("watch") or call.on("watch-only") or call.on("follow")
 
 
 def patience(call: Call) -> Duration:
-    """Return how long the first read of a call may hang; --request-timeout=0 means no limit of its own."""
+    """Return how long a call's initial read can block. --request-timeout=0 sets no client-side limit."""
     text = call.flag("request-timeout")
     wanted = duration(f"{text}s" if is_whole(text) else text) if text else 0
     return min(wanted, READ_TIMEOUT) if wanted > 0 else READ_TIMEOUT

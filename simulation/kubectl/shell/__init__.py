@@ -1,1 +1,4 @@
-"""The terminal's other programs: grep and its like behind a pipe, curl, etcdctl."""
+"""A bash-like shell with its builtins and text utilities.
+
+The shell knows nothing about Kubernetes or Docker. It reaches files, time and other programs through a `Host`.
+"""

@@ -1,4 +1,4 @@
-"""Requests that end at an API server without kubectl: without a token who sends them has no name there."""
+"""Plain HTTP requests to an API server, sent directly or through a proxy. Without a token they are anonymous."""
 
 import base64
 import json
@@ -30,12 +30,12 @@ SERVER = "kube-system/kube-apiserver-"
 BEHIND = re.compile(
     r"/api/v1/namespaces/([^/]+)/(pods|services)/(?:https?:)?([^/:]+)(?::([^/]*))?/proxy(/.*)?"
 )
-"""Paths behind which not the API server answers, but a pod or a Service."""
+"""Paths of the proxy subresource, where a pod or a Service responds instead of the API server."""
 UNKNOWN = Refused(401, "Unauthorized", "Unauthorized")
 
 
 def answered(world: "World", request: Request, done: Trace) -> Trace:
-    """Return an answer with what an API server says in it, if it is one's."""
+    """Fill in the response if the request reached an API server."""
     if not done.pod.startswith(SERVER):
         return done
     who = _sender(world, request.headers.get("authorization", ""))
@@ -43,7 +43,7 @@ def answered(world: "World", request: Request, done: Trace) -> Trace:
 
 
 def balanced(world: "World", request: Request) -> Trace | None:
-    """Follow a request to the address of the kubeconfig; None if it goes elsewhere."""
+    """Trace a request to the kubeconfig's server address. Return None if it goes elsewhere."""
     if f"{request.host}:{request.port}" != BALANCER:
         return None
     first = Hop(0, LOAD_BALANCER, phrase("hop-api-balancer"))
@@ -55,7 +55,7 @@ def balanced(world: "World", request: Request) -> Trace | None:
 
 
 def proxied(world: "World", request: Request, who: Requester) -> Trace:
-    """Follow a request that `kubectl proxy` hands to an API server, or through it to a pod."""
+    """Trace a request that `kubectl proxy` sends to an API server, or through it to a pod."""
     first = Hop(0, f"localhost:{request.port}", phrase("hop-proxy", user=who.name))
     server = world.api.pick(world, "internet")
     if not server:

@@ -1,7 +1,7 @@
-"""A computer that is not the learner's own, as a shell in it sees it: a container, or a machine.
+"""Base class for remote hosts: containers and nodes.
 
-The shell is the one of the learner's own terminal. It ends with the question that it answers: nothing
-runs on there, and `sleep` takes no time.
+They use the same shell as the workstation, but it lasts for only one line. Nothing keeps running afterward, and
+`sleep` takes no time.
 """
 
 from abc import abstractmethod
@@ -32,11 +32,11 @@ if TYPE_CHECKING:
 
 
 class Acting(Exception):
-    """The line changes something, which only a session may."""
+    """The line changes something, which only a session is allowed to do."""
 
 
 class Away:
-    """A computer that somebody has entered."""
+    """A container or node that the learner has opened a shell on."""
 
     name = "sh"
     where = "in-container"
@@ -157,7 +157,7 @@ class Away:
 
 
 def typed(host: Away, line: str, own: Mapping[str, Builtin]) -> Output:
-    """Return what a line prints in a shell that has just been started there."""
+    """Run a line in a new shell on the host and return its output."""
     said = {"stdout": "", "stderr": ""}
 
     def say(stream: str, text: str) -> None:

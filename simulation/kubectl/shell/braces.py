@@ -1,4 +1,4 @@
-"""The words that {a,b} and {1..3} within a word stand for."""
+"""Brace expansion: {a,b} and {1..3}."""
 
 import re
 from collections.abc import Sequence
@@ -16,7 +16,7 @@ Letter = str | Part
 
 
 def braced(word: Word) -> list[Word]:
-    """Return the words that a word stands for: itself, if it has no such braces."""
+    """Return the words that a word expands to, or the word itself if it has no such braces."""
     if not any(part.sort == "text" and not part.quoted and "{" in part.text for part in word):
         return [word]
     letters: list[Letter] = []

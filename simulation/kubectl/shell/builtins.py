@@ -1,4 +1,4 @@
-"""What a shell does by itself, by its names: most of it lies in files of its own."""
+"""Table of the commands that the shell runs itself, by name."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -103,4 +103,4 @@ BUILTINS: Mapping[str, Builtin] = {
 """The names of what a shell does by itself."""
 
 AT_HOME = ("chmod", "comm", "dirs", "envsubst", "find", "popd", "pushd", "time", "timeout", "which")
-"""Those of the learner's own computer: what an image has of them, and which files, is not known."""
+"""Available only on the workstation: the lab doesn't know which of them, or which files, an image has."""

@@ -1,4 +1,4 @@
-"""Certificates and requests as `openssl x509 -text` and `openssl req -text` print them."""
+"""Formats certificates and CSRs as `openssl x509 -text` and `openssl req -text` do."""
 
 from collections.abc import Callable
 from ipaddress import ip_address
@@ -24,18 +24,18 @@ ALGORITHMS = {
 
 
 def name(given: Name) -> str:
-    """Return a name: CN = shop.local, O = shop."""
+    """Format a distinguished name: CN = shop.local, O = shop."""
     return ", ".join(f"{sort} = {text}" for sort, text in given)
 
 
 def date(digits: str) -> str:
-    """Return a time: Dec 24 03:27:43 2026 GMT."""
+    """Format a time: Dec 24 03:27:43 2026 GMT."""
     year, month, day = digits[:4], MONTHS[int(digits[4:6]) - 1], int(digits[6:8])
     return f"{month} {day:>2} {digits[8:10]}:{digits[10:12]}:{digits[12:14]} {year} GMT"
 
 
 def colons(content: bytes, between: str = ":") -> str:
-    """Return bytes in pairs of digits."""
+    """Format bytes as pairs of hex digits."""
     return between.join(f"{byte:02x}" for byte in content)
 
 
@@ -45,7 +45,7 @@ def _lines(content: bytes, indent: int, width: int) -> str:
 
 
 def certificate(paper: Paper) -> str:
-    """Return all that a certificate says."""
+    """Format all fields of a certificate."""
     size = (paper.serial.bit_length() + 7) // 8
     serial = f" {paper.serial} ({paper.serial:#x})\n"
     if size > 8 or paper.serial >> 63:
@@ -67,7 +67,7 @@ def certificate(paper: Paper) -> str:
 
 
 def request(paper: Paper) -> str:
-    """Return all that a request for a certificate says."""
+    """Format all fields of a CSR."""
     text = (
         "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n"
         f"        Subject: {name(paper.subject)}\n{_public(paper)}        Attributes:\n"
@@ -103,7 +103,7 @@ def _signature(paper: Paper) -> str:
 
 
 def extensions(given: tuple[Extension, ...], indent: int) -> str:
-    """Return what else a certificate says, a name and its value in a line each."""
+    """Format X.509 extensions, with each name and each value on a separate line."""
     text = ""
     for each in given:
         called, shown = EXTENSIONS.get(each.id, (each.id, lambda content: colons(content).upper()))

@@ -1,4 +1,4 @@
-"""`diff` and `comm`: what two files have in common, and what not."""
+"""`diff` and `comm`."""
 
 import difflib
 import re
@@ -46,7 +46,7 @@ def _options(words: list[str]) -> tuple[set[str], dict[str, int], list[str]]:
 
 
 def diff(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say how two files differ: 0 if they do not."""
+    """Print the differences between two files, returning 0 if there are none."""
     plain, numbers, names = _options(words)
     texts = [streams.stdin.rest() if name == "-" else shell.read(name) for name in names]
     if plain & {"N", "--new-file"}:

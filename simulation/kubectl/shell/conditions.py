@@ -1,6 +1,6 @@
-"""What `[ … ]` and `[[ … ]]` come to: tests with and, or, not and brackets between them.
+"""Conditional expressions in `[ … ]` and `[[ … ]]`: and, or, not and parentheses.
 
-What a single test means, the caller knows. As in bash, what cannot change the answer is not tested.
+The caller evaluates the individual tests. As in bash, evaluation short-circuits.
 """
 
 from collections.abc import Callable, Sequence
@@ -18,7 +18,7 @@ Test = Callable[[list[str]], int]
 
 
 def answer(words: Sequence[str], test: Test) -> tuple[int, str]:
-    """Return the status of a condition, and what is wrong with it."""
+    """Return a condition's exit status and its error message, if any."""
     if not words:
         return 1, ""
     reader = _Reader(words, test)
@@ -64,7 +64,7 @@ class _Reader:
         return status
 
     def single(self, depth: int) -> int:
-        """Answer one test, or what stands in brackets."""
+        """Evaluate one test or a parenthesized expression."""
         if depth > SHELL_DEPTH_MAX:
             raise too_deep()
         left = len(self.words) - self.at

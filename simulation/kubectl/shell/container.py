@@ -1,4 +1,4 @@
-"""A container as a shell in it sees it: its files, its variables, and what can be run there."""
+"""A container as a shell host: its files, environment variables and programs."""
 
 import shlex
 from collections.abc import Mapping
@@ -52,7 +52,7 @@ ACCOUNTS = {
 
 
 class Container(Away):
-    """A container that somebody has entered: what is written there is kept here until it is asked for."""
+    """A container with a shell open in it. Writes are buffered here until they are requested."""
 
     def __init__(
         self, world: "World", pod: Pod, name: str, mounted: Mapping[str, str] = {}
@@ -83,7 +83,7 @@ class Container(Away):
         self.root = ""
         """Which folder is its root since a `chroot`."""
         self.may_write = False
-        """Whether what it writes is there at once, for a web server beside it too."""
+        """Whether writes take effect immediately, including for a web server running alongside."""
         self.asked = 0
 
     def _made(self) -> dict[str, str]:
@@ -122,7 +122,7 @@ class Container(Away):
         return found
 
     def _on_node(self, path: str) -> str:
-        """Return how the node calls a file that lies in one of its folders; empty if it lies elsewhere."""
+        """Return the node's path for a file in a mounted node directory, or "" for any other file."""
         mount = next((e for e in self.of_node if f"{path}/".startswith(f"{e.path}/")), None)
         return f"{mount.below}{path.removeprefix(mount.path)}" if mount is not None else ""
 
@@ -264,7 +264,7 @@ OWN = {**away.OWN, "chroot": _chroot}
 
 
 def run(entered: Container, words: tuple[str, ...], may_write: bool) -> Output:
-    """Return what a command does in a container; it waits if it changes something and must not yet."""
+    """Run a command in a container. The output waits if the command writes and `may_write` is false."""
     try:
         return _ran(entered, words, may_write)
     except Acting:

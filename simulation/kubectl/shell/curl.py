@@ -1,7 +1,7 @@
-"""`curl`, from outside the cluster or from inside a pod: what it prints about its requests.
+"""`curl`, run from outside the cluster or inside a pod.
 
-A range in a URL asks several times, as in `http://cart/[1-8]`. curl keeps its connection, so a Service
-leads all of them to one pod; with `-H "Connection: close"` each gets a connection of its own.
+A range in a URL, such as `http://cart/[1-8]`, sends several requests. curl reuses its connection, so a Service
+routes them all to one pod. With `-H "Connection: close"`, each request opens a new connection.
 """
 
 import re
@@ -40,7 +40,7 @@ Step = tuple[Request, Trace]
 
 
 def curl(world: "World", words: list[str], pod: Pod | None = None) -> Output:
-    """Answer a curl command line, typed outside or in a pod."""
+    """Run curl, outside the cluster or in a pod."""
     options = options_of(words[1:])
     if not options.url:
         return Output("", "curl: (2) no URL specified\n", 2)
@@ -55,7 +55,7 @@ def curl(world: "World", words: list[str], pod: Pod | None = None) -> Output:
 
 
 def answering(world: "World", options: Options, pod: Pod | None) -> list[str]:
-    """Return which pod's page each URL of a command line brings, "" where curl gets none or gives up."""
+    """Return the pod that serves each URL, or "" where curl gets no page or fails."""
     found = []
     for steps in _visits(world, options, pod):
         done = steps[-1][1]
@@ -202,7 +202,7 @@ def _url(request: Request) -> str:
 
 
 def body_of(done: Trace) -> str:
-    """Return what the lab's programs send, and what nginx says when they cannot."""
+    """Return the body that the lab's apps send, or nginx's error page."""
     if done.body is not None:
         return done.body
     if done.code == 200:
@@ -211,7 +211,7 @@ def body_of(done: Trace) -> str:
 
 
 def saved_in(name: str, done: Trace) -> dict[str, str | None]:
-    """Return the file that an answer is saved in, if there is an answer and it is saved."""
+    """Return the file that a response is saved to, if there is a response and it is saved."""
     if not name or name.startswith("/dev/") or not done.code:
         return {}
     return {name: body_of(done)}

@@ -1,4 +1,4 @@
-"""What the words behind `curl` ask for."""
+"""curl option parser."""
 
 import base64
 
@@ -44,12 +44,12 @@ ALL = (*WITH_VALUE, *PLAIN, *WITHOUT_EFFECT, *WITHOUT_EFFECT_VALUE)
 
 
 class Options(Record):
-    """A curl command line, understood."""
+    """A parsed curl command line."""
 
     url: str = ""
     host_header: str = ""
     closes: bool = False
-    """Each request has a connection of its own."""
+    """Each request opens a new connection."""
     is_verbose: bool = False
     head_only: bool = False
     with_head: bool = False
@@ -74,7 +74,7 @@ class Options(Record):
 
 
 def options_of(words: list[str]) -> Options:
-    """Read the words behind `curl`; raise CommandError about one that curl does not know."""
+    """Parse curl's arguments; raise CommandError for an unknown option."""
     given: dict[str, list[str]] = {}
     waiting = list(words)
     while waiting:
@@ -89,7 +89,7 @@ def options_of(words: list[str]) -> Options:
 
 
 def saved_as(words: list[str]) -> str:
-    """Return the file in which a curl command line keeps what it gets, an empty text if it prints it."""
+    """Return the file that curl saves the response to, or "" if it prints it."""
     name = options_of(words[1:]).saved
     return "" if name == "-" else name
 

@@ -1,4 +1,4 @@
-"""What `date` prints: the time of the lab."""
+"""`date`, which prints the lab's time."""
 
 import re
 
@@ -17,7 +17,7 @@ DIRECTIVES = "aAbBcCdDeFHIjklmMnpPrRsStTuUVwWxXyYZzGgN%"
 
 
 def date(calendar: Calendar, now: Instant, words: list[str]) -> str:
-    """Return what `date` prints; raise CommandError about what it cannot."""
+    """Return the output of `date`; raise CommandError for unsupported arguments."""
     form = USUAL
     for word in words:
         if word.startswith("+"):

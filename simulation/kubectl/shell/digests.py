@@ -1,4 +1,4 @@
-"""md5sum, sha256sum and their kin: the fingerprint of a text or of files, and the check of a list of them."""
+"""md5sum, sha256sum and related commands: compute checksums or verify a list of them."""
 
 import hashlib
 from collections.abc import Mapping
@@ -13,9 +13,9 @@ LONG = {"--binary": "b", "--check": "c", "--quiet": "q", "--status": "s", "--tex
 
 
 def digest(words: list[str], text: str, files: Mapping[str, str]) -> Output:
-    """Answer such a program.
+    """Run a checksum command.
 
-    files: by their names; text: what came through the pipe.
+    files: content by name; text: standard input.
     """
     name = words[0]
     options, names = options_of(name, words[1:], "bctqs", "", LONG)

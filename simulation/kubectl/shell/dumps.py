@@ -1,4 +1,4 @@
-"""xxd, od and hexdump: the bytes of a text, in rows of sixteen."""
+"""xxd, od and hexdump, which print 16 bytes per row."""
 
 import re
 from collections.abc import Callable
@@ -52,7 +52,7 @@ def _part(program: str, options: dict[str, str], text: str, skip: str, most: str
 
 
 def xxd(words: list[str], text: str) -> tuple[str, int]:
-    """Answer xxd, which also turns digits back into bytes."""
+    """Run xxd, which can also convert hex back to bytes."""
     options, _ = options_of("xxd", words, "pru", "lsc", {"-ps": "p"})
     if "r" in options:
         digits = text if "p" in options else "".join(map(_digits_of, text.splitlines()))
@@ -86,7 +86,7 @@ def _in_capitals(line: str, is_plain: bool) -> str:
 
 
 def od(words: list[str], text: str) -> tuple[str, int]:
-    """Answer od."""
+    """Run od."""
     options, _ = options_of("od", words, "bcovx", "AjNt", {"--format": "t"})
     asked = options.get("t") or next((SHORT[each] for each in SHORT if each in options), "o2")
     form, seen, _ = asked.partition("z")
@@ -117,7 +117,7 @@ def _dumped(data: bytes, form: str, place: str, seen: bool = False) -> str:
 
 
 def hexdump(words: list[str], text: str) -> tuple[str, int]:
-    """Answer hexdump."""
+    """Run hexdump."""
     options, _ = options_of("hexdump", words, "Cvx", "ns")
     data = _part("hexdump", options, text, "s", "n")
     if "C" not in options:

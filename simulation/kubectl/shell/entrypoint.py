@@ -1,8 +1,8 @@
-"""What the script of a container's own process does: it is run, in a time of its own.
+"""Runs a container's entrypoint script on a private clock.
 
-A script that sleeps for an hour is gone through at once, and each line that it prints knows when it came. Of
-an endless loop whose rounds are alike only the latest are run. Where a script calls a program of which nobody
-here knows what it does, all that is left is what can be read off its text (`machines/shell`).
+A script that sleeps for an hour is evaluated immediately, and each line of output gets its timestamp. For an
+infinite loop with identical iterations, only the latest ones are run. If a script calls an unknown program, the
+lab falls back on what it can infer from the script's text (`machines/shell.py`).
 """
 
 import re
@@ -70,7 +70,7 @@ class Unknown(Exception):
 
 
 class Over(Exception):
-    """The instant has come up to which the script was to be followed."""
+    """The script has reached the instant at which the simulation stops."""
 
 
 class Process(Container):
@@ -87,7 +87,7 @@ class Process(Container):
     ) -> None:
         """Begin at an instant.
 
-        until: no further; heeds_others: whether it reads what other containers write meanwhile.
+        until: when to stop; heeds_others: whether it sees what other containers write while it runs.
         """
         super().__init__(world, pod, name)
         self.heeds_others, self.follows = heeds_others, False
@@ -159,7 +159,7 @@ class Process(Container):
         """Ask the network as it is now, whenever the script came there."""
         if inside.asks_elsewhere(self.world, self.pod, words):
             raise Unknown
-        # Each moment has a connection of its own, which may lead to another pod.
+        # Each instant uses a new connection, which may reach a different pod.
         self.asked = self.clock - self.begun
         output = super().program(words, stdin)
         self.pass_time(output.took_ms)
@@ -248,7 +248,7 @@ class Screen(Sink):
 def played(
     world: "World", pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
 ) -> Played | None:
-    """Follow the command of a container from an instant to another; None if nobody knows what it does."""
+    """Run a container's command from one instant to another. Return None if its behavior is unknown."""
     program = words[0].rpartition("/")[2] if words else ""
     if program not in (*SHELLS, *KNOWN, *OWN, *INTERPRETERS):
         return None
@@ -291,7 +291,7 @@ def _words_of(run: PodRun, name: str) -> tuple[str, ...]:
 
 
 def _also_at(run: PodRun, name: str, path: str) -> list[tuple[str, str]]:
-    """Return where other containers of a pod have a file that lies in one of its volumes."""
+    """Return the paths at which the pod's other containers see a file in a shared volume."""
     containers = run.pod.spec.every_container
     mounts = [
         (one.name, mount.get("name"), str(mount.get("mountPath") or "").rstrip("/"))

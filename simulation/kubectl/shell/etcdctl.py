@@ -1,6 +1,6 @@
-"""`etcdctl endpoint status` and friends: the members of etcd as they see themselves.
+"""`etcdctl endpoint status` and related commands, which show each etcd member's own view.
 
-The forms are those of etcdctl 3.6 (etcdctl/ctlv3/command/printer*.go): simple, table and json.
+The output formats are those of etcdctl 3.6 (etcdctl/ctlv3/command/printer*.go): simple, table and json.
 """
 
 import json
@@ -50,7 +50,7 @@ class Asked(Record):
 
 
 def etcdctl(world: "World", words: list[str]) -> Output:
-    """Answer an etcdctl command line."""
+    """Run etcdctl."""
     asked = _understood(words[1:])
     what = " ".join(asked.words[:2])
     if what in _ANSWERS:

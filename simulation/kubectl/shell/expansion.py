@@ -1,4 +1,4 @@
-"""What the words of a command become: variables, outputs, sums, braces and names of files filled in."""
+"""Word expansion: braces, parameters, command substitution, arithmetic and pathnames."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -56,7 +56,7 @@ Piece = tuple[str, bool, bool]
 
 
 def fields(shell: Shell, words: Iterable[Word]) -> list[str]:
-    """Return the words that a command gets."""
+    """Expand words into a command's arguments."""
     found: list[str] = []
     for word in words:
         for each in braced(word):
@@ -67,20 +67,20 @@ def fields(shell: Shell, words: Iterable[Word]) -> list[str]:
 
 
 def text_of(shell: Shell, word: Word) -> str:
-    """Return a word as one text: the value of a variable, a file, a here-document."""
+    """Expand a word into one string, for an assignment, a file name or a here-document."""
     text = "".join(piece[0] for part in word for piece in _pieces(shell, part))
     return bounded(text)
 
 
 def summed(shell: Shell, text: str) -> int:
-    """Return what a sum comes to that may read and set variables."""
+    """Evaluate an arithmetic expression that can read and set variables."""
     charge(10 + len(text) * 6)
     names = set(re.findall(r"[A-Za-z_]\w*", text))
     return total(text, {name: shell.value(name) for name in names}, shell.set)
 
 
 def bounded(text: str) -> str:
-    """Return a text; raise CommandError if it is longer than a value may be."""
+    """Return the text; raise CommandError if it exceeds the limit for a value."""
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
         raise CommandError(message("value-too-large", program="bash"), 1)
     return text

@@ -1,6 +1,6 @@
-"""Filters where there are files: what their words name from a folder, and what they change.
+"""Runs filters on a host's files: resolves file operands and applies in-place changes.
 
-The same for the learner's computer and for containers.
+The workstation and containers share this code.
 """
 
 from collections.abc import Iterable, Mapping
@@ -15,7 +15,7 @@ ABSENT, IS_FOLDER = "No such file or directory", "Is a directory"
 
 
 def named_by(words: Iterable[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
-    """Return files by the names that a line may give them: those below a folder, and what its words lead to."""
+    """Return files by the names that a command can use: those under the directory, and those its words point to."""
     found = _below(folder, "", files)
     for word in words:
         whole = joined(folder, word).rstrip("/") if "/" in word or word == ".." else ""
@@ -36,9 +36,9 @@ def _below(folder: str, shown: str, files: Mapping[str, str]) -> dict[str, str]:
 
 
 def run(place: Place, words: tuple[str, ...], text: str) -> Output:
-    """Run a filter; some change the files that they are given.
+    """Run a filter, which may modify the files that it is given.
 
-    text: what comes through the pipe.
+    text: standard input.
     """
     name, *rest = words
     texts = named_by(rest, place.workdir, place.files)

@@ -1,4 +1,4 @@
-"""What may stand behind a pipe: grep, wc, head, sort and uniq here, others in files of their own."""
+"""Pipeline filters: the table of all filters, plus grep, wc, head, sort and uniq."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -26,9 +26,9 @@ LINE_WORK = {"column": 8, "nl": 2, "sort": 4, "uniq": 3}
 
 
 def apply(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[str, int]:
-    """Return what a filter lets through, and its exit status; raise CommandError.
+    """Return a filter's output and exit status; raise CommandError.
 
-    files: what it may be told to read instead of what comes through the pipe.
+    files: the files that it can be told to read instead of stdin.
     """
     with limited():
         printed, status = _apply(words, text, files)
@@ -331,7 +331,7 @@ def _cat(words: list[str], text: str) -> tuple[str, int]:
 
 
 BY_LINE = ("cat", "egrep", "grep", "less", "more")
-"""Filters that can stand behind a command that goes on printing."""
+"""Filters that work line by line, so they can follow a command that keeps printing."""
 
 WITH_PROGRAM = ("awk", "egrep", "grep", "jq", "sed", "yq")
 """Filters whose first word is no file."""
@@ -371,4 +371,4 @@ TEXTS: dict[str, Callable[[list[str], str], tuple[str, int]]] = {
     "zcat": partial(packing.through, "zcat"),
 }
 NAMES = (*_FILTERS, *TEXTS, *digests.NAMES)
-"""All that can stand behind a pipe, besides what a shell does by itself."""
+"""Every command that can follow a pipe, apart from shell builtins."""

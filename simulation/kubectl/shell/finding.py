@@ -1,4 +1,4 @@
-"""`find`: the files below a folder that tests hold for, printed, deleted or given to a command."""
+"""`find`: selects files under a directory, then prints them, deletes them or passes them to a command."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -142,7 +142,7 @@ TESTS: dict[str, Callable[[str, Entry], bool]] = {
 
 
 def find(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Go through the files below each folder of a line."""
+    """Walk each directory named on the command line."""
     roots: list[str] = []
     while words and words[0] not in ("!", "(") and not words[0].startswith("-"):
         roots.append(words[0])
@@ -168,7 +168,7 @@ def find(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def _below(shell: Runner, root: str, names: Sequence[str]) -> list[Entry]:
-    """Return a folder with all that lies in it, or a file alone."""
+    """Return a directory and everything under it, or a single file."""
     whole, shown = shell.whole(root).rstrip("/"), root.rstrip("/")
     if whole in names:
         return [Entry(root, 0, False)]

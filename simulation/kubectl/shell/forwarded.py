@@ -1,4 +1,4 @@
-"""Requests to ports of the learner's own computer: kubectl leads them into a pod or to an API server."""
+"""Requests to the workstation's local ports, which kubectl forwards to a pod or an API server."""
 
 from typing import TYPE_CHECKING
 
@@ -16,7 +16,7 @@ LOCAL = ("localhost", "127.0.0.1")
 
 
 def asked(world: "World", request: Request) -> Trace:
-    """Follow a request to a port of the learner's own computer."""
+    """Trace a request to a port on the workstation."""
     who = world.sessions.proxies().get(request.port)
     if who is not None:
         return proxied(world, request, who)

@@ -1,4 +1,4 @@
-"""Which files a pattern such as *.yaml or ../*/base means, from the folder in which a shell stands."""
+"""Pathname expansion: matches a pattern such as *.yaml or ../*/base from the working directory."""
 
 import re
 from collections.abc import Iterable
@@ -10,9 +10,9 @@ WILD = re.compile(r"[*?\[]")
 
 
 def matching(pattern: str, folder: str, names: Iterable[str]) -> list[str]:
-    """Return the files and folders that a pattern means, named as it names them.
+    """Return the files and directories that match a pattern, with paths written as in the pattern.
 
-    names: whole paths; those of folders end with a slash.
+    names: absolute paths. Directories end with a slash.
     """
     steps = pattern.split("/")
     first = next(number for number, step in enumerate(steps) if WILD.search(step))

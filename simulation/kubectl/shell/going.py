@@ -1,4 +1,4 @@
-"""cd, pwd, pushd, popd and dirs: the folder in which a shell stands."""
+"""Working directory builtins: cd, pwd, pushd, popd and dirs."""
 
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Streams
@@ -8,7 +8,7 @@ STACK = "DIRSTACK"
 
 
 def cd(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Go to a folder: home without a word, back with a dash."""
+    """Change directory: home with no argument, the previous directory with a dash."""
     names = [word for word in words if word not in ("--", "-L", "-P")]
     if len(names) > 1 and shell.host.name == "bash":
         streams.err.write("bash: cd: too many arguments\n")
@@ -45,13 +45,13 @@ def _gone(shell: Runner, program: str, name: str, streams: Streams) -> bool:
 
 
 def pwd(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say where the shell stands."""
+    """Print the working directory."""
     streams.out.write(f"{shell.host.folder}\n")
     return 0
 
 
 def pushd(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Go to a folder, and remember where one came from; without a word, change places."""
+    """Push the working directory and change to another. With no argument, swap the top two."""
     kept, before = _stack(shell), shell.host.folder
     if not words and not kept:
         streams.err.write("bash: pushd: no other directory\n")
@@ -64,7 +64,7 @@ def pushd(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def popd(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Go back to where the latest pushd came from."""
+    """Return to the directory saved by the last pushd."""
     kept = _stack(shell)
     if not kept:
         streams.err.write("bash: popd: directory stack empty\n")
@@ -74,7 +74,7 @@ def popd(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def dirs(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say where the shell stands and where it came from."""
+    """Print the directory stack."""
     home = shell.value("HOME")
     shown = (
         f"~{each.removeprefix(home)}" if f"{each}/".startswith(f"{home}/") else each

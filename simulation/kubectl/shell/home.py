@@ -1,7 +1,7 @@
-"""The computer at which the learner sits: its files, its programs, and the way to the cluster.
+"""The learner's workstation: its files, its programs and its access to the cluster.
 
-Its files lie in the lab, the same for whoever types there. A look changes nothing; what writes takes a
-session, so it is in the journal.
+The files belong to the lab, so everyone who types there shares them. Reads change nothing. Writes need a
+session, which puts them in the journal.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -40,17 +40,17 @@ DEFAULTS = {
 ABOUT_FILES = ("ls", *arranging.PROGRAMS)
 SMALL = ("date", "hostname", "whoami")
 ACTING = (*ABOUT_FILES, *SMALL, "openssl", "sleep")
-"""What is no filter."""
+"""Programs that aren't filters."""
 PROGRAMS = (*ACTING, *filters.NAMES)
 """What runs here and knows nothing of a cluster."""
 Written = Mapping[str, str | None]
 """Files by their whole paths; None for those that are gone."""
 Answer = Callable[["World", list[str], int], Output]
-"""Answers what is no program of this computer: its words, and how many came before in the line."""
+"""Runs a program that the workstation doesn't implement, given its words and its position in the line."""
 
 
 class Home:
-    """The learner's computer, looked at: whatever would change something raises Waiting."""
+    """A read-only view of the workstation. Anything that would change it raises WouldBlock."""
 
     name = "bash"
 
@@ -214,37 +214,37 @@ class Home:
 
 
 def edits(words: Sequence[str]) -> bool:
-    """Tell whether a line takes what the page's editor gives back, and no other files."""
+    """Return whether a command reads the result of the page's editor and no other files."""
     return "edit" in words[1:2] or tuple(words[1:3]) == ("apply", "edit-last-applied")
 
 
 def folder_of(variables: Mapping[str, str]) -> str:
-    """Return the folder in which a terminal with these variables stands."""
+    """Return the working directory that these variables specify."""
     path = variables.get("PWD", FOLDER)
     return path if path.startswith("/") else FOLDER
 
 
 def standing(world: "World") -> str:
-    """Return the folder in which the terminal stands."""
+    """Return the terminal's working directory."""
     home = world.sessions.state.home
     return folder_of(home.env.variables) if home is not None else FOLDER
 
 
 def named_with_folders(world: "World") -> dict[str, str]:
-    """Return all files by their names from home, and folders that were made, with a slash at their end."""
+    """Return all files by their home-relative names, plus created directories, which end with a slash."""
     home = world.sessions.state.home
     folders = {f"{named(each)}/": "" for each in home.folders} if home is not None else {}
     return {**world.outside.files, **folders}
 
 
 def prompted(world: "World") -> dict[str, str]:
-    """Return where the terminal stands, as a prompt shows it: nothing at home."""
+    """Return the working directory as the prompt shows it, or nothing in the home directory."""
     folder = standing(world)
     return {} if folder == FOLDER else {"folder": folder.replace(f"{FOLDER}/", "~/", 1)}
 
 
 def kept(files: Mapping[str, str], written: Written) -> dict[str, str]:
-    """Return the files here after a command; raise CommandError if they are too many or too large."""
+    """Return the files after a command's writes; raise CommandError if they are too many or too large."""
     made = dict(files)
     for path, text in written.items():
         if text is None:
@@ -260,13 +260,13 @@ def kept(files: Mapping[str, str], written: Written) -> dict[str, str]:
 
 
 def ran(output: Output) -> Ran:
-    """Return what came of a command as a shell remembers it."""
+    """Convert a program's output to the result that the shell records."""
     said = ((STDOUT, output.stdout), (STDERR, output.stderr))
     return Ran(tuple(each for each in said if each[1]), output.exit_code)
 
 
 def slept(words: tuple[str, ...]) -> Duration:
-    """Return how long `sleep` lasts; raise CommandError if it does not say."""
+    """Return how long `sleep` lasts; raise CommandError if its arguments are invalid."""
     hint = "Try 'sleep --help' for more information."
     if len(words) < 2:
         raise CommandError(f"sleep: missing operand\n{hint}", 1)

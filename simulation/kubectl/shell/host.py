@@ -1,6 +1,6 @@
-"""The computer that a shell runs on, as the shell sees it.
+"""The interface between the shell and the computer that it runs on.
 
-The learner's own computer is one (`home.py`), a container another (`container.py`, `entrypoint.py`).
+The learner's workstation, a container and a node each implement it.
 """
 
 from collections.abc import Iterable, Mapping
@@ -12,11 +12,11 @@ from simulation.kubectl.shell.streams import Chunk, Input
 
 
 class Waiting(Exception):
-    """A command takes lab time: the line goes on later."""
+    """A command takes lab time, so the line has to resume later."""
 
 
 class Ran(Record):
-    """What came of a command."""
+    """The output and exit code of a finished command."""
 
     said: tuple[Chunk, ...] = ()
     exit_code: int = 0
@@ -47,7 +47,7 @@ class Host(Protocol):
         """Go to a folder that is there."""
 
     def read(self, path: str) -> str | None:
-        """Return what a file holds, None if it is not there."""
+        """Return a file's content, or None if it doesn't exist."""
 
     def write(self, path: str, text: str, adds: bool) -> Ran:
         """Write a file; raise Waiting if that cannot be done now."""

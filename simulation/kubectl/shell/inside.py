@@ -1,7 +1,7 @@
-"""What a few programs print inside a container: those that look up names and addresses.
+"""Dispatches the network tools that can run in a container.
 
-No program is run. Looking up a name and sending a request are what a cluster's network can be
-understood by, so these are worked out; every image is taken to hold them.
+No real program runs. DNS lookups and requests are how learners explore a cluster's network, so these tools are
+simulated, and every image is assumed to include them.
 """
 
 import re
@@ -34,7 +34,7 @@ SHELLS = ("sh", "bash", "ash", "/bin/sh", "/bin/bash")
 
 
 def run(world: "World", pod: Pod, words: tuple[str, ...]) -> Output:
-    """Return what a command prints in a container; raise CommandError if it is not known here."""
+    """Return a command's output in a container; raise CommandError if the command is unknown."""
     if words[0] in SHELLS and len(words) == 3 and words[1] in ("-c", "-ec") and words[2].split():
         words = tuple(words[2].split())
     program = _PROGRAMS.get(words[0].rpartition("/")[2])
@@ -44,7 +44,7 @@ def run(world: "World", pod: Pod, words: tuple[str, ...]) -> Output:
 
 
 def asks_elsewhere(world: "World", pod: Pod, words: tuple[str, ...]) -> bool:
-    """Tell whether a program asks for a site of the world outside that a lab has not."""
+    """Return whether a command calls an internet site that the lab doesn't simulate."""
     found = (SITE.search(word) for word in words[1:])
     hosts = [each[1] for each in found if each is not None]
     return any(
@@ -55,7 +55,7 @@ def asks_elsewhere(world: "World", pod: Pod, words: tuple[str, ...]) -> bool:
 
 
 def saved_as(words: tuple[str, ...]) -> str:
-    """Return where a program keeps the page that it asks for, an empty text if it prints it."""
+    """Return the file that curl or wget saves the response to, or "" if it prints it."""
     reader = {"curl": curl_saves, "wget": wget_saves}.get(words[0].rpartition("/")[2])
     name = reader(list(words)) if reader is not None else ""
     return "" if name.startswith("/dev/") else name

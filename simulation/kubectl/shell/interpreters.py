@@ -1,8 +1,8 @@
-"""What a few lines of Python do that stand in a container's command: `python -c TEXT`.
+"""A tiny interpreter for `python -c TEXT` in a container's command.
 
-They are read, not executed: only what is listed here means anything, and each value has a bound. It is what
-Jobs are explained with: look at a variable, print something, wait, end with a code. Of Perl it is one line, the
-digits of π of the documentation's first Job.
+The code is never passed to the real Python. Only the constructs listed here are supported, and every value has a
+limit. That covers typical Job examples: read a variable, print, sleep and exit with a code. One Perl one-liner is
+supported too: the digits of π from the first Job in the Kubernetes documentation.
 """
 
 import ast
@@ -38,7 +38,7 @@ DIGITS = re.compile(r"print\s+bpi\(\s*([0-9]{1,4})\s*\)")
 
 
 class Unread(Exception):
-    """The text has something that means nothing here."""
+    """The code uses a construct that isn't supported."""
 
 
 class Ended(Exception):
@@ -63,7 +63,7 @@ def run(
     say: Callable[[str], None],
     sleep: Callable[[Duration], None],
 ) -> int:
-    """Do what an interpreter is told by its words, and return the exit code; raise Unread if it is not known."""
+    """Run an interpreter's command line and return the exit code; raise UnsupportedCode if it is unknown."""
     name = words[0].rpartition("/")[2]
     if name == "perl":
         found = DIGITS.search(words[-1])

@@ -1,6 +1,6 @@
-"""What `kill` does in a container: its own first process gets only those signals that it handles.
+"""`kill` in a container, where PID 1 receives only the signals that it handles (pid_namespaces(7)).
 
-A shell or `sleep` goes on, whatever it is sent; a server ends, and its kubelet starts it again (pid_namespaces(7)).
+A shell or `sleep` survives any signal. A server exits, and the kubelet restarts it.
 """
 
 from simulation.kernel.dice import Dice
@@ -19,11 +19,11 @@ MISSED = {
     "kill": "sh: can't kill pid {}: No such process\n",
     "killall": "{}: no process found\n",
 }
-"""What they say of a process that is not there; pkill says nothing."""
+"""Each command's error for a missing process. pkill prints nothing."""
 
 
 class Ended(Record):
-    """A container whose process was ended, and its exit code."""
+    """A container whose process was killed, and its exit code."""
 
     name: str
     code: int
@@ -32,7 +32,7 @@ class Ended(Record):
 def signalled(
     run: PodRun, own: ContainerRun, words: tuple[str, ...], dice: Dice
 ) -> tuple[Output, tuple[Ended, ...]]:
-    """Return what `kill` prints, and which containers end by it."""
+    """Return the output of `kill` and the containers that it terminates."""
     signal, targets = _read(words)
     shared = bool(run.pod.spec.rest.get("shareProcessNamespace"))
     there = [each for each in run.runs() if each.stage in ("running", "stopping")]

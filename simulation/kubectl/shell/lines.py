@@ -1,7 +1,7 @@
-"""Which lines a shell has to run, and which are one command with filters behind it.
+"""Decides whether a typed line needs the shell interpreter.
 
-The second kind is answered as it stands, word by word: that is what most people type, and what is kept in
-the journals of labs. All else becomes `bash -c LINE`.
+A single command followed by filters runs directly from its words. That is what most people type, and it is the
+form kept in lab journals. Every other line becomes `bash -c LINE`.
 """
 
 import re
@@ -25,7 +25,7 @@ OWN = ("alias", "cd", "declare", "export", "let", "local", "printenv", "printf",
 
 
 def wraps(line: str) -> bool:
-    """Tell whether only a shell can run a line: it has operators, variables or more than one command."""
+    """Return whether a line needs the interpreter: it has operators, variables or several commands."""
     stripped = line.strip()
     first = re.split(r"[\s;]", stripped, maxsplit=1)[0]
     if (
@@ -52,7 +52,7 @@ def wraps(line: str) -> bool:
 
 
 def may_go_on(line: str) -> bool:
-    """Tell whether a text may end in the middle of something: only then is it worth reading it whole."""
+    """Return whether a line might need more input. Only then is it worth parsing."""
     signs = line.rstrip(" ")[-1:]
     return (
         signs in ("\\", "|", "&")
@@ -63,7 +63,7 @@ def may_go_on(line: str) -> bool:
 
 
 def _unquoted(line: str) -> tuple[str, str]:
-    """Return a line without what stands in single quotes, and without all that is quoted.
+    """Return the line without its single-quoted text, and the line without any quoted text.
 
     A quoted operator stays: a word that looks like one is only safe in a shell.
     """
@@ -92,17 +92,17 @@ def _unquoted(line: str) -> tuple[str, str]:
 
 
 def following(line: str, status: int) -> str:
-    """Return a line that finds in $? how the line before it ended: its shell is a new one."""
+    """Prefix a line so that $? holds the previous line's exit status, since each line gets a new shell."""
     return f"(exit {status}); {line}" if status and "$?" in line else line
 
 
 def without_status(line: str) -> str:
-    """Return a line as it was typed."""
+    """Undo `with_status`, returning the line as it was typed."""
     return re.sub(r"^\(exit [0-9]+\); (?=.*\$\?)", "", line, flags=re.DOTALL)
 
 
 def written_manifest(line: str) -> str:
-    """Return the manifest that a line writes with > at its end, to be opened in the editor; empty if none."""
+    """Return the manifest that the line's last command writes with >, for the editor to open, or ""."""
     statements = parsed(line)
     last = statements[-1].chain[-1][1].commands[-1] if statements else None
     redirects: tuple[Redirect, ...] = last.redirects if isinstance(last, Simple) else ()

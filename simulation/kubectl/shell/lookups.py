@@ -1,4 +1,4 @@
-"""What `nslookup`, `dig`, `host` and `getent hosts` print in a container."""
+"""DNS tools in a container: `nslookup`, `dig`, `host` and `getent hosts`."""
 
 import re
 from collections.abc import Callable
@@ -81,7 +81,7 @@ def asking(world: "World", pod: Pod, program: str, server: str) -> Pod:
     if not found:
         raise CommandError(f"{program}: couldn't get address for '{server}': not found", FATAL)
     front = services_known(world, pod.spec.node_name).fronts.get(dns.DNS_SERVICE)
-    # Whoever asks one pod of the cluster's name server hears what all of them say.
+    # Every pod of the cluster's DNS server gives the same answers.
     is_own = front is not None and found[0] in (front.cluster_ip, *front.ready)
     usual = resolver_of(pod)
     config = {
@@ -101,7 +101,7 @@ def reversed_name(address: str) -> str:
 # --- nslookup
 
 OLD = ("busybox:1.28", "busybox:1.27")
-"""Images whose nslookup has a form of its own: most tutorials use the first, and show what it prints."""
+"""Images whose nslookup has an older output format. Most tutorials use the first and show its output."""
 
 
 def nslookup(world: "World", pod: Pod, words: list[str]) -> Output:

@@ -1,7 +1,6 @@
-"""The files of a node that people look for: what kubeadm, the kubelet and the container runtime keep there.
+"""Well-known files on a node: those of kubeadm, the kubelet and the container runtime.
 
-They are worked out when somebody looks, so they show what is so now; nothing follows from them, and so they
-cannot be written.
+They are generated on each read, so they show the current state. Nothing depends on them, so they are read-only.
 """
 
 from collections.abc import Iterator
@@ -37,7 +36,7 @@ GIVEN_BY_SERVER = (
 
 
 def kept_below(mount: Mount) -> Iterator[str]:
-    """Return where a container that has mounted a folder of the node finds these files."""
+    """Return where these files appear in a container that mounts one of the node's directories."""
     for folder in KEPT:
         if folder.startswith(f"{mount.below}/"):
             yield mount.path + folder.removeprefix(mount.below)
@@ -63,7 +62,7 @@ def files_of(world: "World", node: str) -> dict[str, str]:
 
 
 def manifests_of(world: "World", node: str) -> dict[str, str]:
-    """Return the files of static pods that a node came with; once one was changed, all are files like others."""
+    """Return a node's original static pod manifests. Once one is changed, all become ordinary files."""
     kubelet, found = world.kubelets.get(node), dict[str, str]()
     for run in kubelet.pods.values() if kubelet.manifests is UNSET else ():
         if run.is_static:
@@ -99,7 +98,7 @@ def _client(user: str) -> dict[str, Any]:
 
 
 def _of_pod(world: "World", run: PodRun) -> dict[str, str]:
-    """Return what lies on a node because of one of its pods."""
+    """Return the files that a node has for one of its pods."""
     meta = run.pod.metadata
     uid = meta.annotations.get(HASH, meta.uid)
     found = {f"/var/lib/kubelet/pods/{uid}/etc-hosts": hosts_of(run.pod, run.ip)}

@@ -1,6 +1,7 @@
-"""Bytes within texts: all that programs pass on here is text, and a byte that is none has a sign of its own.
+"""Binary data in strings.
 
-So what gzip packs can be kept in a file, sent through a pipe and unpacked again.
+Programs exchange only text here, so each byte that isn't valid text maps to a reserved character. That lets
+gzip's output be saved in a file, sent through a pipe and decompressed again.
 """
 
 import codecs
@@ -21,12 +22,12 @@ codecs.register_error("octets", _sign)
 
 
 def text_of(data: bytes) -> str:
-    """Return bytes as a text."""
+    """Encode bytes as a string."""
     return data.decode("utf-8", "octets")
 
 
 def octets(text: str) -> bytes:
-    """Return the bytes that a text stands for."""
+    """Return the bytes that a string represents."""
     parts = SIGNS.split(text)
     return b"".join(
         bytes(ord(sign) - FIRST for sign in part) if place % 2 else part.encode()

@@ -1,4 +1,4 @@
-"""Which file a filter is told to read and cannot find: without a word it would print nothing."""
+"""Detects missing file operands, for which a filter would otherwise silently print nothing."""
 
 from collections.abc import Collection
 
@@ -36,13 +36,13 @@ SAID = {
 
 
 BADLY = ("awk", "jq", "sed", "sort")
-"""Filters that end with 2 for it; others end with 1."""
+"""Filters that exit with 2 for a missing file. The others exit with 1."""
 
 
 def unreadable(words: list[str], files: Collection[str]) -> str:
-    """Return what a filter says of a file that is not there, an empty text if all are.
+    """Return a filter's error for a missing file, or "" if all files exist.
 
-    Long options may take any number of values, so nothing is said where there is one.
+    Long options can take any number of values, so a command that has one isn't checked.
     """
     name, *rest = words
     if name not in VALUED or any(word.startswith("--") for word in rest):

@@ -38,7 +38,7 @@ def _unpacked(text: str, name: str) -> str:
 
 
 def through(name: str, words: list[str], text: str) -> tuple[str, int]:
-    """Pack or unpack what comes through a pipe."""
+    """Compress or decompress standard input."""
     options, _ = _asked([name, *words])
     return (_unpacked(text, "stdin") if "d" in options else _packed(text)), 0
 
@@ -50,7 +50,7 @@ def _asked(words: list[str]) -> tuple[dict[str, str], list[str]]:
 
 
 def of_files(words: list[str], files: Mapping[str, str]) -> Output:
-    """Pack or unpack files, each in its place or, with -c, on the screen."""
+    """Compress or decompress files in place, or to stdout with -c."""
     options, names = _asked(words)
     printed, written, complaints = "", dict[str, str | None](), ""
     for name in names:

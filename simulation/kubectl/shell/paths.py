@@ -1,7 +1,7 @@
-"""What names of files mean at the learner's computer, from the folder in which the terminal stands.
+"""Resolves file arguments on the workstation against the terminal's working directory.
 
-Files are kept by their way from the home folder, and that is how programs know them. So from another
-folder names are led there first.
+Files are stored by their path relative to the home directory, and programs know them by those names. Arguments
+typed in any other directory are rewritten first.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -16,31 +16,31 @@ FILE_FLAGS = (
     *("kustomize", "-in", "-key", "-CA", "-CAkey"),
     *("custom-columns-file", "go-template-file", "jsonpath-file", "templatefile"),
 )
-"""What a file or a folder stands behind."""
+"""Flags whose value is a file or directory."""
 NEW_FILE_FLAGS = ("-out", "-keyout", "--output-directory")
-"""What a file or a folder stands behind that need not be there yet."""
+"""Flags whose value is a file or directory that may not exist yet."""
 
 
 def whole(name: str, folder: str = FOLDER) -> str:
-    """Return the whole path of a file; that of a folder may end with a slash."""
+    """Return a file's absolute path. A directory's path may end with a slash."""
     return joined(folder, name)
 
 
 def named(path: str, folder: str = FOLDER) -> str:
-    """Return the name under which a file is kept; "." is the home folder itself."""
+    """Return the name that a file is stored under. The home directory itself is "."."""
     path = whole(path, folder).rstrip("/")
     return "." if path == FOLDER else path.removeprefix(f"{FOLDER}/")
 
 
 def builds(words: Sequence[str]) -> bool:
-    """Tell whether a line is about a kustomization, whose files lead to others."""
+    """Return whether a command uses a kustomization, whose files refer to other files."""
     return any(
         word in ("kustomize", "-k") or word.startswith(("--kustomize", "-k")) for word in words
     )
 
 
 def named_from(words: Sequence[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
-    """Return files by the names that a line gives them from a folder, as `named` makes them plain."""
+    """Return files by the names that a command uses from a directory, normalized by `home_relative`."""
     values = [part for word in words for part in word.rpartition("=")[2].split(",")]
     return {named(name): text for name, text in named_by(values, folder, files).items()}
 
@@ -48,10 +48,10 @@ def named_from(words: Sequence[str], folder: str, files: Mapping[str, str]) -> d
 def led_home(
     words: Sequence[str], folder: str, names: Callable[[], Collection[str]]
 ) -> tuple[str, ...]:
-    """Return a program's words with its files named as they are kept.
+    """Return a program's words with file arguments rewritten to their stored names.
 
-    names: what there is. A word may be the name of an object, too: it is a file behind FILE_FLAGS, or if it
-    looks like one.
+    names: the existing paths. A word could also be an object's name, so it counts as a file only if it follows
+    one of FILE_FLAGS or looks like a file name.
     """
     there, led, copies = names(), [words[0]], "cp" in words[1:2]
 

@@ -1,11 +1,10 @@
-"""grep's patterns, matched in a time that grows with the line and never faster.
+r"""Linear-time matcher for grep's regular expressions.
 
-Python's own engine tries one way after the other, which for `(a|a)*b` is 2ⁿ ways. Here all ways are
-followed at once, one sign after the other (Thompson's construction), and which ways are open after a
-sign is remembered, so a second line costs a look-up per sign. Every look-up and every way that is
-followed is charged to the work budget.
+Python's engine backtracks, which takes 2ⁿ steps for `(a|a)*b`. This matcher follows all paths in parallel, one
+character at a time (Thompson's construction). It caches the set of states reached after each character, so later
+lines cost one lookup per character. Every lookup and every path followed is charged to the work budget.
 
-Knows what grep -E knows. What only looks forward or back, (?=…) and \\1, cannot be matched like this.
+Supports the syntax of grep -E. Lookaheads and backreferences, (?=…) and \1, can't be matched this way.
 """
 
 import re
@@ -40,14 +39,14 @@ SWAPPED |= {escaped: sign for sign, escaped in SWAPPED.items()}
 
 
 def extended(pattern: str, is_extended: bool = False) -> str:
-    """Return a basic regular expression as an extended one: \\| there is | here."""
+    r"""Convert a basic regular expression to an extended one: \| becomes |."""
     if is_extended:
         return pattern
     return re.sub(r"\\[|()+?{}]|[|()+?{}]", lambda found: SWAPPED[found.group()], pattern)
 
 
 class Pattern:
-    """A pattern ready to be looked for."""
+    """A compiled pattern."""
 
     def __init__(self, text: str, ignore_case: bool = False, whole: str = "") -> None:
         """Read a pattern; raise Invalid or Unsupported.
@@ -153,7 +152,7 @@ class Pattern:
         return len(self._ways) - 1
 
     def _built(self, node: Node, then: int) -> int:
-        """Return the state at which a node begins that goes on at another one."""
+        """Build the states for a node that continues at state `then`, and return the first."""
         charge(1)
         if node.sort == "sign":
             return self._state(node.test, (then,))
@@ -186,7 +185,7 @@ class _Ways:
         self.forget()
 
     def forget(self) -> None:
-        """Begin anew: what is remembered is bounded too."""
+        """Clear the cache, which has a size limit too."""
         self.table: dict[tuple[int, str], tuple[bool, int]] = {}
         self.places: list[tuple[frozenset[int], int]] = []
         self._numbers: dict[tuple[frozenset[int], int], int] = {}

@@ -1,4 +1,4 @@
-"""echo and printf."""
+"""Output builtins: echo and printf."""
 
 import re
 
@@ -29,7 +29,7 @@ def echo(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def printf(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Print words in a form, as often as it takes."""
+    """Print formatted arguments, reusing the format until all are consumed."""
     if words[:1] == ["-v"]:
         raise not_here("printf -v", "NAME=$(printf …)")
     if not words:

@@ -1,4 +1,4 @@
-"""type, command and which: what a name runs."""
+"""Command lookup builtins: type, command and which."""
 
 from simulation.kubectl.shell.home import PROGRAMS, Home
 from simulation.kubectl.shell.running import Runner
@@ -9,7 +9,7 @@ OF_CLUSTERS = ("curl", "etcdctl", "k", "kubectl", "watch")
 
 
 def type_of(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say what a name stands for."""
+    """Print what kind of command each name is."""
     names, status = [word for word in words if not word.startswith("-")], 0
     for name in names:
         if name in shell.env.aliases:
@@ -27,12 +27,12 @@ def type_of(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def is_here(shell: Runner, name: str) -> bool:
-    """Tell whether there is a program; of an image not all are known, and any may be there."""
+    """Return whether a program exists. An image's programs aren't all known, so any name counts there."""
     return not isinstance(shell.host, Home) or name in (*shell.builtins, *PROGRAMS, *OF_CLUSTERS)
 
 
 def command(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Run a command past functions of its name, or tell whether there is one."""
+    """Run a command, bypassing functions, or report whether it exists."""
     if words[:1] == ["-V"]:
         return type_of(shell, words[1:], streams)
     if words[:1] == ["-v"]:
@@ -46,7 +46,7 @@ def command(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def which(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say where programs are."""
+    """Print the paths of programs."""
     names = [word for word in words if not word.startswith("-")]
     here = [name for name in names if is_here(shell, name)]
     streams.out.write("".join(f"/usr/bin/{name}\n" for name in here))

@@ -1,6 +1,6 @@
-"""How far a typed line has come: one statement after the other, and of a loop one round after the other.
+"""Resumable execution of a typed line, one statement or loop iteration at a time.
 
-So a line that goes on for an hour remembers no more than one that has just begun.
+Only the current step is recorded, so a line that has run for an hour holds no more state than a new one.
 """
 
 from collections.abc import Callable, Mapping
@@ -22,7 +22,7 @@ DONE, PAUSE, WAITS = "done", "pause", "waits"
 
 
 class Progress(State):
-    """A line on its way."""
+    """The state of a line that is running."""
 
     text: str
     env: Env
@@ -34,14 +34,14 @@ class Progress(State):
     steps: list[Ran] = []
     """What came of the commands of this statement, or of this round."""
     told: int = 0
-    """How many letters of what these print stand on the screen."""
+    """Characters of their output that are already on the screen."""
     status: int = 0
     commands: int = 0
     """Programs that it has started so far."""
     child: str = ""
     """The session that it waits for."""
     heard: int = 0
-    """Lines of that session that stand on the screen."""
+    """Lines of that session that are already on the screen."""
     until: Instant = -1
     """When it has slept enough."""
     rest: str = ""
@@ -56,7 +56,7 @@ def go_on(
     say: Callable[[str, str], None],
     builtins: Mapping[str, Builtin] = BUILTINS,
 ) -> str:
-    """Run what can be run now; say what it prints, and return whether that is all."""
+    """Run as much as possible now, pass the output to `say`, and return DONE, PAUSE or WAITS."""
     script = parsed(progress.text)
     while progress.at < len(script):
         statement = script[progress.at]
@@ -104,13 +104,13 @@ def _unit(progress: Progress, runner: Runner, statement: Statement, streams: Str
     if loop.condition is None and progress.words is None:
         progress.words = expansion.fields(runner, loop.words)
         return not progress.words
-    # Its words were worked out in a round of their own.
+    # Expanding the loop's words took one round.
     number = progress.round - (progress.words is not None)
     return not runner.round(loop, progress.words, number, streams)
 
 
 def _tell(progress: Progress, chunks: list[Chunk], say: Callable[[str, str], None]) -> None:
-    """Say what stands on the screen for the first time."""
+    """Print the output that isn't on the screen yet."""
     passed = progress.told
     for name, text in chunks:
         if passed >= len(text):

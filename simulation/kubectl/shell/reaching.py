@@ -1,4 +1,4 @@
-"""What `nc -z`, `ping`, `telnet` and `ip` print in a container: who can be reached from there."""
+"""Connectivity tools in a container: `nc -z`, `ping`, `telnet` and `ip`."""
 
 import re
 from collections.abc import Callable
@@ -33,7 +33,7 @@ ANSWERED = (EMPTY, NO_TLS)
 
 
 def ip_of(world: "World", pod: Pod) -> str:
-    """Return the address that a pod really has, as its own processes see it."""
+    """Return a pod's real IP address, as its processes see it."""
     return own_ip(world.machines[pod.spec.node_name], pod.metadata.uid)
 
 

@@ -1,4 +1,4 @@
-"""`read`: a line of the input, in the pieces that IFS makes of it."""
+"""The `read` builtin: reads a line and splits it on IFS."""
 
 import re
 
@@ -8,7 +8,7 @@ from simulation.kubectl.shell.streams import Streams
 
 
 def read(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Set variables to pieces of the next line."""
+    """Assign the fields of the next input line to variables."""
     options, names = _read_options(words)
     end = options.get("d", "\n")
     line = streams.stdin.line(end) if end else streams.stdin.rest() or None
@@ -20,7 +20,7 @@ def read(shell: Runner, words: list[str], streams: Streams) -> int:
         for each in [each for each in shell.env.variables if each.startswith(f"{name}[")]:
             del shell.env.variables[each]
         fields = _split(line, signs, SHELL_WORDS_MAX)
-        # What stands behind the last sign is nothing if it is empty.
+        # A trailing separator doesn't start another field.
         fields = fields if fields[-1] else fields[:-1]
         shell.set(name, fields[0] if fields else "")
         for number, field in enumerate(fields):

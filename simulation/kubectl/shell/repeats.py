@@ -1,8 +1,8 @@
-"""How often a line was typed before, while the lab's clock stood still.
+"""Counts how often a line is repeated while the lab's clock is paused.
 
-Chance is a function of the instant, so the same request would reach the same pod again and again.
-A learner who asks twice expects two draws. Nothing of this is stored, and sessions, which are, never
-see anything but 0: reads leave nothing behind, and a lab that is replayed goes the same way.
+Randomness is a function of the instant, so a repeated request would always reach the same pod, but a learner who
+sends two requests expects two draws. The counts aren't stored, and sessions, which are, always see 0. Reads
+therefore leave no trace, and a replayed lab behaves the same way.
 """
 
 from collections.abc import Iterator, Sequence
@@ -14,7 +14,7 @@ from simulation.kubectl.limits import REPEATS_MAX
 
 
 class Repeats:
-    """Lines that were typed at one instant."""
+    """Counts the lines typed at one instant."""
 
     def __init__(self) -> None:
         self.again = 0

@@ -1,6 +1,6 @@
-"""`request URL [--from POD]`: one request, and every station that it passes.
+"""`request URL [--from POD]`: sends one request and prints every hop.
 
-The lab's own word, not kubectl's: it looks at reality, so it works where no API server answers.
+This is a ClusterLab command, not part of kubectl. It reads the real state, so it works without an API server.
 """
 
 from typing import TYPE_CHECKING
@@ -28,7 +28,7 @@ WORKLOADS = ("deploy", "deployment", "deployments", "po", "pod", "pods", "rs", "
 
 
 def request(world: "World", words: list[str]) -> Output:
-    """Answer `request`; raise CommandError if the line is wrong."""
+    """Run `request`; raise CommandError if the arguments are invalid."""
     url, sender = understood(words)
     wanted = replace(split_url(url), connection=world.sessions.repeats.again)
     if not sender:
@@ -46,7 +46,7 @@ def request(world: "World", words: list[str]) -> Output:
 
 
 def understood(words: list[str]) -> tuple[str, str]:
-    """Return (URL, pod) of `request URL [--from POD]`; raise CommandError."""
+    """Return the URL and the pod of `request URL [--from POD]`; raise CommandError."""
     rest = list(words[1:])
     sender = ""
     if FROM in rest:
@@ -62,7 +62,7 @@ def understood(words: list[str]) -> tuple[str, str]:
 
 
 def pod_called(world: "World", given: str) -> str:
-    """Return the key of a pod by its name, or of the first of a workload's; the pod may be gone."""
+    """Return the key of the named pod, or of a workload's first pod. The pod may no longer exist."""
     before, _, name = given.rpartition("/")
     namespace = "default" if before in WORKLOADS else before or "default"
     keys = world.store.keys(Pod)

@@ -1,7 +1,7 @@
-"""Runs lines of a shell: words are filled in, commands run one after the other, their output goes where it should.
+"""Shell interpreter: expands words, runs commands in order and applies redirections.
 
-A command may take lab time. Then `Waiting` is raised, and the line is gone through again later: what has
-come of its commands so far is remembered (`Ran`), so each runs once, and the rest follows from it.
+A command that takes lab time raises `WouldBlock`, and the line is replayed later. The results of its finished
+commands are recorded (`CommandResult`), so each command runs only once and the replay is deterministic.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -46,11 +46,11 @@ from simulation.machines.place import joined
 
 
 class GivenUp(CommandError):
-    """The line asks for more than the terminal does; nothing of it goes on."""
+    """The line exceeds what the terminal supports, so the whole line is aborted."""
 
 
 class Leaving(Exception):
-    """exit, return, break or continue."""
+    """Raised by exit, return, break and continue."""
 
     def __init__(self, how: str, number: int) -> None:
         super().__init__(how)
@@ -58,7 +58,7 @@ class Leaving(Exception):
 
 
 class TimedOut(Exception):
-    """A command was ended because its time was up."""
+    """A command was stopped by its timeout."""
 
 
 PROGRAMS = ("/bin/", "/usr/")
@@ -68,7 +68,7 @@ ENDED = -1
 
 
 class Env(State):
-    """What a shell remembers from one line to the next."""
+    """The variables, aliases and functions that carry over from one line to the next."""
 
     variables: dict[str, str] = {}
     aliases: dict[str, str] = {}
@@ -229,7 +229,7 @@ class Runner:
             return self.status
 
     def apart(self, run: Callable[[], int]) -> int:
-        """Run what a shell of its own does: what it sets and where it goes is forgotten behind it."""
+        """Run in a subshell: changes to variables and the working directory are discarded."""
         env, folder = self.env, self.host.folder
         self.env = copied(env)
         try:
@@ -272,7 +272,7 @@ class Runner:
             self.status = int(not self.status)
 
     def part(self, command: Command, streams: Streams) -> None:
-        """Run a command between pipes, which has a shell of its own."""
+        """Run one command of a pipeline in a subshell."""
 
         def run() -> int:
             self.command(command, streams)
@@ -308,7 +308,7 @@ class Runner:
             self.group(command, streams)
 
     def group(self, group: Group, streams: Streams) -> None:
-        """Run what stands in brackets."""
+        """Run a { …; } or ( … ) group."""
         with_files = self.redirected(group.redirects, streams)
         if with_files is not None:
             inner, written = with_files
@@ -359,7 +359,7 @@ class Runner:
             self.script(choice.otherwise, streams)
 
     def cases(self, cases: Cases, streams: Streams) -> None:
-        """Run what stands behind the first pattern that fits."""
+        """Run the branch of the first pattern that matches."""
         text = expansion.text_of(self, cases.word)
         self.status = 0
         for patterns, body in cases.arms:
@@ -561,6 +561,6 @@ class Runner:
 
 
 def copied(env: Env) -> Env:
-    """Return an environment that can be changed without changing this one."""
+    """Return an independent copy of an environment."""
     charge(2 + (len(env.variables) + len(env.aliases) + len(env.functions)) // 32)
     return Env(dict(env.variables), dict(env.aliases), dict(env.functions))

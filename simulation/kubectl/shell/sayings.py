@@ -1,4 +1,4 @@
-"""Small commands of scripts that only say something: basename, dirname, expr, seq."""
+"""Small utilities for scripts: basename, dirname, expr and seq."""
 
 import re
 
@@ -14,7 +14,7 @@ WHOLE = re.compile(r"-?[0-9]{1,9}")
 
 
 def basename(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say the last part of a path, without an ending that is told."""
+    """Print the last component of a path, optionally without a suffix."""
     if not words:
         streams.err.write("basename: missing operand\n")
         return 1
@@ -25,7 +25,7 @@ def basename(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def dirname(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say in which folder paths lie."""
+    """Print the directory of each path."""
     for word in words:
         folder, slash, _ = word.rstrip("/").rpartition("/")
         streams.out.write(f"{folder or ('/' if slash else '.')}\n")
@@ -35,7 +35,7 @@ def dirname(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def expr(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say what a sum comes to, or how long a text is."""
+    """Print the value of an arithmetic expression or the length of a string."""
     if words[:1] == ["length"] and len(words) == 2:
         answer = str(len(words[1]))
     elif words and all(WHOLE.fullmatch(each) or not each[:1].isalnum() for each in words):
@@ -52,7 +52,7 @@ def expr(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def seq(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Say numbers one after the other."""
+    """Print a sequence of numbers."""
     numbers = [int(word) for word in words if WHOLE.fullmatch(word)]
     flags = [word for word in words if WHOLE.fullmatch(word) is None]
     options, others = options_of("seq", flags, "w", "s", {"--equal-width": "w", "--separator": "s"})

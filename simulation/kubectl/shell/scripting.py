@@ -1,4 +1,4 @@
-"""source, eval and bash run further lines; exit, return, break and continue leave them."""
+"""Control builtins: source, eval and bash run more code; exit, return, break and continue leave it."""
 
 import re
 from collections.abc import Sequence
@@ -8,7 +8,7 @@ from simulation.kubectl.shell.streams import Streams
 
 
 def source(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Run a file here: what it sets stays."""
+    """Run a file in the current shell, keeping what it sets."""
     text = shell.read(words[0]) if words else None
     if text is None:
         streams.err.write(f"bash: {words[0] if words else 'source'}: No such file or directory\n")
@@ -17,7 +17,7 @@ def source(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def _given(shell: Runner, text: str, arguments: Sequence[str], streams: Streams) -> int:
-    """Run lines that find arguments of their own in $1 and all after it."""
+    """Run a script with the given positional parameters."""
     kept, shell.given = shell.given, tuple(arguments)
     try:
         return shell.eval(text, streams)
@@ -31,7 +31,7 @@ def evaluate(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def bash(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Run `bash -c TEXT` and `bash FILE`; a shell to type into is this one."""
+    """Run `bash -c TEXT` or `bash FILE`. An interactive bash just stays in the current shell."""
     if words[:1] in (["-c"], ["-ec"], ["-xc"]) and len(words) > 1:
         return shell.apart(lambda: _given(shell, words[1], words[3:], streams))
     if words and not words[0].startswith("-"):
@@ -46,7 +46,7 @@ def bash(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def leave(how: str) -> Builtin:
-    """Return what ends a script, a function or a loop."""
+    """Return the builtin that leaves a script, a function or a loop."""
 
     def leave(shell: Runner, words: list[str], streams: Streams) -> int:
         usual = 1 if how in ("break", "continue") else shell.status

@@ -1,6 +1,6 @@
-"""sed, as far as people type it: s, d, p, q, i, a, c and = behind a line, a pattern or a range.
+"""`sed`: the commands s, d, p, q, i, a, c and =, addressed by line, pattern or range.
 
-Patterns are matched as grep's are, in a time that grows with the line (`simulation.kernel.captures`).
+Like grep's, its patterns are matched in linear time (`simulation.kernel.captures`).
 """
 
 import re
@@ -48,7 +48,7 @@ class Order(Record):
 
 
 def sed(words: list[str], text: str) -> tuple[str, int]:
-    """Answer sed; raise CommandError about what is not known of it."""
+    """Run sed; raise CommandError for unsupported features."""
     options, rest = options_of(
         "sed", words, "nErsuz", "ei", {"--quiet": "n", "--silent": "n", "--regexp-extended": "E", "--expression": "e"}
     )  # fmt: skip

@@ -1,4 +1,4 @@
-"""Filters that tell files apart: grep names the file of each hit, wc adds up, head and tail put a title."""
+"""Filters with per-file output: grep prefixes file names, wc adds a total, head and tail print headers."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -17,9 +17,9 @@ SEARCHES = ("egrep", "fgrep", "grep")
 def told_apart(
     words: list[str], files: Mapping[str, str]
 ) -> tuple[list[str], dict[str, str]] | None:
-    """Return a filter's other words and the files that it reads one by one.
+    """Return a filter's other arguments and the files that it reads separately.
 
-    None if it reads all as one text.
+    Return None if it reads them all as one stream.
     """
     name, *rest = words
     if name not in APART or not files:

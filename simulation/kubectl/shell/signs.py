@@ -1,4 +1,4 @@
-"""Goes through the text of a shell from sign to sign: blanks, operators, reserved words, here-documents."""
+"""Shell lexer: whitespace, operators, reserved words and here-documents."""
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.messages import message
@@ -10,7 +10,7 @@ RESERVED = ("if", "then", "elif", "else", "fi", "for", "while", "until", "do", "
 
 
 class Incomplete(CommandError):
-    """The text ends in the middle of something."""
+    """The script ends in the middle of a construct, so more input may follow."""
 
     def __init__(self, what: str = "") -> None:
         text = f"unexpected EOF while looking for matching `{what}'" if what else ENDED
@@ -22,12 +22,12 @@ ENDED = "syntax error: unexpected end of file"
 
 
 def too_deep() -> CommandError:
-    """Return the error about commands within commands within commands."""
+    """Return the error for commands that are nested too deeply."""
     return CommandError(message("line-too-complex"), 2)
 
 
 class Signs:
-    """A text, and how far it is read."""
+    """A script and the current position in it."""
 
     def __init__(self, text: str, at: int = 0, depth: int = 0) -> None:
         if depth > SHELL_DEPTH_MAX:
@@ -37,7 +37,7 @@ class Signs:
         """Here-documents whose text begins in the next line: their end marks, and whether tabs go."""
 
     def blank(self) -> None:
-        """Pass over blanks, comments and lines that go on."""
+        """Skip whitespace, comments and line continuations."""
         while self.at < len(self.text):
             if self.text.startswith("\\\n", self.at):
                 self.at += 2

@@ -1,4 +1,4 @@
-"""The order that `sort` brings lines into: by keys, from the last to the first."""
+"""Sort keys and ordering for `sort`. Keys are applied from the last to the first."""
 
 import re
 from typing import Any
@@ -27,7 +27,7 @@ class Key(Record):
 
 
 def keys_of(words: list[str]) -> tuple[list[Key], list[str]]:
-    """Return the keys of a line of sort, and its other words; raise CommandError."""
+    """Return the sort keys and the remaining arguments; raise CommandError."""
     keys: list[Key] = []
     others: list[str] = []
     words = list(words)
@@ -36,7 +36,7 @@ def keys_of(words: list[str]) -> tuple[list[Key], list[str]]:
         if word.startswith("--key="):
             keys.append(_key(word.partition("=")[2]))
             continue
-        # A key stands behind its letter or is the next word, and others may stand before it: -rk2.
+        # The key follows -k directly or is the next word. Other flags can come first: -rk2.
         flags, letter, text = word.partition("k")
         if not letter or re.fullmatch(r"-[a-su-zA-Z]*", flags) is None:
             others.append(word)
@@ -56,7 +56,7 @@ def _key(text: str) -> Key:
 
 
 def in_order(lines: list[str], keys: list[Key], letters: str, sign: str | None) -> list[str]:
-    """Return lines in order; letters: the options that hold for all keys without their own."""
+    """Return the sorted lines. `letters` holds the options for keys that specify none."""
     is_backwards = "r" in letters
     ordered = lines if "u" in letters and keys else sorted(lines, reverse=is_backwards)
     for key in reversed(keys or [Key(1, None, 0, "")]):

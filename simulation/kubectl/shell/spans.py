@@ -1,4 +1,4 @@
-"""Spans of time as `sleep` and `timeout` read them: 5, 0.5s, 2m."""
+"""Time intervals as `sleep` and `timeout` parse them: 5, 0.5s, 2m."""
 
 import re
 
@@ -9,6 +9,6 @@ UNITS = {"": SECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": 24 * HOUR}
 
 
 def span_of(word: str) -> Duration | None:
-    """Return a span of time, None if a word is none."""
+    """Return the duration, or None if the word isn't a valid interval."""
     found = SPAN.fullmatch(word)
     return None if found is None else int(float(found[1]) * UNITS[found[2]])

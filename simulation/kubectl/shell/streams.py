@@ -1,4 +1,4 @@
-"""What a command of a shell reads, and where it prints."""
+"""Standard streams of a shell command."""
 
 from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.records import Record
@@ -10,7 +10,7 @@ Chunk = tuple[str, str]
 
 
 class Input:
-    """What a command reads: whoever comes later gets what is left."""
+    """Standard input. Reading consumes it, so later commands get the remainder."""
 
     def __init__(self, text: str = "", is_given: bool = False) -> None:
         self.text, self.is_given = text, is_given or bool(text)
@@ -43,7 +43,7 @@ class Sink:
 
 
 class Streams(Record):
-    """What a command reads and where it prints."""
+    """A command's stdin, stdout and stderr."""
 
     stdin: Input
     out: Sink

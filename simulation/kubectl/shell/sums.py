@@ -1,4 +1,4 @@
-"""What $((…)) comes to: whole numbers of 64 bits, as in bash."""
+"""Arithmetic expansion, $((…)), with 64-bit integers as in bash."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -57,9 +57,9 @@ def _nowhere(name: str, value: str) -> None:
 def total(
     text: str, variables: Mapping[str, str], keep: Callable[[str, str], None] = _nowhere
 ) -> int:
-    """Return what a sum comes to; raise CommandError if it is none.
+    """Evaluate an expression; raise CommandError if it is invalid.
 
-    keep: takes the variables that it sets.
+    keep: receives the variables that the expression assigns.
     """
     sum = _Sum(text, dict(variables), keep)
     answer = sum.listed(0) if sum.tokens else 0
@@ -175,7 +175,7 @@ class _Sum:
         return value
 
     def single(self, depth: int) -> int:
-        """Return a number, a variable, or what stands in brackets."""
+        """Evaluate a number, a variable or a parenthesized expression."""
         token = self.next()
         self.at += 1
         if not token or depth > SHELL_DEPTH_MAX:

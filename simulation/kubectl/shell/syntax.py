@@ -1,8 +1,8 @@
-"""Lines of a shell, read: what a person types into bash, as far as the terminal knows it.
+"""Shell parser for the subset of bash that the terminal supports.
 
-Knows redirects, here-documents, &&, ||, ;, pipes, loops, conditions and functions. What a word means is
-worked out when its command runs (`expansion`). A text that ends in the middle of something is
-`Incomplete`: there may be another line.
+Handles redirections, here-documents, &&, ||, ;, pipes, loops, conditionals and functions. Words are expanded
+later, when their command runs (`expansion`). A script that ends in the middle of a construct raises
+`IncompleteInput`, because another line may follow.
 """
 
 import re
@@ -37,10 +37,10 @@ STREAM = re.compile(r"([0-9])(?=[<>])")
 
 
 def parsed(text: str) -> Script:
-    """Parse a script; raise Incomplete or CommandError.
+    """Parse a script; raise IncompleteInput or CommandError.
 
-    A line that waits is run again at each poll, so results are cached. The tree of a long script
-    can take megabytes, so only a few of those are kept.
+    A line that waits is run again at each poll, so results are cached. The tree of a long script can take
+    megabytes, so only a few of those are kept.
     """
     return _parse_short(text) if len(text) <= LINE_CHARACTERS_MAX else _parse_long(text)
 
@@ -58,7 +58,7 @@ _parse_long = lru_cache(maxsize=2)(_parse)
 
 
 def is_incomplete(text: str) -> Incomplete | None:
-    """Return what a text lacks that ends in the middle of something, None if it is whole or wrong."""
+    """Return the error for a script that needs more input, or None if it is complete or invalid."""
     try:
         parsed(text)
     except Incomplete as problem:

@@ -1,4 +1,4 @@
-"""`[ … ]`, `[[ … ]]` and test."""
+"""The `test`, `[ … ]` and `[[ … ]]` builtins."""
 
 import re
 from functools import partial
@@ -12,7 +12,7 @@ from simulation.kubectl.shell.streams import Streams
 
 
 def test(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Answer `[ … ]` and `test …`: 0 if it holds."""
+    """Run `[ … ]` or `test …`, returning 0 if the condition is true."""
     status, trouble = conditions.answer(words, partial(_tested, shell, streams))
     if trouble:
         streams.err.write(f"bash: [: {trouble}\n")
@@ -76,7 +76,7 @@ def _compared(words: list[str], streams: Streams) -> int:
 
 
 def bracket(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Answer a test within brackets."""
+    """Run a test written in brackets."""
     if words[-1:] not in (["]"], ["]]"]):
         streams.err.write("bash: [: missing `]'\n")
         return 2

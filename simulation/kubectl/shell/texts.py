@@ -1,4 +1,4 @@
-"""Small filters: cut, tr, base64, column, paste and their like."""
+"""Small text filters: cut, tr, base64, column, paste, rev, tac, nl and fold."""
 
 import base64
 import binascii
@@ -31,7 +31,7 @@ CLASSES = {
 def options_of(
     name: str, words: list[str], plain: str, valued: str, long: dict[str, str] | None = None
 ) -> tuple[dict[str, str], list[str]]:
-    """Return the short options of a line with their values, and its other words; raise CommandError."""
+    """Return the short options with their values, and the operands; raise CommandError."""
     options: dict[str, str] = {}
     rest: list[str] = []
     words = list(words)
@@ -63,7 +63,7 @@ def options_of(
 
 
 def encode(words: list[str], text: str) -> tuple[str, int]:
-    """Answer base64, which also decodes."""
+    """Run base64, which encodes or decodes."""
     long = {"--decode": "d", "--wrap": "w", "--ignore-garbage": "i"}
     options, _ = options_of("base64", words, "dDi", "w", long)
     if "d" in options or "D" in options:
@@ -96,7 +96,7 @@ def _places(text: str) -> Callable[[int], bool]:
 
 
 def cut(words: list[str], text: str) -> tuple[str, int]:
-    """Answer cut."""
+    """Run cut."""
     long = {"--delimiter": "d", "--fields": "f", "--characters": "c", "--only-delimited": "s", "--complement": "v", "--output-delimiter": "o"}  # fmt: skip
     options, _ = options_of("cut", words, "sv", "dfcbo", long)
     wanted = options.get("f") or options.get("c") or options.get("b")
@@ -137,7 +137,7 @@ def _signs(text: str) -> str:
 
 
 def translate(words: list[str], text: str) -> tuple[str, int]:
-    """Answer tr."""
+    """Run tr."""
     options, sets = options_of("tr", words, "dsc", "", {"--delete": "d", "--squeeze-repeats": "s"})
     if not sets or (len(sets) < 2 and not {"d", "s"} & set(options)):
         raise CommandError("tr: missing operand", 1)
@@ -165,7 +165,7 @@ def translate(words: list[str], text: str) -> tuple[str, int]:
 
 
 def column(words: list[str], text: str) -> tuple[str, int]:
-    """Answer column -t."""
+    """Run column -t."""
     long = {"--output-separator": "o", "--separator": "s", "--table": "t", "--table-columns": "N"}
     options, _ = options_of("column", words, "t", "soN", long)
     if "t" not in options:
@@ -186,7 +186,7 @@ def column(words: list[str], text: str) -> tuple[str, int]:
 
 
 def paste(words: list[str], text: str) -> tuple[str, int]:
-    """Answer paste -s."""
+    """Run paste -s."""
     options, _ = options_of("paste", words, "s", "d", {"--serial": "s", "--delimiters": "d"})
     if "s" not in options:
         return text, 0
@@ -194,17 +194,17 @@ def paste(words: list[str], text: str) -> tuple[str, int]:
 
 
 def reverse(words: list[str], text: str) -> tuple[str, int]:
-    """Answer rev."""
+    """Run rev."""
     return "".join(f"{line[::-1]}\n" for line in text.splitlines()), 0
 
 
 def backwards(words: list[str], text: str) -> tuple[str, int]:
-    """Answer tac."""
+    """Run tac."""
     return "".join(f"{line}\n" for line in reversed(text.splitlines())), 0
 
 
 def numbered(words: list[str], text: str) -> tuple[str, int]:
-    """Answer nl."""
+    """Run nl."""
     lines, number = "", 0
     for line in text.splitlines():
         number += bool(line)
@@ -213,7 +213,7 @@ def numbered(words: list[str], text: str) -> tuple[str, int]:
 
 
 def folded(words: list[str], text: str) -> tuple[str, int]:
-    """Answer fold -w."""
+    """Run fold -w."""
     options, _ = options_of("fold", words, "sb", "w", {"--width": "w"})
     width = int(options["w"]) if options.get("w", "").isdigit() and int(options["w"]) else 80
     charge(len(text) // width * 3)

@@ -1,4 +1,4 @@
-"""`time` and `timeout`: how long a command takes, and how long it may."""
+"""The `time` and `timeout` commands."""
 
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kubectl.shell.host import Waiting
@@ -12,7 +12,7 @@ HINT = "Try 'timeout --help' for more information.\n"
 
 
 def time(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Run a command and say on stderr how long it took."""
+    """Run a command and print its duration to stderr."""
     begun = shell.moment()
     status = shell.call(words, streams) if words else 0
     took = shell.moment() - begun
@@ -25,7 +25,7 @@ def time(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def timeout(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Run a command and end it when its time is up."""
+    """Run a command and stop it when the time limit passes."""
     keeps = False
     while words and words[0].startswith("-"):
         keeps = keeps or words[0] == "--preserve-status"

@@ -1,10 +1,10 @@
-"""What a line of a shell says, once it is read: commands, their words, and where their streams go."""
+"""Shell syntax tree: commands, words and redirections."""
 
 from simulation.kernel.records import Record
 
 
 class Part(Record):
-    """A piece of a word: a text, or what stands for one."""
+    """A piece of a word: literal text or an expansion."""
 
     sort: str
     """"text", "name" for $NAME, "output" for $(…), "file" for <(…), "sum" for $((…))."""
@@ -20,7 +20,7 @@ Word = tuple[Part, ...]
 
 
 class Redirect(Record):
-    """Where a stream of a command comes from or goes to."""
+    """A redirection of one of a command's streams."""
 
     sign: str
     """">", ">>", "<", "<<" for a here-document or <<<, ">&" for another stream."""
@@ -29,7 +29,7 @@ class Redirect(Record):
 
 
 class Simple(Record):
-    """A command with its words."""
+    """A simple command: words, assignments and redirections."""
 
     words: tuple[Word, ...] = ()
     assignments: tuple[tuple[str, Word], ...] = ()
@@ -53,7 +53,7 @@ class Loop(Record):
 
 
 class Choice(Record):
-    """if, with all that may be tried."""
+    """An if command with its elif and else branches."""
 
     branches: tuple[tuple["Script", "Script"], ...]
     otherwise: "Script | None" = None
@@ -86,7 +86,7 @@ Command = Simple | Loop | Choice | Cases | Group | Function
 
 
 class Pipeline(Record):
-    """Commands, each of which reads what the one before it prints."""
+    """Commands joined by pipes."""
 
     commands: tuple[Command, ...]
     negated: bool = False

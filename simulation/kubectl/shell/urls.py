@@ -1,4 +1,4 @@
-"""URLs as curl reads them."""
+"""URL parsing and URL ranges, as in curl."""
 
 import re
 
@@ -12,7 +12,7 @@ RANGE = re.compile(r"\[([0-9]{1,4})-([0-9]{1,4})\]")
 
 
 def split_url(url: str) -> Request:
-    """Return the host, port and path of a URL; raise CommandError if it is none."""
+    """Return a URL's host, port and path; raise CommandError if it is invalid."""
     scheme, separator, rest = url.partition("://")
     if not separator:
         scheme, rest = "http", url
@@ -34,7 +34,7 @@ def split_url(url: str) -> Request:
 
 
 def urls_of(url: str) -> list[str]:
-    """Return the URLs that one with a range stands for; raise CommandError if it makes no sense."""
+    """Expand a range in a URL into a list of URLs; raise CommandError if it is invalid."""
     found = RANGE.search(url)
     if found is None:
         return [url]

@@ -1,4 +1,4 @@
-"""export, unset, alias, env, let, envsubst and shift: what a shell remembers, and what is made of it."""
+"""Variable and alias builtins: export, unset, alias, env, let, envsubst and shift."""
 
 import re
 
@@ -30,7 +30,7 @@ def export(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def unset(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Forget variables and functions."""
+    """Remove variables and functions."""
     for word in words:
         shell.env.variables.pop(word, None)
         shell.env.functions.pop(word, None)
@@ -38,7 +38,7 @@ def unset(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def alias(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Let a word stand for others, or list such words."""
+    """Define or list aliases."""
     status = 0
     for word in words or sorted(shell.env.aliases):
         name, equals, text = word.partition("=")
@@ -53,14 +53,14 @@ def alias(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def unalias(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Forget words that stand for others."""
+    """Remove aliases."""
     for word in list(shell.env.aliases) if "-a" in words else words:
         shell.env.aliases.pop(word, None)
     return 0
 
 
 def env(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Print the variables, or run a command with a few more."""
+    """Print the environment, or run a command with extra variables."""
     known = {**shell.host.defaults(), **shell.env.variables}
     if words and ASSIGNMENT.match(words[0]) is None:
         values = [known[word] for word in words if word in known]
@@ -71,7 +71,7 @@ def env(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def let(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Work out sums that may set variables; 0 if the last comes to something."""
+    """Evaluate arithmetic expressions, returning 0 if the last one is nonzero."""
     found = 0
     for word in words:
         found = expansion.summed(shell, word)
@@ -79,7 +79,7 @@ def let(shell: Runner, words: list[str], streams: Streams) -> int:
 
 
 def envsubst(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Fill the variables into a text: all of them, or those that are named."""
+    """Substitute variables in the input: all of them, or only the named ones."""
     wanted = set(NAME.findall(" ".join(words)))
     filled = 0
 

@@ -1,4 +1,4 @@
-"""`wget` of BusyBox, as it is in most small images (networking/wget.c)."""
+"""BusyBox `wget`, which most small images have (networking/wget.c)."""
 
 from typing import TYPE_CHECKING
 from urllib.parse import urljoin
@@ -33,7 +33,7 @@ STDOUT = "-"
 
 
 def wget(world: "World", pod: Pod, words: list[str]) -> Output:
-    """Answer a wget command line, typed in a pod."""
+    """Run wget in a pod."""
     given, urls, problem = _understood(words[1:])
     if problem:
         return Output("", f"wget: {problem}\n", 1)
@@ -59,7 +59,7 @@ def wget(world: "World", pod: Pod, words: list[str]) -> Output:
 
 
 def saved_as(words: list[str]) -> str:
-    """Return the file in which a wget command line keeps what it gets, an empty text if it prints it."""
+    """Return the file that wget saves the response to, or "" if it prints it."""
     given, urls, problem = _understood(words[1:])
     name = STDOUT if problem or not urls else _target(given, split_url(urls[-1]).path)
     return "" if name == STDOUT or "spider" in given else name

@@ -1,4 +1,4 @@
-"""Reads words of a shell: quotes, $NAME, ${NAME:-else}, $(…), $((…)), lists and patterns."""
+"""Word parser: quotes, $NAME, ${NAME:-default}, $(…), $((…)), lists and patterns."""
 
 import re
 
@@ -17,17 +17,17 @@ ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "e": "\x1b", "
 
 
 def unescaped(text: str) -> str:
-    """Return a text with \\n, \\t and their like written out."""
+    r"""Replace backslash escapes such as \n and \t with their characters."""
     return re.sub(r"\\(.)", lambda found: ESCAPES.get(found[1], found[1]), text, flags=re.S)
 
 
 def plain(word: Word) -> str:
-    """Return a word as it was written, without its quotes."""
+    """Return a word as it was typed, without its quotes."""
     return "".join(part.text for part in word)
 
 
 class Words(Signs):
-    """Reads words. A word may hold commands: how those are read, a grammar adds."""
+    """Parses words. A word can contain commands, which a subclass parses."""
 
     def script(self, until: tuple[str, ...]) -> Script:
         """Read statements up to a word that ends them, or to the end."""

@@ -1,4 +1,4 @@
-"""`xargs`: a command that gets what comes through a pipe behind its words."""
+"""`xargs`: builds a command's arguments from standard input."""
 
 import re
 
@@ -11,7 +11,7 @@ from simulation.kubectl.shell.words import unescaped
 
 
 def xargs(shell: Runner, words: list[str], streams: Streams) -> int:
-    """Run a command with what comes through the pipe behind it."""
+    """Run a command with arguments read from standard input."""
     options, rest = _xargs_options(words)
     command = rest or ["echo"]
     text = streams.stdin.rest()

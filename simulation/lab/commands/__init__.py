@@ -1,8 +1,8 @@
-"""What can be done to a lab: one file a group of verbs, one record a command.
+"""Lab commands: one module per group of verbs, and one record per command.
 
-A command is parsed into a record before it is journaled, so the journal never holds anything
-that was not understood. Whatever goes through the API of the cluster is a kubectl session; what
-acts upon reality has a verb of its own.
+A command is parsed into a record before it is journaled, so the journal holds only valid commands.
+Anything that goes through the cluster's API is a kubectl session. Each action on the machines themselves
+has a separate verb.
 """
 
 from typing import Any

@@ -1,4 +1,4 @@
-"""What every command is."""
+"""Base class for lab commands."""
 
 from typing import TYPE_CHECKING
 

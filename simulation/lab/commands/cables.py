@@ -1,7 +1,7 @@
-"""Cables between machines: cut, slow, lossy, held, and whole again.
+"""Network fault commands: cut, delay, loss, hold, release and heal.
 
-`b` may be left out: then it is everything that leads to `a`. With `one_way` only what goes from
-`a` to `b` is meant.
+If `b` is omitted, a command applies to all links of `a`. With `one_way`, it applies only to traffic from
+`a` to `b`.
 """
 
 from typing import TYPE_CHECKING
@@ -65,7 +65,7 @@ class Hold(CommandRecord, frozen=True, tag="hold"):
 
 
 class Release(CommandRecord, frozen=True, tag="release"):
-    """Let go on what is held between two machines, or from and to one."""
+    """Release the held traffic between two machines, or to and from one machine."""
 
     a: str
     b: str = ""
@@ -76,11 +76,11 @@ class Release(CommandRecord, frozen=True, tag="release"):
 
 
 class Heal(CommandRecord, frozen=True, tag="heal"):
-    """Mend the cable between two machines, or all that was done to one: its network, its disk."""
+    """Repair the link between two machines, or all network and disk faults of one machine."""
 
     a: str
     b: str = ""
 
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Mend."""
+        """Remove the faults."""
         cables.heal(world, self.a, self.b)

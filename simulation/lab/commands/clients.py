@@ -1,4 +1,4 @@
-"""The users outside: how much they ask for, and what other systems report of them."""
+"""Commands that set external load and external metrics."""
 
 from typing import TYPE_CHECKING, Literal
 
@@ -16,7 +16,7 @@ DRAGGED = 2 * SECOND
 
 
 class Load(CommandRecord, frozen=True, tag="load", omit_defaults=True):
-    """Let clients ask a route so many times a second, at once or by a course."""
+    """Set the requests per second that clients send to a route, either immediately or following a load curve."""
 
     route: str
     rps: int

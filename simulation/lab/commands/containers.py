@@ -1,4 +1,4 @@
-"""Processes inside pods, or inside containers of servers without an orchestrator."""
+"""Container fault commands, for pods and for containers on servers without an orchestrator."""
 
 from typing import TYPE_CHECKING
 

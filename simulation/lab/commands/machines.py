@@ -1,4 +1,4 @@
-"""Power and number of the machines."""
+"""Machine commands: power, disk faults, and adding or removing nodes."""
 
 from typing import TYPE_CHECKING
 

@@ -1,4 +1,4 @@
-"""Single processes of a machine."""
+"""Commands that kill or start a single process on a machine."""
 
 from typing import TYPE_CHECKING
 
@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 
 
 class KillProcess(CommandRecord, frozen=True, tag="kill-process"):
-    """Kill one process of a machine; the machine and everything else on it goes on."""
+    """Kill one process on a machine. The machine and its other processes keep running."""
 
     node: str
     process: str

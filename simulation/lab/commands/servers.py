@@ -1,4 +1,4 @@
-"""What can be done to servers without an orchestrator, besides what docker does."""
+"""Commands for servers without an orchestrator, other than docker commands."""
 
 from typing import TYPE_CHECKING
 

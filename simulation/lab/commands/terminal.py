@@ -1,4 +1,4 @@
-"""What goes through the API: lines of the terminal, and buttons that stand for one."""
+"""Commands that go through the API: terminal lines, and buttons that are shortcuts for them."""
 
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,7 @@
-"""Acts upon reality as people write them: `power-off worker-3`, `delay cp-1 cp-2 200ms`.
+"""Parser for lab actions such as `power-off worker-3` and `delay cp-1 cp-2 200ms`.
 
-The one grammar of scripts and of the page's terminal. What is typed is understood first, without a
-world, so that a script's mistakes are found before it is played; then it becomes commands.
+Scripts and the browser terminal share this grammar. A line is first parsed without a world, so a script's
+errors are found before it runs. The parsed action is then converted to commands.
 """
 
 import re
@@ -71,7 +71,7 @@ class Form(Record):
 
 
 def understood(words: list[str]) -> Act:
-    """Return the act that a line means; raise CommandError if it is written wrong."""
+    """Parse a line into an action. Raise CommandError if the syntax is wrong."""
     verb, form = words[0], VERBS[words[0]]
     if verb == "load":
         return _load(words[1:])
@@ -88,7 +88,7 @@ def understood(words: list[str]) -> Act:
 
 
 def orders(world: "World", act: Act) -> list[CommandRecord]:
-    """Return the commands of an act; whether what they name is there is theirs to say."""
+    """Convert an action to commands. Each command checks that its targets exist."""
     return VERBS[act.verb].orders(world, act)
 
 

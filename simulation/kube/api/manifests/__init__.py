@@ -1,1 +1,1 @@
-"""YAML and JSON in and out: reading, defaulting, validation, and the API's own form."""
+"""Serialization: loads manifests, and converts objects to and from the API's JSON."""

@@ -1,8 +1,8 @@
-"""Quantities in the API's own form, wherever a manifest holds one.
+"""Canonical form of the quantities in a manifest.
 
-The API server reads every quantity and prints it again, so 0.5 comes back as 500m and 1024Mi as
-1Gi. Structures that the simulation reads hold integers; this is for everything else: volumes,
-quotas, limits, metrics.
+The API server parses and reformats every quantity, so 0.5 comes back as 500m and 1024Mi as 1Gi. The structs
+that the simulation reads hold integers. This module covers everything else: volumes, quotas, limits and
+metrics.
 """
 
 from typing import Any
@@ -12,7 +12,7 @@ from simulation.machines import quantities
 
 
 def canonical(kind: str, content: dict[str, Any]) -> dict[str, Any]:
-    """Return a manifest with its quantities as the API server would give them back."""
+    """Return a manifest with its quantities in canonical form."""
     if kind not in structures():
         return content
     found = _canonical(kind, content)

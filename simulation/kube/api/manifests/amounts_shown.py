@@ -1,7 +1,7 @@
-"""What a pod's status says beyond what is stored: CPU and memory of its containers, and what all conditions say.
+"""Derived pod status fields: container resources and the fields that all conditions share.
 
-Nearly always it is what the pod asks for, and then it is not stored but filled in here
-(convertContainerStatusResources of pkg/kubelet/kubelet_pods.go).
+A container's actual CPU and memory almost always equal its spec. In that case they aren't stored, and are
+added here instead (convertContainerStatusResources in pkg/kubelet/kubelet_pods.go).
 """
 
 from copy import deepcopy
@@ -18,7 +18,7 @@ LISTS = (
 
 
 def fill_in(content: Json) -> None:
-    """Let the statuses in a pod's JSON say what each container has that was ever started."""
+    """Add the shared condition fields and each started container's resources to a pod's JSON."""
     spec, status = content.get("spec") or {}, content.get("status") or {}
     seen = status.get("observedGeneration")
     for each in status.get("conditions") or ():

@@ -1,4 +1,4 @@
-"""What the API server refuses of HorizontalPodAutoscalers (pkg/apis/autoscaling/validation)."""
+"""HorizontalPodAutoscaler validation (pkg/apis/autoscaling/validation)."""
 
 from collections.abc import Iterable
 from typing import Any

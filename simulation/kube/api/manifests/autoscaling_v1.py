@@ -1,6 +1,6 @@
-"""HorizontalPodAutoscalers as clients of autoscaling/v1 get them.
+"""HorizontalPodAutoscaler conversion to autoscaling/v1.
 
-That version knows one metric, a percentage of the requested CPU. All that it has no field for stands in
+That version has a single metric, a percentage of requested CPU. Everything that it has no field for goes into
 annotations. Follows pkg/apis/autoscaling/v1/conversion.go.
 """
 
@@ -15,7 +15,7 @@ VERSION = "autoscaling/v1"
 
 
 def as_v1(content: Json) -> Json:
-    """Return an autoscaler of autoscaling/v2 as one of autoscaling/v1."""
+    """Convert an autoscaler from autoscaling/v2 to autoscaling/v1."""
     meta, spec, status = (dict(content.get(part) or {}) for part in ("metadata", "spec", "status"))
     metrics = spec.pop("metrics", None) or []
     percent = next((each for each in metrics if _is_cpu(each)), None)

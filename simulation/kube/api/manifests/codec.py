@@ -1,7 +1,7 @@
-"""Objects to the API's JSON and back.
+"""JSON codec for API objects.
 
-Generated from the types of the structs, never written kind by kind. What no field knows is kept in
-the `rest` of the structure it was found in and is given back in its place.
+Driven by the structs' type annotations, with no code per kind. Unknown fields are kept in the `rest` of the
+struct that contained them, and are written back in the same place.
 """
 
 import re
@@ -139,7 +139,7 @@ INT64 = 2**63
 
 
 class Malformed(ValueError):
-    """A value of the wrong type; the path says where."""
+    """A value has the wrong type. The path identifies the field."""
 
     def __init__(self, path: str, text: str) -> None:
         super().__init__(f"{path}: {text}")
@@ -184,7 +184,7 @@ def _optional(hint: Any) -> Any:
 
 
 def from_json(content: dict[str, Any], calendar: Calendar) -> AnyObject:
-    """Return the object of an API JSON; raise Malformed where a type is wrong."""
+    """Decode an object from the API's JSON. Raise DecodeError if a value has the wrong type."""
     kind = str(content.get("kind", ""))
     info = KINDS.get(kind)
     content = converted(canonical(kind, without_nulls(content)))
@@ -325,7 +325,7 @@ def to_json(obj: AnyObject, calendar: Calendar) -> dict[str, Any]:
     content.update(_struct_json(obj, calendar))
     custom = KINDS.defined.get(kind_of(obj))
     if custom is not None:
-        # It may have been stored in a version that is not served any more.
+        # It may have been stored in a version that is no longer served.
         content["apiVersion"] = custom.api_version
     if isinstance(obj, Pod):
         amounts_shown.fill_in(content)
@@ -422,10 +422,10 @@ def _same_amount(name: str, one: str, other: str) -> bool:
 
 
 def amounts_of(texts: dict[str, Any]) -> Resources:
-    """Return amounts of resources that are given as texts; raise Malformed if one is no quantity."""
+    """Parse a map of resource quantities. Raise DecodeError if one is invalid."""
     return _resources(texts, "")
 
 
 def printed_amounts(amounts: Resources) -> dict[str, str]:
-    """Return the texts of amounts of resources by their names, as the API prints them."""
+    """Return resource quantities by name, formatted as the API prints them."""
     return _resources_json(amounts)

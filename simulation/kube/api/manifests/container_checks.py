@@ -1,7 +1,7 @@
-"""What the API server refuses of containers.
+"""Container validation.
 
-Follows validateContainers and validateInitContainers of pkg/apis/core/validation/validation.go, their
-order, too.
+Follows validateContainers and validateInitContainers in pkg/apis/core/validation/validation.go, including the
+order of errors.
 """
 
 from collections.abc import Callable
@@ -44,7 +44,7 @@ TOO_MANY = "may not have more than one field specified at a time"
 
 
 def containers(path: str, spec: Json, volumes: set[str]) -> Found:
-    """Return what is wrong with a pod's containers; volumes: those that its pod has."""
+    """Validate a pod's containers. volumes: the names of the pod's volumes."""
     found: Found = [] if spec.get("containers") else [required(f"{path}.containers")]
     names: set[str] = set()
     for field in ("containers", "initContainers"):
@@ -62,7 +62,7 @@ def containers(path: str, spec: Json, volumes: set[str]) -> Found:
 
 
 def container(path: str, each: Json, volumes: set[str]) -> Found:
-    """Return what is wrong with any container, beside what it does in its life."""
+    """Validate the fields that all types of containers share, which excludes probes and hooks."""
     name = each.get("name")
     found = dns_label(f"{path}.name", name) if name else [required(f"{path}.name")]
     if not each.get("image"):
@@ -311,7 +311,7 @@ def _handler(path: str, owner: Json) -> Found:
 
 
 def amounts(path: str, resources: Json) -> Found:
-    """Return what is wrong with requests and limits."""
+    """Validate requests and limits."""
     found: Found = []
     limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
     for name, value in limits.items():

@@ -1,6 +1,6 @@
-"""Strict decoding: fields that do not exist and values of the wrong type.
+"""Strict decoding: finds unknown fields and values of the wrong type.
 
-Follows sigs.k8s.io/json under fieldValidation=Strict, against the table of known fields.
+Follows sigs.k8s.io/json with fieldValidation=Strict, using the table of known fields.
 """
 
 import re
@@ -18,7 +18,7 @@ DIGITS = frozenset(string.ascii_letters + string.digits + "+/")
 
 
 def strict(kind: str, content: dict[str, Any]) -> Found:
-    """Return unknown fields and values of the wrong type; of kinds not in the table, in metadata."""
+    """Return errors for unknown fields and wrong types. Kinds that aren't in the table get metadata checks."""
     schema = _schema_of(kind)
     if schema:
         paths = schemas.unknown(schema, content)
@@ -138,7 +138,7 @@ def _strict_structure(owner: str, field: str, type: str, value: Any, path: str) 
 
 
 def without_unknown(kind: str, content: dict[str, Any]) -> dict[str, Any]:
-    """Return a manifest without its unknown fields, those that `strict` tells of."""
+    """Return a manifest without the unknown fields that `strict_errors` reports."""
     schema = _schema_of(kind)
     if schema:
         pruned: dict[str, Any] = schemas.pruned(schema, content)
@@ -217,7 +217,7 @@ MAPS_OF_TEXTS = frozenset(
 
 
 def without_nulls(value: Any, key: str = "") -> Any:
-    """Read null as Go does: as a field that is not there, an empty item, or an empty text."""
+    """Treat null as Go does: as an absent field, an empty item or an empty string."""
     if isinstance(value, dict):
         if key in MAPS_OF_TEXTS:
             return {name: "" if each is None else each for name, each in value.items()}

@@ -1,7 +1,7 @@
-"""What the API server fills in when a manifest is silent.
+"""Defaulting for objects of any kind.
 
-Follows the defaults.go of pkg/apis/{core,apps,batch,autoscaling}; what pods and their templates get is told
-in pod_defaults.py, and what kinds get that are kept as they were written in stored_defaults.py.
+Follows defaults.go in pkg/apis/{core,apps,batch,autoscaling}. Pods and pod templates are handled in
+pod_defaults.py, and kinds that are stored as written in stored_defaults.py.
 """
 
 from collections.abc import Callable
@@ -130,7 +130,7 @@ def _job_spec(spec: JobSpec) -> JobSpec:
 
 
 def _with_statuses(rest: dict[str, Any]) -> dict[str, Any]:
-    """Return a Job's other fields: a rule about a pod's condition means that it is so."""
+    """Return a Job's other fields, with the status of each onPodConditions pattern defaulting to True."""
     policy = rest.get("podFailurePolicy") or {}
     if not policy.get("rules"):
         return rest
@@ -139,7 +139,7 @@ def _with_statuses(rest: dict[str, Any]) -> dict[str, Any]:
 
 
 def _backoff_limit(spec: JobSpec) -> int:
-    """Return how often a Job is tried: without a bound if each index has one of its own."""
+    """Return the default backoffLimit, which is unlimited if backoffLimitPerIndex is set."""
     return INT32_MAX if "backoffLimitPerIndex" in spec.rest else 6
 
 

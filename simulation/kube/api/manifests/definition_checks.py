@@ -1,4 +1,4 @@
-"""What the API server refuses of a CustomResourceDefinition (apiextensions/validation/validation.go)."""
+"""CustomResourceDefinition validation (apiextensions/validation/validation.go)."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What the API server refuses of a pod's dnsConfig (validatePodDNSConfig)."""
+"""Pod dnsConfig validation (validatePodDNSConfig)."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ SERVERS_MAX, SEARCHES_MAX, SEARCH_CHARACTERS_MAX = 3, 32, 2_048
 
 
 def config(path: str, spec: Json) -> Found:
-    """Return what is wrong with how a pod is to look names up."""
+    """Validate a pod's DNS configuration."""
     policy, config = spec.get("dnsPolicy"), spec.get("dnsConfig") or {}
     where = f"{path}.dnsConfig"
     if policy == "None" and spec.get("dnsConfig") is None:

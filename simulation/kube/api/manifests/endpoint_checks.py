@@ -1,4 +1,4 @@
-"""What the API server refuses of endpoints, in their slices and in the older form."""
+"""EndpointSlice and Endpoints validation."""
 
 import re
 from ipaddress import ip_address, ip_network
@@ -110,7 +110,7 @@ def _endpoint_port(where: str, given: Json, is_named: bool) -> Found:
 
 
 def outward_address(path: str, text: str) -> Found:
-    """Return what is wrong with an address that others have to reach."""
+    """Validate an IP address that other hosts must be able to reach."""
     return _not_special(path, text) if is_address(text) else [bad(path, text, ADDRESS_TEXT)]
 
 

@@ -1,6 +1,6 @@
-"""What the API server refuses of ephemeral containers: they help to look around, and serve nobody.
+"""Ephemeral container validation. These containers are for debugging, so they can't serve traffic.
 
-Follows validateEphemeralContainers and ValidatePodEphemeralContainersUpdate of pkg/apis/core/validation.
+Follows validateEphemeralContainers and ValidatePodEphemeralContainersUpdate in pkg/apis/core/validation.
 """
 
 from typing import Any
@@ -20,7 +20,7 @@ NOT_ALLOWED = (
 
 
 def pod(content: Json) -> Found:
-    """Return what is wrong with a Pod, and with the containers that were added to it."""
+    """Validate a Pod, including its ephemeral containers."""
     spec = content.get("spec") or {}
     own = [each.get("name") for each in _own(spec)]
     volumes = {each.get("name") for each in spec.get("volumes") or ()}
@@ -46,14 +46,14 @@ def _own(spec: Json) -> list[Json]:
 
 
 def brought_along(kind: str, content: Json) -> Found:
-    """Return what is wrong with a new pod that has such containers from the first."""
+    """Return an error if a new pod already has ephemeral containers."""
     if kind != "Pod" or not (content.get("spec") or {}).get("ephemeralContainers"):
         return []
     return [forbidden(LIST, "cannot be set on create")]
 
 
 def refused_changes(old: Json, new: Json) -> Found:
-    """Return why a pod's ephemeral containers cannot become others: they are only added."""
+    """Validate a change to a pod's ephemeral containers, which can only be added."""
     known = {each["name"]: each for each in new["spec"].get("ephemeralContainers") or ()}
     found: Found = []
     for each in old["spec"].get("ephemeralContainers") or ():

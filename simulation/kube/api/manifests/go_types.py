@@ -1,6 +1,7 @@
-"""What Go calls the types of fields, as the API server's texts about wrong values name them.
+"""Go type names of API fields, for the API server's type error messages.
 
-OpenAPI, and so `known_fields.py`, tells strings and whole numbers; the texts tell ServiceType and int64.
+OpenAPI, and therefore `known_fields.py`, only has strings and integers, but the messages name types such as
+ServiceType and int64.
 """
 
 from functools import cache

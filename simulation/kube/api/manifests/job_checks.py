@@ -1,4 +1,4 @@
-"""What the API server refuses of Jobs and CronJobs (pkg/apis/batch/validation)."""
+"""Job and CronJob validation (pkg/apis/batch/validation)."""
 
 import re
 from typing import Any
@@ -26,7 +26,7 @@ MODES = ("NonIndexed", "Indexed")
 
 
 def job(content: Json) -> Found:
-    """Return what is wrong with a Job; the selector that it was given by its own uid is right."""
+    """Validate a Job. A selector that was generated from the Job's own UID is accepted."""
     spec, meta = content.get("spec") or {}, content.get("metadata") or {}
     uid, name = meta.get("uid"), meta.get("name") or ""
     if uid and spec.get("selector") == {"matchLabels": {JOB_UID: uid}}:
@@ -126,7 +126,7 @@ def zone_trouble(zone: str | None) -> str:
 
 
 def schedule_trouble(schedule: str) -> str:
-    """Return what is wrong with a schedule, in the words of robfig/cron; empty if nothing is."""
+    """Return robfig/cron's error message for a schedule, or an empty string if it is valid."""
     if schedule.startswith("@"):
         if schedule in DESCRIPTORS:
             return ""

@@ -1,4 +1,4 @@
-"""JSON that is no YAML: values one after the other, and what Go's parser says of a broken text."""
+"""JSON input that YAML can't handle: streams of values, and Go's syntax error messages."""
 
 import json
 import re
@@ -19,7 +19,7 @@ GO_SAYS = {
 
 
 def one_by_one(text: str) -> str:
-    """Return a text of several JSON values, as jq writes them, as so many YAML documents."""
+    """Convert a stream of JSON values, such as jq's output, into one YAML document per value."""
     reader = json.JSONDecoder(parse_int=str, parse_float=str)
     at, values = 0, []
     while letter := A_LETTER.search(text, at):
@@ -32,7 +32,7 @@ def one_by_one(text: str) -> str:
 
 
 def json_error(text: str) -> tuple[str, int, int] | None:
-    """Return kubectl's words, line and column for a text that means to be JSON and is not."""
+    """Return kubectl's message, line and column if the text looks like JSON but is invalid."""
     if not text.lstrip().startswith("{"):
         return None
     try:

@@ -1,9 +1,9 @@
-"""Every field that the API of the everyday kinds has, and its type.
+"""Field table: every API field of the common kinds, with its type.
 
-Distilled from the protobuf descriptors of k8s.io/api. One line a structure; `a` is anything, `b` a
-truth value, `i` a whole number, `q` a quantity, `s` a text, `t` a time, `x` a number or a text;
-`*` before a type is a list of it and braces are a map to it. A structure called "*" takes anything.
-A kind with a file of its own has its lines there (`KindInfo.fields`).
+Derived from the protobuf descriptors of k8s.io/api, with one line per struct. `a` is any value, `b` a boolean,
+`i` an integer, `q` a quantity, `s` a string, `t` a time, and `x` an integer or a string. `*` before a type
+makes it a list, and braces make it a map. A struct named "*" accepts anything. A kind that has its own module
+lists its fields there (`KindInfo.fields`).
 """
 
 from functools import cache
@@ -391,7 +391,7 @@ TYPES = {
 
 @cache
 def structures() -> dict[str, dict[str, str]]:
-    """Return structure to its fields and their types; an empty one takes anything."""
+    """Return each struct's fields and their types. A struct with no fields accepts anything."""
     found: dict[str, dict[str, str]] = {}
     current: dict[str, str] = {}
     own = (line for info in KINDS.own.values() for line in info.fields.strip().splitlines())
@@ -405,7 +405,7 @@ def structures() -> dict[str, dict[str, str]]:
 
 
 def inner(type: str) -> str:
-    """Return what a list or a map holds, or the type itself."""
+    """Return the element type of a list or a map, or the type itself."""
     return type.removeprefix("*").removeprefix("{").removesuffix("}")
 
 

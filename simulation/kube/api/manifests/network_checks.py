@@ -1,4 +1,4 @@
-"""What the API server refuses of Services, Ingresses and network policies."""
+"""Validation of Services, Ingresses and NetworkPolicies."""
 
 import re
 from ipaddress import IPv4Network, IPv6Network, ip_network

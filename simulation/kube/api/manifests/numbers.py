@@ -1,24 +1,24 @@
-"""What Go's YAML reader takes for a number, when a manifest is read and when one is printed."""
+"""YAML number syntax as Go's parser defines it, shared by the loader and the emitter."""
 
 import re
 
 INTEGER = re.compile(r"[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)")
 FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?")
 FIRST_SIGNS = "+-.0123456789"
-"""What begins with another sign is no number."""
+"""Every number starts with one of these characters."""
 INT64_MIN, UINT64_MAX = -(2**63), 2**64 - 1
 
 
 def bare(text: str) -> str:
-    """Return the digits of a text without the underscores between them."""
+    """Return a number's text without the underscores between its digits."""
     return text if text.startswith(".") else text.replace("_", "")
 
 
 def number_in(text: str) -> int | float | None:
-    """Return the number that bare words stand for, None if they are a text.
+    """Return the number that a plain scalar represents, or None if it is a string.
 
-    One of 64 bits stays whole; a larger one is a float if it is written in tens. Numbers of base 60,
-    12:30:45, are YAML 1.1; go-yaml leaves them out on purpose.
+    Integers that fit in 64 bits stay integers, and larger decimal ones become floats. go-yaml deliberately
+    omits the base-60 numbers of YAML 1.1, such as 12:30:45.
     """
     digits = bare(text)
     if INTEGER.fullmatch(digits):

@@ -1,4 +1,4 @@
-"""What the API server refuses of configuration, storage, policies and identities."""
+"""Validation of ConfigMaps, Secrets, policy objects, RBAC objects and CertificateSigningRequests."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What the API server refuses of PersistentVolumes."""
+"""PersistentVolume validation."""
 
 from typing import Any
 

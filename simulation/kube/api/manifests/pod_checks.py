@@ -1,7 +1,7 @@
-"""What the API server refuses of pods and of the templates that pods are made from.
+"""Pod and pod template validation.
 
-Follows ValidatePodSpec of pkg/apis/core/validation/validation.go, its order, too: several mistakes are
-told in it.
+Follows ValidatePodSpec in pkg/apis/core/validation/validation.go, including the order in which errors are
+reported.
 """
 
 import re
@@ -71,7 +71,7 @@ def _with_requests(container: Json) -> Json:
 
 
 def template(path: str, given: Json) -> Found:
-    """Return what is wrong with a template of pods."""
+    """Validate a pod template."""
     meta = given.get("metadata") or {}
     # The API server leaves out "metadata" here.
     found = labels(f"{path}.labels", meta.get("labels") or {})
@@ -220,7 +220,7 @@ def _affinity(path: str, affinity: Json) -> Found:
 
 
 def node_terms(path: str, given: Json) -> Found:
-    """Return what is wrong with terms of which a node has to match one."""
+    """Validate the nodeSelectorTerms of a node selector."""
     where, terms = f"{path}.nodeSelectorTerms", given.get("nodeSelectorTerms")
     if not terms:
         return [required(where, "must have at least one node selector term")]

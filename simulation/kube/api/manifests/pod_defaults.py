@@ -1,8 +1,8 @@
-"""What the API server fills into pods and into the templates that pods are made from.
+"""Defaulting for pods and pod templates.
 
-Follows pkg/apis/core/v1/defaults.go. A template gets what SetDefaults_PodSpec gives; what
-SetDefaults_Pod and the admission plugins give (requests from limits, the service account, the
-priority) belongs to pods alone, so that a template stays as it was written.
+Follows pkg/apis/core/v1/defaults.go. A template only gets SetDefaults_PodSpec. The values from SetDefaults_Pod
+and the admission plugins (requests from limits, the service account, the priority) apply only to pods, so a
+template stays as it was written.
 """
 
 from typing import Any
@@ -41,7 +41,7 @@ TOKEN_SECONDS = 3_600
 
 
 def pod_spec(spec: PodSpec) -> PodSpec:
-    """Return a pod's spec with the defaults that templates have, too."""
+    """Return a pod spec with the defaults that also apply to templates."""
     grace = spec.termination_grace_period_seconds
     rest = {**POD_REST, **spec.rest}
     if rest.get("volumes"):
@@ -164,7 +164,7 @@ def pull_policy(image: str) -> str:
 
 
 def pod(obj: Pod) -> Pod:
-    """Return a pod as the API server stores it: what only pods get, and the rest as well."""
+    """Return a pod with all its defaults, including those that templates don't get."""
     spec = pod_spec(obj.spec)
     host = spec.host_network
     account = spec.service_account_name or "default"

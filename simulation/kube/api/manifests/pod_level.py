@@ -1,7 +1,7 @@
-"""Resources of a pod as a whole: what the API server fills in, and what it refuses of them.
+"""Pod-level resources: defaulting and validation.
 
-Follows setDefaultPodRequests of pkg/apis/core/v1/defaults.go and validatePodResources of pkg/apis/core/
-validation.
+Follows setDefaultPodRequests in pkg/apis/core/v1/defaults.go and validatePodResources in
+pkg/apis/core/validation.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ Json = dict[str, Any]
 
 
 def problems(path: str, spec: Json) -> Found:
-    """Return what is wrong with a pod's own resources beside those of its containers."""
+    """Validate a pod's own resources against those of its containers."""
     given = spec.get("resources") or {}
     containers = [each.get("resources") or {} for each in spec.get("containers") or ()]
     found: Found = []
@@ -58,7 +58,7 @@ def asked(containers: Sequence[Json], name: str) -> str | None:
 
 
 def filled(given: Json, containers: Sequence[Json]) -> Json:
-    """Return a pod's own resources: a limit without a request is what its containers ask for, or both."""
+    """Return pod-level resources where each missing request is the containers' total, or else the limit."""
     requests: dict[str, Any] = dict(given.get("requests") or {})
     for name, most in (given.get("limits") or {}).items():
         requests.setdefault(name, asked(containers, name) or most)

@@ -1,4 +1,4 @@
-"""What the API server refuses of a ResourceQuota: names that nothing counts, and scopes that do not fit.
+"""ResourceQuota validation: rejects unknown resource names and incompatible scopes.
 
 Follows ValidateResourceQuotaSpec in pkg/apis/core/validation/validation.go.
 """

@@ -1,10 +1,9 @@
-"""YAML and JSON as people write them, to values that know where they stood.
+"""YAML and JSON manifest loader.
 
-A file may hold several documents. Size, depth and number of values are bounded before anything is
-built, and once more while aliases and merge keys are followed, so no few lines of text can become
-many values. Every field's line and column is remembered, so an error can be pointed at. The scalars
-follow YAML 1.1 as Go's parser reads it: `yes` and `on` are truth values, dates and 12:30:45 stay
-texts, and whole numbers beyond 64 bits are floats.
+A file may hold several documents. Size, depth and value count are checked before anything is built, and again
+while aliases and merge keys are expanded, so a few lines can't expand into many values. The loader records
+every field's line and column for error messages. Scalars follow YAML 1.1 as Go's parser reads it: `yes` and
+`on` are booleans, dates and 12:30:45 stay strings, and integers beyond 64 bits become floats.
 """
 
 import re
@@ -27,7 +26,7 @@ from simulation.machines.limits import NUMBER_CHARACTERS_MAX
 
 
 class Problem(Record):
-    """What is wrong with a manifest, and where."""
+    """An error in a manifest, with its position."""
 
     file: str
     line: int
@@ -37,7 +36,7 @@ class Problem(Record):
 
 
 class Unreadable(Exception):
-    """The text is no YAML, or too much of it."""
+    """The text is invalid YAML or exceeds a limit."""
 
     def __init__(self, problem: Problem) -> None:
         super().__init__(problem.text)
@@ -123,7 +122,7 @@ for _letter in ONE_LETTER:
 
 
 def documents(file: str, text: str) -> list[Document]:
-    """Return the manifests of a file, a List taken apart; raise Unreadable."""
+    """Return a file's manifests, with each List expanded into its items. Raise LoadError."""
     found: list[Document] = []
     builder = _Builder(file)
     # Documents with nothing in them count too: a line of three dashes is one.
@@ -137,7 +136,7 @@ def documents(file: str, text: str) -> list[Document]:
 
 
 def parted(text: str, line: int) -> tuple[str, str]:
-    """Return what stands before the document of a line, and the text from that document on."""
+    """Split the text at the start of the document that contains a line."""
     lines = text.split("\n")
     begins = [place for place, each in enumerate(lines[:line]) if each.startswith("---")]
     last = begins[-1] if begins else 0
@@ -145,19 +144,19 @@ def parted(text: str, line: int) -> tuple[str, str]:
 
 
 def value_of(file: str, text: str) -> Any:
-    """Return the one value of a text, whatever it is: a patch may be a list; raise Unreadable."""
+    """Return the single value in a text, of any type: a patch may be a list. Raise LoadError."""
     for node in _composed(file, text):
         return _Builder(file).value(node, "", 1)
     return None
 
 
 def values_in(text: str) -> list[Any]:
-    """Return the values of all documents of a text, whatever they are; raise Unreadable."""
+    """Return the value of every document in a text, of any type. Raise LoadError."""
     return [_Builder("-").value(node, "", 1) for node in _composed("-", text)]
 
 
 def _composed(file: str, text: str) -> Iterator[Any]:
-    """Yield the root node of each document; raise Unreadable."""
+    """Yield the root node of each document. Raise LoadError."""
     try:
         size = len(text.encode())
     except UnicodeEncodeError as trouble:
@@ -230,7 +229,7 @@ def _as_go(trouble: yaml.MarkedYAMLError, text: str) -> str:
 
 
 def _goes_on(trouble: yaml.MarkedYAMLError, text: str) -> bool:
-    """Tell whether a tab stands where the plain text of the line before could go on."""
+    """Return whether a tab is in a position where the previous line's plain scalar could continue."""
     number = trouble.problem_mark.line if trouble.problem_mark else 0
     return number > 0 and not text.splitlines()[number - 1].rstrip().endswith((":", "-"))
 
@@ -286,7 +285,7 @@ class _Builder:
         self.file = file
         self.places: dict[str, tuple[int, int]] = {}
         self.count = 0
-        """Values of the whole file, every visit by an alias or a merge key counted anew."""
+        """The number of values in the file, counting every expansion of an alias or a merge key."""
         self.scalars = yaml.constructor.SafeConstructor()
 
     def document(self, node: Any) -> Document | None:

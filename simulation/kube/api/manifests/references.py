@@ -1,4 +1,4 @@
-"""What the API server refuses of references to fields: the downward API of variables and of volumes."""
+"""Downward API validation: field and resource references in environment variables and volumes."""
 
 import re
 from typing import Any
@@ -27,7 +27,7 @@ RESOURCES = tuple(
 
 
 def field(path: str, given: Json, allowed: tuple[str, ...]) -> Found:
-    """Return what is wrong with a reference to a field of the pod."""
+    """Validate a fieldRef."""
     wanted = given.get("fieldPath")
     where = f"{path}.fieldPath"
     if not wanted:
@@ -45,7 +45,7 @@ def field(path: str, given: Json, allowed: tuple[str, ...]) -> Found:
 
 
 def resource(path: str, given: Json, in_volume: bool = False) -> Found:
-    """Return what is wrong with a reference to what a container asks for."""
+    """Validate a resourceFieldRef."""
     wanted = given.get("resource")
     if in_volume and not given.get("containerName"):
         return [required(f"{path}.containerName")]

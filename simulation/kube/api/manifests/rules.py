@@ -2,7 +2,7 @@
 
 Follows validateExpressions in apiextensions-apiserver (pkg/apiserver/schema/cel/validation.go). A rule
 that would cost too much makes the object invalid. A rule that needs a feature we lack is skipped, and
-`unread` lists those so that kubectl can warn about them.
+`unsupported_rules` lists those so that kubectl can warn about them.
 """
 
 import re

@@ -1,6 +1,7 @@
-"""Checks an object against the schema that its CustomResourceDefinition gives (openAPIV3Schema).
+"""Structural schemas: validates, prunes and defaults a custom resource using its openAPIV3Schema.
 
-Follows apiextensions-apiserver and the words of kube-openapi's validation. Rules in CEL are another file's.
+Follows apiextensions-apiserver, with the messages of kube-openapi's validation. CEL rules are checked
+separately.
 """
 
 from collections.abc import Callable, Iterator
@@ -48,7 +49,7 @@ SORTS: dict[str, Callable[[Any], bool]] = {
 
 
 def inner(schema: Json, value: Any) -> Iterator[tuple[str, str | int, Json, Any]]:
-    """Return what lies in a value that a schema describes: how its path goes on, key, schema, value."""
+    """Yield the path suffix, key, schema and value of each child that a schema describes."""
     if isinstance(value, list):
         items = schema.get("items") or {}
         yield from ((f"[{n}]", n, items, each) for n, each in enumerate(value) if items)
@@ -75,7 +76,7 @@ def is_open(schema: Json) -> bool:
 
 
 def unknown(schema: Json, value: Any, path: str = "") -> Iterator[str]:
-    """Return the paths of the fields that a schema does not know."""
+    """Return the paths of the fields that aren't in a schema."""
     charge(2 + len(path) // 100)
     if isinstance(value, dict) and not is_open(schema):
         known = schema.get("properties") or {}
@@ -89,7 +90,7 @@ def unknown(schema: Json, value: Any, path: str = "") -> Iterator[str]:
 
 
 def pruned(schema: Json, value: Any, is_top: bool = True) -> Any:
-    """Return a value without the fields that its schema does not know, and with its defaults."""
+    """Return a value with unknown fields removed and the schema's defaults applied."""
     charge(2)
     if not isinstance(value, dict | list):
         return value
@@ -112,7 +113,7 @@ def pruned(schema: Json, value: Any, is_top: bool = True) -> Any:
 
 
 def problems(schema: Json, value: Any, path: str = "") -> Found:
-    """Return where a value is not as its schema wants it."""
+    """Validate a value against its schema."""
     charge(6 + len(path) // 100)
     found: Found = []
     sort = schema.get("type")

@@ -1,4 +1,4 @@
-"""What the API server refuses of the security contexts of pods and containers."""
+"""Validation of pod and container security contexts."""
 
 import re
 from typing import Any

@@ -1,8 +1,8 @@
-"""What a change of a Service leaves unsaid: what its new type has no use for, what it keeps.
+"""Service update strategy: drops fields that the new type can't use, and keeps allocated values.
 
-Follows dropTypeDependentFields and patchAllocatedValues of pkg/registry/core/service (strategy.go,
-storage/storage.go). A field goes only if the change itself left it as it was; a field that was
-changed as well stays, and validation says what is wrong with it.
+Follows dropTypeDependentFields and patchAllocatedValues in pkg/registry/core/service (strategy.go,
+storage/storage.go). A field is dropped only if the update left it unchanged. A changed field stays, so that
+validation can report it.
 """
 
 from typing import Any
@@ -16,7 +16,7 @@ ADDRESS_FIELDS = (("clusterIP", "clusterIPs"), ("ipFamilies",), ("ipFamilyPolicy
 
 
 def prepared(old: Json, new: Json) -> Json:
-    """Return a Service as the API server validates it when it takes the place of an old one."""
+    """Return an updated Service in the form that the API server validates."""
     before = old.get("spec") or {}
     after = dict(new.get("spec") or {})
     _keep_allocated(before, after)

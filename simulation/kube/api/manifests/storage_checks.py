@@ -1,4 +1,4 @@
-"""What the API server refuses of claims and StorageClasses."""
+"""PersistentVolumeClaim and StorageClass validation."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ def claim(content: Json) -> Found:
 
 
 def claim_spec(path: str, spec: Json) -> Found:
-    """Return what is wrong with what a claim asks for."""
+    """Validate a PersistentVolumeClaim's spec."""
     modes = spec.get("accessModes") or ()
     found: Found = []
     if not modes:

@@ -1,6 +1,6 @@
-"""What the API server fills into kinds that are kept as they were written.
+"""Defaulting for kinds that are stored as written.
 
-Follows the defaults.go of pkg/apis/{admissionregistration,core,networking,rbac,scheduling,storage}.
+Follows defaults.go in pkg/apis/{admissionregistration,core,networking,rbac,scheduling,storage}.
 """
 
 from collections.abc import Callable
@@ -78,7 +78,7 @@ DRIVER: Json = {
 
 
 def filled_in(items: Any, field: str, missing: Json) -> list[Any]:
-    """Return items of which each has something in a list, with what those leave out."""
+    """Return the items with defaults applied to every entry of their list `field`."""
     return [
         {**each, field: [{**missing, **one} for one in each[field]]} if each.get(field) else each
         for each in items or ()

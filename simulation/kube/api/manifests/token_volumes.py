@@ -1,7 +1,7 @@
-"""The volume in which each pod finds its token: shown in its JSON, and not stored.
+"""The projected service account token volume, which appears in a pod's JSON but isn't stored.
 
-The admission plugin ServiceAccount adds it when a pod is made. Only its name differs from pod to pod, so what
-pods of one template have in common can be kept once.
+Upstream, the ServiceAccount admission plugin adds it to each new pod. Only its name differs between pods, so
+leaving it out lets the pods of one template share their spec in memory.
 """
 
 from typing import Any
@@ -21,7 +21,7 @@ CONTAINERS = ("containers", "initContainers")
 
 
 def fill_in(content: Json) -> None:
-    """Let the JSON of a pod that has been made show the volume of its token."""
+    """Add the token volume to the JSON of a pod that has been created."""
     meta, spec = content.get("metadata") or {}, content.get("spec") or {}
     uid, is_static = meta.get("uid"), MIRROR in (meta.get("annotations") or {})
     if not uid or is_static or spec.get("automountServiceAccountToken") is False:
@@ -41,7 +41,7 @@ def fill_in(content: Json) -> None:
 
 
 def _sources() -> list[Json]:
-    """Return what the volume is made of; whoever patches the JSON may change it."""
+    """Return the volume's sources as a new list, because a patch may modify it."""
     namespace = {"fieldRef": {"apiVersion": "v1", "fieldPath": "metadata.namespace"}}
     authority = {"key": "ca.crt", "path": "ca.crt"}
     return [
@@ -52,7 +52,7 @@ def _sources() -> list[Json]:
 
 
 def without(content: Json) -> Json:
-    """Return a pod's JSON without such a volume, as it is stored."""
+    """Return a pod's JSON without the token volume, as it is stored."""
     spec = content.get("spec")
     if not isinstance(spec, dict) or not any(map(_is_one, spec.get("volumes") or ())):
         return content

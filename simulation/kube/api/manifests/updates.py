@@ -1,7 +1,7 @@
-"""What may not be changed once an object is there.
+"""Update validation: rejects changes to immutable fields.
 
-Follows the ValidateUpdate functions of pkg/apis/*/validation. Both sides come as the API's JSON with
-defaults filled in, so a field that was left out equals its default.
+Follows the ValidateUpdate functions in pkg/apis/*/validation. Both versions are API JSON with defaults applied,
+so an omitted field equals its default.
 """
 
 from collections.abc import Callable
@@ -53,7 +53,7 @@ JOB_FIXED = (
 
 
 def prepared(kind: str, old: Json, new: Json) -> Json:
-    """Return what takes the place of an object, as the API server's strategy prepares it."""
+    """Return an updated object as its kind's strategy prepares it (PrepareForUpdate)."""
     if kind == "Namespace":
         # What holds it is changed by the subresource `finalize` alone (registry/core/namespace).
         return {**new, "spec": old.get("spec") or {}}
@@ -61,7 +61,7 @@ def prepared(kind: str, old: Json, new: Json) -> Json:
 
 
 def refused_changes(kind: str, old: Json, new: Json) -> Found:
-    """Return which changes of an object the API server refuses."""
+    """Return an error for each forbidden change to an object."""
     if old == new:
         return []
     found = _finalizers(old.get("metadata") or {}, new.get("metadata") or {})
@@ -75,7 +75,7 @@ def refused_changes(kind: str, old: Json, new: Json) -> Found:
 
 
 def changed_selector(kind: str, old: Json, new: Json) -> Found:
-    """Return what is wrong with a new selector, which can be told before defaults are filled in."""
+    """Validate a change of selector. This check can run before defaulting."""
     if kind == "StatefulSet" and _selector(old, new):
         return [forbidden("spec", STATEFULSET_TEXT)]
     return _selector(old, new) if _CHECKS.get(kind) is _selector else []

@@ -1,7 +1,7 @@
-"""What the API server refuses, in its own words.
+"""Validation for objects of any kind: checks the metadata, then calls the kind's validator.
 
-Two steps, as there: strict decoding (unknown fields, wrong types), then validation of what the
-simulation knows of a kind. Both return (path, text); the words follow pkg/apis/*/validation.
+As upstream, this step follows strict decoding (unknown fields, wrong types), and covers what the simulation
+knows about the kind. Both steps return (path, message) pairs, with the messages of pkg/apis/*/validation.
 """
 
 from collections.abc import Callable
@@ -43,7 +43,7 @@ FINALIZERS = ("foregroundDeletion", "kubernetes", "orphan")
 
 
 def invalid(kind: str, content: dict[str, Any]) -> Found:
-    """Return what is wrong with an object whose fields and types are right."""
+    """Validate an object that has passed strict decoding."""
     content = without_nulls(content)
     found = _metadata(kind, content.get("metadata") or {})
     check = _CHECKS.get(kind)

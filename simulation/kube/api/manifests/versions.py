@@ -1,4 +1,4 @@
-"""Which versions of a kind the API server takes, and how an older one becomes the one it stores."""
+"""API version conversion: the served versions of each kind, and conversion to and from the stored version."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ OLDER: dict[str, tuple[str, ...]] = {
 }
 """Versions that are taken beside the one that is stored."""
 TRANSLATED = {"HorizontalPodAutoscaler": (VERSION,)}
-"""Those of them in which objects are also given back."""
+"""The older versions in which clients can also read objects."""
 
 
 def is_served(kind: str, api_version: str) -> bool:
@@ -28,7 +28,7 @@ def is_served(kind: str, api_version: str) -> bool:
 
 
 def converted(content: Json) -> Json:
-    """Return a manifest in the version that is stored."""
+    """Convert a manifest to the stored version."""
     info = KINDS.get(str(content.get("kind")))
     if info is not None and info.other_versions:
         # Conversion by a webhook is not simulated: only the name of the version changes.
@@ -47,7 +47,7 @@ def converted(content: Json) -> Json:
 
 
 def in_version(content: Json, api_version: str) -> Json:
-    """Return a stored object in the version that a client asks for."""
+    """Convert a stored object to the version that a client requested."""
     is_autoscaler = content.get("kind") == "HorizontalPodAutoscaler"
     return as_v1(content) if is_autoscaler and api_version == VERSION else content
 

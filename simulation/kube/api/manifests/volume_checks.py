@@ -1,6 +1,6 @@
-"""What the API server refuses of a pod's volumes.
+"""Pod volume validation.
 
-Follows validateVolumes of pkg/apis/core/validation/validation.go, its paths and its order, too.
+Follows validateVolumes in pkg/apis/core/validation/validation.go, including its paths and the order of errors.
 """
 
 from collections.abc import Callable
@@ -31,7 +31,7 @@ TOKEN_SECONDS_MIN = 600
 
 
 def volumes(path: str, given: Any) -> tuple[set[str], Found]:
-    """Return the names of the volumes that containers can mount, and what is wrong with any."""
+    """Return the names of the volumes that containers can mount, and any errors."""
     names: set[str] = set()
     found: Found = []
     for number, each in enumerate(given):

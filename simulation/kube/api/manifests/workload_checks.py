@@ -1,6 +1,6 @@
-"""What the API server refuses of workloads: Deployments and the like.
+"""Validation of Deployments, ReplicaSets, DaemonSets, StatefulSets and ReplicationControllers.
 
-Follows pkg/apis/apps/validation. The order is upstream's, too: several mistakes are told in it.
+Follows pkg/apis/apps/validation, including the order in which errors are reported.
 """
 
 from typing import Any
@@ -32,9 +32,9 @@ CLAIM_POLICIES = ("Retain", "Delete")
 
 
 def templated(content: Json, own: Found) -> Found:
-    """Return what is wrong with the numbers and the pod template of a ReplicationController.
+    """Validate a ReplicationController's counts and pod template.
 
-    own: what is wrong with its selector.
+    own: the errors in its selector.
     """
     spec = content.get("spec") or {}
     found = not_negative("spec", spec, "minReadySeconds", "replicas")
@@ -91,7 +91,7 @@ def _mismatch(spec: Json) -> Found:
 
 
 def _template(spec: Json, kind: str) -> Found:
-    """Return what is wrong with a template whose pods are to run for ever."""
+    """Validate a template for long-running pods."""
     given = spec.get("template") or {}
     return pod_checks.template("spec.template", given) + _for_ever(given, kind)
 

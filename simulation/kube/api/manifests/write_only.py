@@ -1,7 +1,7 @@
-"""What a manifest may say and the API server never gives back: a Secret's stringData.
+"""A Secret's write-only stringData field.
 
-Follows Convert_v1_Secret_To_core_Secret of pkg/apis/core/v1/conversion.go: what is in it goes into
-data at each write, over what is there, and is validated there.
+Follows Convert_v1_Secret_To_core_Secret in pkg/apis/core/v1/conversion.go. On every write, its entries are
+merged into data, overwriting existing keys, and are validated there.
 """
 
 from base64 import b64encode
@@ -9,7 +9,7 @@ from typing import Any
 
 
 def stored(kind: str, content: dict[str, Any]) -> dict[str, Any]:
-    """Return a manifest whose types are right with its write-only fields turned into what is stored."""
+    """Return a well-typed manifest with its stringData merged into data."""
     if kind != "Secret" or not content.get("stringData"):
         return content
     texts = {key: _encoded(value or "") for key, value in content["stringData"].items()}

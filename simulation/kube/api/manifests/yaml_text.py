@@ -37,7 +37,7 @@ DATE = re.compile(
 
 
 def reads_as_text(text: str) -> bool:
-    """Tell whether Go's YAML reader takes bare words for a text and for nothing else."""
+    """Return whether Go's YAML parser reads a plain scalar as a string."""
     if text in NOT_A_TEXT:
         return False
     if text[0] in FIRST_SIGNS:

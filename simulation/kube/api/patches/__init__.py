@@ -1,1 +1,1 @@
-"""Patches: what each of the four types makes of an object, merged by the API server itself."""
+"""Patches: the four patch types, which the API server merges itself, and field ownership."""

@@ -1,8 +1,8 @@
-"""Which fields a manifest has, as managers of fields are told of them.
+"""Field sets: the field paths in a manifest, as managedFields records them.
 
-A field is a path, with steps as in FieldsV1 of the API: ("f:spec", "f:containers", 'k:{"name":"a"}', "f:image").
-The items of some lists are fields of their own; all other lists, and some structures, are one field as a whole
-(the marks listType, listMapKeys and structType of k8s.io/api).
+A path's steps use the API's FieldsV1 notation: ("f:spec", "f:containers", 'k:{"name":"a"}', "f:image"). In some
+lists, each item is a separate field. All other lists, and some structs, are atomic (the listType, listMapKeys
+and structType markers in k8s.io/api).
 """
 
 import json
@@ -16,7 +16,7 @@ Json = dict[str, Any]
 Path = tuple[str, ...]
 
 INNER = object()
-"""Stands for a value that has fields of its own."""
+"""Marks a value that contains other fields."""
 OF_SERVER = frozenset(
     (
         *("creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation"),
@@ -49,13 +49,13 @@ KEYS: dict[tuple[str, str], tuple[str, ...]] = {
     ("ServiceAccount", "secrets"): ("name",),
     ("ServiceSpec", "ports"): ("port", "protocol"),
 }
-"""Lists with fields of their own, and by what their items are told apart."""
+"""Lists whose items are separate fields, and the keys that identify an item."""
 MISSING = {"protocol": "TCP"}
 """What such a key is if an item does not say."""
 
 
 def fields(kind: str, content: Json) -> dict[Path, Any]:
-    """Return the fields of a manifest with their values; INNER are those that consist of others."""
+    """Return a manifest's fields with their values. Fields that contain others map to NON_LEAF."""
     meta = content.get("metadata") or {}
     kept = {key: value for key, value in meta.items() if key not in OF_SERVER}
     left_out = ("apiVersion", "kind", "metadata", "status")
@@ -94,7 +94,7 @@ def _key(item: Json, names: tuple[str, ...]) -> str:
 
 
 def named(kind: str, content: Json) -> set[Path]:
-    """Return the fields that a manifest sets by naming them: values, and items of lists."""
+    """Return the fields that a manifest sets explicitly: leaf values and list items."""
     found = fields(kind, content).items()
     return {path for path, value in found if value is not INNER or path[-1].startswith("k:")}
 

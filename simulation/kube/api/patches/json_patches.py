@@ -1,4 +1,4 @@
-"""Patches that know nothing of Kubernetes: JSON merge patch (RFC 7386) and JSON patch (RFC 6902)."""
+"""JSON merge patch (RFC 7386) and JSON patch (RFC 6902). Neither depends on the Kubernetes schema."""
 
 import re
 from typing import Any

@@ -1,4 +1,4 @@
-"""A patch and what it is about become a manifest, or an answer that says why not."""
+"""Patcher: applies a patch of any type to an object's manifest."""
 
 import re
 from collections.abc import Iterable
@@ -17,7 +17,7 @@ Json = dict[str, Any]
 
 
 def merged(kind: str, live: Json, patch: Patch) -> Json | Refused:
-    """Return the manifest of an object with a patch applied, or why that cannot be."""
+    """Return an object's manifest with a patch applied, or the error."""
     body = patch.body
     wanted, given = (list, "object") if patch.type == "json" else (dict, _json_name(body))
     if not isinstance(body, wanted):

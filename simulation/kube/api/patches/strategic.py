@@ -1,9 +1,8 @@
-"""Strategic merge patches: a merge that knows the lists of Kubernetes.
+"""Strategic merge patch.
 
-Follows StrategicMergePatch of apimachinery/pkg/util/strategicpatch. A list whose items have a key,
-such as containers and their names, is merged item by item; all others are replaced. The directives
-are `$patch` (replace, delete), `$retainKeys`, `$deleteFromPrimitiveList/FIELD` and
-`$setElementOrder/FIELD`.
+Follows StrategicMergePatch in apimachinery/pkg/util/strategicpatch. A list with a merge key, such as containers
+by name, is merged item by item, and all other lists are replaced. The directives are `$patch` (replace,
+delete), `$retainKeys`, `$deleteFromPrimitiveList/FIELD` and `$setElementOrder/FIELD`.
 """
 
 from typing import Any
@@ -21,13 +20,13 @@ ORDER = "$setElementOrder/"
 
 
 class Unmergeable(ValueError):
-    """A patch that the API server cannot merge; the text is its answer."""
+    """A patch can't be merged. The message is the API server's response."""
 
 
 def strategic(of: str, live: Json, patch: Json) -> Json:
-    """Return a structure with a patch applied; raise Unmergeable.
+    """Return a struct with a patch applied. Raise MergeError.
 
-    of: the structure's type in the table of fields; for a whole object, its kind.
+    of: the struct's type in the field table, or the kind for a whole object.
     """
     charge(3 + 2 * len(patch) + len(live) // 20)
     verb = patch.get(DIRECTIVE)
@@ -146,7 +145,7 @@ def _name(item: Any, key: str) -> Any:
 
 
 def as_go_prints(value: Any) -> str:
-    """Print a value as Go's %+v does."""
+    """Format a value like Go's %+v."""
     if isinstance(value, dict):
         inner = " ".join(f"{key}:{as_go_prints(value[key])}" for key in sorted(value))
         return f"map[{inner}]"

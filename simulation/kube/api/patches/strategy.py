@@ -1,7 +1,7 @@
-"""Which lists of the API are merged item by item, and by what their items are told apart.
+"""Patch strategies and merge keys: which lists are merged item by item, and which field identifies an item.
 
-These are the patchStrategy and patchMergeKey marks of k8s.io/api. All other lists are replaced as a
-whole: the taints of a node, the tolerations of a pod, the rules of an Ingress.
+These are the patchStrategy and patchMergeKey markers in k8s.io/api. All other lists are replaced as a whole,
+such as a node's taints, a pod's tolerations and an Ingress's rules.
 """
 
 from functools import cache
@@ -48,7 +48,7 @@ def type_below(owner: str, field: str) -> str:
 
 
 def merge_key(owner: str, field: str) -> str | None:
-    """Return by what items of a list are told apart, "" for texts, None if the list is replaced."""
+    """Return a list's merge key: "" for a list of strings, or None if the list is replaced."""
     if field == "conditions" and owner.endswith("Status"):
         return "type"
     return _merged_lists().get((owner, field))

@@ -1,1 +1,1 @@
-"""The rows that the API server prints of each kind, as `kubectl get` shows them."""
+"""Server-side printing: the table rows that `kubectl get` shows for each kind."""

@@ -1,4 +1,4 @@
-"""What the printers of all kinds share: ages, selectors, templates."""
+"""Shared cell formatters for ages, selectors and templates."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ def age_of(obj: AnyObject, now: Instant) -> str:
 
 
 def shortened(texts: list[str]) -> str:
-    """Return the first three texts, and how many more there are."""
+    """Return the first three strings, and how many more there are."""
     text = ",".join(texts[:SHOWN])
     return f"{text} + {len(texts) - SHOWN} more..." if len(texts) > SHOWN else text
 
@@ -45,7 +45,7 @@ def full_selector(selector: LabelSelector | None) -> str:
 
 
 def bare_selector(selector: LabelSelector | None) -> str:
-    """Return a label selector as one line, sorted by key; nothing for one that asks for nothing."""
+    """Return a label selector on one line, sorted by key. An empty selector gives an empty string."""
     if selector is None:
         return ""
     words = [(key, f"{key}={value}") for key, value in selector.match_labels.items()]

@@ -1,4 +1,4 @@
-"""Rows of configuration, storage, policies, identities and autoscalers."""
+"""Table rows for configuration, storage, policy, identity and autoscaler kinds."""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,4 @@
-"""Tables of custom objects: the columns that their definition names (additionalPrinterColumns)."""
+"""Table rows for custom resources, from their CRD's additionalPrinterColumns."""
 
 import re
 from typing import Any
@@ -18,7 +18,7 @@ STEP = re.compile(
 
 
 def columns_of(info: KindInfo, wide: bool) -> list[Json]:
-    """Return the columns beside the name: those that are always shown, or those of -o wide."""
+    """Return the columns after NAME: either the default ones or those for -o wide."""
     asked = info.definition.get("additionalPrinterColumns") or ()
     if not asked:
         return [] if wide else [{"name": "Age", "type": "date", "jsonPath": CREATED}]

@@ -1,4 +1,4 @@
-"""Rows of pods and nodes, and the words of their STATUS columns."""
+"""Table rows for pods and nodes, including their STATUS columns."""
 
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.common import NONE, UNKNOWN, Cells, age_of

@@ -1,4 +1,4 @@
-"""Rows of what leads to pods: Services, their endpoints, Ingresses."""
+"""Table rows for Services, endpoints and Ingresses."""
 
 import json
 from collections.abc import Callable

@@ -1,8 +1,7 @@
-"""Rows as `kubectl get` shows them: which columns each kind has, and who fills them.
+"""Table definitions for `kubectl get`: each kind's columns and row printer.
 
-Follows pkg/printers/internalversion/printers.go. A kind without columns of its own shows its name
-and the instant of its creation, as the API server does for Roles, LimitRanges and definitions of
-custom resources.
+Follows pkg/printers/internalversion/printers.go. A kind with no column definitions shows its name and creation
+time, as the API server does for Roles, LimitRanges and CustomResourceDefinitions.
 """
 
 from collections.abc import Callable
@@ -151,7 +150,7 @@ PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {
 
 
 def columns(kind: str) -> tuple[Column, ...]:
-    """Return the columns of a kind; one that is not known has a name and a time of creation."""
+    """Return a kind's columns. An unknown kind has a name and a creation time."""
     info = KINDS.get(kind)
     if info is not None and info.definition:
         shown = [Column(str(one["name"])) for one in custom.columns_of(info, False)]

@@ -1,4 +1,4 @@
-"""Rows of workloads: Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs and CronJobs."""
+"""Table rows for Deployments, ReplicaSets, StatefulSets, DaemonSets, Jobs and CronJobs."""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,1 +1,1 @@
-"""How many pods an autoscaler wants: pure arithmetic over numbers that were measured."""
+"""HorizontalPodAutoscaler controller, and the pure functions that turn metrics into a replica count."""

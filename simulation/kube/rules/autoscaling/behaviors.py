@@ -1,7 +1,7 @@
-"""What is left of a recommendation: windows stabilize it, policies slow it down, bounds end it.
+"""Scaling behavior: stabilization windows, rate policies and replica limits.
 
-Follows pkg/controller/podautoscaler/horizontal.go. An autoscaler without a behavior knows two rules
-only: it shrinks to the highest recommendation of the last five minutes, and it never more than doubles.
+Without a `behavior`, only two rules apply: the autoscaler scales down to the highest recommendation of the
+last five minutes, and it never more than doubles. Follows pkg/controller/podautoscaler/horizontal.go.
 """
 
 import math
@@ -38,7 +38,7 @@ MESSAGES = {
 
 
 class Policy(Record):
-    """So many pods, or so many percent of them, in a period."""
+    """The number or percentage of pods that may change in a period."""
 
     type: str
     value: int
@@ -46,7 +46,7 @@ class Policy(Record):
 
 
 class Rules(Record):
-    """What a behavior says of one direction."""
+    """The policies and stabilization window for one direction."""
 
     policies: tuple[Policy, ...] = ()
     select: str = "Max"
@@ -60,21 +60,21 @@ class Rules(Record):
 
 
 class Behavior(Record):
-    """How fast an autoscaler may go."""
+    """The scaling rules for both directions."""
 
     up: Rules = Rules((Policy("Pods", 4, 15 * SECOND), Policy("Percent", 100, 15 * SECOND)))
     down: Rules = Rules((Policy("Percent", 100, 15 * SECOND),), window=DOWNSCALE_WINDOW)
 
 
 class Dated(Record):
-    """A number of pods that was recommended, added or removed at an instant."""
+    """A number of replicas that was recommended, added or removed at a given time."""
 
     replicas: int
     at: Instant
 
 
 class Verdict(Record):
-    """A number of pods and why it is that one."""
+    """A replica count after stabilization or limits, with the reason."""
 
     replicas: int
     reason: str
@@ -95,7 +95,7 @@ def stabilized(
     now: Instant,
     behavior: Behavior | None,
 ) -> Verdict:
-    """Return what the recommendations of the last minutes make of the newest one."""
+    """Adjust the newest recommendation using those within the stabilization window."""
     if behavior is None:
         recent = _since(earlier, now, DOWNSCALE_WINDOW)
         highest = max((recommended, *recent))
@@ -111,7 +111,7 @@ def stabilized(
 def released_at(
     found: Verdict, earlier: Sequence[Dated], behavior: Behavior | None
 ) -> Instant | None:
-    """Return when the recommendation is outdated that keeps it from shrinking, None if none does."""
+    """Return when the recommendation that blocks a scale-down expires, or None if there is none."""
     if found.reason != DOWN_STABILIZED:
         return None
     window = DOWNSCALE_WINDOW if behavior is None else behavior.down.window
@@ -126,7 +126,7 @@ def _since(earlier: Sequence[Dated], now: Instant, window: Duration) -> list[int
 def remembered(
     earlier: Sequence[Dated], replicas: int, now: Instant, behavior: Behavior | None
 ) -> tuple[Dated, ...]:
-    """Return the recommendations with a new one; no window reaches back to the one it replaces."""
+    """Add a recommendation, replacing one that is outside every window."""
     longest = DOWNSCALE_WINDOW
     if behavior is not None:
         longest = max(behavior.up.window, behavior.down.window)
@@ -136,7 +136,7 @@ def remembered(
 def recorded(
     changes: Sequence[Dated], replicas: int, now: Instant, rules: Rules
 ) -> tuple[Dated, ...]:
-    """Return the changes of one direction with a new one; no policy looks back to the one it replaces."""
+    """Add a scale event for one direction, replacing one that is outside every policy's period."""
     outdated = [now - each.at >= rules.longest for each in changes]
     return _stored(changes, Dated(replicas, now), outdated)
 
@@ -191,7 +191,7 @@ def rate_limit(
     rules: Rules,
     upwards: bool,
 ) -> int:
-    """Return up or down to which number a behavior lets it go now."""
+    """Return the highest or lowest replica count that the policies allow now."""
     if rules.select == "Disabled":
         return current
     limits = policy_limits(current, added, removed, now, rules, upwards)
@@ -204,7 +204,7 @@ def rate_limit(
 def bounded(
     wanted: int, current: int, least: int, most: int, factor: int = GROWTH_FACTOR
 ) -> Verdict:
-    """Return what the bounds leave of a number if there is no behavior."""
+    """Apply the replica limits of an autoscaler that has no behavior."""
     growth = max(factor * current, GROWTH_LEAST)
     if wanted < least:
         return Verdict(least, TOO_FEW)
@@ -223,7 +223,7 @@ def slowed(
     now: Instant,
     behavior: Behavior,
 ) -> Verdict:
-    """Return what the policies of a behavior and the bounds leave of a number."""
+    """Apply a behavior's rate policies and the minimum and maximum replica counts."""
     if wanted > current:
         limit = max(rate_limit(current, added, removed, now, behavior.up, True), current)
         highest, reason = (limit, UP_LIMIT) if most > limit else (most, TOO_MANY)

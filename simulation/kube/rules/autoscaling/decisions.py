@@ -1,13 +1,14 @@
-"""One look of an autoscaler: from what is measured to the number of pods that it asks for.
+"""Autoscaler decision: from metrics to a desired replica count.
 
-A pure function of what the controller knows. Follows reconcileAutoscaler of
+A pure function of what the controller knows. Follows reconcileAutoscaler in
 pkg/controller/podautoscaler/horizontal.go:
 
-1. A target of zero pods is left alone; one beyond the bounds goes to them, whatever is measured.
-2. Each metric recommends a number; the highest counts. If some fail, nothing shrinks.
-3. Windows stabilize the recommendation, policies and bounds limit it.
+1. A target with zero replicas is left alone. One outside the limits is scaled to them, whatever the metrics
+   say.
+2. Each metric recommends a count, and the highest wins. If any metric fails, there is no scale-down.
+3. Stabilization windows, rate policies and replica limits adjust the recommendation.
 
-Everything on the way is kept in the decision, so that it can be shown.
+The decision keeps every intermediate result so that it can be displayed.
 """
 
 from typing import Any
@@ -43,7 +44,7 @@ class Scale(Record):
 
 
 class Memory(Record):
-    """What the controller remembers of one autoscaler; it dies with the process."""
+    """One autoscaler's past recommendations and scale events. Lost when the process exits."""
 
     recommendations: tuple[Dated, ...] | None = None
     """None before the first look: then the present number counts as recommended."""
@@ -60,7 +61,7 @@ class Notice(Record):
 
 
 class Sum(Record):
-    """What one metric came to."""
+    """The recommendation or the error for one metric."""
 
     metric: dict[str, Any]
     """Its entry in the spec."""
@@ -69,7 +70,7 @@ class Sum(Record):
 
 
 class Decision(Record):
-    """One look, with everything that led to its result."""
+    """The result of one autoscaler sync, with everything that led to it."""
 
     at: Instant
     current: int
@@ -104,7 +105,7 @@ class Decision(Record):
 
 
 class Defaults(Record):
-    """The flags of kube-controller-manager that matter here."""
+    """The kube-controller-manager flags that affect autoscaling."""
 
     tolerance: float = 0.1
     patience: Patience = Patience()
@@ -180,7 +181,7 @@ def _rescaled(decision: Decision, wanted: int, behavior: Behavior | None) -> Dec
 def status_after(
     decision: Decision, status: HorizontalPodAutoscalerStatus
 ) -> HorizontalPodAutoscalerStatus:
-    """Return the status that a look leads to, once the target has its new number."""
+    """Return the autoscaler's status after a decision has been applied to the target."""
     conditions = status.conditions
     for each in decision.conditions:
         conditions = set_condition(conditions, each, decision.at)
@@ -307,7 +308,7 @@ def _limited(decision: Decision, behavior: Behavior | None, defaults: Defaults) 
 
 
 def behavior_of(content: Json | None) -> Behavior | None:
-    """Return the rules of a behavior; None if there is none, which has rules of its own."""
+    """Parse `spec.behavior`. Return None if it's unset, in which case different rules apply."""
     if content is None:
         return None
     usual = Behavior()

@@ -1,4 +1,4 @@
-"""What an autoscaler reads off pods: how they stand, and what they request."""
+"""Pod readiness and resource requests, as the autoscaler reads them."""
 
 from collections.abc import Sequence
 
@@ -9,11 +9,11 @@ from simulation.kube.rules.pods import condition, is_terminating
 from simulation.machines import quantities
 
 SIDECAR = "Always"
-"""The restart policy of an init container that goes on running."""
+"""The restart policy of an init container that keeps running."""
 
 
 def candidate(pod: Pod) -> Candidate:
-    """Return a pod as an autoscaler looks at it."""
+    """Return the fields of a pod that the autoscaler uses."""
     ready = condition(pod, "Ready")
     return Candidate(
         pod.metadata.name,
@@ -26,9 +26,9 @@ def candidate(pod: Pod) -> Candidate:
 
 
 def requests(pods: Sequence[Pod], resource: str, container: str = "") -> dict[str, Milli]:
-    """Return what each pod requests of a resource, or one container of each; by name.
+    """Return each pod's request for a resource by pod name, optionally for a single container.
 
-    Raises NotMeasured if one of them requests nothing: a share of nothing has no meaning.
+    Raises MetricsError if a request is missing, because utilization is undefined without one.
     """
     return {pod.metadata.name: _request(pod, resource, container) for pod in pods}
 

@@ -1,8 +1,8 @@
-"""From one measured number to a number of pods.
+"""Replica calculator: from one metric to a replica count.
 
-Follows pkg/controller/podautoscaler/replica_calculator.go and metrics/utilization.go, floats
-included: whether a ratio lies within the tolerance is decided by their last digit. All amounts are
-thousandths: of a core, a byte, or whatever a metric counts.
+Follows pkg/controller/podautoscaler/replica_calculator.go and metrics/utilization.go, including their use
+of floats, because the last digit can decide whether a ratio is within the tolerance. All amounts are in
+thousandths of the metric's unit, such as a core or a byte.
 """
 
 import math
@@ -32,7 +32,7 @@ class Tolerance(Record):
 
 
 class Patience(Record):
-    """How long the CPU that a new pod takes says nothing of its load."""
+    """How long a new pod's CPU usage is ignored."""
 
     initialization: Duration = 300 * SECOND
     """--horizontal-pod-autoscaler-cpu-initialization-period."""
@@ -41,7 +41,7 @@ class Patience(Record):
 
 
 class Candidate(Record):
-    """A pod as an autoscaler looks at it."""
+    """The fields of a pod that the autoscaler uses."""
 
     name: str
     phase: str = "Running"
@@ -58,7 +58,7 @@ class Candidate(Record):
 
 
 class Sample(Record):
-    """What was measured of one pod, over a window that ended at an instant."""
+    """One pod's measurement, with its timestamp and window."""
 
     value: Milli
     at: Instant = 0
@@ -78,7 +78,7 @@ class Groups(Record):
 
 
 class Recommendation(Record):
-    """What one metric asks for, and the sum behind it: pods × used ÷ target, rounded up."""
+    """The replica count for one metric and its calculation: pods × usage ÷ target, rounded up."""
 
     replicas: int
     current: Milli
@@ -103,11 +103,11 @@ CONTRADICTED = "contradicted"
 
 
 class NotMeasured(Exception):
-    """There is nothing to recommend from; the text is upstream's."""
+    """There are no usable metrics. The message matches upstream."""
 
 
 class Yardstick(Protocol):
-    """Compares what pods use with what they should use."""
+    """Compares the usage of pods with a target."""
 
     target: Milli
 
@@ -119,7 +119,7 @@ class Yardstick(Protocol):
 
 
 class Share:
-    """A percentage of what the pods request."""
+    """A target given as a percentage of the pods' requests."""
 
     def __init__(self, requests: Mapping[str, Milli], target: int) -> None:
         self.requests, self.target = requests, target
@@ -144,7 +144,7 @@ class Share:
 
 
 class Amount:
-    """An amount for each pod."""
+    """A target given as an amount per pod."""
 
     def __init__(self, target: Milli) -> None:
         self.target = target
@@ -166,7 +166,7 @@ def grouped(
     now: Instant,
     patience: Patience,
 ) -> Groups:
-    """Tell the pods whose samples count from those whose do not."""
+    """Group pods by whether their metrics count."""
     found: dict[str, list[str]] = {"ready": [], "unready": [], "missing": [], "ignored": []}
     for pod in pods:
         found[_group_of(pod, samples.get(pod.name), resource, now, patience)].append(pod.name)
@@ -205,13 +205,14 @@ def by_pods(
     yardstick: Yardstick,
     tolerance: Tolerance,
 ) -> Recommendation:
-    """Return what a number that is measured for each pod asks for.
+    """Return the recommendation for a metric that is measured per pod.
 
-    1. Compare the pods that count with the target.
-    2. If all are known, that is the answer, unless the tolerance forgives it.
-    3. Else be careful: pods of which nothing is known use nothing if more are wanted, and their
-       target if fewer are; new pods use nothing if more are wanted. Compare again.
-    4. Keep the number if that turns the direction.
+    Compares the pods that count with the target. If every pod has a metric, that's the result, unless it's
+    within the tolerance.
+
+    Otherwise it compares again, conservatively. Pods without metrics count as idle when scaling up and as on
+    target when scaling down, and new pods count as idle when scaling up. If that reverses the direction, the
+    count doesn't change.
     """
     unusable = {*groups.ignored, *groups.unready}
     used = {name: each.value for name, each in samples.items() if name not in unusable}
@@ -251,7 +252,7 @@ def by_pods(
 def by_value(
     current: int, pods: Sequence[Candidate], value: Milli, target: Milli, tolerance: Tolerance
 ) -> Recommendation:
-    """Return what one number for all pods together asks for; from no pods at all it may start some."""
+    """Return the recommendation for a single value that covers all pods. It can scale up from zero."""
     ratio = value / target
     ready = sum(pod.is_ready for pod in pods)
     exact = min(int(ratio * max(ready, 1) * 1_000), QUANTITY_MAX)
@@ -268,9 +269,9 @@ def by_value(
 
 
 def by_average(current: int, value: Milli, target: Milli, tolerance: Tolerance) -> Recommendation:
-    """Return what one number asks for of which each pod should have a part."""
+    """Return the recommendation for a single value that is divided among the pods."""
     exact = min(int(value / target * 1_000), QUANTITY_MAX)
-    # Go divides by zero here and goes on with infinity, which no tolerance forgives.
+    # Go divides by zero here and gets infinity, which is outside every tolerance.
     ratio = value / (target * current) if current else math.inf
     kept = tolerance.forgives(ratio)
     replicas = current if kept else _rounded_up(value / target)
@@ -281,7 +282,7 @@ def by_average(current: int, value: Milli, target: Milli, tolerance: Tolerance) 
 
 
 def total(values: Sequence[Milli]) -> Milli:
-    """Return the sum of an external metric's values, which stops at 64 bits."""
+    """Sum an external metric's values, capped at 64 bits."""
     return min(sum(values), QUANTITY_MAX)
 
 

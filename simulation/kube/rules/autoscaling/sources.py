@@ -1,7 +1,7 @@
-"""Where an autoscaler's numbers come from, and what each entry of its `metrics` asks for.
+"""Metric sources: the recommendation for each entry in an autoscaler's `metrics`.
 
-Follows the computeStatusFor… functions of pkg/controller/podautoscaler/horizontal.go, with their
-words, doubled "failed to get" and all.
+Follows the computeStatusFor… functions in pkg/controller/podautoscaler/horizontal.go. The messages match
+upstream, including the repeated "failed to get".
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -36,7 +36,7 @@ Samples = Mapping[str, Sample]
 
 
 class Metrics(Protocol):
-    """The three metrics APIs; each raises NotMeasured if it has no answer."""
+    """The three metrics APIs. Each method raises MetricsError if it has no data."""
 
     def of_resource(
         self, namespace: str, pods: Sequence[str], resource: str, container: str
@@ -54,7 +54,7 @@ class Metrics(Protocol):
 
 
 class Scene(Record):
-    """What a metric is looked at with."""
+    """The target's state and the settings needed to evaluate a metric."""
 
     namespace: str
     replicas: int
@@ -78,7 +78,7 @@ class Scene(Record):
 
 
 class Found(Record):
-    """What one metric came to."""
+    """One metric's recommendation, name and status entry."""
 
     recommendation: Recommendation
     name: str
@@ -88,12 +88,12 @@ class Found(Record):
 
 
 def recommended(metric: Json, scene: Scene, metrics: Metrics) -> Found:
-    """Return what an entry of `metrics` asks for; raise Unavailable."""
+    """Return the recommendation for one entry in `metrics`, or raise MetricUnavailableError."""
     return _SOURCES[metric["type"]](metric, scene, metrics)
 
 
 class Unavailable(Exception):
-    """A metric has no answer: the reason and the text of its event, and what the HPA makes of it."""
+    """A metric couldn't be evaluated. Holds the event's reason and text, and a summary for the HPA."""
 
     def __init__(self, reason: str, text: str, summary: str) -> None:
         super().__init__(text)

@@ -1,4 +1,4 @@
-"""A decision in words: the sum that led to a new number of pods, and what has kept it from more."""
+"""Explanation of a scaling decision: the calculation behind the new replica count, and what limited it."""
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.rules.autoscaling import behaviors
@@ -16,13 +16,13 @@ WHOLE = 1_000
 
 
 def is_share(metric: dict) -> bool:
-    """Tell whether a metric is compared in percent of what pods request."""
+    """Return whether a metric's target is a percentage of the pods' requests."""
     source = metric.get("resource") or metric.get("containerResource") or {}
     return (source.get("target") or {}).get("averageValue") is None and bool(source)
 
 
 def name_of(metric: dict) -> str:
-    """Return what a metric counts: cpu, or the name of another number."""
+    """Return a metric's name, such as cpu."""
     sort = str(metric.get("type", ""))
     source = metric.get(sort[:1].lower() + sort[1:]) or {}
     return str(source.get("name") or (source.get("metric") or {}).get("name", ""))
@@ -37,7 +37,7 @@ def deciding(decision: Decision) -> tuple[Sum, Recommendation] | None:
 
 
 def told(decision: Decision, autoscaler: str, target: str) -> Reason:
-    """Return why a target gets another number of pods."""
+    """Return the reason for a target's new replica count."""
     params: dict[str, str | int] = {
         "autoscaler": autoscaler,
         "target": target,

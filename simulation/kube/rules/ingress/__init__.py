@@ -1,1 +1,1 @@
-"""What ingress-nginx makes of Ingresses: annotations, the choice of a location, certificates."""
+"""ingress-nginx annotations: parsing, and the features that they configure."""

@@ -1,7 +1,7 @@
-"""Which annotations of ingress-nginx a lab follows, and what there is to say about the others.
+"""Supported ingress-nginx annotations, and warnings about the others.
 
-The names are those of docs/user-guide/nginx-configuration/annotations-risk.md. A learner who sets one
-that nothing comes of has to be told: a real controller would act upon it.
+The names come from docs/user-guide/nginx-configuration/annotations-risk.md. A learner who sets an
+annotation that the lab ignores needs a warning, because a real controller would act on it.
 """
 
 from simulation.kernel.messages import message
@@ -95,7 +95,7 @@ ELSEWHERE = _words(
 
 
 def remarks(ingress: Ingress) -> list[str]:
-    """Return what there is to say about the annotations of an Ingress that ingress-nginx serves."""
+    """Return warnings about the annotations of an Ingress that ingress-nginx serves."""
     given = {
         name.removeprefix(PREFIX): value
         for name, value in sorted(ingress.metadata.annotations.items())

@@ -1,4 +1,4 @@
-"""What ingress-nginx puts on the answers of endpoints: headers of a ConfigMap, and attributes of its cookie."""
+"""Response headers that ingress-nginx adds: custom headers from a ConfigMap, and its cookie's attributes."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -11,7 +11,7 @@ HEADER_NAME = re.compile(r"[a-zA-Z0-9_-]+")
 
 
 class Sources(NamedTuple):
-    """What annotations may refer to, by "namespace/name", and what the controller itself was told."""
+    """Looks up the objects that annotations name as "namespace/name", and holds the controller's settings."""
 
     secret: Callable[[str], Secret | None]
     config: Callable[[str], ConfigMap | None]
@@ -20,7 +20,7 @@ class Sources(NamedTuple):
 
 
 def headers_of(given: Annotations, sources: Sources) -> tuple[str, dict[str, str]]:
-    """Return (why every request is refused, what is put on answers): annotations/customheaders."""
+    """Return (error that rejects every request, response headers). Follows annotations/customheaders."""
     name = given.text("custom-headers")
     if not name:
         return "", {}

@@ -1,8 +1,8 @@
-"""Certificates and their keys, as far as a client and ingress-nginx look at them.
+"""TLS certificates and keys, covering what clients and ingress-nginx check.
 
-Reads X.509 in DER by hand: whom a certificate names, who signed it, until when it holds, and whether a
-key belongs to it. Signatures are not checked. The library that could do more takes 20 MB of memory and a
-third of a second in every process that runs labs.
+Parses X.509 DER by hand to get the names, the issuer, the expiry and whether a key matches. Signatures
+aren't verified. A full library would cost 20 MB of memory and a third of a second in every process that
+runs labs.
 """
 
 import base64
@@ -30,11 +30,11 @@ VERSION, EXTENSIONS, DNS_NAME, PUBLIC_KEY = 0xA0, 0xA3, 0x82, 0xA1
 
 
 class Unreadable(Exception):
-    """A file is no certificate or key, or the two do not belong together; in Go's words."""
+    """A certificate or key is invalid, or the two don't match. The message matches Go's."""
 
 
 class Certificate(Record):
-    """What a client is shown when it opens a connection."""
+    """The certificate that a server presents to a client."""
 
     subject: str
     issuer: str
@@ -60,14 +60,14 @@ FAKE = Certificate(_ACME, _ACME, ("ingress.local",))
 
 
 def is_for(certificate: Certificate, host: str) -> bool:
-    """Tell whether a certificate names a host; a star stands for one label."""
+    """Return whether a certificate is valid for a host. A wildcard matches one label."""
     label, _, domain = host.lower().partition(".")
     return any(name in (host.lower(), f"*.{domain}") and label for name in certificate.names)
 
 
 @lru_cache(maxsize=256)
 def pair_of(certificate: str, key: str, secret: str = "") -> Certificate:
-    """Return a certificate whose key is given too; raise Unreadable (crypto/tls, X509KeyPair)."""
+    """Parse a certificate and check its key, or raise KeyPairError (crypto/tls, X509KeyPair)."""
     shown, public = _certificate(_block(certificate, "certificate", "CERTIFICATE"), secret)
     private = _key(_block(key, "key", "PRIVATE KEY"))
     if private is not None and private != public:

@@ -1,6 +1,6 @@
-"""Cross-origin requests: the headers that ingress-nginx puts on its answers, and whom it allows.
+"""CORS in ingress-nginx: allowed origins and response headers.
 
-Follows internal/ingress/annotations/cors/main.go and the template CORS of nginx.tmpl.
+Follows internal/ingress/annotations/cors/main.go and the CORS template in nginx.tmpl.
 """
 
 import re
@@ -26,7 +26,7 @@ EXPOSED_LIST = re.compile(r"([A-Za-z0-9_-]+|\*)((, ?| )([A-Za-z0-9_-]+|\*))*,? ?
 
 
 class Cors(Record):
-    """What pages of other origins may do with the answers of an Ingress."""
+    """The CORS settings of an Ingress."""
 
     origins: tuple[str, ...] = (ANY,)
     """None of them: nobody is allowed."""
@@ -38,7 +38,7 @@ class Cors(Record):
 
 
 def cors_of(given: Annotations) -> Cors | None:
-    """Return whom an Ingress allows, None if it says nothing of other origins."""
+    """Return the CORS settings of an Ingress, or None if it has none."""
     if not given.flag("enable-cors"):
         return None
     return Cors(
@@ -62,7 +62,7 @@ def _origins(text: str) -> tuple[str, ...]:
 
 
 def headers_for(cors: Cors, origin: str) -> dict[str, str]:
-    """Return the headers of an answer to a page of an origin; there are none for whom is not allowed."""
+    """Return the response headers for an origin. An origin that isn't allowed gets none."""
     if ANY in cors.origins:
         origin = ANY
     elif not origin or not any(_is_meant(each, origin) for each in cors.origins):

@@ -1,7 +1,7 @@
-"""The annotations that an Ingress has for ingress-nginx, as values.
+"""Parser for ingress-nginx annotation values.
 
-Follows internal/ingress/annotations/parser of ingress-nginx: a value that makes no sense is left out,
-and the default holds.
+An invalid value is ignored and the default applies. Follows internal/ingress/annotations/parser in
+ingress-nginx.
 """
 
 import re
@@ -61,7 +61,7 @@ def is_network(text: str) -> bool:
 
 
 def is_within(address: str, networks: tuple[str, ...]) -> bool:
-    """Tell whether an address lies in one of several networks."""
+    """Return whether an IP address is in any of the networks."""
     try:
         place = ip_address(address)
     except ValueError:

@@ -1,7 +1,7 @@
-"""Names and passwords as `auth_basic` of nginx checks them against a file of htpasswd.
+"""HTTP basic authentication, as nginx's `auth_basic` checks it against an htpasswd file.
 
-htpasswd writes `$apr1$` unless it is told otherwise, and `{SHA}` with -s. bcrypt (-B) takes a tenth of
-a second on purpose, and a lab has no such time: no login succeeds by it.
+Supports `$apr1$`, htpasswd's default, and `{SHA}` (-s). bcrypt (-B) takes a tenth of a second by design,
+which is too slow for a lab, so those logins always fail.
 """
 
 import base64
@@ -22,7 +22,7 @@ UNCHECKED = ("$2a$", "$2b$", "$2y$", "$5$", "$6$")
 
 
 def may_pass(users: Mapping[str, str], header: str) -> bool:
-    """Tell whether the header Authorization names a user with the right password."""
+    """Return whether the Authorization header has a valid user name and password."""
     sort, _, encoded = header.partition(" ")
     if sort.lower() != "basic":
         return False
@@ -35,9 +35,9 @@ def may_pass(users: Mapping[str, str], header: str) -> bool:
 
 
 def asked_of_httpbin(path: str, header: str) -> int:
-    """Return the status with which httpbin answers /basic-auth/NAME/PASSWORD, 0 for any other path.
+    """Return httpbin's status for /basic-auth/NAME/PASSWORD, or 0 for any other path.
 
-    The documentation's example of `auth-url` asks it, and so do most that were made after it.
+    The documentation's `auth-url` example calls httpbin, and so do most examples based on it.
     """
     _, sort, *user = path.split("/")
     if sort != "basic-auth" or len(user) != 2:

@@ -1,7 +1,7 @@
-"""What the annotations of an Ingress ask of nginx, as plain values.
+"""nginx options parsed from the annotations of an Ingress.
 
-Follows internal/ingress/annotations of ingress-nginx: a value that makes no sense is left out, and the
-default holds. Which annotations are read here, and which are not, stands in `annotations.py`.
+An invalid value is ignored and the default applies. rules/ingress/annotations.py lists the supported
+annotations. Follows internal/ingress/annotations in ingress-nginx.
 """
 
 import base64
@@ -77,7 +77,7 @@ class Options(Record):
     cookie_lasts: Duration = 0
     """0 for as long as the browser runs."""
     new_prefix: str = ""
-    """What stands in a path where the location's own text did: an HTTPRoute's ReplacePrefixMatch."""
+    """Replaces the matched prefix in a path: an HTTPRoute's ReplacePrefixMatch."""
 
 
 class Canary(Record):
@@ -98,7 +98,7 @@ PLAIN = Options()
 
 
 def options_of(ingress: Ingress, sources: Sources) -> Options:
-    """Return what the annotations of an Ingress ask for."""
+    """Parse the annotations of an Ingress into options."""
     given = Annotations(ingress.metadata.annotations)
     if not given.given:
         return PLAIN
@@ -147,7 +147,7 @@ def _statuses(text: str) -> tuple[int, ...]:
 
 
 def canary_of(ingress: Ingress, backend: str) -> Canary | None:
-    """Return how an Ingress shares the requests of another one, None if it is no canary."""
+    """Return the canary settings of an Ingress, or None if it isn't a canary."""
     given = Annotations(ingress.metadata.annotations)
     if not given.flag("canary"):
         return None
@@ -166,7 +166,7 @@ def canary_of(ingress: Ingress, backend: str) -> Canary | None:
 
 
 def aliases_of(ingress: Ingress) -> tuple[str, ...]:
-    """Return the other names under which the hosts of an Ingress are served."""
+    """Return the server aliases of an Ingress."""
     names = Annotations(ingress.metadata.annotations).text("server-alias").split(",")
     return tuple(name.strip().lower() for name in names if name.strip())
 

@@ -1,4 +1,4 @@
-"""Paths that are regular expressions, and what their groups put into another path."""
+"""Regular expression paths and rewrite targets."""
 
 import re
 
@@ -14,7 +14,7 @@ def path_pattern(path: str) -> Program:
 
 
 def is_met(path: str, request: str) -> bool:
-    """Tell whether a request's path meets a regular expression; one that cannot be read meets none."""
+    """Return whether a request path matches a regular expression. An invalid expression matches nothing."""
     try:
         return search(f"^{path}", request, ignore_case=True).groups is not None
     except (Invalid, Unsupported):
@@ -22,7 +22,7 @@ def is_met(path: str, request: str) -> bool:
 
 
 def rewritten(path: str, target: str, request: str, variables: dict[str, str]) -> str:
-    """Return the path that an endpoint is asked for: `rewrite "(?i)PATH" TARGET break` of nginx."""
+    """Return the path that is sent to the endpoint, like nginx's `rewrite "(?i)PATH" TARGET break`."""
     try:
         groups = search(path, request, ignore_case=True).groups
     except (Invalid, Unsupported):

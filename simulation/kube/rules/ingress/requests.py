@@ -1,8 +1,8 @@
-"""What nginx does with a request: whether it answers itself, and which Service gets it otherwise.
+"""nginx request handling: respond directly, or pick the Service to proxy to.
 
-Follows the phases in which nginx reads rootfs/etc/nginx/template/nginx.tmpl. `return` and `if` come first,
-the redirect to HTTPS after them (lua_ingress.rewrite), then limits, then who may pass, and at the end the
-choice between a Service and its canary (balancer.lua).
+Follows the order in which nginx evaluates rootfs/etc/nginx/template/nginx.tmpl: `return` and `if`, the
+HTTPS redirect (lua_ingress.rewrite), rate limits, access control, and finally the choice between a Service
+and its canary (balancer.lua).
 """
 
 from collections.abc import Callable, Mapping
@@ -56,7 +56,7 @@ class Asked(Record):
 
 
 class Judged(Record):
-    """What nginx makes of a request."""
+    """nginx's own response to a request, or the rule and path to proxy it with."""
 
     status: int = 0
     """Its own answer; 0 if it asks a Service."""
@@ -75,7 +75,7 @@ Permit = tuple[int, str]
 
 
 class Means(NamedTuple):
-    """What an ingress controller finds out about a request beside its rules."""
+    """Callbacks for the TLS, rate limit and external authentication checks."""
 
     is_secured: Callable[[str], bool]
     """Whether an Ingress with a TLS section names a host."""
@@ -86,7 +86,7 @@ class Means(NamedTuple):
 
 
 def judge(rules: list[Rule], asked: Asked, means: Means) -> Judged:
-    """Return what nginx does with a request."""
+    """Decide what nginx does with a request."""
     rules = [each for each in rules if each.scheme in ("", asked.scheme)]
     rule = route(rules, asked.host, asked.path)
     if rule is None or rule.default:
@@ -272,9 +272,9 @@ def _over_tls(rule: Rule, asked: Asked) -> str:
 
 
 def is_chosen(canary: Canary, asked: Asked, chance: Callable[[int], int]) -> bool:
-    """Tell whether a canary gets a request: by its header, then its cookie, then by chance.
+    """Return whether the canary gets a request, checking the header, then the cookie, then the weight.
 
-    chance: returns a number from 0 up to below the one given.
+    `chance(n)` returns a random number from 0 to n - 1.
     """
     told = _told_by_header(canary, asked)
     if told is None and canary.cookie:
@@ -301,16 +301,16 @@ def _told_by_header(canary: Canary, asked: Asked) -> bool | None:
 
 
 def hash_key(options: Options, asked: Asked) -> str:
-    """Return what of a request decides which endpoint gets it, an empty text if nothing does."""
+    """Return the part of a request that picks its endpoint, or an empty string if there is none."""
     return _filled(options.hash_by, _variables(asked)) if options.hash_by else ""
 
 
 def cookie_of(endpoint: str) -> str:
-    """Return what the cookie of an endpoint says."""
+    """Return the session affinity cookie value for an endpoint."""
     return md5(endpoint.encode(), usedforsecurity=False).hexdigest()
 
 
 def has_host(hosts: list[str], asked: str) -> str:
-    """Return the best of several hosts, with or without a star, for the one asked for."""
+    """Return the exact or wildcard host that best matches the requested one."""
     best = max(hosts, key=lambda each: host_rank(each, asked), default="")
     return best if best and host_rank(best, asked) > 1 else ""

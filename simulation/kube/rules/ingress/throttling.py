@@ -1,8 +1,8 @@
-"""How many requests of one client an ingress controller lets through: limit-rps, limit-rpm, limit-connections.
+"""Per-client rate limits: limit-rps, limit-rpm and limit-connections.
 
-Follows internal/ingress/annotations/ratelimit/main.go and ngx_http_limit_req_module.c. A bucket leaks
-at the rate that is allowed; every request adds one, and one that finds more in it than the burst is
-refused and adds nothing. Each controller has buckets of its own.
+A leaky bucket drains at the allowed rate, and each request adds one. A request that finds the bucket above
+the burst size is rejected and adds nothing. Each controller has its own buckets. Follows
+internal/ingress/annotations/ratelimit/main.go and ngx_http_limit_req_module.c.
 """
 
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ UNAVAILABLE = 503
 
 
 class Throttle(Record):
-    """What one client may ask of an Ingress; 0 is no limit."""
+    """The per-client limits of an Ingress. 0 means no limit."""
 
     connections: int = 0
     per_second: int = 0
@@ -42,9 +42,9 @@ class Throttle(Record):
 
 
 def throttle_of(given: Annotations, settings: Mapping[str, str]) -> Throttle | None:
-    """Return what an Ingress lets one client ask, None if that is as much as it likes.
+    """Return the per-client limits of an Ingress, or None if it has none.
 
-    settings: the ConfigMap of the controller.
+    `settings` is the controller's ConfigMap.
     """
     connections = given.number("limit-connections")
     per_second, per_minute = given.number("limit-rps"), given.number("limit-rpm")
@@ -66,7 +66,7 @@ def _status(text: str) -> int:
 
 
 class Bucket(Record):
-    """What a client's requests have left of its limits."""
+    """One client's leaky bucket."""
 
     at: Instant
     filled: tuple[int, ...]
@@ -74,7 +74,7 @@ class Bucket(Record):
 
 
 def pour(throttle: Throttle, bucket: Bucket | None, now: Instant) -> Bucket | None:
-    """Return a client's bucket after one more request; None if that is refused."""
+    """Return a client's bucket after one more request, or None if the request is rejected."""
     if bucket is None or len(bucket.filled) != len(throttle.rates):
         return Bucket(now, (0,) * len(throttle.rates))
     filled = tuple(

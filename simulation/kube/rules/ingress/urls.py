@@ -1,4 +1,4 @@
-"""Reads URLs that people wrote into annotations: one that is none leads nowhere."""
+"""Parser for URLs in Ingress annotations. Invalid URLs are ignored."""
 
 from urllib.parse import urlsplit
 
@@ -19,7 +19,7 @@ class Url(Record):
 
 
 def read(text: str) -> Url | None:
-    """Return the parts of a URL, None if it is none."""
+    """Return the parts of a URL, or None if it's invalid."""
     try:
         found = urlsplit(text)
         host, port = found.hostname or "", found.port

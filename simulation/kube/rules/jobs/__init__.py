@@ -1,1 +1,1 @@
-"""Jobs: which of their pods count, what they still need, and when they are over."""
+"""Job controller, with its pod tracking, completion and backoff rules."""

@@ -1,9 +1,9 @@
-"""Counts the pods of a Job, each once.
+"""Job pod tracking: counts each finished pod exactly once.
 
-A pod that has ended is first noted by its uid in the Job's status; then it loses its finalizer; when
-that is gone, it is counted and its uid forgotten. So a controller that takes over in between neither
-overlooks a pod, though somebody deletes it, nor counts one twice. A success of an indexed Job needs no
-such note: its index says it. Follows trackJobStatusAndRemoveFinalizers of job_controller.go.
+A finished pod's UID is first recorded in the Job's status. Then its finalizer is removed, and only after
+that is the pod counted and its UID dropped. A controller that takes over midway neither misses a deleted
+pod nor counts one twice. A successful pod of an Indexed Job needs no UID, because its index records the
+success. Follows trackJobStatusAndRemoveFinalizers in job_controller.go.
 """
 
 from collections.abc import Sequence
@@ -27,7 +27,7 @@ INDEX_FAILURES_IGNORED = "batch.kubernetes.io/job-index-ignored-failure-count"
 
 
 class Census(Record):
-    """A Job's pods, counted."""
+    """A Job's pods, grouped and counted."""
 
     status: JobStatus
     """The Job's status with what is noted and counted now."""
@@ -55,17 +55,17 @@ def is_tracked(pod: Pod) -> bool:
 
 
 def has_limit_per_index(job: Job) -> bool:
-    """Tell whether each index of a Job may fail so often by itself."""
+    """Return whether a Job sets backoffLimitPerIndex."""
     return is_indexed(job) and job.spec.rest.get("backoffLimitPerIndex") is not None
 
 
 def taken(
     job: Job, pods: Sequence[Pod], is_decided: bool = False, is_failing: bool = False
 ) -> Census:
-    """Count the pods of a Job.
+    """Group and count the pods of a Job.
 
-    is_decided: whether it is known how the Job ends. is_failing: whether it fails; then every pod
-    that is deleted has failed.
+    `is_decided` means that the Job's result is already known. `is_failing` means that the Job is failing, in
+    which case every deleted pod counts as failed.
     """
     status = _settled(job.status, {pod.metadata.uid for pod in pods if is_tracked(pod)})
     noted = status.uncounted_terminated_pods or UncountedTerminatedPods()
@@ -149,7 +149,7 @@ def _verdict(job: Job, pod: Pod) -> str:
 
 
 def failures_of(pod: Pod) -> tuple[int, int]:
-    """Return how often the index of a pod failed before it, and how often that was ignored."""
+    """Return how many earlier pods with this pod's index failed, and how many failures were ignored."""
     notes = pod.metadata.annotations
     texts = notes.get(INDEX_FAILURES, ""), notes.get(INDEX_FAILURES_IGNORED, "")
     counted, ignored = (int(text) if text.isdecimal() and len(text) < 10 else 0 for text in texts)

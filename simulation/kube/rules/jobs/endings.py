@@ -1,7 +1,7 @@
-"""When a Job is over, and why.
+"""Job conditions: when a Job is finished, and why.
 
-What decides it is written down first (SuccessCriteriaMet, FailureTarget); Complete or Failed follows
-when the last of its pods is gone and counted. Follows syncJob of pkg/controller/job/job_controller.go.
+The interim condition (SuccessCriteriaMet or FailureTarget) is written first. Complete or Failed follows
+once the last pod is gone and counted. Follows syncJob in pkg/controller/job/job_controller.go.
 """
 
 from simulation.kernel.units import SECOND, Instant
@@ -27,12 +27,12 @@ ENOUGH = "CompletionsReached", "Reached expected number of succeeded pods"
 
 
 def ending_of(job: Job) -> Condition | None:
-    """Return how a Job ended, None if it has not."""
+    """Return a Job's Complete or Failed condition, or None if it hasn't finished."""
     return _first_true(job, tuple(ENDINGS.values()))
 
 
 def decided(job: Job) -> Condition | None:
-    """Return what a Job will end in, if that is written down already."""
+    """Return a Job's SuccessCriteriaMet or FailureTarget condition, if it has one."""
     return _first_true(job, tuple(ENDINGS))
 
 
@@ -42,12 +42,12 @@ def _first_true(job: Job, types: tuple[str, ...]) -> Condition | None:
 
 
 def since(type: str, why: tuple[str, str], now: Instant) -> Condition:
-    """Return a condition that has become true."""
+    """Return a condition that has just become true."""
     return Condition(type, "True", *why, last_transition_time=now, last_probe_time=now)
 
 
 def judged(job: Job, count: Census, now: Instant) -> Condition | None:
-    """Return why a Job ends before all of its work is done, or None."""
+    """Return the condition that finishes a Job before all of its work is done, or None."""
     failure = _failure(job, count, now)
     if failure is not None:
         return since(FAILURE, failure, now)
@@ -90,7 +90,7 @@ def _restarted_too_often(job: Job, count: Census) -> bool:
 
 
 def deadline_of(job: Job) -> Instant | None:
-    """Return until when a Job may take, None if it has all the time in the world."""
+    """Return the time by which a Job must finish, or None if it has no deadline."""
     started, seconds = job.status.start_time, job.spec.active_deadline_seconds
     if started is None or seconds is None or job.spec.suspend:
         return None

@@ -1,6 +1,7 @@
-"""The completion indexes of a Job: from 0 up, and "0,2-5" where there are several.
+"""Completion indexes of Indexed Jobs.
 
-Follows pkg/controller/job/indexed_job_utils.go.
+Indexes start at 0, and a set of them is written as "0,2-5". Follows
+pkg/controller/job/indexed_job_utils.go.
 """
 
 import re
@@ -20,7 +21,7 @@ Intervals = tuple[tuple[int, int], ...]
 
 
 def is_indexed(job: Job) -> bool:
-    """Tell whether each pod of a Job has a part of the work of its own."""
+    """Return whether a Job uses the Indexed completion mode."""
     return job.spec.completion_mode == "Indexed"
 
 
@@ -37,7 +38,7 @@ def indexes_of(pods: Iterable[Pod], job: Job) -> set[int]:
 
 
 def intervals_in(text: str) -> Intervals:
-    """Return the parts of a text such as "0,2-5"."""
+    """Parse text such as "0,2-5" into intervals."""
     found = []
     for part in text.split(","):
         first, _, last = part.partition("-")
@@ -47,12 +48,12 @@ def intervals_in(text: str) -> Intervals:
 
 
 def indexes_in(text: str) -> set[int]:
-    """Return the indexes that a status lists."""
+    """Parse the indexes that a status lists."""
     return {index for first, last in intervals_in(text) for index in range(first, last + 1)}
 
 
 def text_of(indexes: Iterable[int]) -> str:
-    """Return indexes as a status lists them; only three in a row are written with a dash."""
+    """Format indexes for a status. Only runs of three or more use a dash."""
     runs: list[tuple[int, int]] = []
     for index in sorted(indexes):
         if runs and runs[-1][1] == index - 1:
@@ -69,6 +70,6 @@ def _run(first: int, last: int) -> str:
 
 
 def pending(job: Job, taken: Collection[int], most: int) -> list[int]:
-    """Return the lowest indexes that nobody works on, at most so many."""
+    """Return up to `most` of the lowest indexes that aren't taken."""
     free = (index for index in range(job.spec.completions or 0) if index not in taken)
     return list(islice(free, max(most, 0)))

@@ -1,7 +1,7 @@
-"""What a Job's own rules say of its pods: podFailurePolicy and successPolicy.
+"""Job podFailurePolicy and successPolicy.
 
-Follows pkg/controller/job/pod_failure_policy.go and success_policy.go. Both policies are kept as they
-were written, in the `rest` of the Job's spec.
+Both policies are stored as written, in the `rest` of the Job's spec. Follows
+pkg/controller/job/pod_failure_policy.go and success_policy.go.
 """
 
 from typing import Any
@@ -24,7 +24,7 @@ class Judgement(Record):
 
 
 def judged(job: Job, pod: Pod) -> Judgement:
-    """Return what the first rule says that matches a failed pod; without one the failure counts."""
+    """Apply the first rule that matches a failed pod. If none matches, the failure counts."""
     policy = job.spec.rest.get("podFailurePolicy") or {}
     where = f"{pod.metadata.namespace}/{pod.metadata.name}"
     for number, rule in enumerate(policy.get("rules") or ()):
@@ -62,7 +62,7 @@ def _has_condition(pod: Pod, wanted: Json) -> bool:
 
 
 def met(job: Job, succeeded: set[int]) -> str:
-    """Return which rule of the successPolicy is met, an empty text if none is."""
+    """Return which successPolicy rule is met, or an empty string if none is."""
     policy = job.spec.rest.get("successPolicy") or {}
     for number, rule in enumerate(policy.get("rules") or ()):
         count = rule.get("succeededCount")

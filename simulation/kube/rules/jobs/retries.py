@@ -1,7 +1,7 @@
-"""How long a Job waits before it replaces a pod that failed.
+"""Job backoff: how long to wait before replacing a failed pod.
 
-The first failure costs ten seconds, every later one twice as much as the one before, up to ten
-minutes; a success makes up for all. Follows pkg/controller/job/backoff_utils.go.
+The delay is ten seconds after the first failure and doubles with each one, up to ten minutes. A success
+resets it. Follows pkg/controller/job/backoff_utils.go.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ LONGEST: Duration = 10 * MINUTE
 
 
 class Failures(Record):
-    """What the controller remembers of a Job's failures, as long as its process lives."""
+    """A Job's recent failures, kept in the controller's memory until its process exits."""
 
     counted: int = 0
     """The failed pods that it has taken into account: a visit that is repeated counts none twice."""
@@ -26,9 +26,10 @@ class Failures(Record):
 def remembered(
     known: Failures | None, failed: int, new: Sequence[Pod], succeeded: Sequence[Pod]
 ) -> Failures:
-    """Return what is remembered after a look.
+    """Return the backoff record after a sync.
 
-    failed: how many pods have failed in all. new, succeeded: pods that have ended since the last look.
+    `failed` is the total number of failed pods. `new` and `succeeded` are the pods that finished since the last
+    sync.
     """
     if succeeded:
         since = max(map(finished_at, succeeded))
@@ -43,7 +44,7 @@ def remembered(
 
 
 def due(in_a_row: int, latest: Instant) -> Instant:
-    """Return when a pod may be replaced after so many failures; 0 if there was none."""
+    """Return when a pod may be replaced after this many consecutive failures, or 0 if there were none."""
     return latest + min(FIRST << min(in_a_row - 1, 10), LONGEST) if in_a_row else 0
 
 

@@ -1,10 +1,10 @@
-"""The scheduler's default plugins, one file each, in their plain one-pod form.
+"""Default scheduler plugins, in their simple form that handles one pod at a time.
 
-Each plugin is an object with a `name` and one or both of these:
+Each plugin has a `name` and implements filtering, scoring or both:
 
-    prepare(pod, snapshot) -> state        what a filter needs to know once a pod; SKIP if nothing
-    filter(pod, node, state) -> Verdict   may this pod run on this node?
-    scores(pod, candidates, snapshot)     0..100 a candidate, or None if the plugin has no opinion
+    prepare(pod, snapshot) -> state            per-pod state for the filter, or SKIP
+    filter(pod, node, state) -> FilterStatus   whether the pod may run on the node
+    scores(pod, candidates, snapshot)          0..100 per candidate, or None to skip scoring
 
-They read NodeInfo and PodInfo and nothing else, so every one of them can be tested as a table.
+Plugins read only NodeInfo and PodInfo, so each can be covered by table-driven tests.
 """

@@ -1,4 +1,4 @@
-"""Prefers nodes that have the pod's images already."""
+"""ImageLocality plugin: prefers nodes that already have the pod's images."""
 
 from simulation.kernel.units import MIB, Bytes
 from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Snapshot
@@ -30,7 +30,7 @@ class ImageLocality:
 
 
 def points(present: list[tuple[Bytes, int]], images: int, nodes: int) -> int:
-    """Return 0..100 for the wanted images that a node has, as (size, how many nodes have it)."""
+    """Score a node from 0 to 100, given (size, number of nodes that have it) for each image it has."""
     if not images:
         return 0
     spared = sum(int(float(size) * (holders / nodes)) for size, holders in present)

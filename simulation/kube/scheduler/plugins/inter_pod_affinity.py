@@ -1,4 +1,4 @@
-"""Puts pods beside, or away from, the pods that they or their neighbours name."""
+"""InterPodAffinity plugin: places pods near or away from other pods, by the affinity terms of either."""
 
 from simulation.kernel.records import Record
 from simulation.kube.rules.terms import AffinityTerm
@@ -32,9 +32,9 @@ class Neighbours(Record):
 
 
 class InterPodAffinity:
-    """The plugin; a required affinity of a neighbour weighs as a preference of 1.
+    """Filters and scores by pod affinity. An existing pod's required affinity counts as a preference of weight 1.
 
-    `ignore_preferences_of_others` spares pods without preferences of their own the whole score.
+    `ignore_preferences_of_others` skips scoring for pods that have no preferred terms.
     """
 
     name = "InterPodAffinity"

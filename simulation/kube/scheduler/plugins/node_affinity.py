@@ -1,4 +1,4 @@
-"""Holds pods to the nodes that their nodeSelector and node affinity mean."""
+"""NodeAffinity plugin: restricts pods to the nodes that match their nodeSelector and node affinity."""
 
 from simulation.kube.rules.terms import NodeTerm
 from simulation.kube.scheduler.infos import (
@@ -18,7 +18,7 @@ CONFLICT = Rejected("pod affinity terms conflict")
 
 
 def wants(pod: PodInfo, node: NodeInfo) -> bool:
-    """Tell whether a node is one that the pod's nodeSelector and required affinity allow."""
+    """Return whether a node matches a pod's nodeSelector and required node affinity."""
     for key, value in pod.node_selector.items():
         if node.labels.get(key) != value:
             return False

@@ -1,4 +1,4 @@
-"""The filters that compare one pod with one node's own fields: cordon, name, ports, devices."""
+"""Simple filter plugins: NodeUnschedulable, NodeName, NodePorts and DynamicResources."""
 
 from simulation.kube.objects.node import Taint
 from simulation.kube.scheduler.infos import (

@@ -1,6 +1,7 @@
-"""Fits pods into what nodes have left, and prefers nodes with much left and in balance.
+"""NodeResourcesFit and NodeResourcesBalancedAllocation plugins.
 
-Only requests count, never usage: a node may idle and be full, or burn and have room.
+They filter by free resources, and prefer nodes whose resources are plentiful and balanced. Only requests
+count, never usage, so an idle node can be full and a busy node can have room.
 """
 
 from collections.abc import Iterable
@@ -18,7 +19,7 @@ Shape = tuple[tuple[int, int], ...]
 
 
 class Insufficient(Record):
-    """A resource of which a node has not enough."""
+    """A resource that a node doesn't have enough of."""
 
     resource: str
     requested: int
@@ -37,9 +38,9 @@ class Insufficient(Record):
 
 
 def insufficient(pod: PodInfo, node: NodeInfo, ignored: tuple[str, ...] = ()) -> list[Insufficient]:
-    """Return every resource that is short, pods first, then as kube-scheduler checks them.
+    """Return every insufficient resource in kube-scheduler's order, starting with pods.
 
-    ignored: extended resources, or the domains before their slash, that others look after.
+    `ignored` holds extended resources, or their domain prefixes, that are managed elsewhere.
     """
     short = []
     capacity = node.allocatable.get(PODS, 0)
@@ -180,7 +181,7 @@ def balanced(pod: PodInfo, node: NodeInfo, resources: tuple[str, ...] = ("cpu", 
 
 
 def evenness(pod: PodInfo, node: NodeInfo, resources: tuple[str, ...]) -> tuple[int, int]:
-    """Return how evenly a node's resources are used without a pod, and with it: 100 is equally."""
+    """Return how evenly a node's resources are used without and with a pod. 100 is perfectly even."""
     before, after = [], []
     for resource in resources:
         capacity = node.allocatable.get(resource, 0)

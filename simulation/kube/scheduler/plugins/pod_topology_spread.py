@@ -1,8 +1,7 @@
-"""Spreads like pods over hosts and zones.
+"""PodTopologySpread plugin: spreads matching pods across hosts and zones.
 
-Constraints that must hold filter nodes; those that merely should hold score them. A pod without
-constraints of its own that belongs to a Service or ReplicaSet gets the cluster's default ones,
-which only score: hostname with skew 3 and zone with skew 5.
+Hard constraints filter nodes, and soft constraints score them. A pod that has no constraints and belongs to
+a Service or ReplicaSet gets the cluster defaults, which only score: maxSkew 3 for hostname and 5 for zone.
 """
 
 from decimal import Context, Decimal
@@ -104,9 +103,9 @@ def default_constraints(pod: PodInfo) -> tuple[SpreadConstraint, ...]:
 
 
 def matching_pods(node: NodeInfo, namespace: str, selector: Selector | None) -> int:
-    """Count the pods of a node that a selector means; those being deleted no longer count.
+    """Count a node's pods that match a selector, excluding terminating pods.
 
-    An empty selector, which matches every pod, counts none (podtopologyspread/common.go,
+    An empty selector counts none, even though it matches every pod (podtopologyspread/common.go,
     countPodsMatchSelector).
     """
     if selector is None or not selector.requirements:
@@ -139,7 +138,7 @@ def _domain_counts(
     snapshot: Snapshot,
     all_keys_needed: bool,
 ) -> tuple[dict[str, int], ...]:
-    """Count like pods in every domain that a candidate lies in; hosts are counted one by one."""
+    """Count matching pods in each domain that contains a candidate. Hosts are counted separately."""
     counts: tuple[dict[str, int], ...] = tuple(
         {}
         if constraint.topology_key == HOSTNAME

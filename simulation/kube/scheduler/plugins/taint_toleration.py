@@ -1,4 +1,4 @@
-"""Keeps pods off nodes whose taints they do not tolerate, and prefers nodes with fewer of them."""
+"""TaintToleration plugin: filters out nodes with untolerated taints, and prefers nodes with fewer of them."""
 
 import re
 

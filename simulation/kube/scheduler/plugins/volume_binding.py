@@ -1,7 +1,8 @@
-"""Leads a pod to nodes from which its volumes can be used, or where they can be made.
+"""VolumeBinding and VolumeRestrictions plugins.
 
-Follows pkg/scheduler/framework/plugins/volumebinding (PreFilter and FindPodVolumes). What a claim asks
-of a node is worked out before (`scheduler/volumes.py`).
+They restrict a pod to nodes where its volumes can be used or provisioned. scheduler/volumes.py computes
+each claim's node requirements beforehand. Follows pkg/scheduler/framework/plugins/volumebinding (PreFilter
+and FindPodVolumes).
 """
 
 from simulation.kube.rules.volumes import Where, is_reachable
@@ -76,7 +77,10 @@ class VolumeBinding:
 
 
 def chosen(pod: PodInfo, node: NodeInfo | Where) -> dict[str, str] | None:
-    """Return claim to volume for a node, an empty text where one is to be made; None if one lacks."""
+    """Map each claim to its volume on a node, or to an empty string if one must be provisioned.
+
+    Returns None if any claim can't be satisfied.
+    """
     where = Where(node.name, node.labels)
     found: dict[str, str] = {}
     for need in pod.claim_needs:

@@ -1,1 +1,1 @@
-"""`create`, `run`, `expose` and `autoscale`: commands that write a manifest themselves."""
+"""`create`, `run`, `expose` and `autoscale`: commands that generate a manifest from their flags."""

@@ -1,4 +1,4 @@
-"""The ConfigMaps and Secrets that `create` fills from literals, files and files of variables."""
+"""`kubectl create configmap` and `create secret`: data from literals, files and env files."""
 
 import base64
 import re
@@ -108,7 +108,7 @@ def _variables(text: str) -> Iterator[tuple[str, str]]:
             continue
         if ENV_KEY.fullmatch(key) is None:
             raise CommandError(f'error: "{key}" is not a valid key name: {ENV_KEY_TEXT}')
-        # A name alone takes its value from the variables of whoever types, who has none of it.
+        # A bare name takes its value from the user's environment, which is empty here.
         yield key, value
 
 

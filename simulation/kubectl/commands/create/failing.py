@@ -1,8 +1,8 @@
-"""What `kubectl create` says about an object of its own making that the API server refuses.
+"""Error messages for generated objects that the API server rejects.
 
-Most subcommands wrap the answer ("failed to create deployment: …"), and by that forget that it came
-from a server; namespaces, roles and cluster roles hand it on as it is, as `run`, `expose` and
-`autoscale` do. Follows staging/src/k8s.io/kubectl/pkg/cmd/create/create_*.go.
+Most `create` subcommands wrap the response ("failed to create deployment: …"), which hides that it came from
+the server. Those for namespaces, roles and cluster roles pass it on unchanged, as do `run`, `expose` and
+`autoscale`. Follows staging/src/k8s.io/kubectl/pkg/cmd/create/create_*.go.
 """
 
 from simulation.kubectl.commands.create.manifests import SERVICE_TYPES
@@ -30,7 +30,7 @@ FROM_SERVER = "Error from server"
 
 
 def wrapped(call: Call, resource: Resource, text: str) -> str:
-    """Return what a command prints whose object was refused with these words of kubectl."""
+    """Return the error message that a command prints, given kubectl's usual message for the rejection."""
     what = WRAPPED.get(call.verb)
     is_invalid = text.startswith(f"The {resource.kind} ")
     if what is None or not (is_invalid or text.startswith(FROM_SERVER)):
@@ -41,7 +41,7 @@ def wrapped(call: Call, resource: Resource, text: str) -> str:
 
 
 def status_text(resource: Resource, text: str) -> str:
-    """Return the API server's own words, which kubectl had rearranged."""
+    """Recover the API server's original message from kubectl's reformatted one."""
     if not text.startswith(f"The {resource.kind} "):
         return text.partition(": ")[2]
     head, *each = text.split("\n* ")

@@ -1,4 +1,4 @@
-"""The Ingress that `create ingress` writes from its rules."""
+"""`kubectl create ingress`: builds an Ingress from rules."""
 
 from simulation.kubectl.commands.create.manifests import (
     Content,

@@ -1,4 +1,4 @@
-"""Commands that make a manifest themselves: `create deployment`, `run`, `expose` and their kin."""
+"""Entry point for the commands that generate a manifest, such as `create deployment`, `run` and `expose`."""
 
 from typing import TYPE_CHECKING
 
@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 
 def dry_run(world: "World", call: Call) -> Output:
-    """Answer `--dry-run=client`: what would be created, without a request."""
+    """Print what the command would create, without sending a request (`--dry-run=client`)."""
     session = Session("", (), {}, world.now)
     make(world, session, call)
     out = "".join(f"{line.text}\n" for line in session.lines if line.stream == STDOUT)
@@ -49,7 +49,7 @@ TEMPLATED = ("go-template", "jsonpath", "jsonpath-as-json", "template")
 
 
 def make(world: "World", session: Session, call: Call) -> None:
-    """Plan the creation of what a command describes."""
+    """Plan to create the object that the command generates."""
     content = MAKERS[call.verb](world, session, call)
     if call.given("overrides"):
         content = overridden(call, content)

@@ -1,6 +1,6 @@
-"""The manifests that the smaller `create` commands write themselves.
+"""Manifest generators for the smaller `create` subcommands, and helpers that all generators share.
 
-Each takes the line and returns the manifest as kubectl would send it, without a request.
+A generator takes the parsed command and returns the manifest that kubectl would send. It makes no request.
 """
 
 import base64
@@ -18,7 +18,7 @@ Content = dict[str, Any]
 
 
 def only_name(call: Call, skip: int = 0) -> str:
-    """Return the NAME of a line, the first words left out; raise CommandError unless there is one."""
+    """Return the NAME argument that follows `skip` words. Raise CommandError unless there is exactly one."""
     names = call.args[skip:]
     if len(names) != 1:
         verb = " ".join((call.verb, *call.args[:skip]))
@@ -27,17 +27,17 @@ def only_name(call: Call, skip: int = 0) -> str:
 
 
 def headed(api_version: str, kind: str, name: str, **rest: Any) -> Content:
-    """Return a manifest with its first lines."""
+    """Return a manifest with its apiVersion, kind and name."""
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **rest}
 
 
 def number_or_name(port: str) -> Content:
-    """Return the port of a backend as an Ingress writes it."""
+    """Return the port of an Ingress backend, by number or by name."""
     return {"number": int(port)} if is_whole(port) else {"name": port}
 
 
 def pairs(call: Call, flag: str) -> dict[str, str]:
-    """Return KEY=VALUE of a flag; raise CommandError about what is none."""
+    """Return a flag's KEY=VALUE pairs. Raise CommandError if one is malformed."""
     found: dict[str, str] = {}
     for each in call.every(flag):
         key, equals, value = each.partition("=")

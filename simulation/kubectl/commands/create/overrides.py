@@ -1,4 +1,4 @@
-"""`kubectl run --overrides='{…}'`: a manifest is changed before it is sent."""
+"""`kubectl run --overrides='{…}'`: patches a generated manifest before it is sent."""
 
 import json
 from typing import Any
@@ -12,7 +12,7 @@ WAYS = ("json", "merge", "strategic")
 
 
 def overridden(call: Call, content: dict[str, Any]) -> dict[str, Any]:
-    """Return a manifest with what --overrides says of it; raise CommandError if that cannot be read."""
+    """Return the manifest with --overrides applied. Raise CommandError if the value can't be parsed."""
     way = call.flag("override-type", "merge")
     if way not in WAYS:
         raise CommandError(f"error: invalid merge type: {way}")

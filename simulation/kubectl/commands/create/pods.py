@@ -1,4 +1,4 @@
-"""`kubectl run` and `create deployment`: manifests with containers, as the flags describe them."""
+"""Manifest generators for `kubectl run` and `create deployment`."""
 
 from typing import TYPE_CHECKING
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 def labels_of(call: Call, default: dict[str, str]) -> dict[str, str]:
-    """Return the labels that --labels gives, or else others."""
+    """Return the labels from --labels, or the default without that flag."""
     given = call.every("labels")
     for each in given:
         if "=" not in each:

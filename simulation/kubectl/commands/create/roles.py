@@ -1,7 +1,6 @@
-"""The manifests that `create role`, `create rolebinding` and their cluster-wide kin write.
+"""Manifest generators for `create role`, `rolebinding`, `clusterrole` and `clusterrolebinding`.
 
-They are stored and given back, and restrict no one. Follows
-staging/src/k8s.io/kubectl/pkg/cmd/create/create_role.go, create_clusterrole.go and
+Follows staging/src/k8s.io/kubectl/pkg/cmd/create/create_role.go, create_clusterrole.go and
 create_rolebinding.go.
 """
 
@@ -56,7 +55,7 @@ def cluster_role(call: Call) -> Content:
 
 
 def unusual_verbs(call: Call) -> list[str]:
-    """Return the verbs of a line that no resource of Kubernetes itself knows."""
+    """Return the command's RBAC verbs that no built-in resource supports."""
     asked = _verbs(call) if call.every("resource") else []
     return [each for each in asked if each not in STANDARD_VERBS]
 

@@ -1,4 +1,4 @@
-"""`create service`, `expose` and `run --expose`: the manifests of Services."""
+"""Service manifest generators for `create service`, `expose` and `run --expose`."""
 
 from typing import TYPE_CHECKING
 

@@ -1,1 +1,1 @@
-"""`-k` and `kubectl kustomize`."""
+"""Kustomize, as used by `-k` and `kubectl kustomize`."""

@@ -1,8 +1,8 @@
-"""`-k` and `kubectl kustomize`: manifests made of others, as a kustomization.yaml says.
+"""Kustomize build: renders the manifests that a kustomization.yaml describes.
 
-Works on the files beside the terminal. Follows kustomize 5: generators and their hashes, patches, namespace,
-names, labels, annotations, images, replicas and replacements, components, and the order in which it prints.
-Another field is named.
+Reads the terminal's files. Follows kustomize 5 for generators and their hashes, patches, namespace, names,
+labels, annotations, images, replicas, replacements, components and output order. Any other field is
+reported by name.
 """
 
 import base64
@@ -55,7 +55,7 @@ DEPRECATED = {
 
 
 def built(files: Files, folder: str) -> tuple[str, str]:
-    """Return the manifests that a folder's kustomization makes, and warnings; raise CommandError as kustomize does."""
+    """Return a folder's rendered manifests and any warnings. Raise CommandError with kustomize's message."""
     if not folder:
         raise CommandError("error: must build at directory: directory path cannot be empty")
     build = _Build(files, _plain(folder), 0)

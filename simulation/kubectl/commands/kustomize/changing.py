@@ -1,10 +1,10 @@
-"""Labels, annotations and images that a kustomization gives to all its objects."""
+"""Kustomize transformers for labels, annotations and images."""
 
 from simulation.kubectl.commands.kustomize.objects import Json, pod_specs, templates
 
 
 def label(each: Json, pairs: Json, in_selectors: bool, in_templates: bool) -> None:
-    """Add labels to an object, and to what chooses by them."""
+    """Add labels to an object, and optionally to its selectors and templates."""
     if not pairs:
         return
     meta = each["metadata"]

@@ -1,4 +1,4 @@
-"""What several parts of kustomize ask of a manifest: its name, and the pods that it describes."""
+"""Accessors for a manifest's name, pod templates and pod specs."""
 
 from collections.abc import Iterator
 from typing import Any

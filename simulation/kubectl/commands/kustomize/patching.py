@@ -1,4 +1,4 @@
-"""Patches of a kustomization: which objects each is about, and what becomes of them."""
+"""Kustomize patches: selects each patch's targets and applies it."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from simulation.kubectl.grammar.errors import CommandError
 
 
 def patch(found: list[Json], body: Any, target: Json) -> None:
-    """Apply a patch to each object that it is about."""
+    """Apply a patch to every object that it targets."""
     is_merge = isinstance(body, dict)
     about = target or ({"kind": body.get("kind"), "name": called(body)} if is_merge else {})
     if not about.get("kind") and not about.get("name") and not about.get("labelSelector"):

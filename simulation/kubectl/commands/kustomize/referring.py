@@ -1,4 +1,4 @@
-"""References that follow an object which a kustomization has renamed."""
+"""Name reference transformer: updates references to the objects that a kustomization renames."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -18,7 +18,7 @@ PLAIN = {
 
 
 def refer(value: Any, renamed: Mapping[tuple[str, str], str], field: str = "") -> None:
-    """Let references follow what was renamed."""
+    """Rewrite references to renamed objects."""
     if isinstance(value, list):
         for each in value:
             refer(each, renamed, field)

@@ -1,4 +1,4 @@
-"""What `replacements` of a kustomization may hold, and what kustomize says of anything else."""
+"""Schema of a kustomization's `replacements`, with kustomize's errors for values that don't match it."""
 
 from typing import Any
 
@@ -41,10 +41,10 @@ _SORTS = {bool: "bool", int: "number", float: "number", list: "array", dict: "ob
 
 
 def trouble_with(value: Any, go_type: str, field: str, takes_unknown: bool = False) -> str:
-    """Return what Go says of the first value that does not fit its type, an empty text if all do.
+    """Return Go's error for the first value that doesn't match its type, or "" if all match.
 
-    field: the struct that holds the value and the way to it, such as "Kustomization.replacements".
-    takes_unknown: whether fields that no struct has are passed over, as in a file of its own.
+    `field` is the enclosing struct and the path to the value, such as "Kustomization.replacements".
+    `takes_unknown` ignores unknown fields, as kustomize does for replacements in a separate file.
     """
     if value is None:
         return ""

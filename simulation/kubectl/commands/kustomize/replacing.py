@@ -1,6 +1,6 @@
-"""`replacements` of a kustomization: a field of one object, copied into fields of others.
+"""Kustomize `replacements`: copies a field of one object into fields of other objects.
 
-Follows kustomize 5, whose words for a mistake it uses.
+Follows kustomize 5, including its error messages.
 """
 
 import json
@@ -27,7 +27,7 @@ STEP = re.compile(r"(?:\\.|\[[^\]]*\]|[^.\[])+")
 
 
 def replace(objects: Named, listed: Any, read: Reader) -> None:
-    """Carry out what a kustomization gives as replacements; raise CommandError as kustomize does."""
+    """Apply a kustomization's replacements. Raise CommandError with kustomize's message."""
     trouble = trouble_with(listed, "[]types.ReplacementField", "Kustomization.replacements")
     if trouble:
         raise CommandError(f"error: invalid Kustomization: {trouble}")
@@ -202,7 +202,7 @@ def _expect(wanted: str, value: Any) -> None:
 
 
 def _text(value: Any) -> str:
-    """Return a value as it stands in YAML, an empty text for a map or a list."""
+    """Return a scalar as it appears in YAML, or "" for a map or a list."""
     if value is None or isinstance(value, dict | list):
         return ""
     return str(value).lower() if isinstance(value, bool) else str(value)
@@ -241,7 +241,7 @@ def _put(each: Json, path: str, value: Any, options: Json) -> None:
 
 
 def _mixed(before: Any, value: Any, options: Json) -> Any:
-    """Return a value in its place among the parts of what stands there."""
+    """Return the new field value. With a delimiter, only the part at the given index changes."""
     if not options.get("delimiter"):
         return value
     parts, number = _parts(before, options), options.get("index") or 0

@@ -1,1 +1,1 @@
-"""awk: patterns and actions, fields, variables, arrays and the functions that people use."""
+"""awk: patterns, actions, fields, variables, arrays and the common functions."""

@@ -1,4 +1,4 @@
-"""The command awk: its options, its program, and what that prints."""
+"""The `awk` command: parses options and runs the program."""
 
 from simulation.kernel.messages import message, not_simulated
 from simulation.kubectl.grammar.errors import CommandError
@@ -10,7 +10,7 @@ USAGE = "usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]"
 
 
 def awk(words: list[str], text: str) -> tuple[str, int]:
-    """Answer awk; raise CommandError about what it does not understand."""
+    """Run awk; raise CommandError for anything invalid or unsupported."""
     runner = Awk()
     words = list(words)
     while words and words[0].startswith("-") and len(words[0]) > 1:

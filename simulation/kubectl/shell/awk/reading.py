@@ -1,4 +1,4 @@
-"""Reads a program of awk into tuples: the name of what to do first, then what it is done with."""
+"""awk parser. Each syntax node is a tuple of an operation name and its operands."""
 
 import re
 from collections.abc import Container
@@ -39,7 +39,7 @@ def _check_depth(level: list[Any]) -> None:
 
 
 class Reader:
-    """Reads a program."""
+    """Parses an awk program."""
 
     def __init__(self, text: str, functions: Container[str]) -> None:
         if len(text) > AWK_CHARACTERS_MAX:

@@ -1,5 +1,6 @@
-"""Runs a program of awk: walked over for each line. Every step is charged to the work budget, so an
-endless loop is stopped.
+"""awk interpreter.
+
+Walks the syntax tree for each input line. Every step is charged to the work budget, which stops infinite loops.
 """
 
 import re
@@ -30,7 +31,7 @@ class Next(Exception):
 
 
 class Awk:
-    """Runs a program over lines."""
+    """Runs an awk program over input lines."""
 
     def __init__(self) -> None:
         self.variables: dict[str, Value] = {

@@ -1,1 +1,1 @@
-"""jq: filters over JSON, with every value that is passed counted."""
+"""jq: JSON filters. Every value that passes through is charged to the work budget."""

@@ -1,4 +1,4 @@
-"""Names of real jq's builtins, which tell a missing feature apart from a typo."""
+"""Names of real jq's builtins, used to distinguish an unsupported feature from a typo."""
 
 _NAMES = """
 @base32 @base32d @urid IN/1 IN/2 INDEX/1 INDEX/2 JOIN/2 JOIN/3 JOIN/4 abs/0 acos/0 acosh/0 add/0

@@ -1,4 +1,4 @@
-"""The commands jq and yq: their options, what they read and how they print it."""
+"""The `jq` and `yq` commands: options, input and output formatting."""
 
 import json
 import re
@@ -25,7 +25,7 @@ USAGE = "Usage:\tjq [OPTIONS] FILTER [FILES...]"
 
 
 def jq(words: list[str], text: str) -> tuple[str, int]:
-    """Answer jq; raise CommandError with its own words."""
+    """Run jq; raise CommandError with jq's error text."""
     options, env, rest = _options("jq", words, "aCcejMnRrsS", "")
     if not rest:
         raise CommandError(USAGE, 2)
@@ -37,7 +37,7 @@ def jq(words: list[str], text: str) -> tuple[str, int]:
 
 
 def yq(words: list[str], text: str) -> tuple[str, int]:
-    """Answer yq, which reads YAML and prints it."""
+    """Run yq, which reads and prints YAML."""
     words = [word for word in words if word not in ("e", "eval", "ea", "eval-all")]
     options, env, rest = _options("yq", words, "ceijMnPrs", "op")
     if "i" in options:

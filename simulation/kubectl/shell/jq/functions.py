@@ -1,4 +1,4 @@
-"""The functions of jq that people use, by name and number of arguments."""
+"""The common jq builtins, by name and arity."""
 
 import base64
 import binascii

@@ -1,4 +1,4 @@
-"""Regular expressions in jq: where a pattern is found in a text, and what comes of that."""
+"""jq's regular expression functions."""
 
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -20,7 +20,7 @@ from simulation.kubectl.shell.jq.running import (
 
 
 def places(text: Any, pattern: Any, flags: Any = "") -> list[Marks]:
-    """Return where a pattern is found in a text, all places of it if the flags say g."""
+    """Return the first match of a pattern, or all matches with the g flag."""
     if isinstance(pattern, list):
         pattern, flags = pattern[0], pattern[1] if len(pattern) > 1 else ""
     spans: list[Marks] = []
@@ -64,20 +64,20 @@ def _matches(text: Any, pattern: Any, flags: Any = "") -> list[dict[str, Any]]:
 
 
 def match(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
-    """Yield what is known of each place where a pattern is found."""
+    """Yield a match object for each match."""
     values = [machine.first(each, pair[1], env) for each in given]
     for each in _matches(pair[1], *values):
         yield None, each
 
 
 def scan(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
-    """Yield the texts that a pattern is found in: those of its groups, if it has any."""
+    """Yield each matched string, or its capture groups if the pattern has any."""
     for each in _matches(pair[1], machine.first(given[0], pair[1], env), "g"):
         yield None, [one["string"] for one in each["captures"]] or each["string"]
 
 
 def replaced(every: bool) -> Callable[..., str]:
-    """Return what puts a text in place of a pattern: every time, or the first."""
+    """Return a function that replaces every match (gsub) or only the first (sub)."""
 
     def new_text(text: Any, pattern: Any, new: Any, flags: Any = "") -> str:
         done, end = "", 0
@@ -90,7 +90,7 @@ def replaced(every: bool) -> Callable[..., str]:
 
 
 def split(value: Any, sign: Any, flags: Any = None) -> list[str]:
-    """Return the parts of a text between signs; with flags between places of a pattern."""
+    """Split a string on a separator, or on a pattern if flags are given."""
     text = string_of(value, "split")
     if flags is None:
         charge(len(text) * 2 if not sign else text.count(sign) * 3 + len(text) // 8)

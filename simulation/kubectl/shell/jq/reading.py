@@ -1,4 +1,4 @@
-"""Reads a jq program into tuples: what to do first, and what to do it with."""
+"""jq parser. Each syntax node is a tuple of an operation name and its operands."""
 
 import json
 import re
@@ -34,7 +34,7 @@ LETTERS = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
 
 
 def program_of(text: str) -> Node:
-    """Return what a program means; raise CommandError as jq does."""
+    """Parse a jq program; raise CommandError with jq's error text."""
     if len(text) > AWK_CHARACTERS_MAX:
         raise CommandError(message("program-too-long", program="jq"), 3)
     reader = _Reader(text)
@@ -200,7 +200,7 @@ class _Reader:
         return SIGNS[text](self)
 
     def brackets(self) -> Node:
-        """Read what stands in brackets, behind the first."""
+        """Parse a bracketed expression, after its opening bracket."""
         value = self.pipe()
         self.need(")")
         return value
@@ -325,7 +325,7 @@ SIGNS: dict[str, Callable[[_Reader], Node]] = {
 
 
 def values_of(text: str) -> list[Any]:
-    """Return all JSON values that a text holds; raise CommandError where it is none."""
+    """Return all JSON values in a text; raise CommandError if it is invalid."""
     found: list[Any] = []
     # Containers take far more memory than the characters that describe them.
     charge(len(text) // 8 + 4 * (text.count("{") + text.count("[")) + text.count(","))

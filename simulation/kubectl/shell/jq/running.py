@@ -1,7 +1,7 @@
-"""Runs a jq program: each part turns one value into any number of others.
+"""jq interpreter. Each filter maps one value to any number of values.
 
-A value goes together with its path, the keys that lead to it from the input, as long as it has one; so what
-changes a part of a value (`|=`, `del`) is found by the same walk as what reads it.
+A value carries its path, the keys that lead to it from the input, for as long as it has one. Updates (`|=`,
+`del`) therefore find their targets with the same traversal as reads.
 """
 
 import json
@@ -24,7 +24,7 @@ LARGEST = sys.float_info.max
 
 
 class Wrong(CommandError):
-    """An error of the program, which `try` and `?` catch."""
+    """A runtime error, which `try` and `?` can catch."""
 
     def __init__(self, text: str, value: Any = None) -> None:
         super().__init__(f"jq: error (at <stdin>:0): {text}", 5)
@@ -32,11 +32,11 @@ class Wrong(CommandError):
 
 
 class Stopped(CommandError):
-    """The program does more than a terminal waits for; nothing catches that."""
+    """The program exceeded a limit. It can't catch this error."""
 
 
 class Break(Exception):
-    """Enough values have come."""
+    """Stops a generator that has produced enough values."""
 
 
 class Closure(Record):
@@ -99,7 +99,7 @@ def _comma(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]
 
 
 def further(path: Path, key: Any) -> Path:
-    """Return the path to what lies in a value."""
+    """Return the path to a child of a value."""
     charge(2 + len(path or ()) // 2)
     return None if path is None else (*path, key)
 
@@ -139,7 +139,7 @@ def _slice(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]
 
 
 def inner(value: Any) -> list[tuple[Any, Any]]:
-    """Return the keys and values that lie in a value; raise Wrong if nothing can."""
+    """Return the keys and values of an array or object; raise JqError for other types."""
     if isinstance(value, list | dict):
         charge(len(value) * 3)
         return list(enumerate(value) if isinstance(value, list) else value.items())
@@ -378,14 +378,14 @@ RUN: dict[str, Callable[[Machine, Node, Pair, Env], Iterator[Pair]]] = {
 
 
 def at(value: Any, path: Path) -> Any:
-    """Return what lies at a path."""
+    """Return the value at a path."""
     for key in charged(path or ()):
         value = item(value, key)
     return value
 
 
 def put(machine: Machine, value: Any, path: Path, new: Any) -> Any:
-    """Return a value with what lies at a path replaced."""
+    """Return a copy of a value with the part at a path replaced."""
     if not path:
         return new
     key, *rest = path
@@ -404,7 +404,7 @@ def put(machine: Machine, value: Any, path: Path, new: Any) -> Any:
 
 
 def dropped(value: Any, paths: list[Path]) -> Any:
-    """Return a value without what lies at some paths."""
+    """Return a copy of a value without the given paths."""
     for path in sorted(paths, key=lambda each: order(list(each or ())), reverse=True):
         value = _without(value, path or ())
     return value
@@ -427,12 +427,12 @@ def _without(value: Any, path: tuple[Any, ...]) -> Any:
 
 
 def truth(value: Any) -> bool:
-    """Tell whether a value holds: all but null and false do."""
+    """Return whether a value is true, as everything but null and false is."""
     return value is not None and value is not False
 
 
 def kind_of(value: Any) -> str:
-    """Return what jq calls the type of a value."""
+    """Return jq's name for a value's type."""
     if isinstance(value, bool):
         return "boolean"
     names = {str: "string", int: "number", float: "number", list: "array", dict: "object"}
@@ -440,7 +440,7 @@ def kind_of(value: Any) -> str:
 
 
 def order(value: Any) -> tuple[Any, ...]:
-    """Return what sorts values as jq does: null, false, true, numbers, texts, lists, objects."""
+    """Return a key for jq's sort order: null, false, true, numbers, strings, arrays, objects."""
     charge(4 + (len(value) >> 6 if isinstance(value, str) else 0))
     rank = ("null", "boolean", "number", "string", "array", "object").index(kind_of(value))
     if isinstance(value, list):
@@ -463,7 +463,7 @@ NAMED = {"+": "added", "-": "subtracted", "*": "multiplied", "/": "divided", "%"
 
 
 def reckoned(sign: str, one: Any, other: Any) -> Any:
-    """Return the sum, the difference and so on of two values; raise Wrong if they have none."""
+    """Apply an arithmetic operator to two values; raise JqError if their types don't support it."""
     kinds = (kind_of(one), kind_of(other))
     if sign == "+" and None in (one, other):
         return other if one is None else one
@@ -530,20 +530,20 @@ def _merged(one: Any, other: Any) -> Any:
 
 
 def compact(value: Any) -> str:
-    """Return the beginning of a value's JSON, as errors show it."""
+    """Return the start of a value's JSON, for error messages."""
     text = json_of(value)
     return text if len(text) <= 11 else f"{text[:10]}..."
 
 
 def string_of(value: Any, function: str) -> str:
-    """Return a value that has to be a text; raise Wrong in the name of a function if it is none."""
+    """Return the value if it is a string; otherwise raise JqError naming the function."""
     if not isinstance(value, str):
         raise Wrong(f"{function} input must be a string")
     return value
 
 
 def text_of(value: Any) -> str:
-    """Return a value as a text: its JSON, if it is none."""
+    """Return a string unchanged, and any other value as JSON."""
     return made(value) if isinstance(value, str) else json_of(value)
 
 

@@ -1,1 +1,1 @@
-"""A machine of the cluster as whoever has logged in to it sees it."""
+"""The computers that a shell can run on: the learner's workstation, containers and nodes."""

@@ -1,4 +1,4 @@
-"""`crictl`: what a node's container runtime knows, whether an API server answers or not."""
+"""`crictl`: queries a node's container runtime, which works without an API server."""
 
 from collections.abc import Callable
 from hashlib import sha256
@@ -30,7 +30,7 @@ NO_SOCKET = (
 
 
 def crictl(world: "World", machine: Machine, words: list[str]) -> Output:
-    """Answer crictl."""
+    """Run crictl."""
     line = asked("crictl", words[1:], OPTIONS)
     verb = line.words[0] if line.words else ""
     answer = _VERBS.get(verb)

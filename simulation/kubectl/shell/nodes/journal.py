@@ -1,7 +1,7 @@
-"""What the services of a node have written into its journal, as far as the lab knows.
+"""The systemd journal of a node's services.
 
-The lines are worked out when somebody reads them: from what was done to the services, from the pods that
-the kubelet has, and from what it complains of. So an old one may be missing, and none is made up.
+Entries are generated on each read, from the actions taken on the services, the kubelet's pods and the kubelet's
+errors. An old entry may be missing, but none is invented.
 """
 
 import re
@@ -50,7 +50,7 @@ COMPLAINTS = {
 
 
 class Line(Record):
-    """A line of the journal."""
+    """One journal entry."""
 
     at: Instant
     program: str
@@ -58,7 +58,7 @@ class Line(Record):
 
 
 def lines_of(world: "World", machine: Machine, unit: str) -> list[Line]:
-    """Return what a service has written, the oldest first."""
+    """Return a service's entries, oldest first."""
     found = [*_of_systemd(world, machine, unit)]
     if unit == "kubelet":
         found += _of_kubelet(world, machine)
@@ -67,7 +67,7 @@ def lines_of(world: "World", machine: Machine, unit: str) -> list[Line]:
 
 
 def in_order(lines: Iterable[Line]) -> list[Line]:
-    """Return lines by their instants; what was written at the same one stays as it is."""
+    """Sort entries by time, keeping the order of those written at the same instant."""
     return sorted(lines, key=lambda each: each.at)
 
 
@@ -158,7 +158,7 @@ def _klog(world: "World", at: Instant, level: str, text: str) -> Line:
 
 
 def shown(calendar: Calendar, machine: Machine, lines: list[Line]) -> list[str]:
-    """Return lines as journalctl prints them."""
+    """Format entries as journalctl prints them."""
     return [
         f"{calendar.date_of(each.at):%b %d %H:%M:%S} {machine.name} {each.program}: {each.text}"
         for each in lines
@@ -166,7 +166,7 @@ def shown(calendar: Calendar, machine: Machine, lines: list[Line]) -> list[str]:
 
 
 def since(world: "World", text: str) -> Instant:
-    """Return the instant that a --since means: "10 min ago", "-1h"; 0 if it says nothing."""
+    """Return the instant for a --since value such as "10 min ago" or "-1h", or 0 if it names none."""
     found = AGO.fullmatch(text.strip())
     unit = SPANS.get(found[2]) if found is not None else None
     return world.now - int(found[1]) * unit if found is not None and unit else 0

@@ -1,4 +1,4 @@
-"""What somebody writes into a node's folder of static pods, and the pod that comes of it."""
+"""A node's static pod directory: writes manifests and turns them into pods."""
 
 from collections.abc import Mapping
 from hashlib import sha256
@@ -32,7 +32,7 @@ def _said(text: str) -> str:
 
 
 def write(world: "World", node: str, path: str, text: str | None) -> None:
-    """Write a file into the folder, or remove it; the kubelet follows what lies there then."""
+    """Write or remove a file in the directory. The kubelet then syncs with the directory's content."""
     machine, kubelet = world.machines[node], world.kubelets.get(node)
     before = files_in(world, node)
     if before.get(path) == text:
@@ -54,7 +54,7 @@ def write(world: "World", node: str, path: str, text: str | None) -> None:
 
 
 def files_in(world: "World", node: str) -> dict[str, str]:
-    """Return the files of the folder."""
+    """Return the files in the directory."""
     known = node_files.manifests_of(world, node) | world.machines[node].written
     return {path: text for path, text in known.items() if path.startswith(f"{FOLDER}/") and text}
 
@@ -70,7 +70,7 @@ def _pods(world: "World", node: str, files: Mapping[str, str]) -> dict[str, Pod]
 
 
 def pod_of(world: "World", node: str, path: str, text: str) -> Pod | str:
-    """Return the pod that a file describes, as its kubelet names it; a text says why there is none."""
+    """Return the pod that a file describes, named as its kubelet would name it, or an error message."""
     if path.rpartition("/")[2].startswith("."):
         return ""
     try:

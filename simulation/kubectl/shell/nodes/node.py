@@ -1,4 +1,4 @@
-"""A machine of the cluster as a shell on it sees it: its files, its services, its containers."""
+"""A node as a shell host: its files, services and containers."""
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
@@ -52,7 +52,7 @@ NOT_HERE: dict[str, Text] = {
 
 
 class Node(Away):
-    """A machine that somebody has logged in to."""
+    """A node that the learner has logged in to."""
 
     where = "on-node"
 
@@ -117,7 +117,7 @@ class Node(Away):
         self.asked += 1
         output = self.answer(self.world, without_kubeconfig(list(words)), self.asked)
         if output.waits or output.written:
-            # A line that is nothing else is handed on to a session of its own.
+            # A line that consists of only this command is delegated to a separate session.
             self.act()
             verb = " ".join(words[:2])
             raise not_here(
@@ -172,7 +172,7 @@ class Node(Away):
 
 
 def without_kubeconfig(words: list[str]) -> list[str]:
-    """Return kubectl's words without the administrator's file, which it takes on these nodes anyway."""
+    """Return kubectl's words without the admin kubeconfig, which is the default on these nodes."""
     kept = list(words)
     while "--kubeconfig" in kept:
         place = kept.index("--kubeconfig")

@@ -1,4 +1,4 @@
-"""The options of a node's programs, as far as they are known here."""
+"""Option parser for the node tools."""
 
 from collections.abc import Mapping
 
@@ -8,7 +8,7 @@ from simulation.kubectl.grammar.parse import not_here
 
 
 class Asked(Record):
-    """What a line asks for."""
+    """A parsed command line."""
 
     options: Mapping[str, str]
     """Values by the long names of options; those that take none have an empty one."""
@@ -20,9 +20,10 @@ class Asked(Record):
 
 
 def asked(program: str, words: list[str], known: Mapping[str, str]) -> Asked:
-    """Read a line; raise CommandError about an option that is not known here.
+    """Parse a command line; raise CommandError for an unsupported option.
 
-    known: long names by the letters or words that stand for them; "=" behind one says that it takes a value.
+    known: maps each short or long spelling to the option's long name. A trailing "=" means that it takes a
+    value.
     """
     options, plain, rest = dict[str, str](), list[str](), list(words)
     while rest:
@@ -42,7 +43,7 @@ def asked(program: str, words: list[str], known: Mapping[str, str]) -> Asked:
             if not meant.endswith("="):
                 options[meant] = ""
                 continue
-            # What stands behind a letter that takes a value is the value: -n20.
+            # For a short option that takes a value, the rest of the word is the value: -n20.
             behind = "".join(each[1:] for each in letters)
             value = value if sign else behind or (rest.pop(0) if rest else "")
             options[meant.removesuffix("=")] = value

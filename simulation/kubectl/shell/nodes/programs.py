@@ -1,4 +1,4 @@
-"""The programs of a node that look after what runs there."""
+"""Table of a node's administration tools, plus `df`."""
 
 from collections.abc import Callable
 

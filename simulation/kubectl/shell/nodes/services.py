@@ -1,4 +1,4 @@
-"""`systemctl` and `journalctl`: the services of a node itself, its kubelet and its container runtime."""
+"""`systemctl` and `journalctl` for a node's services: the kubelet and the container runtime."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
@@ -31,7 +31,7 @@ LOG_LINES = 10
 
 
 class Node(Protocol):
-    """The machine on which somebody asks."""
+    """The node that the command runs on."""
 
     world: "World"
     machine: Machine
@@ -41,7 +41,7 @@ class Node(Protocol):
 
 
 def systemctl(node: Node, words: list[str]) -> Output:
-    """Answer systemctl."""
+    """Run systemctl."""
     line = asked("systemctl", words[1:], OPTIONS)
     verb, names = (line.words[0] if line.words else "list-units"), line.words[1:]
     if verb in ("daemon-reload", "reset-failed"):
@@ -70,7 +70,7 @@ def systemctl(node: Node, words: list[str]) -> Output:
 
 
 def service(node: Node, words: list[str]) -> Output:
-    """Answer `service NAME ACTION`."""
+    """Run `service NAME ACTION`."""
     if len(words) < 3:
         return Output(
             "", "Usage: service < option > | --status-all | [ service_name [ command ]]\n", 1
@@ -194,7 +194,7 @@ ERRORS = ("3", "err", "error")
 
 
 def journalctl(node: Node, words: list[str]) -> Output:
-    """Answer journalctl: of one unit, or of all; the last lines, or those since a moment."""
+    """Run journalctl for one unit or all, showing the last lines or those since a given time."""
     line = asked("journalctl", words[1:], JOURNAL_OPTIONS)
     unit, given = line.options.get("unit", "").removesuffix(".service"), line.options
     lines = [

@@ -1,4 +1,4 @@
-"""`ssh NODE`: a shell on a machine of the cluster, or one command there."""
+"""`ssh NODE`: opens a shell or runs one command on a node."""
 
 from typing import TYPE_CHECKING
 
@@ -23,7 +23,7 @@ FAILED = 255
 
 
 def understood(words: list[str]) -> tuple[str, tuple[str, ...]]:
-    """Return the host that a line names, and the command for it; raise CommandError without a host."""
+    """Return the host and the remote command; raise CommandError if there is no host."""
     rest = list(words[1:])
     while rest and rest[0].startswith("-") and rest[0] != "--":
         option = rest.pop(0)
@@ -36,7 +36,7 @@ def understood(words: list[str]) -> tuple[str, tuple[str, ...]]:
 
 
 def machine_of(world: "World", host: str) -> Machine:
-    """Return the machine that a host names; raise CommandError if nobody answers there."""
+    """Return the machine that a host name refers to; raise CommandError if it is unreachable."""
     known = (each for each in world.machines.values() if host in (each.name, each.address))
     found = next(known, None)
     if found is None:
@@ -51,10 +51,10 @@ def machine_of(world: "World", host: str) -> Machine:
 
 
 def ssh(world: "World", words: list[str], answer: Answer, given: str | None = None) -> Output:
-    """Run a line on a machine; it waits if it changes something and must not yet.
+    """Run a line on a machine. The output waits if the line changes something and isn't yet allowed to.
 
-    answer: answers what is no program of the machine, such as kubectl. given: what came through a
-    pipe, None while nothing may change.
+    answer: runs programs that the machine doesn't implement, such as kubectl. given: standard input, or None
+    while changes aren't allowed.
     """
     host, command = understood(words)
     node = Node(world, machine_of(world, host), answer, given)

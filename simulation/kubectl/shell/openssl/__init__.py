@@ -1,1 +1,1 @@
-"""openssl: keys, requests and certificates as the documentation's tasks make them, and how they read."""
+"""openssl: creates and inspects the keys, CSRs and certificates used in the Kubernetes documentation's tasks."""

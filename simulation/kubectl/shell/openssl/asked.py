@@ -1,4 +1,4 @@
-"""A line of openssl, taken apart, with the files that it reads and writes."""
+"""A parsed openssl command line, with helpers for its input and output files."""
 
 import base64
 import re
@@ -17,7 +17,7 @@ PEM = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\s]*)-----END \1---
 
 
 class Asked(Record):
-    """A line, taken apart."""
+    """A parsed openssl command line."""
 
     verb: str
     flags: dict[str, str]
@@ -30,7 +30,7 @@ class Asked(Record):
 
 
 def text_of(asked: Asked, name: str, sort: str) -> str:
-    """Return what a file holds; without a name what comes in."""
+    """Return a file's content, or standard input if the name is empty."""
     text = asked.stdin if name == "" else asked.files.get(name.removeprefix("./"))
     if text is None:
         raise CommandError(
@@ -43,7 +43,7 @@ def text_of(asked: Asked, name: str, sort: str) -> str:
 
 
 def bytes_of(asked: Asked, name: str, sort: str, ending: str) -> bytes:
-    """Return what the first part of a kind holds in a file."""
+    """Return the decoded content of the first PEM block of a given type."""
     for called, body in PEM.findall(text_of(asked, name, sort)):
         if called.endswith(ending):
             return base64.b64decode("".join(body.split()))
@@ -52,7 +52,7 @@ def bytes_of(asked: Asked, name: str, sort: str, ending: str) -> bytes:
 
 
 def private_key(asked: Asked, name: str) -> Key:
-    """Return the key that a file holds."""
+    """Return the private key in a file."""
     found = keys.private_of(bytes_of(asked, name, "private key", "PRIVATE KEY"))
     if found is None or found.modulus.bit_length() > max(keys.SIZES):
         # To sign with a longer one takes seconds.
@@ -61,12 +61,12 @@ def private_key(asked: Asked, name: str) -> Key:
 
 
 def certificate(asked: Asked, name: str) -> Paper:
-    """Return the certificate that a file holds."""
+    """Return the certificate in a file."""
     return x509.certificate_of(bytes_of(asked, name, "certificate", "CERTIFICATE"))
 
 
 def done(asked: Asked, text: str, said: str = "", more: Mapping[str, str] = {}) -> Output:
-    """Return a file's text where it was asked for: in a file, or printed."""
+    """Return output that writes the text to the -out file, or prints it if there is none."""
     name = asked.flags.get("out", "")
     written: dict[str, str | None] = {**({name: text} if name else {}), **more}
     return Output("" if name else text, said, written=written)

@@ -1,6 +1,6 @@
-"""`openssl`: takes a line apart and does what it asks for.
+"""The `openssl` command: parses the arguments and dispatches to a subcommand.
 
-The files are real ones. Compared with OpenSSL 3.0.
+The files that it writes are valid. Behavior was compared with OpenSSL 3.0.
 """
 
 from collections.abc import Callable, Mapping
@@ -77,7 +77,10 @@ REAL = (
 def openssl(
     world: "World", words: tuple[str, ...], files: Mapping[str, str], stdin: str, number: int
 ) -> Output:
-    """Answer a command; files: by their names; number: how many came before it in the line."""
+    """Run openssl.
+
+    files: content by name; number: how many commands came before it in the line.
+    """
     verb = words[1] if len(words) > 1 else ""
     if verb not in VALUES:
         if verb in REAL:

@@ -1,4 +1,4 @@
-"""What a certificate is to say, as -subj, -addext and configuration files write it."""
+"""Parses certificate subjects and extensions from -subj, -addext and configuration files."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -14,7 +14,7 @@ LONG = {"commonName": "CN", "countryName": "C", "localityName": "L", "organizati
 
 
 def sections(text: str) -> dict[str, dict[str, str]]:
-    """Read a configuration: [ section ] and name = value."""
+    """Parse a configuration file: [ section ] headers and name = value lines."""
     found: dict[str, dict[str, str]] = {}
     section = found.setdefault("", {})
     for line in text.splitlines():
@@ -30,7 +30,7 @@ def sections(text: str) -> dict[str, dict[str, str]]:
 def extensions(
     given: Mapping[str, str], config: Mapping[str, Mapping[str, str]]
 ) -> tuple[Extension, ...]:
-    """Return what a certificate is to say besides, as -addext and configurations write it."""
+    """Parse X.509 extensions as written in -addext or a configuration file."""
     found = []
     for name, text in given.items():
         words = [each.strip() for each in text.split(",")]
@@ -67,7 +67,7 @@ def _hosts(
 
 
 def subject_of(flags: Mapping[str, str], config: Mapping[str, Mapping[str, str]]) -> Name:
-    """Return the name that -subj or a file gives."""
+    """Return the subject from -subj or the configuration file."""
     if "subj" not in flags:
         section = config.get("req", {}).get("distinguished_name", "")
         named = {key: text for key, text in config.get(section, {}).items() if key in LONG or key in x509.ATTRIBUTES}  # fmt: skip

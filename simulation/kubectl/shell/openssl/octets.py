@@ -1,4 +1,4 @@
-"""Random bytes, and digests of files."""
+"""`openssl rand` and `openssl dgst`."""
 
 import base64
 from hashlib import md5, sha256
@@ -15,13 +15,13 @@ if TYPE_CHECKING:
 
 
 def random_bytes(world: "World", size: int, *what: str | int) -> bytes:
-    """Return bytes that nobody could guess who does not know the lab's seed."""
+    """Return bytes that can't be predicted without the lab's seed."""
     rolls = (world.dice.roll("openssl", world.now, part, *what) for part in range(-(-size // 8)))
     return b"".join(each.to_bytes(8, "big") for each in rolls)[:size]
 
 
 def rand(world: "World", asked: Asked, number: int) -> Output:
-    """Make random bytes, as text."""
+    """Print random bytes as text."""
     if not asked.words or not asked.words[-1].isdecimal():
         return Output("", "rand: Use -help for summary.\n", 1)
     size = int(asked.words[-1])

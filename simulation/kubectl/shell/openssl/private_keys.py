@@ -1,4 +1,4 @@
-"""RSA keys: made, shown and checked. They come from a list (`machines/keys`), chosen by a roll."""
+"""`openssl genrsa` and `openssl rsa`. Keys are drawn at random from a fixed list (`machines/keys.py`)."""
 
 from typing import TYPE_CHECKING
 
@@ -16,7 +16,7 @@ SIZE = 2048
 
 
 def genrsa(world: "World", asked: Asked, number: int) -> Output:
-    """Make a key."""
+    """Generate a private key."""
     size = asked.words[-1] if asked.words else str(SIZE)
     if not size.isdecimal():
         return Output("", f'genrsa: Can\'t parse "{size}" as a number\n', 1)
@@ -24,7 +24,7 @@ def genrsa(world: "World", asked: Asked, number: int) -> Output:
 
 
 def new_key(world: "World", asked: Asked, size: str, number: int) -> Key:
-    """Return a key that was not there before."""
+    """Draw a private key of the given size."""
     if int(size) not in keys.SIZES:
         raise not_here(phrase("rsa-key-size", bits=size), ", ".join(map(str, keys.SIZES)))
     names = (asked.flags.get(each, "") for each in ("out", "keyout"))
@@ -32,7 +32,7 @@ def new_key(world: "World", asked: Asked, size: str, number: int) -> Key:
 
 
 def rsa(world: "World", asked: Asked, number: int) -> Output:
-    """Show a key, or its public half."""
+    """Print a private key or its public key."""
     key = private_key(asked, asked.flags.get("in", ""))
     text = f"Modulus={key.modulus:X}\n" if "modulus" in asked.flags else ""
     text += "RSA key ok\n" if "check" in asked.flags else ""

@@ -1,4 +1,4 @@
-"""Requests and certificates: made and signed. What is made already is told."""
+"""`openssl req` and `openssl x509`: create, sign or print CSRs and certificates."""
 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
@@ -23,7 +23,7 @@ PROGRESS = "....+..+.........+.....+++++*..+...+....+.....+............+++++*\n"
 
 
 def request(world: "World", asked: Asked, number: int) -> Output:
-    """Make a request, or with -x509 a certificate that is signed with its own key; or print a request."""
+    """Create a CSR, create a self-signed certificate with -x509, or print a CSR."""
     flags, said, more = asked.flags, "", dict[str, str]()
     is_new = "new" in flags or "newkey" in flags or "x509" in flags
     if not is_new:
@@ -56,7 +56,7 @@ def request(world: "World", asked: Asked, number: int) -> Output:
 
 
 def certify(world: "World", asked: Asked, number: int) -> Output:
-    """Sign a request, or tell what a certificate says."""
+    """Sign a CSR or print a certificate."""
     return _signed(world, asked, number) if "req" in asked.flags else told_certificate(world, asked)
 
 

@@ -1,4 +1,4 @@
-"""What requests and certificates say, and whether one is to be trusted."""
+"""Prints the fields of CSRs and certificates, and implements `openssl verify`."""
 
 from collections.abc import Callable, Mapping
 from hashlib import sha1, sha256
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def told_request(asked: Asked) -> Output:
-    """Return what is asked of a request."""
+    """Print the selected fields of a CSR."""
     flags = asked.flags
     content = bytes_of(asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST")
     paper, said = x509.request_of(content), ""
@@ -29,7 +29,7 @@ def told_request(asked: Asked) -> Output:
 
 
 def told_certificate(world: "World", asked: Asked) -> Output:
-    """Return what is asked of a certificate."""
+    """Print the selected fields of a certificate."""
     flags = asked.flags
     content = bytes_of(asked, flags.get("in", ""), "certificate", "CERTIFICATE")
     paper = x509.certificate_of(content)
@@ -77,7 +77,7 @@ TELLS: dict[str, Callable[[Paper, bytes, Mapping[str, str]], str]] = {
 
 
 def verify(world: "World", asked: Asked, number: int) -> Output:
-    """Tell whether a certificate was signed by another that one trusts."""
+    """Check that a certificate was signed by a trusted certificate."""
     text, errors = "", ""
     trusted = certificate(asked, asked.flags["CAfile"]) if "CAfile" in asked.flags else None
     for name in asked.words:
