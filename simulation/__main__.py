@@ -8,9 +8,13 @@ import sys
 from pathlib import Path
 
 from simulation.lab.limits import FILES_BYTES_MAX
-from simulation.scenarios.encodings import NoText, print_in_any_terminal, text_of
+from simulation.scenarios.encodings import (
+    UnsupportedEncoding,
+    decode_text,
+    escape_unencodable_output,
+)
 from simulation.scenarios.player import Player
-from simulation.scenarios.script import Mistake, read
+from simulation.scenarios.script import ScriptError, parse_script
 
 MISTAKEN, INTERRUPTED = 2, 130
 ENDINGS = (".yaml", ".yml", ".json")
@@ -20,15 +24,15 @@ def _text(path: Path) -> str:
     """Return a file's text; raise NoText if its encoding is unsupported."""
     data = path.read_bytes()
     try:
-        return text_of(data)
-    except NoText as problem:
+        return decode_text(data)
+    except UnsupportedEncoding as problem:
         if b"\0" in data:
             # A binary file, such as an image for --from-file, has no encoding to fix.
             return data.decode(errors="replace")
-        raise NoText(problem.line, path.name) from None
+        raise UnsupportedEncoding(problem.line, path.name) from None
 
 
-def files_beside(script: Path, name: str) -> dict[str, str] | None:
+def read_relative_files(script: Path, name: str) -> dict[str, str] | None:
     """Read a file, or all files of a directory, by a path relative to a script."""
     path = script.parent / name
     if path.is_file() and path.stat().st_size <= FILES_BYTES_MAX:
@@ -56,20 +60,20 @@ def files_beside(script: Path, name: str) -> dict[str, str] | None:
 def play(arguments: argparse.Namespace) -> int:
     """Play a script; return the status to end with."""
     path = Path(arguments.script)
-    print_in_any_terminal()
+    escape_unencodable_output()
     try:
-        text = text_of(path.read_bytes())
+        text = decode_text(path.read_bytes())
     except OSError as problem:
         print(f"{path}: {problem.strerror}", file=sys.stderr)
         return MISTAKEN
-    except NoText as problem:
+    except UnsupportedEncoding as problem:
         print(f"{path}:{problem.line}: {problem}", file=sys.stderr)
         return MISTAKEN
     try:
-        script = read(text)
+        script = parse_script(text)
         player = Player(
             script,
-            lambda name: files_beside(path, name),
+            lambda name: read_relative_files(path, name),
             lambda line: print(line, flush=True),
             arguments.seed,
             arguments.story,
@@ -81,7 +85,7 @@ def play(arguments: argparse.Namespace) -> int:
         return 0
     except KeyboardInterrupt:
         return INTERRUPTED
-    except Mistake as mistake:
+    except ScriptError as mistake:
         print(f"{path}:{mistake.line}: {mistake.text}", file=sys.stderr)
         return MISTAKEN
     return 0

@@ -122,7 +122,7 @@ def _large_lab(workers: int) -> Lab:
     for name in ("kindnet", "kube-proxy"):
         argv = ("kubectl", "delete", "daemonset", name, "-n", "kube-system")
         lab.submit(commands.parse({"do": "kubectl", "argv": argv, "files": {}}), name, "bench")
-    lab.advance(birth_of_labs.OPENED + 20 * MINUTE)
+    lab.advance(birth_of_labs.OPENS_AT + 20 * MINUTE)
     return lab
 
 

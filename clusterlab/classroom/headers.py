@@ -10,7 +10,7 @@ import unicodedata
 
 from clusterlab.classroom import sheets
 from clusterlab.lessons.content import LANGUAGES
-from simulation.scenarios.script import Mistake
+from simulation.scenarios.script import ScriptError
 
 NAMES = ("lesson", "scenario", "minutes", "title", *(f"title.{each}" for each in LANGUAGES))
 """The lesson comes first, because the cues may not parse without it."""
@@ -64,6 +64,6 @@ def _fold(text: str) -> str:
 def _is_valid(lines: list[str]) -> bool:
     try:
         sheets.read("\n".join(lines))
-    except Mistake:
+    except ScriptError:
         return False
     return True

@@ -27,8 +27,8 @@ def _freeze(command: Command) -> None:
 def _fault(command: Command) -> None:
     line = command.text("line", limits.QUESTION_LETTERS_MAX)
     try:
-        statements = script.read(line).statements
-    except script.Mistake as mistake:
+        statements = script.parse_script(line).statements
+    except script.ScriptError as mistake:
         raise Refused("command-malformed", detail=mistake.text) from None
     if len(statements) != 1 or statements[0].verb in ("wait", "settle", "request"):
         raise Refused("command-malformed", detail=line)

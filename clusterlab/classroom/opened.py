@@ -6,7 +6,7 @@ from clusterlab.classroom import sheets
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
 from clusterlab.lessons.content import lessons
-from simulation.scenarios.script import Mistake
+from simulation.scenarios.script import ScriptError
 
 NOTES = ("note", "show")
 
@@ -19,7 +19,7 @@ def sheet_of(room: Classroom) -> Sheet:
     """
     try:
         return sheets.read(room.sheet)
-    except Mistake:
+    except ScriptError:
         return _what_is_left(room.sheet, tuple(lessons()))
 
 
@@ -29,7 +29,7 @@ def _what_is_left(text: str, known: tuple[str, ...]) -> Sheet:
     while True:
         try:
             return sheets.read("\n".join(lines))
-        except Mistake as mistake:
+        except ScriptError as mistake:
             wrong = _wrong(lines, mistake.line - 1)
             if not wrong:
                 raise

@@ -29,9 +29,9 @@ from clusterlab.lessons.texts import Section
 from clusterlab.runtime import pacer
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.lab.commands.words import VERBS
-from simulation.lab.expressions import compiled
+from simulation.lab.expressions import compile_expression
 from simulation.scenarios import catalogue, script
-from simulation.scenarios.script import Mistake, span
+from simulation.scenarios.script import ScriptError, parse_duration
 
 HEADERS = ("title", "lesson", "scenario", "minutes")
 AUTO: dict[str, Any] = {"paused": False, "mode": "auto"}
@@ -52,7 +52,7 @@ class Line(NamedTuple):
 def read(text: str) -> Sheet:
     """Return the class that a text means; raise Mistake with the line and what is wrong there."""
     if len(text) > limits.SHEET_LETTERS_MAX:
-        raise Mistake(
+        raise ScriptError(
             1, f"The cue sheet is too long. Use at most {limits.SHEET_LETTERS_MAX:,} characters."
         )
     name = exact_headers(text).get("lesson", (0, ""))[1]
@@ -106,18 +106,18 @@ class Reader:
     def _lesson(self, line: int, name: str) -> Lesson | None:
         known = lessons()
         if name and name not in known:
-            raise Mistake(line, f'Unknown lesson "{name}". {meant(name, list(known))}')
+            raise ScriptError(line, f'Unknown lesson "{name}". {meant(name, list(known))}')
         return known.get(name)
 
     def _begun(self, headers: dict[str, tuple[int, str]]) -> Sheet:
         line, scenario = headers.get("scenario", (0, ""))
         if scenario and scenario not in catalogue.names():
-            raise Mistake(
+            raise ScriptError(
                 line, f'Unknown scenario "{scenario}". {meant(scenario, catalogue.names())}'
             )
         line, minutes = headers.get("minutes", (0, "0"))
         if not re.fullmatch("[0-9]{1,3}", minutes):
-            raise Mistake(line, f'Set minutes to a whole number up to 999, not "{minutes}".')
+            raise ScriptError(line, f'Set minutes to a whole number up to 999, not "{minutes}".')
         title = {
             language: headers[name][1]
             for language in LANGUAGES
@@ -133,18 +133,18 @@ class Reader:
         cues = self.sheet.cues
         if line.word == "cue":
             if not re.fullmatch("[0-9]{0,3}", line.rest):
-                raise Mistake(
+                raise ScriptError(
                     line.number, f'Expected a minute, as in "cue 15", but found "{line.rest}".'
                 )
             cues.append(Cue(line.number, int(line.rest) if line.rest else None))
             if len(cues) > limits.CUES_MAX:
-                raise Mistake(line.number, f"Too many cues. Use at most {limits.CUES_MAX}.")
+                raise ScriptError(line.number, f"Too many cues. Use at most {limits.CUES_MAX}.")
             return
         if not cues:
-            raise Mistake(line.number, 'This line is not part of a cue. Add "cue 0" above it.')
+            raise ScriptError(line.number, 'This line is not part of a cue. Add "cue 0" above it.')
         if line.word in _WORDS:
             if line.word not in _NEEDS_NOTHING and not line.rest:
-                raise Mistake(
+                raise ScriptError(
                     line.number, f'The line is incomplete. Add something after "{line.word}".'
                 )
             _WORDS[line.word](self, cues[-1], line)
@@ -158,11 +158,11 @@ class Reader:
         for language in asked.answers:
             letters = "".join(asked.answers[language])
             if letters not in ("ab", "abc", "abcd"):
-                raise Mistake(
+                raise ScriptError(
                     cue.line, "A question needs two to four answers. Letter them a to d, in order."
                 )
         if not asked.answers:
-            raise Mistake(
+            raise ScriptError(
                 cue.line, 'This question has no answers. Add lines such as "answer a Yes".'
             )
 
@@ -190,21 +190,21 @@ class Reader:
         step = self._step(line, id)
         if phase not in step.phases():
             phases = step.phases()
-            raise Mistake(
+            raise ScriptError(
                 line.number, f'Step "{id}" has no phase "{phase}". {meant(phase, phases)}'
             )
         return step, phase
 
     def _step(self, line: Line, id: str) -> Step:
         if self.lesson is None:
-            raise Mistake(
+            raise ScriptError(
                 line.number,
                 'This line needs a lesson. Name one at the top, as in "# lesson: a-node-dies".',
             )
         step = self.lesson.structure.step(id)
         if step is None:
             ids = [each.id for each in self.lesson.structure.steps]
-            raise Mistake(line.number, f'The lesson has no step "{id}". {meant(id, ids)}')
+            raise ScriptError(line.number, f'The lesson has no step "{id}". {meant(id, ids)}')
         return step
 
     # --- questions
@@ -226,7 +226,7 @@ class Reader:
         elif phase == "see" and step.see is not None and step.see.right:
             asked = Asked(f"{id}/see", right=step.see.right, is_of_run=bool(step.see.outcomes))
         else:
-            raise Mistake(
+            raise ScriptError(
                 line.number,
                 f'Cannot ask "{id}/{phase}". Use a predict phase, or a see phase that sets right.',
             )
@@ -255,12 +255,14 @@ class Reader:
     def _lettered(self, cue: Cue, line: Line, has_text: bool = True) -> tuple[str, str]:
         letter, text = _split_word(line.rest)
         if cue.question is None:
-            raise Mistake(
+            raise ScriptError(
                 line.number, f'"{line.word}" needs a question. Add an "ask" line above it.'
             )
         if letter not in ("a", "b", "c", "d") or (has_text and not text.strip()):
             more = ", then its text or condition" if has_text else ""
-            raise Mistake(line.number, f'After "{line.word}", write a letter from a to d{more}.')
+            raise ScriptError(
+                line.number, f'After "{line.word}", write a letter from a to d{more}.'
+            )
         return letter, text.strip()
 
     def _recall(self, cue: Cue, line: Line) -> None:
@@ -269,7 +271,7 @@ class Reader:
         names = {str(each.minute): each.question.key for each in earlier if each.question}
         names |= {key: key for key in names.values()}
         if line.rest not in names:
-            raise Mistake(
+            raise ScriptError(
                 line.number,
                 f'No earlier question is named "{line.rest}". {meant(line.rest, list(names))}',
             )
@@ -279,14 +281,16 @@ class Reader:
 
     def _act(self, cue: Cue, line: Line) -> None:
         text = f"{line.word} {line.rest}".strip()
-        if line.word not in {*VERBS, *script.TERMINAL, *script.OWN}:
-            raise Mistake(line.number, f'Unknown command "{line.word}". {_first_word(line.word)}')
+        if line.word not in {*VERBS, *script.TERMINAL_COMMANDS, *script.SCRIPT_VERBS}:
+            raise ScriptError(
+                line.number, f'Unknown command "{line.word}". {_first_word(line.word)}'
+            )
         try:
-            script.read(text)
-        except Mistake as mistake:
-            raise Mistake(line.number, mistake.text) from None
+            script.parse_script(text)
+        except ScriptError as mistake:
+            raise ScriptError(line.number, mistake.text) from None
         if line.word in ("settle", "request"):
-            raise Mistake(
+            raise ScriptError(
                 line.number, f'"{line.word}" only works in scripts. Use "wait" or "until" instead.'
             )
         last = cue.parts[-1] if cue.parts else None
@@ -298,11 +302,11 @@ class Reader:
     def _wait(self, cue: Cue, line: Line) -> None:
         lasts, _, speed = " ".join(line.rest.split()).partition(" at ")
         if speed and speed not in SPEEDS:
-            raise Mistake(line.number, f"Invalid speed. Choose from: {', '.join(SPEEDS)}.")
+            raise ScriptError(line.number, f"Invalid speed. Choose from: {', '.join(SPEEDS)}.")
         try:
-            stops: dict[str, dict[str, object]] = {END: {"after": span(lasts)}}
+            stops: dict[str, dict[str, object]] = {END: {"after": parse_duration(lasts)}}
         except CommandError as problem:
-            raise Mistake(line.number, problem.text) from None
+            raise ScriptError(line.number, problem.text) from None
         self._pass_time(cue, stops, {"paused": False, "speed": float(speed)} if speed else AUTO)
 
     def _until(self, cue: Cue, line: Line) -> None:
@@ -333,7 +337,7 @@ class Reader:
         for text in typed:
             word, _, lasts = text.partition(" ")
             if word == "wait":
-                stops = {END: {"after": span(lasts)}}
+                stops = {END: {"after": parse_duration(lasts)}}
                 earlier = Scene(AUTO, {"stops": stops, "reads": {}}, scene.lines)
                 cue.parts.append(Part(earlier, step.id, phase))
                 scene.lines = []
@@ -360,7 +364,7 @@ class Reader:
             r"()until (\S+)", rest
         )
         if found is None:
-            raise Mistake(
+            raise ScriptError(
                 line.number, 'Write "own STEP until STEP/PHASE". Both parts are optional.'
             )
         step, until = found[1], found[2] or ""
@@ -412,7 +416,7 @@ def _lines(text: str) -> Iterator[Line]:
         name, dot, language = word.partition(".")
         if dot and name in _SHOWN:
             if language not in LANGUAGES:
-                raise Mistake(
+                raise ScriptError(
                     number, f'Unknown language "{language}". {meant(language, LANGUAGES)}'
                 )
             yield Line(number, name, language, rest.strip())
@@ -448,7 +452,7 @@ def _typed(step: Step) -> list[str]:
 
 def _condition(line: Line, source: str) -> str:
     try:
-        compiled(source)
+        compile_expression(source)
     except ValueError as problem:
-        raise Mistake(line.number, f"Invalid condition {source!r}: {problem}") from None
+        raise ScriptError(line.number, f"Invalid condition {source!r}: {problem}") from None
     return source

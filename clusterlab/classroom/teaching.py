@@ -33,8 +33,8 @@ from clusterlab.lessons import content
 from clusterlab.lessons.content import lessons
 from simulation.kernel.reasons import Refused
 from simulation.scenarios import catalogue
-from simulation.scenarios.encodings import NoText, text_of
-from simulation.scenarios.script import Mistake
+from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
+from simulation.scenarios.script import ScriptError
 
 
 @login_required
@@ -47,7 +47,7 @@ def teach(request: HttpRequest) -> HttpResponse:
     names = Classroom.REAL if request.POST.get("names") == Classroom.REAL else Classroom.MADE_UP
     try:
         room = opening.open_class(request.user, _sheet(request), names)
-    except Mistake as mistake:
+    except ScriptError as mistake:
         return _teach(request, 400, problem=str(mistake))
     except Refused as refused:
         return _teach(request, 400, refused=refused.reason.key)
@@ -74,11 +74,11 @@ def _sheet(request: HttpRequest) -> str:
     if file is None:
         return text
     try:
-        brought = text_of(file.read())
-    except NoText as problem:
-        raise Mistake(problem.line, str(problem)) from None
+        brought = decode_text(file.read())
+    except UnsupportedEncoding as problem:
+        raise ScriptError(problem.line, str(problem)) from None
     if not brought.strip():
-        raise Mistake(1, "The file is empty.")
+        raise ScriptError(1, "The file is empty.")
     return brought
 
 

@@ -10,7 +10,7 @@ from simulation.kernel.calendar import Calendar
 from simulation.kube.limits import WORKERS_MAX
 from simulation.lab.birth import create_world
 from simulation.scenarios import catalogue
-from simulation.scenarios.player import BORN_AT
+from simulation.scenarios.player import CREATED_AT
 
 BESIDE = "./"
 """How the name of a file begins that lies beside the lesson."""
@@ -25,7 +25,7 @@ def scenario_of(files: dict[str, str], setup: Setup) -> str:
     else:
         content = catalogue.content_of(setup.scenario)
     if setup.adds:
-        content = catalogue.with_added(content, files[setup.adds.removeprefix(BESIDE)])
+        content = catalogue.with_overlay(content, files[setup.adds.removeprefix(BESIDE)])
     if setup.control_plane:
         content = catalogue.with_control_plane(content, setup.control_plane)
     if setup.workers:
@@ -54,7 +54,7 @@ def problems_of(files: dict[str, str], setup: Setup) -> Iterator[tuple[str, int,
         if sum(int(each.get("count", 1)) for each in workers) > WORKERS_MAX:
             yield own[-1], 1, f"Too many workers. Use at most {WORKERS_MAX}."
             return
-        create_world(SEED, content, Calendar(BORN_AT))
+        create_world(SEED, content, Calendar(CREATED_AT))
     except Exception as problem:
         # The engine takes its scenarios for right, and says in many ways that one is not.
         cause = f"{type(problem).__name__}: {problem}"

@@ -30,8 +30,8 @@ from clusterlab.runtime.pacer import SPEEDS
 from simulation.kube.limits import WORKERS_MAX
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios import catalogue
-from simulation.scenarios.script import Mistake
-from simulation.scenarios.script import read as read_script
+from simulation.scenarios.script import ScriptError
+from simulation.scenarios.script import parse_script as read_script
 
 ID = re.compile(r"[a-z][a-z0-9-]*")
 SPEED = re.compile(r"[0-9]+(\.[0-9]+)?")
@@ -235,7 +235,7 @@ def _script(written: Written, lines: list[str], path: Place) -> None:
     for place, line in enumerate(lines):
         try:
             read_script(line)
-        except Mistake as mistake:
+        except ScriptError as mistake:
             written.wrong(f'Cannot run "{line}": {mistake.text}', *path, place)
 
 

@@ -22,12 +22,12 @@ def text_of(path: Path) -> str:
             raise Unreadable(
                 f"The file is too large. Keep it under {limits.FILE_BYTES_MAX // 1000} KB."
             )
-        text = encodings.text_of(path.read_bytes())
+        text = encodings.decode_text(path.read_bytes())
     except FileNotFoundError:
         raise Unreadable("The file is missing. Create it, or check its name.") from None
     except OSError as problem:
         raise Unreadable(f"Cannot read the file: {problem.strerror}.") from None
-    except encodings.NoText as problem:
+    except encodings.UnsupportedEncoding as problem:
         raise Unreadable(str(problem), problem.line) from None
     if "\0" in text:
         line = text[: text.index("\0")].count("\n") + 1

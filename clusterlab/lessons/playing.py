@@ -17,14 +17,14 @@ from clusterlab.lessons.reading import Lesson, scenario_of
 from clusterlab.lessons.scenes import END, GOAL, LATE, RETRY, Scene
 from clusterlab.lessons.structure import FIRST, NEW, Step, Task
 from clusterlab.lessons.texts import texts_of
-from simulation.__main__ import files_beside
+from simulation.__main__ import read_relative_files
 from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.lab.conditions import Observer, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.scenarios.player import BORN_AT, Player
-from simulation.scenarios.script import Mistake
-from simulation.scenarios.script import read as read_script
+from simulation.scenarios.player import CREATED_AT, Player
+from simulation.scenarios.script import ScriptError
+from simulation.scenarios.script import parse_script as read_script
 
 SEEDS = (7, 1)
 """7 is the seed of every lab; what holds for another one as well does not hang on a lucky number."""
@@ -100,7 +100,7 @@ class Playing:
     def _opened(self, step: Step) -> Stage:
         setup = step.lab or self.lesson.structure.lab
         content = scenario_of(self.lesson, setup)
-        genesis = Genesis(self.seed, setup.scenario, content, BORN_AT)
+        genesis = Genesis(self.seed, setup.scenario, content, CREATED_AT)
         return Stage(Lab.thaw(genesis, _new_lab(genesis)))
 
     def _wrong(self, text: str, *path: str | int) -> None:
@@ -175,13 +175,13 @@ class Playing:
 
     def _lines(self, stage: Stage, observer: Observer, lines: list[str], *path: str | int) -> None:
         def beside(name: str) -> dict[str, str] | None:
-            return files_beside(self.lesson.folder / "lesson.yaml", name)
+            return read_relative_files(self.lesson.folder / "lesson.yaml", name)
 
         try:
             script = read_script("\n".join(lines))
             said: list[str] = []
             Player(script, beside, said.append, lab=stage.lab, watch=observer).play()
-        except Mistake as mistake:
+        except ScriptError as mistake:
             place = mistake.line - 1
             line = lines[place] if place < len(lines) else ""
             self._wrong(f'Cannot run "{line}": {mistake.text}', *path, place)

@@ -19,7 +19,7 @@ LISTS = ("hints", "terms", "times", "simplified")
 def problems_of(lesson: Lesson) -> Iterator[Problem]:
     """Yield the problems that can be found without playing the lesson."""
     for path, source in lesson.conditions.items():
-        for wrong in expressions.check(source):
+        for wrong in expressions.check_expression(source):
             rest = source.splitlines()[wrong.line - 1][wrong.column - 1 :]
             text = f"Invalid expression at {rest!r}: {wrong.text}"
             yield Problem(f"{lesson.folder.name}/{lesson.file}", lesson.lines[path], text)

@@ -13,7 +13,7 @@ import yaml
 
 from clusterlab.lessons.problems import Problem, meant
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.scenarios.script import span
+from simulation.scenarios.script import parse_duration
 
 Path = tuple[str | int, ...]
 """Keys and places that lead to a part: ("steps", 1, "do", "goal")."""
@@ -87,7 +87,7 @@ class Written:
 
     def _span(self, value: str, path: Path) -> Any:
         try:
-            return span(value)
+            return parse_duration(value)
         except CommandError as problem:
             return self._bad(problem.text, path)
 

@@ -60,7 +60,7 @@ class Cached(msgspec.Struct):
     @property
     def can_be_played(self) -> bool:
         """Tell whether what comes behind it can be played again from here."""
-        return self.engine == ENGINE and self.state in migrations.readable()
+        return self.engine == ENGINE and self.state in migrations.supported_versions()
 
 
 class Restored(NamedTuple):
@@ -237,7 +237,7 @@ def newest(lab: str, head: int | None = None) -> Cached | None:
 
 def stored_of(lab: str) -> QuerySet[models.Checkpoint]:
     """Return the checkpoints of a lab that can be read, the latest first."""
-    return models.Checkpoint.objects.filter(lab_id=lab, state__in=migrations.readable())
+    return models.Checkpoint.objects.filter(lab_id=lab, state__in=migrations.supported_versions())
 
 
 def as_cached(stored: models.Checkpoint) -> Cached:

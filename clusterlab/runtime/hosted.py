@@ -21,7 +21,7 @@ from simulation.kernel.reasons import Reason, Refused
 from simulation.kube.objects.kinds import KINDS
 from simulation.lab import commands, queries
 from simulation.lab.lab import RefusedCommand
-from simulation.scenarios.examples import with_bundled
+from simulation.scenarios.examples import attach_examples
 
 log = logging.getLogger(__name__)
 
@@ -113,7 +113,7 @@ class Hosted(Played):
                 continue
             try:
                 self.check_hold(message)
-                body = commands.to_json(with_bundled(commands.parse(message.body)))
+                body = commands.to_json(attach_examples(commands.parse(message.body)))
                 self._check_bans(message.id, body)
             except Refused as refused:
                 self.refusals.append(refusal(message, refused.reason))

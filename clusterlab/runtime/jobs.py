@@ -27,7 +27,7 @@ class Job(greenlet):
 
     def run(self) -> None:
         """Do the work. Only greenlet calls this."""
-        with budget.slicing(self._pause_if_due):
+        with budget.time_slices(self._pause_if_due):
             # Hosts run without the garbage collector, so a finished job must not hold on to its lab.
             self._work.pop()()
 

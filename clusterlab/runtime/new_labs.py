@@ -80,7 +80,7 @@ def _filed(name: str) -> bytes | None:
 def _created(name: str, genesis: Genesis) -> NewLab:
     try:
         # Never suspended: the host's next lab could block while it waits for this very copy.
-        with budget.slicing(lambda: None):
+        with budget.time_slices(lambda: None):
             universe = Lab.create(genesis)
         copy = copy_of(universe)
         _share(name, copy)

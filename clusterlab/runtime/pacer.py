@@ -12,7 +12,7 @@ import msgspec
 
 from clusterlab.runtime import limits
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.lab.anticipation import Anticipation
+from simulation.lab.anticipation import Countdown
 
 SPEEDS = (0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0, 12.0, 30.0, 60.0, 100.0)
 SOFT_LANDING: Duration = 1_500
@@ -132,7 +132,7 @@ def end_step(pace: Pace, now: Instant, end: Instant | None, is_notable: bool) ->
         pace.stepping = False
 
 
-def speed_now(pace: Pace, now: Instant, awaited: Anticipation | None, clock: float) -> float:
+def speed_now(pace: Pace, now: Instant, awaited: Countdown | None, clock: float) -> float:
     """Return lab seconds a second for the next tenth of a second."""
     if pace.paused or pace.frozen:
         return 0.0
@@ -147,7 +147,7 @@ def speed_now(pace: Pace, now: Instant, awaited: Anticipation | None, clock: flo
     return pace.current
 
 
-def as_row(pace: Pace, speed: float, awaited: Anticipation | None, behind: bool) -> dict[str, Any]:
+def as_row(pace: Pace, speed: float, awaited: Countdown | None, behind: bool) -> dict[str, Any]:
     """Return the pace as frames carry it."""
     waiting = None
     if awaited is not None:

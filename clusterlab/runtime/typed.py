@@ -12,7 +12,7 @@ from clusterlab.runtime.mailbox import Message
 from simulation.kernel.reasons import Refused
 from simulation.kubectl.commands.session import DONE
 from simulation.lab.lab import Lab
-from simulation.lab.lines import taken
+from simulation.lab.lines import handle_line
 
 log = logging.getLogger(__name__)
 
@@ -55,7 +55,7 @@ class Typed:
 
 def _commands(universe: Lab, line: Message) -> list[dict[str, Any]]:
     try:
-        said = taken(universe, line.body["line"])
+        said = handle_line(universe, line.body["line"])
     except Refused as refused:
         log.warning(
             "The lab refused the scripted line %r: %s", line.body["line"], refused.reason.key

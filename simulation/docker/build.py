@@ -7,19 +7,19 @@ import shlex
 
 import msgspec
 
-from simulation.docker.finding import reference
-from simulation.docker.grammar import DockerError, not_here
+from simulation.docker.finding import require_reference
+from simulation.docker.grammar import DockerError, not_simulated_error
 from simulation.docker.invocation import PROGRESS, Step, Task
-from simulation.docker.moving import LOOK_UP, refusal
-from simulation.docker.moving import takes as pull_takes
+from simulation.docker.moving import LOOKUP_TIME, pull_error_message
+from simulation.docker.moving import transfer_time as pull_takes
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import building, disk, dockerfile, hub
-from simulation.machines.building import Failed, Stage
+from simulation.machines.building import RunError, Stage
 from simulation.machines.cables import INTERNET
-from simulation.machines.containers import Image, LayerProgress, Work, digest
-from simulation.machines.dockerfile import Instruction, Wrong
-from simulation.machines.hub import called
+from simulation.machines.containers import Image, ImageOperation, LayerProgress, digest
+from simulation.machines.dockerfile import DockerfileError, Instruction
+from simulation.machines.hub import familiar_name
 from simulation.machines.images import Reference
 
 EXPORT_TIME: Duration = 100 * MILLISECOND
@@ -30,7 +30,7 @@ AROUND = 2
 """Lines of the Dockerfile before and after one that failed."""
 
 
-def build(task: Task) -> Duration:
+def start_build(task: Task) -> Duration:
     """Parse the Dockerfile and look up its base image."""
     _plain(task, '#0 building with "default" instance using docker driver', "")
     instructions, text = _read(task)
@@ -39,11 +39,13 @@ def build(task: Task) -> Duration:
         f"#1 transferring dockerfile: {len(text.encode())}B done", "#1 DONE 0.0s", "",
     )  # fmt: skip
     name, _ = _base(instructions)
-    wanted = reference(name)
-    task.show("build", Work(_name(task), task.room.now, until=task.room.now + LOOK_UP))
+    wanted = require_reference(name)
+    task.show(
+        "build", ImageOperation(_name(task), task.room.now, until=task.room.now + LOOKUP_TIME)
+    )
     task.then(Step("build/base"))
     _plain(task, f"#2 [internal] load metadata for {wanted.name}")
-    return LOOK_UP
+    return LOOKUP_TIME
 
 
 def _plain(task: Task, *lines: str) -> None:
@@ -59,7 +61,7 @@ def _folder(task: Task) -> dict[str, str]:
     if place in (".", ""):
         return files
     if "://" in place or place == "-":
-        raise not_here(phrase("remote-build"), "docker build .")
+        raise not_simulated_error(phrase("remote-build"), "docker build .")
     inner = {
         name[len(place) + 1 :]: text for name, text in files.items() if name.startswith(f"{place}/")
     }
@@ -76,8 +78,8 @@ def _read(task: Task) -> tuple[list[Instruction], str]:
         why = f"failed to read dockerfile: open {name}: no such file or directory"
         raise DockerError(f"ERROR: failed to build: failed to solve: {why}")
     try:
-        return _given(task, dockerfile.read(text)), text
-    except Wrong as problem:
+        return _given(task, dockerfile.parse_dockerfile(text)), text
+    except DockerfileError as problem:
         raise DockerError(f"ERROR: failed to build: failed to solve: {problem}") from None
 
 
@@ -99,15 +101,15 @@ def _base(instructions: list[Instruction]) -> tuple[str, int]:
     known: dict[str, str] = {}
     places = [place for place, each in enumerate(instructions) if each.name == "FROM"]
     if len(places) > 1:
-        raise not_here(phrase("multi-stage-build"), phrase("single-from"))
+        raise not_simulated_error(phrase("multi-stage-build"), phrase("single-from"))
     for each in instructions[: places[0]]:
-        known |= dockerfile.pairs(each.rest)
+        known |= dockerfile.parse_key_values(each.rest)
     words = [word for word in instructions[places[0]].rest.split() if not word.startswith("--")]
-    return dockerfile.expanded(words[0], known), places[0]
+    return dockerfile.expand_variables(words[0], known), places[0]
 
 
 def _name(task: Task) -> str:
-    return called(reference(task.call.flag("tag"))) if task.call.flag("tag") else ""
+    return familiar_name(require_reference(task.call.flag("tag"))) if task.call.flag("tag") else ""
 
 
 def _put(task: Task, *layers: LayerProgress, until: Duration = 0, **more: bool) -> None:
@@ -119,7 +121,7 @@ def _put(task: Task, *layers: LayerProgress, until: Duration = 0, **more: bool) 
     )
 
 
-def _work(task: Task) -> Work:
+def _work(task: Task) -> ImageOperation:
     assert task.invocation.work is not None, "a build that was not begun"
     return task.invocation.work
 
@@ -129,23 +131,23 @@ def _fail(task: Task, text: str) -> DockerError:
     return DockerError(f"ERROR: failed to build: failed to solve: {text}")
 
 
-def base(task: Task) -> Duration:
+def pull_base_layers(task: Task) -> Duration:
     """Pull the missing layers of the base image."""
     instructions, _ = _read(task)
     name, _ = _base(instructions)
-    wanted = reference(name)
+    wanted = require_reference(name)
     found = _found(task, name)
     if found is None:
-        text = refusal(task, wanted).partition(":")[0]
+        text = pull_error_message(task, wanted).partition(":")[0]
         why = f"{wanted.name}: failed to resolve source metadata for {wanted.name}: {text}"
         _plain(task, f"#2 ERROR: {text}")
         raise _fail(task, why)
-    layers = disk.missing(task.engine, found)
+    layers = disk.plan_pull(task.engine, found)
     lasts = sum(pull_takes(each.layer) for each in layers if each.state == "waiting")
-    _plain(task, f"#2 DONE {LOOK_UP / SECOND:.1f}s", "", "#3 [internal] load .dockerignore",
+    _plain(task, f"#2 DONE {LOOKUP_TIME / SECOND:.1f}s", "", "#3 [internal] load .dockerignore",
            "#3 transferring context: 2B done", "#3 DONE 0.0s", "")  # fmt: skip
     task.invocation.stage = (
-        building.began(found, called(wanted)) if name != "scratch" else _scratch()
+        building.start_stage(found, familiar_name(wanted)) if name != "scratch" else _scratch()
     )
     line = instructions[_base(instructions)[1]].line
     state = "moving" if lasts else "exists"
@@ -156,7 +158,7 @@ def base(task: Task) -> Duration:
         until=lasts,
     )
     for layer in found.layers:
-        disk.remember(
+        disk.cache_build_step(
             task.engine, digest("base", layer.id), next(s for s in found.steps if s.layer == layer)
         )
     task.invocation.place = _base(instructions)[1]
@@ -166,32 +168,32 @@ def base(task: Task) -> Duration:
 
 def _found(task: Task, name: str) -> Image | None:
     """Return a build's base image, from the server or else from a registry."""
-    wanted = reference(name)
+    wanted = require_reference(name)
     own = task.engine.tags.get(wanted.name)
     if own is not None:
         return task.engine.images[own]
     is_online = task.room.links.both_ways(task.machine.name, INTERNET)
-    return hub.found(task.room, wanted) if is_online else None
+    return hub.resolve_image(task.room, wanted) if is_online else None
 
 
 def _scratch() -> Stage:
-    from simulation.machines.containers import Config
+    from simulation.machines.containers import ImageConfig
 
-    return Stage((), Config(), {}, (), digest("scratch"))
+    return Stage((), ImageConfig(), {}, (), digest("scratch"))
 
 
 def _pinned(task: Task, wanted: Reference) -> str:
     """Return an image's name with the digest that a registry told, if one was asked."""
-    pulled = None if wanted.name in task.engine.tags else hub.found(task.room, wanted)
+    pulled = None if wanted.name in task.engine.tags else hub.resolve_image(task.room, wanted)
     return f"{wanted.name}@sha256:{pulled.digest}" if pulled else wanted.name
 
 
-def stands(task: Task, lasted: str) -> Duration:
+def finish_base_image(task: Task, lasted: str) -> Duration:
     """Report that the base image is ready, and continue with the instructions."""
     instructions, _ = _read(task)
     name, _ = _base(instructions)
     steps = [each for each in instructions if each.name in SHOWN]
-    found = reference(name)
+    found = require_reference(name)
     work = _work(task)
     layers = tuple(
         msgspec.structs.replace(each, state="done") if each.state == "moving" else each
@@ -214,7 +216,7 @@ def stands(task: Task, lasted: str) -> Duration:
     return 0
 
 
-def instruction(task: Task) -> Duration:
+def run_instruction(task: Task) -> Duration:
     """Run the next instruction, or take its result from the cache."""
     instructions, _ = _read(task)
     if task.invocation.place >= len(instructions):
@@ -225,7 +227,7 @@ def instruction(task: Task) -> Duration:
     number, head = _head(instructions, task.invocation.place)
     cache = {} if task.call.on("no-cache") else task.engine.cache
     try:
-        added = building.added(
+        added = building.apply_instruction(
             task.invocation.stage,
             each,
             _folder(task),
@@ -234,10 +236,10 @@ def instruction(task: Task) -> Duration:
             task.room.dice,
             task.machine.name,
         )
-    except Wrong as problem:
+    except DockerfileError as problem:
         _plain(task, head, f"#{number} ERROR: {problem}")
         raise _fail(task, str(problem)) from None
-    except Failed as problem:
+    except RunError as problem:
         raise _command_failed(task, each, number, head, problem) from None
     task.invocation.place += 1
     task.invocation.stage = added.stage
@@ -247,7 +249,7 @@ def instruction(task: Task) -> Duration:
     if added.cached:
         _plain(task, head, f"#{number} CACHED", "")
     else:
-        disk.remember(task.engine, added.stage.key, added.step)
+        disk.cache_build_step(task.engine, added.stage.key, added.step)
         task.then(Step("build/done", (str(number), str(added.lasts), *added.printed)))
         _plain(task, head)
     if added.step.layer is not None:
@@ -270,7 +272,7 @@ def _head(instructions: list[Instruction], place: int) -> tuple[int, str]:
 
 
 def _command_failed(
-    task: Task, each: Instruction, number: int, head: str, problem: Failed
+    task: Task, each: Instruction, number: int, head: str, problem: RunError
 ) -> DockerError:
     _, text = _read(task)
     command = f"/bin/sh -c {each.rest}"
@@ -289,10 +291,10 @@ def _command_failed(
     return _fail(task, why)
 
 
-def done(task: Task, number: str, lasted: str, *printed: str) -> Duration:
+def finish_instruction(task: Task, number: str, lasted: str, *printed: str) -> Duration:
     """Report that an instruction has finished and its layer exists."""
     work = _work(task)
-    layers = disk.marked(work.layers, len(work.layers) - 1, "done")
+    layers = disk.with_layer_state(work.layers, len(work.layers) - 1, "done")
     task.show("build", msgspec.structs.replace(work, layers=layers))
     seconds = int(lasted) / SECOND
     _plain(
@@ -304,10 +306,10 @@ def done(task: Task, number: str, lasted: str, *printed: str) -> Duration:
     return 0
 
 
-def export(task: Task) -> Duration:
+def export_image(task: Task) -> Duration:
     """Store the finished image on the server under its tag."""
     assert task.invocation.stage is not None, "a build without a beginning"
-    made = building.finished(task.invocation.stage, task.room.now)
+    made = building.finish_image(task.invocation.stage, task.room.now)
     instructions, _ = _read(task)
     number = max((_head(instructions, n)[0] for n in range(len(instructions))), default=0) + 1
     lines = [
@@ -315,9 +317,9 @@ def export(task: Task) -> Duration:
         "exporting layers done",
         f"writing image sha256:{made.id} done",
     ]
-    names = [reference(each).name for each in task.call.every("tag")]
+    names = [require_reference(each).name for each in task.call.every("tag")]
     for name in names or [""]:
-        disk.keep(task.engine, name, made)
+        disk.store_image(task.engine, name, made)
         lines += [f"naming to {name} done"] if name else []
     _plain(
         task,

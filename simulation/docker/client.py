@@ -8,11 +8,11 @@ commands. Any other command becomes an invocation, which the caller drives in la
 from collections.abc import Callable
 
 from simulation.docker import build, moving, others, running, texts
-from simulation.docker.finding import find_container, server_of
-from simulation.docker.grammar import Call, DockerError, parse
-from simulation.docker.invocation import STDERR, Do, Invocation, Step, Task
-from simulation.docker.reads import READS, waits
-from simulation.docker.running import GRACE
+from simulation.docker.finding import find_container, get_server
+from simulation.docker.grammar import DockerError, ParsedCommand, parse
+from simulation.docker.invocation import STDERR, Invocation, Step, StepHandler, Task
+from simulation.docker.reads import READ_ONLY_COMMANDS, needs_invocation
+from simulation.docker.running import STOP_TIMEOUT
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
@@ -23,36 +23,36 @@ from simulation.machines.room import Room
 NAME = "docker"
 INTERRUPTED = 130
 
-STEPS: dict[str, Do] = {
-    "build": build.build,
-    "build/base": build.base,
-    "build/done": build.done,
-    "build/export": build.export,
-    "build/next": build.instruction,
-    "build/stands": build.stands,
+STEPS: dict[str, StepHandler] = {
+    "build": build.start_build,
+    "build/base": build.pull_base_layers,
+    "build/done": build.finish_instruction,
+    "build/export": build.export_image,
+    "build/next": build.run_instruction,
+    "build/stands": build.finish_base_image,
     "context use": others.context_use,
     "create": running.create,
     "exec": running.execute,
-    "follow": running.follow,
-    "gone": running.gone,
+    "follow": running.attach,
+    "gone": running.wait_until_stopped,
     "kill": running.kill,
     "login": others.login,
     "logout": others.logout,
     "logs": running.follow_logs,
-    "not started": running.not_started,
+    "not started": running.report_start_failures,
     "pause": running.pause,
-    "prune": others.prune,
+    "prune": others.prune_containers,
     "prune images": moving.prune_images,
     "prune volumes": others.prune_volumes,
     "pull": moving.pull,
     "push": moving.push,
-    "reclaimed": others.reclaimed,
+    "reclaimed": others.print_reclaimed_space,
     "rename": running.rename,
     "rm": running.remove,
-    "rmi": moving.forget,
+    "rmi": moving.remove_image,
     "run": running.run,
-    "say": running.started,
-    "start": running.begin,
+    "say": running.report_started,
+    "start": running.start,
     "stats": others.watch_stats,
     "stop": running.stop,
     "tag": moving.tag,
@@ -64,26 +64,26 @@ STEPS: dict[str, Do] = {
 
 ONE_BY_ONE = ("kill", "pause", "rm", "rmi", "unpause", "volume rm", "wait")
 """Commands that do the same to each of their words; one that fails does not stop the others."""
-Plan = Callable[[Call], list[Step]]
+Plan = Callable[[ParsedCommand], list[Step]]
 
 
-def _run(call: Call) -> list[Step]:
+def _run(call: ParsedCommand) -> list[Step]:
     steps = [Step("run"), Step("create"), Step("start")]
     return steps if call.on("detach") else [*steps, Step("follow")]
 
 
-def _start(call: Call) -> list[Step]:
+def _start(call: ParsedCommand) -> list[Step]:
     if call.on("attach") or call.on("interactive"):
         return [Step("start", call.args[:1]), Step("follow", call.args[:1])]
     return [step for ref in call.args for step in (Step("start", (ref,)), Step("say", (ref,)))]
 
 
-def _restart(call: Call) -> list[Step]:
+def _restart(call: ParsedCommand) -> list[Step]:
     again = [step for ref in call.args for step in (Step("start", (ref,)), Step("say", (ref,)))]
     return [Step("stop", call.args), *again]
 
 
-def _prune(call: Call) -> list[Step]:
+def _prune(call: ParsedCommand) -> list[Step]:
     wanted = {
         "container prune": ["prune"],
         "image prune": ["prune images"],
@@ -112,7 +112,7 @@ PLANS: dict[str, Plan] = {
 OF_NO_WORDS = ("build", "login", "logout", "volume create")
 
 
-def _plan(call: Call) -> list[Step]:
+def _plan(call: ParsedCommand) -> list[Step]:
     if call.verb in PLANS:
         return PLANS[call.verb](call)
     if call.verb in ONE_BY_ONE:
@@ -120,7 +120,7 @@ def _plan(call: Call) -> list[Step]:
     return [Step(call.verb, () if call.verb in OF_NO_WORDS else call.args)]
 
 
-class Printed(Record):
+class ReadResult(Record):
     """The output of a read-only command."""
 
     stdout: str = ""
@@ -131,26 +131,26 @@ class Printed(Record):
     mistyped: bool = False
 
 
-def read(room: Room, words: tuple[str, ...]) -> Printed:
+def run_read_only(room: Room, words: tuple[str, ...]) -> ReadResult:
     """Run a read-only command and return its output."""
     try:
         call = parse(words)
         if call.verb == "exec" and not call.on("detach"):
             # An exec that writes nothing returns immediately.
-            said = running.answer(server_of(room, call), call)
+            said = running.exec_result(get_server(room, call), call)
             return (
-                Printed(waits=True)
+                ReadResult(waits=True)
                 if said.written
-                else Printed(said.stdout, said.stderr, said.exit_code)
+                else ReadResult(said.stdout, said.stderr, said.exit_code)
             )
-        if waits(call):
-            return Printed(waits=True)
-        return Printed(READS[call.verb](room, call))
+        if needs_invocation(call):
+            return ReadResult(waits=True)
+        return ReadResult(READ_ONLY_COMMANDS[call.verb](room, call))
     except DockerError as problem:
-        return Printed("", f"{problem.text}\n", problem.exit_code, mistyped=problem.mistyped)
+        return ReadResult("", f"{problem.text}\n", problem.exit_code, mistyped=problem.mistyped)
 
 
-class Told(Record):
+class StepResult(Record):
     """What came of a look at an invocation."""
 
     lines: tuple[tuple[str, str], ...]
@@ -159,7 +159,7 @@ class Told(Record):
     """How long until the next look; None: it is done."""
 
 
-def begin(words: tuple[str, ...]) -> Invocation:
+def create_invocation(words: tuple[str, ...]) -> Invocation:
     """Plan the steps of a command line. Raise DockerError if it is invalid."""
     call = parse(words)
     invocation = Invocation(tuple(words), steps=_plan(call))
@@ -167,14 +167,14 @@ def begin(words: tuple[str, ...]) -> Invocation:
     return invocation
 
 
-def go_on(room: Room, invocation: Invocation) -> Told:
+def resume_invocation(room: Room, invocation: Invocation) -> StepResult:
     """Run the steps that are due now."""
     call = parse(invocation.argv)
     try:
-        machine = server_of(room, call) if call.verb != "context use" else _any(room)
+        machine = get_server(room, call) if call.verb != "context use" else _any(room)
     except DockerError as problem:
         invocation.steps, invocation.exit_code = [], problem.exit_code
-        return Told(((STDERR, problem.text),), None)
+        return StepResult(((STDERR, problem.text),), None)
     task = Task(room, machine, invocation, call)
     while invocation.steps:
         task.step = invocation.steps.pop(0)
@@ -188,11 +188,11 @@ def go_on(room: Room, invocation: Invocation) -> Told:
                 invocation.steps = []
             pause = 0
         except Refused as refused:
-            task.complain(texts.bound(refused.reason))
+            task.complain(texts.limit_message(refused.reason))
             invocation.steps, pause = [], 0
         if pause:
-            return Told(tuple(task.lines), pause)
-    return Told(tuple(task.lines), None)
+            return StepResult(tuple(task.lines), pause)
+    return StepResult(tuple(task.lines), None)
 
 
 def _note_not_started(invocation: Invocation, refs: tuple[str, ...]) -> None:
@@ -202,14 +202,14 @@ def _note_not_started(invocation: Invocation, refs: tuple[str, ...]) -> None:
     invocation.steps = [*left, Step("not started", before + refs)]
 
 
-def interrupted(room: Room, invocation: Invocation) -> None:
+def interrupt_invocation(room: Room, invocation: Invocation) -> None:
     """Handle Ctrl-C: cancel a build, pull or push, or stop the attached container."""
     call = parse(invocation.argv)
     machine = room.machines.get(call.context or room.outside.context)
     if machine is None or machine.docker is None or not machine.is_on or not invocation.steps:
         return
     if invocation.work is not None:
-        engine.give_up(machine, invocation.work)
+        engine.cancel_image_operations(machine, invocation.work)
         return
     if call.verb not in ("attach", "run", "start"):
         return
@@ -219,13 +219,13 @@ def interrupted(room: Room, invocation: Invocation) -> None:
     if made is None or not made.runs:
         return
     # A first process that has no handler for a signal never hears of it (man 7 signal, pid 1).
-    if engine.conduct(room, machine, made).behaviour.stops_after is not None:
-        engine.stop(room, machine, made, GRACE)
+    if engine.process_model_of(room, machine, made).behaviour.stops_after is not None:
+        engine.stop(room, machine, made, STOP_TIMEOUT)
 
 
-def changes(words: tuple[str, ...]) -> bool:
+def is_mutating(words: tuple[str, ...]) -> bool:
     """Return whether a command line changes something, rather than only reading or watching."""
-    return parse(words).verb not in (*READS, "wait", "attach")
+    return parse(words).verb not in (*READ_ONLY_COMMANDS, "wait", "attach")
 
 
 def _any(room: Room) -> Machine:

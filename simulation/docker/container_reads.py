@@ -4,8 +4,8 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.docker import texts
-from simulation.docker.finding import container, names_of, server_of, short
-from simulation.docker.grammar import Call, DockerError
+from simulation.docker.finding import get_container, get_server, repo_tags, truncate_id
+from simulation.docker.grammar import DockerError, ParsedCommand
 from simulation.machines import engine
 from simulation.machines.containers import CREATED, EXITED, PAUSED, RESTARTING, Container, Image
 from simulation.machines.machines import Machine
@@ -18,9 +18,9 @@ PROCESS_COLUMN = 20
 """docker top sets up its table wider than the others."""
 
 
-def ps(room: Room, call: Call) -> str:
+def ps(room: Room, call: ParsedCommand) -> str:
     """List containers."""
-    machine = server_of(room, call)
+    machine = get_server(room, call)
     found = [
         each
         for each in engine.engine_of(machine).containers.values()
@@ -33,10 +33,10 @@ def ps(room: Room, call: Call) -> str:
         return "".join(f"{_id(call, each.id)}\n" for each in found)
     rows = [_row(room, machine, call, each) for each in found]
     if call.flag("format") not in ("", "table"):
-        return texts.formatted(call.flag("format"), rows, HEADERS, "formatter.ContainerContext")
+        return texts.format_list(call.flag("format"), rows, HEADERS, "formatter.ContainerContext")
     columns = ["ID", "Image", "Command", "RunningFor", "Status", "Ports", "Names"]
     columns += ["Size"] if call.on("size") else []
-    return texts.table([[row[name] for name in columns] for row in (HEADERS, *rows)])
+    return texts.render_table([[row[name] for name in columns] for row in (HEADERS, *rows)])
 
 
 HEADERS = {
@@ -47,7 +47,7 @@ HEADERS = {
 }  # fmt: skip
 
 
-def _row(room: Room, machine: Machine, call: Call, each: Container) -> dict[str, Any]:
+def _row(room: Room, machine: Machine, call: ParsedCommand, each: Container) -> dict[str, Any]:
     found = engine.image_of(machine, each)
     first, *args = engine.command_of(machine, each) or ("",)
     # daemon/list.go puts quotes around what holds a space, and escapes nothing.
@@ -57,14 +57,14 @@ def _row(room: Room, machine: Machine, call: Call, each: Container) -> dict[str,
     return {
         "ID": _id(call, each.id),
         "Image": image_name(machine, each),
-        "Command": f'"{command if is_whole else texts.shortened(command, 20)}"',
-        "RunningFor": f"{texts.age(room.now - each.created)} ago",
+        "Command": f'"{command if is_whole else texts.ellipsize(command, 20)}"',
+        "RunningFor": f"{texts.human_duration(room.now - each.created)} ago",
         "Status": status(room, each),
         "Ports": ports(found, each),
         "Names": each.spec.name,
-        "Size": f"{texts.size(written)} (virtual {texts.size(found.size + written)})",
+        "Size": f"{texts.human_size(written)} (virtual {texts.human_size(found.size + written)})",
         "State": each.state,
-        "CreatedAt": texts.date(room.calendar, each.created),
+        "CreatedAt": texts.format_date(room.calendar, each.created),
         "Labels": ",".join(f"{key}={value}" for key, value in sorted(each.spec.labels.items())),
         "Mounts": ",".join(name for name, _ in each.spec.volumes),
         "LocalVolumes": str(len(each.spec.volumes)),
@@ -78,9 +78,9 @@ def status(room: Room, each: Container) -> str:
     if each.state == CREATED:
         return "Created"
     if each.state in (EXITED, RESTARTING):
-        ended = f"({each.exit_code}) {texts.age(room.now - each.finished)} ago"
+        ended = f"({each.exit_code}) {texts.human_duration(room.now - each.finished)} ago"
         return f"{'Exited' if each.state == EXITED else 'Restarting'} {ended}"
-    lasted = f"Up {texts.age(room.now - each.started)}"
+    lasted = f"Up {texts.human_duration(room.now - each.started)}"
     return f"{lasted} (Paused)" if each.state == PAUSED else lasted
 
 
@@ -98,16 +98,16 @@ def ports(found: Image, each: Container) -> str:
 
 def image_name(machine: Machine, each: Container) -> str:
     """Return the image of a container as it was typed, or its id if another has that name now."""
-    names = names_of(machine, engine.image_of(machine, each))
+    names = repo_tags(machine, engine.image_of(machine, each))
     typed = each.spec.image
-    return typed if typed in names or f"{typed}:latest" in names else short(each.image)
+    return typed if typed in names or f"{typed}:latest" in names else truncate_id(each.image)
 
 
-def _id(call: Call, id: str) -> str:
-    return id if call.on("no-trunc") else short(id)
+def _id(call: ParsedCommand, id: str) -> str:
+    return id if call.on("no-trunc") else truncate_id(id)
 
 
-def _wanted(machine: Machine, call: Call, each: Container) -> bool:
+def _wanted(machine: Machine, call: ParsedCommand, each: Container) -> bool:
     filters = [text.partition("=")[::2] for text in call.every("filter")]
     named = any(name in ("status", "exited") for name, _ in filters)
     if not (each.runs or each.state == RESTARTING or call.on("all") or named) and not (
@@ -126,7 +126,7 @@ def _wanted(machine: Machine, call: Call, each: Container) -> bool:
 def _fits(machine: Machine, name: str, value: str, each: Container) -> bool:
     checks: dict[str, Callable[[], bool]] = {
         "ancestor": lambda: value
-        in (each.spec.image, image_name(machine, each), short(each.image)),
+        in (each.spec.image, image_name(machine, each), truncate_id(each.image)),
         "exited": lambda: each.state == EXITED and str(each.exit_code) == value,
         "id": lambda: each.id.startswith(value),
         "label": lambda: any(
@@ -144,13 +144,15 @@ def _fits(machine: Machine, name: str, value: str, each: Container) -> bool:
     return checks[name]()
 
 
-def logs(room: Room, call: Call) -> str:
+def logs(room: Room, call: ParsedCommand) -> str:
     """Print what a container has printed."""
-    machine = server_of(room, call)
-    return log_text(room, call, engine.said(room, machine, container(machine, call.args[0])))
+    machine = get_server(room, call)
+    return format_logs(
+        room, call, engine.read_logs(room, machine, get_container(machine, call.args[0]))
+    )
 
 
-def log_text(room: Room, call: Call, said: list[Any]) -> str:
+def format_logs(room: Room, call: ParsedCommand, said: list[Any]) -> str:
     """Format log lines according to the command's flags."""
     tail = call.flag("tail", "all")
     if tail.isdigit():
@@ -161,10 +163,10 @@ def log_text(room: Room, call: Call, said: list[Any]) -> str:
     )
 
 
-def port(room: Room, call: Call) -> str:
+def port(room: Room, call: ParsedCommand) -> str:
     """Print where a container's ports are published."""
-    machine = server_of(room, call)
-    found = container(machine, call.args[0])
+    machine = get_server(room, call)
+    found = get_container(machine, call.args[0])
     typed = call.args[1] if len(call.args) > 1 else ""
     wanted = typed.partition("/")[0]
     lines = [(inner, outer) for outer, inner in found.spec.ports if found.runs]
@@ -178,10 +180,10 @@ def port(room: Room, call: Call) -> str:
     return "".join(f"{host}:{outer}\n" for outer in named for host in EVERYWHERE)
 
 
-def top(room: Room, call: Call) -> str:
+def top(room: Room, call: ParsedCommand) -> str:
     """Print the processes of a container: they are processes of its server."""
-    machine = server_of(room, call)
-    found = container(machine, call.args[0])
+    machine = get_server(room, call)
+    found = get_container(machine, call.args[0])
     if not found.runs:
         raise DockerError(f"Error response from daemon: container {found.id} is not running")
     command = " ".join(engine.command_of(machine, found))
@@ -189,13 +191,13 @@ def top(room: Room, call: Call) -> str:
     begun = f"{room.calendar.date_of(found.started):%H:%M}"
     rows = [["UID", "PID", "PPID", "C", "STIME", "TTY", "TIME", "CMD"]]
     rows.append(["root", str(number), str(number - 22), "0", begun, "?", "00:00:00", command])
-    return texts.table(rows, PROCESS_COLUMN)
+    return texts.render_table(rows, PROCESS_COLUMN)
 
 
-def diff(room: Room, call: Call) -> str:
+def diff(room: Room, call: ParsedCommand) -> str:
     """Print what a container wrote into its own layer."""
-    machine = server_of(room, call)
-    found = container(machine, call.args[0])
+    machine = get_server(room, call)
+    found = get_container(machine, call.args[0])
     below = engine.image_of(machine, found).files
     signs = {
         path: "D" if text is None else "C" if path in below else "A"
@@ -204,11 +206,11 @@ def diff(room: Room, call: Call) -> str:
     return "".join(f"{signs[path]} {path}\n" for path in sorted(signs))
 
 
-def stats(room: Room, call: Call) -> str:
+def stats(room: Room, call: ParsedCommand) -> str:
     """Print what containers take of their server now."""
-    machine = server_of(room, call)
+    machine = get_server(room, call)
     store = engine.engine_of(machine)
-    chosen = [container(machine, ref) for ref in call.args] or list(store.containers.values())
+    chosen = [get_container(machine, ref) for ref in call.args] or list(store.containers.values())
     rows = [
         [
             "CONTAINER ID",
@@ -228,9 +230,9 @@ def stats(room: Room, call: Call) -> str:
         used, limit = process.memory if process else 0, each.spec.memory or machine.memory
         share = f"{used * 100 / limit:.2f}%"
         cpu = f"{(process.idle_cpu if process else 0) / 10:.2f}%"
-        amounts = f"{texts.memory(used)} / {texts.memory(limit if process else 0)}"
+        amounts = f"{texts.binary_size(used)} / {texts.binary_size(limit if process else 0)}"
         count = "1" if process else "0"
         rows.append(
             [_id(call, each.id), each.spec.name, cpu, amounts, share, "0B / 0B", "0B / 0B", count]
         )
-    return texts.table(rows)
+    return texts.render_table(rows)

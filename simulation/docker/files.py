@@ -2,11 +2,11 @@
 
 import re
 
-from simulation.docker.grammar import DockerError, not_here
+from simulation.docker.grammar import DockerError, not_simulated_error
 from simulation.kernel.messages import message, phrase
 from simulation.kernel.records import Record
 from simulation.machines import inside
-from simulation.machines.inside import Place, Said
+from simulation.machines.inside import ExecContext, ExecResult
 from simulation.machines.limits import FILE_BYTES_MAX, FOLDER_FILES_MAX
 from simulation.machines.room import Room
 
@@ -48,16 +48,16 @@ def writes(line: Line) -> bool:
     return bool(line.target) or line.words[0] in WRITES
 
 
-def run(room: Room, line: Line, stdin: str = "") -> Said:
+def run(room: Room, line: Line, stdin: str = "") -> ExecResult:
     """Do what a line says; raise DockerError if that is impossible."""
     kept = {f"{HOME}/{name}": text for name, text in room.outside.files.items()}
     # Parent directories are created implicitly.
     around = {f"{_absolute(word).rpartition('/')[0]}/": "" for word in line.words[1:]}
-    place = Place("lab", "debian", {**around, **kept}, workdir=HOME)
+    place = ExecContext("lab", "debian", {**around, **kept}, workdir=HOME)
     if line.words[0] == "sed":
         said = _sed(place, line.words[1:])
     elif line.words == ("cat",):
-        said = Said(stdin)
+        said = ExecResult(stdin)
     else:
         found = inside.run(place, line.words)
         assert found is not None, f"{line.words[0]} is in NAMES and not known"
@@ -65,7 +65,9 @@ def run(room: Room, line: Line, stdin: str = "") -> Said:
     if line.target:
         path = _absolute(line.target)
         before = kept.get(path, "") if line.adds else ""
-        said = Said("", said.stderr, said.exit_code, {**said.written, path: before + said.stdout})
+        said = ExecResult(
+            "", said.stderr, said.exit_code, {**said.written, path: before + said.stdout}
+        )
     _keep(room, said.written)
     return said
 
@@ -98,13 +100,13 @@ def _keep(room: Room, written: dict[str, str | None]) -> None:
     room.outside.files = files
 
 
-def _sed(place: Place, words: tuple[str, ...]) -> Said:
+def _sed(place: ExecContext, words: tuple[str, ...]) -> ExecResult:
     """Replace a text in files: `sed -i 's/old/new/' FILE`."""
     is_kept = any(word.startswith("-i") for word in words)
     plain = [word for word in words if not word.startswith("-")]
     found = SUBSTITUTION.fullmatch(plain[0]) if plain else None
     if found is None or len(plain) < 2:
-        raise not_here(phrase("this-syntax", program="sed"), "sed -i 's/old/new/' FILE")
+        raise not_simulated_error(phrase("this-syntax", program="sed"), "sed -i 's/old/new/' FILE")
     sign = found["sign"]
     old, new = (
         re.sub(rf"\\([{re.escape(sign)}.\\])", r"\1", found[name]) for name in ("old", "new")
@@ -119,4 +121,6 @@ def _sed(place: Place, words: tuple[str, ...]) -> Said:
         lines = [line.replace(old, new, -1 if found["flags"] else 1) for line in text.split("\n")]
         written[_absolute(name)] = "\n".join(lines)
         shown += "\n".join(lines)
-    return Said("" if is_kept else shown, stderr, 2 if stderr else 0, written if is_kept else {})
+    return ExecResult(
+        "" if is_kept else shown, stderr, 2 if stderr else 0, written if is_kept else {}
+    )

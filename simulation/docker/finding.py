@@ -1,10 +1,10 @@
 """Lookup of the server, container or image that a docker command names."""
 
-from simulation.docker.grammar import Call, DockerError
+from simulation.docker.grammar import DockerError, ParsedCommand
 from simulation.machines import engine
-from simulation.machines.containers import SHORT, Container, Image
-from simulation.machines.hub import called
-from simulation.machines.images import Reference, parse_reference, reference_trouble
+from simulation.machines.containers import SHORT_ID_LENGTH, Container, Image
+from simulation.machines.hub import familiar_name
+from simulation.machines.images import Reference, invalid_reference_message, parse_reference
 from simulation.machines.machines import Machine
 from simulation.machines.room import Room
 
@@ -12,7 +12,7 @@ DESK = "desk"
 """Where the person sits who types, as far as cables are concerned: outside."""
 
 
-def server_of(room: Room, call: Call) -> Machine:
+def get_server(room: Room, call: ParsedCommand) -> Machine:
     """Return the server that a command targets. Raise DockerError if its engine is unreachable."""
     name = call.context or room.outside.context
     machine = room.machines.get(name)
@@ -34,7 +34,7 @@ def unreachable(room: Room, machine: Machine) -> str:
     )
 
 
-def container(machine: Machine, ref: str) -> Container:
+def get_container(machine: Machine, ref: str) -> Container:
     """Return a container by name or ID prefix. Raise DockerError if there is no match."""
     found = find_container(machine, ref)
     if found is None:
@@ -53,11 +53,11 @@ def find_container(machine: Machine, ref: str) -> Container | None:
     return begun[0] if len(begun) == 1 else None
 
 
-def reference(text: str) -> Reference:
+def require_reference(text: str) -> Reference:
     """Parse an image reference. Raise DockerError if it is invalid."""
     found = parse_reference(text)
     if found is None:
-        raise DockerError(reference_trouble(text))
+        raise DockerError(invalid_reference_message(text))
     return found
 
 
@@ -78,22 +78,22 @@ def find_image(machine: Machine, ref: str) -> Image | None:
     return begun[0] if len(begun) == 1 else None
 
 
-def image(machine: Machine, ref: str) -> Image:
+def get_image(machine: Machine, ref: str) -> Image:
     """Return an image by name or ID prefix. Raise DockerError if there is no match."""
     found = find_image(machine, ref)
     if found is None:
-        name = called(reference(ref)) if parse_reference(ref) else ref
+        name = familiar_name(require_reference(ref)) if parse_reference(ref) else ref
         raise DockerError(f"Error response from daemon: No such image: {name}")
     return found
 
 
-def names_of(machine: Machine, found: Image) -> list[str]:
+def repo_tags(machine: Machine, found: Image) -> list[str]:
     """Return an image's names in their short form, such as nginx:latest."""
     tags = engine.engine_of(machine).tags
     parsed = [parse_reference(name) for name, key in sorted(tags.items()) if key == found.id]
-    return [called(each) for each in parsed if each is not None]
+    return [familiar_name(each) for each in parsed if each is not None]
 
 
-def short(id: str) -> str:
+def truncate_id(id: str) -> str:
     """Return the short form of an ID, as shown in listings."""
-    return id[:SHORT]
+    return id[:SHORT_ID_LENGTH]

@@ -92,7 +92,7 @@ ELSEWHERE: dict[str, Text] = {
 """Commands that are real and not simulated, and what comes near."""
 
 
-class Call(Record):
+class ParsedCommand(Record):
     """A parsed docker command line."""
 
     verb: str
@@ -119,36 +119,36 @@ class Call(Record):
         return self.flags.get(name, ())
 
 
-def not_here(what: Text, instead: Text) -> DockerError:
+def not_simulated_error(what: Text, instead: Text) -> DockerError:
     """Return the error for a real Docker feature that isn't simulated."""
     return DockerError(not_simulated(what, instead), mistyped=False)
 
 
-def parse(words: tuple[str, ...]) -> Call:
+def parse(words: tuple[str, ...]) -> ParsedCommand:
     """Return what a docker line means; raise DockerError."""
     rest, context = _global(list(words[1:]))
     if not rest or rest[0] in ("help", "--help", "-h"):
         return _help(rest[1:], context)
     if rest[0] in ("-v", "--version"):
-        return Call("--version", "", (), {}, context)
+        return ParsedCommand("--version", "", (), {}, context)
     typed = " ".join(rest[:2]) if rest[0] in GROUPS else rest[0]
     verb = ALIASES.get(typed, typed)
     if rest[0] in GROUPS and (len(rest) == 1 or rest[1] in ("-h", "--help")):
-        return Call("help", rest[0], (), {}, context)
+        return ParsedCommand("help", rest[0], (), {}, context)
     if verb not in VERBS or typed == "prune":
         raise _unknown(rest)
     args, flags = _read(verb, typed, rest[2:] if " " in typed else rest[1:])
     if "help" in flags:
-        return Call("help", typed, (verb,), {}, context)
+        return ParsedCommand("help", typed, (verb,), {}, context)
     _check_count(verb, typed, len(args))
-    return Call(verb, typed, tuple(args), flags, context)
+    return ParsedCommand(verb, typed, tuple(args), flags, context)
 
 
-def _help(topic: list[str], context: str) -> Call:
+def _help(topic: list[str], context: str) -> ParsedCommand:
     typed = " ".join(topic[:2] if topic[:1] and topic[0] in GROUPS else topic[:1])
     if typed and typed not in GROUPS and ALIASES.get(typed, typed) not in VERBS:
         raise DockerError(f"unknown help topic: {typed}", mistyped=True)
-    return Call("help", typed, (ALIASES.get(typed, typed),), {}, context)
+    return ParsedCommand("help", typed, (ALIASES.get(typed, typed),), {}, context)
 
 
 def _global(words: list[str]) -> tuple[list[str], str]:
@@ -174,9 +174,9 @@ def _unknown(rest: list[str]) -> DockerError:
             "Usage:  docker [OPTIONS] COMMAND [ARG...]\n\nRun 'docker --help' for more information",
             125, mistyped=True,
         )  # fmt: skip
-    if name in ELSEWHERE or name.split()[-1] in names.commands(group):
+    if name in ELSEWHERE or name.split()[-1] in names.list_commands(group):
         last = name.split()[-1]
-        return not_here(
+        return not_simulated_error(
             f"docker {name}", ELSEWHERE.get(name) or ELSEWHERE.get(last) or "docker run"
         )
     line = "docker volume COMMAND" if group == "volume" else f"docker {group}"
@@ -190,7 +190,7 @@ def _named(word: str) -> str:
 
 
 def _read(verb: str, typed: str, words: list[str]) -> tuple[list[str], dict[str, tuple[str, ...]]]:
-    known, args = pages.flags(typed, verb), []
+    known, args = pages.flags_for(typed, verb), []
     flags: dict[str, tuple[str, ...]] = {}
     while words:
         word = words.pop(0)
@@ -205,7 +205,7 @@ def _read(verb: str, typed: str, words: list[str]) -> tuple[list[str], dict[str,
             continue
         for flag, value in _taken(known, verb, typed, word, words):
             if flag.fate == pages.MISSING:
-                raise not_here(
+                raise not_simulated_error(
                     f"docker {typed} --{flag.name}",
                     phrase("without", command=f"docker {typed}", option=f"--{flag.name}"),
                 )
@@ -263,8 +263,8 @@ def _check_value(verb: str, typed: str, flag: Flag, value: str) -> None:
 
 
 def _more(verb: str, typed: str, see: str = "Run") -> str:
-    name = pages.said(typed, verb)
-    return f"{pages.usage(typed, verb)}\n\n{see} 'docker {name} --help' for more information"
+    name = pages.display_name(typed, verb)
+    return f"{pages.usage_line(typed, verb)}\n\n{see} 'docker {name} --help' for more information"
 
 
 def _wrong(verb: str, typed: str, text: str) -> DockerError:
@@ -289,5 +289,7 @@ def _check_count(verb: str, typed: str, count: int) -> None:
         wants = f"requires at most {most} argument{'s' * (most != 1)}"
     else:
         wants = f"requires at least {least} and at most {most} argument{'s' * (most != 1)}"
-    text = f"docker: 'docker {pages.said(typed, verb)}' {wants}\n\n{_more(verb, typed, see)}"
+    text = (
+        f"docker: 'docker {pages.display_name(typed, verb)}' {wants}\n\n{_more(verb, typed, see)}"
+    )
     raise DockerError(f"ERROR: {text}" if verb == "build" else text, 1, mistyped=True)

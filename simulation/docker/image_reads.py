@@ -1,18 +1,18 @@
 """Read-only image commands: images and history."""
 
 from simulation.docker import texts
-from simulation.docker.finding import image, names_of, server_of, short
-from simulation.docker.grammar import Call
+from simulation.docker.finding import get_image, get_server, repo_tags, truncate_id
+from simulation.docker.grammar import ParsedCommand
 from simulation.kernel.globs import fnmatchcase
 from simulation.machines import engine
-from simulation.machines.containers import Image, Step
+from simulation.machines.containers import HistoryEntry, Image
 from simulation.machines.machines import Machine
 from simulation.machines.room import Room
 
 
-def images(room: Room, call: Call) -> str:
+def list_images(room: Room, call: ParsedCommand) -> str:
     """List images, one line for each name."""
-    machine = server_of(room, call)
+    machine = get_server(room, call)
     found = sorted(
         engine.engine_of(machine).images.values(), key=lambda each: each.created, reverse=True
     )
@@ -21,7 +21,7 @@ def images(room: Room, call: Call) -> str:
     if call.on("quiet"):
         return "".join(f"{row['ID']}\n" for row in rows)
     if call.flag("format") not in ("", "table"):
-        return texts.formatted(call.flag("format"), rows, IMAGE_HEADERS, "formatter.imageContext")
+        return texts.format_list(call.flag("format"), rows, IMAGE_HEADERS, "formatter.imageContext")
     columns = [
         "Repository",
         "Tag",
@@ -30,7 +30,7 @@ def images(room: Room, call: Call) -> str:
         "CreatedSince",
         "Size",
     ]
-    return texts.table([[row[name] for name in columns] for row in (IMAGE_HEADERS, *rows)])
+    return texts.render_table([[row[name] for name in columns] for row in (IMAGE_HEADERS, *rows)])
 
 
 IMAGE_HEADERS = {
@@ -40,25 +40,27 @@ IMAGE_HEADERS = {
 }  # fmt: skip
 
 
-def _image_rows(room: Room, machine: Machine, call: Call, each: Image) -> list[dict[str, str]]:
-    names = names_of(machine, each) or ["<none>:<none>"]
+def _image_rows(
+    room: Room, machine: Machine, call: ParsedCommand, each: Image
+) -> list[dict[str, str]]:
+    names = repo_tags(machine, each) or ["<none>:<none>"]
     return [
         {
             "Repository": name.rpartition(":")[0],
             "Tag": name.rpartition(":")[2],
             "Digest": f"sha256:{each.digest}" if call.on("digests") else "<none>",
-            "ID": f"sha256:{each.id}" if call.on("no-trunc") else short(each.id),
-            "CreatedSince": f"{texts.age(room.now - each.created)} ago",
-            "CreatedAt": texts.date(room.calendar, each.created),
-            "Size": texts.size(each.size),
-            "VirtualSize": texts.size(each.size, 4),
+            "ID": f"sha256:{each.id}" if call.on("no-trunc") else truncate_id(each.id),
+            "CreatedSince": f"{texts.human_duration(room.now - each.created)} ago",
+            "CreatedAt": texts.format_date(room.calendar, each.created),
+            "Size": texts.human_size(each.size),
+            "VirtualSize": texts.human_size(each.size, 4),
             **dict.fromkeys(("Containers", "SharedSize", "UniqueSize"), "N/A"),
         }
         for name in names
     ]
 
 
-def _named(call: Call, row: dict[str, str]) -> bool:
+def _named(call: ParsedCommand, row: dict[str, str]) -> bool:
     wanted = call.args[0] if call.args else ""
     repository, _, tag = (
         wanted.partition(":") if "/" not in wanted.rpartition(":")[2] else (wanted, "", "")
@@ -77,19 +79,21 @@ def _named(call: Call, row: dict[str, str]) -> bool:
     return True
 
 
-def history(room: Room, call: Call) -> str:
+def image_history(room: Room, call: ParsedCommand) -> str:
     """Print the steps that made an image, the latest first."""
-    machine = server_of(room, call)
-    found = image(machine, call.args[0])
+    machine = get_server(room, call)
+    found = get_image(machine, call.args[0])
     rows = [_step_row(room, call, step) for step in reversed(found.steps)]
-    rows[0]["ID"] = f"sha256:{found.id}" if call.on("no-trunc") else short(found.id)
+    rows[0]["ID"] = f"sha256:{found.id}" if call.on("no-trunc") else truncate_id(found.id)
     if call.on("quiet"):
         return "".join(f"{row['ID']}\n" for row in rows)
     if call.flag("format") not in ("", "table"):
-        return texts.formatted(call.flag("format"), rows, STEP_HEADERS, "formatter.historyContext")
+        return texts.format_list(
+            call.flag("format"), rows, STEP_HEADERS, "formatter.historyContext"
+        )
     is_plain = "human" in call.flags and not call.on("human")
     columns = ["ID", "CreatedAt" if is_plain else "CreatedSince", "CreatedBy", "Size", "Comment"]
-    return texts.table([[row[name] for name in columns] for row in (STEP_HEADERS, *rows)])
+    return texts.render_table([[row[name] for name in columns] for row in (STEP_HEADERS, *rows)])
 
 
 STEP_HEADERS = {
@@ -98,14 +102,14 @@ STEP_HEADERS = {
 }  # fmt: skip
 
 
-def _step_row(room: Room, call: Call, step: Step) -> dict[str, str]:
+def _step_row(room: Room, call: ParsedCommand, step: HistoryEntry) -> dict[str, str]:
     size = step.layer.size if step.layer else 0
     is_plain = "human" in call.flags and not call.on("human")
     return {
         "ID": "<missing>",
-        "CreatedSince": f"{texts.age(room.now - step.at)} ago",
+        "CreatedSince": f"{texts.human_duration(room.now - step.at)} ago",
         "CreatedAt": room.calendar.rfc3339(step.at),
-        "CreatedBy": step.made_by if call.on("no-trunc") else texts.shortened(step.made_by, 45),
-        "Size": str(size) if is_plain else texts.size(size),
+        "CreatedBy": step.made_by if call.on("no-trunc") else texts.ellipsize(step.made_by, 45),
+        "Size": str(size) if is_plain else texts.human_size(size),
         "Comment": step.comment,
     }

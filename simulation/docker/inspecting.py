@@ -3,9 +3,9 @@
 import json
 from typing import Any
 
-from simulation.docker.finding import find_container, find_image, names_of, server_of
-from simulation.docker.grammar import Call, DockerError
-from simulation.docker.templates import compact, filled
+from simulation.docker.finding import find_container, find_image, get_server, repo_tags
+from simulation.docker.grammar import DockerError, ParsedCommand
+from simulation.docker.templates import compact_json, render_template
 from simulation.kernel.units import Instant
 from simulation.machines import engine
 from simulation.machines.containers import Container, Image
@@ -15,9 +15,9 @@ from simulation.machines.room import Room
 NEVER = "0001-01-01T00:00:00Z"
 
 
-def inspect(room: Room, call: Call) -> str:
+def inspect(room: Room, call: ParsedCommand) -> str:
     """Print what is known of containers and images; raise DockerError if one is missing."""
-    machine = server_of(room, call)
+    machine = get_server(room, call)
     found, missing = [], []
     wanted = call.flag("type") or call.typed.removesuffix("inspect").rstrip()
     for ref in call.args:
@@ -45,7 +45,11 @@ def inspect(room: Room, call: Call) -> str:
 
 
 def _formatted(template: str, found: list[dict[str, Any]]) -> list[str]:
-    return [compact(found)] if template == "json" else [filled(template, each) for each in found]
+    return (
+        [compact_json(found)]
+        if template == "json"
+        else [render_template(template, each) for each in found]
+    )
 
 
 def _date(room: Room, instant: Instant) -> str:
@@ -124,7 +128,7 @@ def container_json(room: Room, machine: Machine, each: Container) -> dict[str, A
 
 def image_json(room: Room, machine: Machine, each: Image) -> dict[str, Any]:
     """Return an image as the API has it."""
-    names = names_of(machine, each)
+    names = repo_tags(machine, each)
     config = each.config
     return {
         "Id": f"sha256:{each.id}",

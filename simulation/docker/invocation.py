@@ -6,12 +6,12 @@ requests: an engine finishes a request even if the client is interrupted.
 
 from collections.abc import Callable
 
-from simulation.docker.finding import container
-from simulation.docker.grammar import Call
+from simulation.docker.finding import get_container
+from simulation.docker.grammar import ParsedCommand
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Bytes, Duration, Instant
 from simulation.machines.building import Stage
-from simulation.machines.containers import Container, Engine, Work
+from simulation.machines.containers import Container, EngineState, ImageOperation
 from simulation.machines.engine import engine_of
 from simulation.machines.machines import Machine
 from simulation.machines.room import Room
@@ -38,7 +38,7 @@ class Invocation(State):
     """The id of the container that it is about."""
     stage: Stage | None = None
     """What a build has led to so far."""
-    work: Work | None = None
+    work: ImageOperation | None = None
     """The build, pull or push that is under way."""
     place: int = 0
     """How many instructions of a build were done."""
@@ -54,14 +54,16 @@ class Invocation(State):
 class Task:
     """The context for running an invocation's steps: the target server and the output so far."""
 
-    def __init__(self, room: Room, machine: Machine, invocation: Invocation, call: Call) -> None:
+    def __init__(
+        self, room: Room, machine: Machine, invocation: Invocation, call: ParsedCommand
+    ) -> None:
         self.room, self.machine, self.invocation, self.call = room, machine, invocation, call
         self.lines: list[tuple[str, str]] = []
         self.step: Step | None = None
         """What is being done."""
 
     @property
-    def engine(self) -> Engine:
+    def engine(self) -> EngineState:
         """Return the engine that is asked."""
         return engine_of(self.machine)
 
@@ -78,7 +80,7 @@ class Task:
         """Do something before the steps that are left."""
         self.invocation.steps[:0] = steps
 
-    def show(self, kind: str, work: Work) -> None:
+    def show(self, kind: str, work: ImageOperation) -> None:
         """Record the progress of a build, pull or push, both in this invocation and on the engine for viewers."""
         self.invocation.work = None if work.is_done else work
         self.engine.works[kind] = work
@@ -91,8 +93,8 @@ class Task:
 
     def container(self, ref: str) -> Container:
         """Return a container by what names it; raise DockerError if there is none."""
-        return container(self.machine, ref)
+        return get_container(self.machine, ref)
 
 
-Do = Callable[..., Duration]
+StepHandler = Callable[..., Duration]
 """Runs a step and returns how long to wait before the next one."""

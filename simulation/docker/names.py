@@ -4,18 +4,20 @@ import re
 
 from simulation.docker.help_words import COMMANDS, GROUPS
 
-HEAD = re.compile(r"= (?P<name>[a-z ]+?)(?P<takes> [A-Z\[].*)?")
+COMMAND_HEADER = re.compile(r"= (?P<name>[a-z ]+?)(?P<takes> [A-Z\[].*)?")
 """The line with which a command begins in the table."""
-KNOWN = {found["name"] for found in map(HEAD.fullmatch, COMMANDS.splitlines()) if found}
+KNOWN_COMMANDS = {
+    found["name"] for found in map(COMMAND_HEADER.fullmatch, COMMANDS.splitlines()) if found
+}
 
 
-def commands(group: str) -> list[str]:
+def list_commands(group: str) -> list[str]:
     """Return the real commands of docker, or of one of its groups."""
     return GROUPS[group][1].split()
 
 
 ALIASES = {
-    **{f"container {each}": each for each in commands("container") if each in KNOWN},
+    **{f"container {each}": each for each in list_commands("container") if each in KNOWN_COMMANDS},
     "container prune": "prune",
     "builder build": "build", "buildx build": "build", "buildx b": "build", "image build": "build",
     "container list": "ps", "container ls": "ps", "container ps": "ps",
@@ -27,6 +29,6 @@ ALIASES = {
 }  # fmt: skip
 
 
-def others_of(verb: str) -> list[str]:
+def aliases_of(verb: str) -> list[str]:
     """Return a command's aliases."""
     return [each for each, meant in ALIASES.items() if meant == verb]

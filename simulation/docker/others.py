@@ -14,7 +14,9 @@ STATS_EVERY: Duration = 2 * SECOND
 def volume_create(task: Task) -> Duration:
     """Make a volume."""
     name = task.call.args[0] if task.call.args else ""
-    name = name or texts.anonymous(task.room.dice, task.machine.name, len(task.engine.volumes))
+    name = name or texts.anonymous_volume_name(
+        task.room.dice, task.machine.name, len(task.engine.volumes)
+    )
     task.engine.volumes.setdefault(name, {})
     task.say(name)
     return 0
@@ -62,7 +64,7 @@ def logout(task: Task) -> Duration:
     return 0
 
 
-def prune(task: Task) -> Duration:
+def prune_containers(task: Task) -> Duration:
     """Remove all stopped containers."""
     gone = [each for each in task.engine.containers.values() if not each.runs]
     if gone:
@@ -83,9 +85,9 @@ def prune_volumes(task: Task) -> Duration:
     return 0
 
 
-def reclaimed(task: Task) -> Duration:
+def print_reclaimed_space(task: Task) -> Duration:
     """Print how much space a prune freed."""
-    task.say(f"\nTotal reclaimed space: {texts.size(task.invocation.reclaimed)}")
+    task.say(f"\nTotal reclaimed space: {texts.human_size(task.invocation.reclaimed)}")
     return 0
 
 

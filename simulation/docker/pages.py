@@ -5,7 +5,13 @@ import textwrap
 from functools import cache
 
 from simulation.docker.help_words import COMMANDS, GROUPS
-from simulation.docker.names import ALIASES, HEAD, KNOWN, commands, others_of
+from simulation.docker.names import (
+    ALIASES,
+    COMMAND_HEADER,
+    KNOWN_COMMANDS,
+    aliases_of,
+    list_commands,
+)
 from simulation.kernel.records import Record
 
 FLAG = re.compile(r"(?:-(?P<short>\w), )?--(?P<name>[\w-]+)(?: (?P<takes>[\w-]+))?")
@@ -40,7 +46,7 @@ def _commands() -> dict[str, Command]:
     known = {}
     for part in COMMANDS.split("\n\n"):
         head, does, *lines = part.strip().split("\n")
-        if found := HEAD.fullmatch(head):
+        if found := COMMAND_HEADER.fullmatch(head):
             flags = tuple(flag for line in lines for flag in _flags_of(line))
             known[found["name"]] = Command(found["takes"] or "", does, flags)
     return known
@@ -67,15 +73,15 @@ def _command(typed: str, verb: str) -> Command:
     return known[typed] if typed in known else known[verb]
 
 
-def page(typed: str, verb: str = "") -> str:
+def render_help(typed: str, verb: str = "") -> str:
     """Return the help for a command or command group, under the name that the user typed."""
     group = "buildx" if typed == "builder" else typed
     if group in GROUPS:
         return _page_of_group(group)
     command = _command(typed, verb)
-    text = f"{usage(typed, verb)}\n\n{command.does}\n"
-    if verb in KNOWN:
-        text += _listed("Aliases", [f"docker {each}" for each in (*others_of(verb), verb)])
+    text = f"{usage_line(typed, verb)}\n\n{command.does}\n"
+    if verb in KNOWN_COMMANDS:
+        text += _listed("Aliases", [f"docker {each}" for each in (*aliases_of(verb), verb)])
     explained = [each for each in command.flags if each.fate == DOES]
     if explained:
         text += f"\nOptions:\n{_columns([(_left(each), each.does) for each in explained])}"
@@ -85,7 +91,7 @@ def page(typed: str, verb: str = "") -> str:
 
 
 def _page_of_group(group: str) -> str:
-    known, names = _commands(), commands(group)
+    known, names = _commands(), list_commands(group)
     full = {each: f"{group} {each}".strip() for each in names}
     told = {
         each: known.get(name) or known.get(ALIASES.get(name, "")) for each, name in full.items()
@@ -122,12 +128,12 @@ def _listed(title: str, names: list[str]) -> str:
     return f"\n{title}:\n" + "".join(f"{line}\n" for line in lines)
 
 
-def usage(typed: str, verb: str) -> str:
+def usage_line(typed: str, verb: str) -> str:
     """Return a command's usage line."""
-    return f"Usage:  docker {said(typed, verb)}{_command(typed, verb).takes}"
+    return f"Usage:  docker {display_name(typed, verb)}{_command(typed, verb).takes}"
 
 
-def said(typed: str, verb: str) -> str:
+def display_name(typed: str, verb: str) -> str:
     """Return a command's name as it appears in its error messages."""
     return BUILD if verb == "build" else typed
 
@@ -141,7 +147,7 @@ HIDDEN = {
 
 
 @cache
-def flags(typed: str, verb: str) -> dict[str, Flag]:
+def flags_for(typed: str, verb: str) -> dict[str, Flag]:
     """Return a command's flags, keyed by each spelling, such as --last and -n."""
     known = {"--help": Flag("help", "--help")}
     for flag in _command(typed, verb).flags:

@@ -7,17 +7,17 @@ from collections.abc import Callable
 
 from simulation.docker import inspecting, pages, texts
 from simulation.docker.container_reads import diff, logs, port, ps, stats, top
-from simulation.docker.finding import server_of
-from simulation.docker.grammar import BUILD, VERSION, Call, DockerError
-from simulation.docker.image_reads import history, images
+from simulation.docker.finding import get_server
+from simulation.docker.grammar import BUILD, VERSION, DockerError, ParsedCommand
+from simulation.docker.image_reads import image_history, list_images
 from simulation.machines import engine
 from simulation.machines.containers import PAUSED
 from simulation.machines.room import Room
 
-Print = Callable[[Room, Call], str]
+Print = Callable[[Room, ParsedCommand], str]
 
 
-def contexts(room: Room, call: Call) -> str:
+def contexts(room: Room, call: ParsedCommand) -> str:
     """List the servers whose engines can be asked."""
     names = sorted(room.servers())
     if call.on("quiet"):
@@ -26,7 +26,7 @@ def contexts(room: Room, call: Call) -> str:
     for name in names:
         mark = " *" if name == room.outside.context else ""
         rows.append([f"{name}{mark}", "", f"ssh://{name}", ""])
-    return texts.table(rows)
+    return texts.render_table(rows)
 
 
 CLIENT_VERSION = f"""Client: Docker Engine - Community
@@ -60,19 +60,19 @@ Server: Docker Engine - Community
 """
 
 
-def version(room: Room, call: Call) -> str:
+def version(room: Room, call: ParsedCommand) -> str:
     """Print the versions of client and engine; of the client alone where no engine answers."""
     client = f"{CLIENT_VERSION}{call.context or room.outside.context}\n"
     try:
-        server_of(room, call)
+        get_server(room, call)
     except DockerError as problem:
         raise DockerError(f"{client}{problem.text}", problem.exit_code) from None
     return client + ENGINE_VERSION
 
 
-def info(room: Room, call: Call) -> str:
+def info(room: Room, call: ParsedCommand) -> str:
     """Print what an engine has."""
-    machine = server_of(room, call)
+    machine = get_server(room, call)
     store = engine.engine_of(machine)
     states = [each.state for each in store.containers.values()]
     runs = sum(each.runs for each in store.containers.values())
@@ -82,23 +82,23 @@ def info(room: Room, call: Call) -> str:
         f" Containers: {len(states)}", f"  Running: {runs - states.count(PAUSED)}", f"  Paused: {states.count(PAUSED)}",
         f"  Stopped: {len(states) - runs}", f" Images: {len(store.images)}", f" Server Version: {VERSION}",
         " Storage Driver: overlay2", " Operating System: Debian GNU/Linux 13 (trixie)", " OSType: linux",
-        " Architecture: x86_64", f" CPUs: {machine.cpu // 1000}", f" Total Memory: {texts.memory(machine.memory)}",
+        " Architecture: x86_64", f" CPUs: {machine.cpu // 1000}", f" Total Memory: {texts.binary_size(machine.memory)}",
         f" Name: {machine.name}",
     ]  # fmt: skip
     return "".join(f"{line}\n" for line in lines)
 
 
-def volumes(room: Room, call: Call) -> str:
+def volumes(room: Room, call: ParsedCommand) -> str:
     """List volumes."""
-    names = sorted(engine.engine_of(server_of(room, call)).volumes)
+    names = sorted(engine.engine_of(get_server(room, call)).volumes)
     if call.on("quiet"):
         return "".join(f"{name}\n" for name in names)
-    return texts.table([["DRIVER", "VOLUME NAME"], *(["local", name] for name in names)])
+    return texts.render_table([["DRIVER", "VOLUME NAME"], *(["local", name] for name in names)])
 
 
-def disk(room: Room, call: Call) -> str:
+def disk(room: Room, call: ParsedCommand) -> str:
     """Print what images and containers take; a layer that several use counts once."""
-    machine = server_of(room, call)
+    machine = get_server(room, call)
     store = engine.engine_of(machine)
     layers = {layer.id: layer.size for each in store.images.values() for layer in each.layers}
     used = {each.image for each in store.containers.values()}
@@ -109,23 +109,25 @@ def disk(room: Room, call: Call) -> str:
     )
     total = sum(layers.values())
     runs = sum(each.runs for each in store.containers.values())
-    share = f"{texts.size(free)} ({free * 100 // total if total else 0}%)"
+    share = f"{texts.human_size(free)} ({free * 100 // total if total else 0}%)"
     rows = [["TYPE", "TOTAL", "ACTIVE", "SIZE", "RECLAIMABLE"]]
-    rows.append(["Images", str(len(store.images)), str(len(used)), texts.size(total), share])
-    rows.append(["Containers", str(len(store.containers)), str(runs), texts.size(written), "0B"])
+    rows.append(["Images", str(len(store.images)), str(len(used)), texts.human_size(total), share])
+    rows.append(
+        ["Containers", str(len(store.containers)), str(runs), texts.human_size(written), "0B"]
+    )
     rows.append(["Local Volumes", str(len(store.volumes)), "0", "0B", "0B"])
     rows.append(["Build Cache", str(len(store.cache)), "0", "0B", "0B"])
-    return texts.table(rows)
+    return texts.render_table(rows)
 
 
-READS: dict[str, Print] = {
+READ_ONLY_COMMANDS: dict[str, Print] = {
     "--version": lambda room, call: f"Docker version {VERSION}, build {BUILD}\n",
     "context ls": contexts,
     "context show": lambda room, call: f"{room.outside.context}\n",
     "diff": diff,
-    "help": lambda room, call: pages.page(call.typed, *call.args),
-    "history": history,
-    "images": images,
+    "help": lambda room, call: pages.render_help(call.typed, *call.args),
+    "history": image_history,
+    "images": list_images,
     "info": info,
     "inspect": inspecting.inspect,
     "logs": logs,
@@ -140,10 +142,10 @@ READS: dict[str, Print] = {
 """Commands that return immediately."""
 
 
-def waits(call: Call) -> bool:
+def needs_invocation(call: ParsedCommand) -> bool:
     """Return whether a command takes lab time or changes something."""
     if call.verb == "logs":
         return call.on("follow")
     if call.verb == "stats":
         return not call.on("no-stream")
-    return call.verb not in READS
+    return call.verb not in READ_ONLY_COMMANDS

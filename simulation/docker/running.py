@@ -2,24 +2,24 @@
 
 import msgspec
 
-from simulation.docker.container_reads import log_text
-from simulation.docker.finding import container, find_container, find_image, reference
-from simulation.docker.grammar import Call, DockerError, not_here
+from simulation.docker.container_reads import format_logs
+from simulation.docker.finding import find_container, find_image, get_container, require_reference
+from simulation.docker.grammar import DockerError, ParsedCommand, not_simulated_error
 from simulation.docker.invocation import PROGRESS, STDERR, Step, Task
-from simulation.docker.specs import check, run_error, spec_of
+from simulation.docker.specs import build_spec, run_error, validate_options
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND, Duration
 from simulation.machines import engine, inside
 from simulation.machines.containers import CREATED, EXITED, PAUSED, RUNNING, Container, digest
-from simulation.machines.engine import CANNOT_START
-from simulation.machines.hub import called
-from simulation.machines.images import parse_reference, reference_trouble
+from simulation.machines.engine import START_ERROR_EXIT_CODE
+from simulation.machines.hub import familiar_name
+from simulation.machines.images import invalid_reference_message, parse_reference
 from simulation.machines.machines import Machine
-from simulation.machines.runtime import KILLED
+from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
 LOOK: Duration = 200
 """Between two looks of a command that waits for a container."""
-GRACE: Duration = 10 * SECOND
+STOP_TIMEOUT: Duration = 10 * SECOND
 """docker stop --timeout."""
 SHELLS = ("ash", "bash", "sh", "zsh")
 SIGNALS = {"KILL": 137, "SIGKILL": 137, "9": 137}
@@ -31,11 +31,14 @@ SIGNALS = {"KILL": 137, "SIGKILL": 137, "9": 137}
 def run(task: Task) -> Duration:
     """Find the image, or have it pulled first; then make the container and start it."""
     _refuse_shell(task)
-    check(task.call)
+    validate_options(task.call)
     if parse_reference(task.call.args[0]) is None:
-        raise run_error(task.call, reference_trouble(task.call.args[0]))
+        raise run_error(task.call, invalid_reference_message(task.call.args[0]))
     if find_image(task.machine, task.call.args[0]) is None:
-        task.say(f"Unable to find image '{called(reference(task.call.args[0]))}' locally", PROGRESS)
+        task.say(
+            f"Unable to find image '{familiar_name(require_reference(task.call.args[0]))}' locally",
+            PROGRESS,
+        )
         task.then(Step("pull", (task.call.args[0],)))
     elif task.call.flag("pull") == "always":
         task.then(Step("pull", (task.call.args[0],)))
@@ -49,21 +52,23 @@ def _refuse_shell(task: Task) -> None:
     last = call.args[1:] or (call.args[0].partition(":")[0],)
     name = last[0].rpartition("/")[2]
     if asks and len(last) == 1 and name in (*SHELLS, "alpine", "busybox", "debian", "ubuntu"):
-        raise not_here(phrase("interactive-shell", shell=name), f"docker run {call.args[0]} ls /")
+        raise not_simulated_error(
+            phrase("interactive-shell", shell=name), f"docker run {call.args[0]} ls /"
+        )
 
 
 def create(task: Task) -> Duration:
     """Make a container."""
     image = find_image(task.machine, task.call.args[0])
     assert image is not None, f"{task.call.args[0]} was pulled and is not there"
-    made = engine.create(task.room, task.machine, spec_of(task, image), image)
+    made = engine.create(task.room, task.machine, build_spec(task, image), image)
     task.invocation.container = made.id
     if task.call.verb == "create" or task.call.on("detach"):
         task.say(made.id)
     return 0
 
 
-def begin(task: Task, ref: str = "") -> Duration:
+def start(task: Task, ref: str = "") -> Duration:
     """Start a container. Raise DockerError if its port is taken or its executable is missing."""
     made = task.container(ref or task.invocation.container)
     if made.runs:
@@ -87,7 +92,7 @@ def begin(task: Task, ref: str = "") -> Duration:
         )
         if made.spec.removed_at_end:
             engine.remove(task.machine, made)
-        raise run_error(task.call, text, CANNOT_START)
+        raise run_error(task.call, text, START_ERROR_EXIT_CODE)
     return 0
 
 
@@ -102,13 +107,13 @@ def _port_taken(task: Task, made: Container) -> int:
     return next((outer for outer, _ in made.spec.ports if outer in taken), 0)
 
 
-def not_started(task: Task, *refs: str) -> Duration:
+def report_start_failures(task: Task, *refs: str) -> Duration:
     """List the containers that failed to start."""
     task.complain(f"Error: failed to start containers: {', '.join(refs)}")
     return 0
 
 
-def started(task: Task, ref: str) -> Duration:
+def report_started(task: Task, ref: str) -> Duration:
     """Print the name of a container that has started."""
     task.say(ref)
     return 0
@@ -117,7 +122,7 @@ def started(task: Task, ref: str) -> Duration:
 # --- what it prints, until it ends
 
 
-def follow(task: Task, ref: str = "") -> Duration:
+def attach(task: Task, ref: str = "") -> Duration:
     """Stream a container's output until it exits, then exit with its exit code."""
     made = task.container(ref or task.invocation.container)
     _print_new(task, made)
@@ -130,8 +135,8 @@ def follow(task: Task, ref: str = "") -> Duration:
 def _print_new(task: Task, made: Container) -> None:
     """Print what was said since the last look."""
     heard, task.invocation.heard = task.invocation.heard, task.room.now
-    said = [each for each in engine.said(task.room, task.machine, made) if each.at > heard]
-    text = log_text(task.room, task.call, said)
+    said = [each for each in engine.read_logs(task.room, task.machine, made) if each.at > heard]
+    text = format_logs(task.room, task.call, said)
     if text:
         task.say(text.removesuffix("\n"))
 
@@ -157,7 +162,9 @@ def wait(task: Task, ref: str) -> Duration:
 
 def stop(task: Task, *refs: str) -> Duration:
     """Ask containers to end, and wait until they have."""
-    grace = task.call.given_number("timeout", task.call.given_number("time", GRACE // SECOND))
+    grace = task.call.given_number(
+        "timeout", task.call.given_number("time", STOP_TIMEOUT // SECOND)
+    )
     asked = []
     for ref in refs:
         try:
@@ -174,7 +181,7 @@ def stop(task: Task, *refs: str) -> Duration:
     return 0
 
 
-def gone(task: Task, ref: str) -> Duration:
+def wait_until_stopped(task: Task, ref: str) -> Duration:
     """Wait until a container has exited."""
     made = find_container(task.machine, ref)
     if made is not None and made.runs:
@@ -196,7 +203,7 @@ def kill(task: Task, ref: str) -> Duration:
         engine.stop(task.room, task.machine, made, 3_600 * SECOND)
     else:
         made.stopped = True
-        engine.ended(task.room, task.machine, made, KILLED)
+        engine.handle_exit(task.room, task.machine, made, SIGKILL_EXIT_CODE)
     task.say(ref)
     return 0
 
@@ -213,7 +220,7 @@ def remove(task: Task, ref: str) -> Duration:
             f'Error response from daemon: cannot remove container "/{made.spec.name}": container is {state}: {hint}'
         )
     made.stopped = True
-    engine.ended(task.room, task.machine, made, KILLED)
+    engine.handle_exit(task.room, task.machine, made, SIGKILL_EXIT_CODE)
     if made.id in task.engine.containers:
         engine.remove(task.machine, made)
     task.say(ref)
@@ -226,7 +233,7 @@ def pause(task: Task, ref: str) -> Duration:
     if made.state != RUNNING:
         state = "is already paused" if made.state == PAUSED else "is not running"
         raise DockerError(f"Error response from daemon: container {made.id} {state}")
-    engine.pause(task.room, task.machine, made, True)
+    engine.set_paused(task.room, task.machine, made, True)
     task.say(ref)
     return 0
 
@@ -236,7 +243,7 @@ def unpause(task: Task, ref: str) -> Duration:
     made = task.container(ref)
     if made.state != PAUSED:
         raise DockerError(f"Error response from daemon: container {made.id} is not paused")
-    engine.pause(task.room, task.machine, made, False)
+    engine.set_paused(task.room, task.machine, made, False)
     task.say(ref)
     return 0
 
@@ -263,8 +270,8 @@ def rename(task: Task, ref: str, name: str) -> Duration:
 
 def execute(task: Task, ref: str) -> Duration:
     """Run a program in a container beside its own."""
-    said = answer(task.machine, task.call)
-    engine.write(task.machine, task.container(ref), said.written)
+    said = exec_result(task.machine, task.call)
+    engine.write_files(task.machine, task.container(ref), said.written)
     if said.stdout and not task.call.on("detach"):
         task.say(said.stdout.removesuffix("\n"))
     if said.stderr and not task.call.on("detach"):
@@ -273,19 +280,19 @@ def execute(task: Task, ref: str) -> Duration:
     return 0
 
 
-def answer(machine: Machine, call: Call) -> inside.Said:
+def exec_result(machine: Machine, call: ParsedCommand) -> inside.ExecResult:
     """Return the output and file writes of a command in a container. Raise DockerError if it can't run."""
     ref, words = call.args[0], call.args[1:]
-    made = container(machine, ref)
+    made = get_container(machine, ref)
     if not made.runs:
         raise DockerError(f"Error response from daemon: container {made.id} is not running")
     if made.state == PAUSED:
         text = f"Container {ref} is paused, unpause the container before exec"
         raise DockerError(f"Error response from daemon: {text}")
     name = words[0].rpartition("/")[2]
-    place = engine.place_of(machine, made, call.every("env"), call.flag("workdir"))
+    place = engine.exec_context_of(machine, made, call.every("env"), call.flag("workdir"))
     if name in SHELLS and len(words) == 1 and place.has(name):
-        raise not_here(
+        raise not_simulated_error(
             phrase("interactive-shell", shell=name), f"docker exec {ref} {name} -c 'ls /'"
         )
     said = inside.run(place, words)
@@ -294,13 +301,15 @@ def answer(machine: Machine, call: Call) -> inside.Said:
     return said
 
 
-def _no_program(place: inside.Place, name: str, words: tuple[str, ...], ref: str) -> DockerError:
+def _no_program(
+    place: inside.ExecContext, name: str, words: tuple[str, ...], ref: str
+) -> DockerError:
     if name in inside.UNKNOWN and place.system:
-        return not_here(
+        return not_simulated_error(
             phrase("in-container", command=name), f"docker exec {ref} ls|cat|env|ps|free|curl"
         )
     return DockerError(
         "OCI runtime exec failed: exec failed: unable to start container process: "
         f'exec: "{words[0]}": executable file not found in $PATH: unknown',
-        CANNOT_START,
+        START_ERROR_EXIT_CODE,
     )

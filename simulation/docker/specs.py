@@ -3,7 +3,7 @@
 import re
 
 from simulation.docker import texts
-from simulation.docker.grammar import Call, DockerError, not_here
+from simulation.docker.grammar import DockerError, ParsedCommand, not_simulated_error
 from simulation.docker.invocation import Task
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import MIB
@@ -17,14 +17,14 @@ LAST_PORT = 65_535
 POLICIES = ("no", "always", "on-failure", "unless-stopped")
 
 
-def run_error(call: Call, text: str, exit_code: int = 125) -> DockerError:
+def run_error(call: ParsedCommand, text: str, exit_code: int = 125) -> DockerError:
     """Return the error of a container that could not be made or started, as the client words it."""
     if call.verb != "run":
         return DockerError(text, 1)
     return DockerError(f"docker: {text}\n\nRun 'docker run --help' for more information", exit_code)
 
 
-def check(call: Call) -> None:
+def validate_options(call: ParsedCommand) -> None:
     """Reject the options that the client rejects before it contacts an engine."""
     policy, _, retries = call.flag("restart", "no").partition(":")
     if retries and (not retries.isdigit() or len(retries) > 6):
@@ -34,7 +34,9 @@ def check(call: Call) -> None:
     if call.on("rm") and policy != "no":
         raise run_error(call, "conflicting options: cannot specify both --restart and --rm")
     if call.flag("network", "bridge") not in ("bridge", "default"):
-        raise not_here(f"--network {call.flag('network')}", "-p HOST_PORT:CONTAINER_PORT")
+        raise not_simulated_error(
+            f"--network {call.flag('network')}", "-p HOST_PORT:CONTAINER_PORT"
+        )
     for text in call.every("publish"):
         inner, outer = _pair(text)
         for word, name in ((inner, "containerPort"), (outer or "1", "hostPort")):
@@ -48,7 +50,7 @@ def _pair(text: str) -> tuple[str, str]:
     return inner, before[-1] if before else ""
 
 
-def spec_of(task: Task, image: Image) -> ContainerSpec:
+def build_spec(task: Task, image: Image) -> ContainerSpec:
     """Build a container spec from the options. Raise DockerError if they are invalid."""
     call, engine = task.call, task.engine
     policy, _, retries = call.flag("restart", "no").partition(":")
@@ -88,7 +90,7 @@ def spec_of(task: Task, image: Image) -> ContainerSpec:
     )
 
 
-def _refuse_policy(call: Call, policy: str, retries: str) -> None:
+def _refuse_policy(call: ParsedCommand, policy: str, retries: str) -> None:
     if policy not in POLICIES:
         raise run_error(
             call,
@@ -119,10 +121,12 @@ def _volume(task: Task, text: str) -> tuple[str, str]:
     name, colon, path = text.partition(":")
     if not colon:
         # A volume that nobody named has its 64 digits.
-        made = texts.anonymous(task.room.dice, task.machine.name, task.engine.made, name)
+        made = texts.anonymous_volume_name(
+            task.room.dice, task.machine.name, task.engine.made, name
+        )
         return made, name.rstrip("/")
     if name.startswith(("/", ".", "~")):
-        raise not_here(phrase("bind-mount"), "-v VOLUME_NAME:/PATH")
+        raise not_simulated_error(phrase("bind-mount"), "-v VOLUME_NAME:/PATH")
     path = path.partition(":")[0]
     if not path.startswith("/"):
         raise run_error(
@@ -133,13 +137,13 @@ def _volume(task: Task, text: str) -> tuple[str, str]:
     return name, path.rstrip("/")
 
 
-def _memory(call: Call) -> int:
-    limit = texts.bytes_of(call.flag("memory")) if call.flag("memory") else 0
+def _memory(call: ParsedCommand) -> int:
+    limit = texts.parse_size(call.flag("memory")) if call.flag("memory") else 0
     if 0 < limit < LEAST_MEMORY:
         raise run_error(call, "Error response from daemon: Minimum memory limit allowed is 6MB")
     return limit
 
 
-def _cpus(call: Call) -> int:
+def _cpus(call: ParsedCommand) -> int:
     whole, _, part = call.flag("cpus").partition(".")
     return int(whole or 0) * 1_000 + int((part + "000")[:3])

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from simulation.docker.grammar import DockerError, not_here
+from simulation.docker.grammar import DockerError, not_simulated_error
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 
@@ -34,7 +34,7 @@ class _Strange(Exception):
     """An expression that is not known here."""
 
 
-def filled(template: str, content: Any, source: Source = OBJECT) -> str:
+def render_template(template: str, content: Any, source: Source = OBJECT) -> str:
     """Render a template. Raise DockerError if it is invalid."""
     text = template.replace("\\t", "\t").replace("\\n", "\n")
     if text.count("{{") > text.count("}}"):
@@ -48,7 +48,7 @@ def filled(template: str, content: Any, source: Source = OBJECT) -> str:
             lambda found: _said(_evaluated(found[1], content, template, source)), text
         )
     except _Strange:
-        raise not_here(
+        raise not_simulated_error(
             f"--format '{template}'",
             phrase("either", first="--format '{{.Name}}'", second="--format json"),
         ) from None
@@ -61,7 +61,7 @@ def _unreadable(why: str, source: Source) -> DockerError:
 
 def _each(items: Any, inner: str, source: Source) -> str:
     values = items.values() if isinstance(items, dict) else items or ()
-    return "".join(filled(inner, each, source) for each in values)
+    return "".join(render_template(inner, each, source) for each in values)
 
 
 def _evaluated(expression: str, dot: Any, template: str, source: Source) -> Any:
@@ -130,7 +130,7 @@ def _index(value: Any, *keys: Any) -> Any:
     return value
 
 
-def compact(value: Any) -> str:
+def compact_json(value: Any) -> str:
     """Return JSON as Go writes it."""
     return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
 
@@ -138,7 +138,7 @@ def compact(value: Any) -> str:
 FUNCTIONS: dict[str, Callable[..., Any]] = {
     "index": _index,
     "join": lambda items, between: between.join(items),
-    "json": compact,
+    "json": compact_json,
     "len": len,
     "lower": lambda text: text.lower(),
     "split": lambda text, between: text.split(between),
@@ -160,11 +160,13 @@ def _said(value: Any) -> str:
     return "<no value>" if value is None else str(value)
 
 
-def rows_filled(template: str, rows: list[dict[str, Any]], type: str) -> list[str]:
+def render_rows(template: str, rows: list[dict[str, Any]], type: str) -> list[str]:
     """Render one line per row, as JSON or with a template."""
     if template in ("json", "{{json .}}"):
-        return ["".join(HTML.get(sign, sign) for sign in compact(_sorted(row))) for row in rows]
-    return [filled(template, row, Source(type)) for row in rows]
+        return [
+            "".join(HTML.get(sign, sign) for sign in compact_json(_sorted(row))) for row in rows
+        ]
+    return [render_template(template, row, Source(type)) for row in rows]
 
 
 def _sorted(row: dict[str, Any]) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.docker.grammar import SIZE
-from simulation.docker.templates import rows_filled
+from simulation.docker.templates import render_rows
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.messages import message
@@ -17,7 +17,7 @@ DECIMAL = ("B", "kB", "MB", "GB", "TB")
 BINARY = ("B", "KiB", "MiB", "GiB", "TiB")
 
 
-def age(span: Duration) -> str:
+def human_duration(span: Duration) -> str:
     """Format a duration like HumanDuration: About a minute."""
     seconds = max(0, span) // SECOND
     minutes, hours = seconds // 60, (seconds + 1_800) // 3_600
@@ -36,17 +36,17 @@ def age(span: Duration) -> str:
     return next((text for is_so, text in steps if is_so), f"{hours // 24 // 365} years")
 
 
-def date(calendar: Calendar, at: Instant) -> str:
+def format_date(calendar: Calendar, at: Instant) -> str:
     """Format a creation time."""
     return f"{calendar.date_of(at):%Y-%m-%d %H:%M:%S} +0000 UTC"
 
 
-def size(count: Bytes, digits: int = 3) -> str:
+def human_size(count: Bytes, digits: int = 3) -> str:
     """Format bytes with decimal units: 121MB."""
     return _scaled(count, 1000, DECIMAL, digits)
 
 
-def memory(count: Bytes) -> str:
+def binary_size(count: Bytes) -> str:
     """Format bytes with binary units: 45.5MiB."""
     return _scaled(count, 1024, BINARY, 4)
 
@@ -58,31 +58,33 @@ def _scaled(count: Bytes, base: int, units: tuple[str, ...], digits: int) -> str
     return f"{amount:.{digits}g}{units[unit]}"
 
 
-def bytes_of(text: str) -> Bytes:
+def parse_size(text: str) -> Bytes:
     """Parse a size flag such as 256m into bytes."""
     found = SIZE.fullmatch(text)
     assert found is not None, f"{text} is no size, and was taken as one"
     return int(float(found[1]) * 1024 ** " kmgt".index(found[2].lower() or " "))
 
 
-def table(rows: list[list[str]], least: int = WIDTH_MIN) -> str:
+def render_table(rows: list[list[str]], least: int = WIDTH_MIN) -> str:
     """Align rows as the docker client does, with a minimum column width."""
     widths = [max(least, *(len(row[n]) + PADDING for row in rows)) for n in range(len(rows[0]))]
     lines = ["".join(map(str.ljust, row[:-1], widths)) + row[-1] for row in rows]
     return "".join(f"{line}\n" for line in lines)
 
 
-def shortened(text: str, most: int) -> str:
+def ellipsize(text: str, most: int) -> str:
     """Truncate a string to a maximum length, ending it with an ellipsis."""
     return text if len(text) <= most else f"{text[: most - 1]}…"
 
 
-def formatted(template: str, rows: list[dict[str, Any]], headers: dict[str, str], type: str) -> str:
+def format_list(
+    template: str, rows: list[dict[str, Any]], headers: dict[str, str], type: str
+) -> str:
     """Format a list according to --format: json, a template for each line, or `table TEMPLATE`."""
     if not template.startswith("table"):
-        return "".join(f"{line}\n" for line in rows_filled(template, rows, type))
+        return "".join(f"{line}\n" for line in render_rows(template, rows, type))
     inner = template.removeprefix("table").strip()
-    return table([line.split("\t") for line in rows_filled(inner, [headers, *rows], type)])
+    return render_table([line.split("\t") for line in render_rows(inner, [headers, *rows], type)])
 
 
 MOODS = (
@@ -107,11 +109,11 @@ def random_name(dice: Dice, taken: set[str], *key: str | int) -> str:
     raise AssertionError("every name is taken")
 
 
-def anonymous(dice: Dice, *key: str | int) -> str:
+def anonymous_volume_name(dice: Dice, *key: str | int) -> str:
     """Return a name for an anonymous volume."""
     return digest("volume", dice.seed, *key)
 
 
-def bound(reason: Reason) -> str:
+def limit_message(reason: Reason) -> str:
     """Return the error message for a lab limit."""
     return message(reason.key, **reason.params)

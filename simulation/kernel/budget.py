@@ -46,7 +46,7 @@ _slicer: ContextVar[_Slicer | None] = ContextVar("slicer", default=None)
 
 
 @contextmanager
-def limited(budget: Budget | None = None) -> Iterator[Budget]:
+def use_budget(budget: Budget | None = None) -> Iterator[Budget]:
     """Charge the work in this block to a budget: the given one, the enclosing one, or a new one.
 
     An enclosing budget also pays for the work, but only notices at its next charge.
@@ -68,7 +68,7 @@ def is_limited() -> bool:
 
 
 @contextmanager
-def slicing(callback: Callable[[], None]) -> Iterator[None]:
+def time_slices(callback: Callable[[], None]) -> Iterator[None]:
     """Call `callback` after every few milliseconds of charged work in this block.
 
     The callback may suspend the caller, but nothing may touch the lab until it returns.
@@ -136,7 +136,7 @@ def charge_value(value: Any, work: int = 1) -> None:
         level = below
 
 
-def charged(items: Iterable[T], work: int = 1) -> Iterator[T]:
+def charge_each(items: Iterable[T], work: int = 1) -> Iterator[T]:
     """Yield items, and charge some work before each."""
     for item in items:
         charge(work)

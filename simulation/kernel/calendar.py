@@ -11,7 +11,7 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration, Instant
 
 
-class Clock(Record):
+class LocalTime(Record):
     """A date and time of day in some time zone."""
 
     year: int
@@ -24,7 +24,7 @@ class Clock(Record):
     past_minute: Duration
 
 
-def is_zone(name: str) -> bool:
+def is_time_zone(name: str) -> bool:
     """Tell whether a time zone is known: "Asia/Seoul"."""
     try:
         ZoneInfo(name)
@@ -62,11 +62,11 @@ class Calendar:
         """Return the instant in seconds since 1970."""
         return int(self.date_of(instant).timestamp())
 
-    def clock(self, instant: Instant, zone: str = "") -> Clock:
+    def clock(self, instant: Instant, zone: str = "") -> LocalTime:
         """Return what a clock shows at an instant: of a time zone, or UTC."""
         at = self.date_of(instant).astimezone(ZoneInfo(zone or "UTC"))
         past = at.second * SECOND + at.microsecond // 1_000
-        return Clock(at.year, at.month, at.day, at.isoweekday() % 7, at.hour, at.minute, past)
+        return LocalTime(at.year, at.month, at.day, at.isoweekday() % 7, at.hour, at.minute, past)
 
     def instant_of(self, text: str) -> Instant:
         """Return the instant of an RFC 3339 text; raise ValueError if it is none."""

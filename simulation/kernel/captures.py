@@ -13,18 +13,18 @@ from simulation.kernel.patterns import (
     EDGE,
     OTHER,
     WORD,
+    CharPredicate,
     Node,
     Parser,
-    Test,
-    Unsupported,
+    UnsupportedPattern,
 )
 from simulation.kernel.records import Record
 
-Marks = tuple[int, ...]
+CaptureOffsets = tuple[int, ...]
 """Where each group begins and ends, -1 where it was not passed; the whole match is group 0."""
 
 
-class Found(Record):
+class SearchResult(Record):
     """What came of a search."""
 
     groups: tuple[str, ...] | None
@@ -40,7 +40,7 @@ class Step:
     def __init__(
         self,
         ways: tuple[int, ...] = (),
-        test: Test | None = None,
+        test: CharPredicate | None = None,
         mark: int = -1,
         condition: str = "",
     ) -> None:
@@ -62,7 +62,7 @@ class Program:
 
     def _add(self, step: Step) -> int:
         if len(self.steps) >= CAPTURE_STATES_MAX:
-            raise Unsupported
+            raise UnsupportedPattern
         self.steps.append(step)
         return len(self.steps) - 1
 
@@ -71,7 +71,7 @@ class Program:
         # Repeating an empty group adds no steps, so the limit on steps wouldn't stop it.
         self._visits += 1
         if self._visits > CAPTURE_STATES_MAX * 10:
-            raise Unsupported
+            raise UnsupportedPattern
         if node.sort == "sign":
             return self._add(Step((then,), test=node.test))
         if node.sort == "assert":
@@ -113,10 +113,10 @@ class Search:
         """begin: from where on a match may begin; what stands before it still does."""
         self.program, self.text, self.begin, self.steps = program, text, begin, 0
 
-    def run(self) -> Marks | None:
+    def run(self) -> CaptureOffsets | None:
         """Return the marks of the match that begins first, or None; raise Unsupported if it is too long."""
-        found: Marks | None = None
-        ways: list[tuple[int, Marks]] = []
+        found: CaptureOffsets | None = None
+        ways: list[tuple[int, CaptureOffsets]] = []
         for at in range(self.begin, len(self.text) + 1):
             fresh = [(self.program.start, (-1,) * self.program.marks)] if found is None else []
             ways, ended = self._followed([*ways, *fresh], at)
@@ -126,11 +126,11 @@ class Search:
         return found
 
     def _followed(
-        self, ways: list[tuple[int, Marks]], at: int
-    ) -> tuple[list[tuple[int, Marks]], Marks | None]:
+        self, ways: list[tuple[int, CaptureOffsets]], at: int
+    ) -> tuple[list[tuple[int, CaptureOffsets]], CaptureOffsets | None]:
         """Return the ways that are open behind the next sign, and the marks if one has ended here."""
         allow_slice(2 + 2 * len(ways))
-        further: list[tuple[int, Marks]] = []
+        further: list[tuple[int, CaptureOffsets]] = []
         seen: set[int] = set()
         before, after = _sort(self.text[at - 1 : at] if at else ""), _sort(self.text[at : at + 1])
         waiting = ways[::-1]
@@ -141,7 +141,7 @@ class Search:
             seen.add(number)
             self.steps += 1
             if self.steps > CAPTURE_STEPS_MAX:
-                raise Unsupported
+                raise UnsupportedPattern
             if number == self.program.end:
                 # Whatever was preferred less is given up.
                 return further, marks
@@ -165,15 +165,17 @@ def _sort(sign: str) -> int:
 
 
 @lru_cache(maxsize=256)
-def program_of(text: str, ignore_case: bool = False) -> Program:
+def compile_pattern(text: str, ignore_case: bool = False) -> Program:
     """Compile a pattern. Raise InvalidPattern or UnsupportedPattern."""
     return Program(text, ignore_case)
 
 
-def charged_search(pattern: str, text: str, ignore_case: bool, begin: int = 0) -> Marks | None:
+def search_with_budget(
+    pattern: str, text: str, ignore_case: bool, begin: int = 0
+) -> CaptureOffsets | None:
     """Return the capture offsets of the first match. Charge the work budget even if the search is abandoned."""
     charge(5 + len(pattern) // 4)
-    finding = Search(program_of(pattern, ignore_case), text, begin)
+    finding = Search(compile_pattern(pattern, ignore_case), text, begin)
     try:
         return finding.run()
     finally:
@@ -181,11 +183,11 @@ def charged_search(pattern: str, text: str, ignore_case: bool, begin: int = 0) -
 
 
 @lru_cache(maxsize=4_096)
-def search(pattern: str, text: str, ignore_case: bool = False) -> Found:
+def search(pattern: str, text: str, ignore_case: bool = False) -> SearchResult:
     """Return what a pattern captures in a string. Raise InvalidPattern or UnsupportedPattern."""
-    finding = Search(program_of(pattern, ignore_case), text)
+    finding = Search(compile_pattern(pattern, ignore_case), text)
     marks = finding.run()
     if marks is None:
-        return Found(None, finding.steps)
+        return SearchResult(None, finding.steps)
     spans = zip(marks[::2], marks[1::2], strict=True)
-    return Found(tuple(text[a:b] if 0 <= a <= b else "" for a, b in spans), finding.steps)
+    return SearchResult(tuple(text[a:b] if 0 <= a <= b else "" for a, b in spans), finding.steps)

@@ -4,7 +4,7 @@ Records which names changed. A reader remembers its position and asks only for t
 """
 
 
-class Marks:
+class ChangeTracker:
     """Keeps only the latest change for each name, so its size is limited by the number of names."""
 
     __slots__ = ("_latest", "count")

@@ -65,7 +65,7 @@ def record(printed: Message) -> str:
 
 
 @contextmanager
-def recording(recorded: list[Message]) -> Iterator[list[Message]]:
+def collect_messages(recorded: list[Message]) -> Iterator[list[Message]]:
     """Add the messages of this block to a list."""
     token = _recorded.set(recorded)
     try:
@@ -74,6 +74,6 @@ def recording(recorded: list[Message]) -> Iterator[list[Message]]:
         _recorded.reset(token)
 
 
-def found_in(recorded: Iterable[Message], output: str) -> list[Any]:
+def messages_in_output(recorded: Iterable[Message], output: str) -> list[Any]:
     """Return the messages that appear in some output, as JSON. A filter may have removed others."""
     return [msgspec.to_builtins(each) for each in recorded if each.text in output]

@@ -12,20 +12,20 @@ from collections.abc import Callable
 
 from simulation.kernel.limits import PATTERN_DEPTH_MAX
 
-Test = Callable[[str], bool]
+CharPredicate = Callable[[str], bool]
 EDGE, WORD, OTHER = 0, 1, 2
 """What is next to a position in a line: nothing, a word character or another character."""
 
 
-class Invalid(Exception):
+class InvalidPattern(Exception):
     """The string isn't a valid regular expression."""
 
 
-class Unsupported(Exception):
+class UnsupportedPattern(Exception):
     """The pattern is valid, but can't be matched in bounded time."""
 
 
-CLASSES: dict[str, Test] = {
+CLASSES: dict[str, CharPredicate] = {
     "alpha": str.isalpha,
     "digit": "0123456789".__contains__,
     "alnum": str.isalnum,
@@ -36,7 +36,7 @@ CLASSES: dict[str, Test] = {
     "punct": lambda sign: sign.isprintable() and not sign.isalnum() and not sign.isspace(),
     "xdigit": "0123456789abcdefABCDEF".__contains__,
 }
-SHORT: dict[str, Test] = {
+SHORT: dict[str, CharPredicate] = {
     "d": CLASSES["digit"],
     "s": str.isspace,
     "w": lambda sign: sign.isalnum() or sign == "_",
@@ -61,7 +61,7 @@ class Node:
         self,
         sort: str,
         *parts: "Node",
-        test: Test | None = None,
+        test: CharPredicate | None = None,
         name: str = "",
         least: int = 0,
         most: int | None = None,
@@ -88,7 +88,7 @@ class Parser:
         """Return the whole pattern."""
         found = self._either()
         if self.at < len(self.text):
-            raise Invalid("Unmatched ) or \\)")
+            raise InvalidPattern("Unmatched ) or \\)")
         return found
 
     def _peek(self) -> str:
@@ -97,7 +97,7 @@ class Parser:
     def _either(self) -> Node:
         self.depth += 1
         if self.depth > PATTERN_DEPTH_MAX:
-            raise Unsupported
+            raise UnsupportedPattern
         ways = [self._sequence()]
         while self._peek() == "|":
             self.at += 1
@@ -124,7 +124,7 @@ class Parser:
                 least = int(found[1] or 0)
                 most = int(found[3]) if found[3] else None if found[2] else least
                 if most is not None and most < least:
-                    raise Invalid("Invalid content of \\{\\}")
+                    raise InvalidPattern("Invalid content of \\{\\}")
             else:
                 return node
             is_lazy = self.is_perl and self._peek() == "?"
@@ -150,14 +150,14 @@ class Parser:
         number = 0
         if self._peek() == "?":
             if self.text[self.at : self.at + 2] != "?:":
-                raise Unsupported
+                raise UnsupportedPattern
             self.at += 2
         else:
             self.groups += 1
             number = self.groups
         inner = self._either()
         if self._peek() != ")":
-            raise Invalid("Unmatched ( or \\(")
+            raise InvalidPattern("Unmatched ( or \\(")
         self.at += 1
         return Node("group", inner, number=number) if number else inner
 
@@ -165,35 +165,35 @@ class Parser:
         letter = self._peek()
         self.at += 1
         if not letter:
-            raise Invalid("Trailing backslash")
+            raise InvalidPattern("Trailing backslash")
         if f"\\{letter}" in ASSERTIONS:
             return Node("assert", name=f"\\{letter}")
         if letter.lower() in SHORT:
             test = SHORT[letter.lower()]
             return self._sign(test if letter.islower() else lambda sign: not test(sign))
         if letter.isalnum() and letter not in "tnrfv":
-            raise Unsupported
+            raise UnsupportedPattern
         plain = {"t": "\t", "n": "\n", "r": "\r", "f": "\f", "v": "\v"}.get(letter, letter)
         return self._sign(plain.__eq__)
 
     def _bracket(self) -> Node:
         negated = self._peek() == "^"
         self.at += negated
-        tests: list[Test] = []
+        tests: list[CharPredicate] = []
         begun = self.at
         while self._peek() != "]" or self.at == begun:
             if not self._peek():
-                raise Invalid("Unmatched [, [^, [:, [., or [=")
+                raise InvalidPattern("Unmatched [, [^, [:, [., or [=")
             tests.append(self._member())
         self.at += 1
         anyone = self._folded(lambda sign: any(test(sign) for test in tests))
         return Node("sign", test=(lambda sign: not anyone(sign)) if negated else anyone)
 
-    def _member(self) -> Test:
+    def _member(self) -> CharPredicate:
         if self.text.startswith("[:", self.at):
             name, closed, _ = self.text[self.at + 2 :].partition(":]")
             if not closed or name not in CLASSES:
-                raise Invalid("Invalid character class name")
+                raise InvalidPattern("Invalid character class name")
             self.at += len(name) + 4
             return CLASSES[name]
         low = self.text[self.at]
@@ -209,13 +209,13 @@ class Parser:
         high = self.text[self.at + 1]
         self.at += 2
         if high < low:
-            raise Invalid("Invalid range end")
+            raise InvalidPattern("Invalid range end")
         return lambda sign: low <= sign <= high
 
-    def _sign(self, test: Test) -> Node:
+    def _sign(self, test: CharPredicate) -> Node:
         return Node("sign", test=self._folded(test))
 
-    def _folded(self, test: Test) -> Test:
+    def _folded(self, test: CharPredicate) -> CharPredicate:
         if not self.ignore_case:
             return test
         return lambda sign: test(sign) or test(sign.lower()) or test(sign.upper())

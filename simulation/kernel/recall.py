@@ -15,7 +15,7 @@ Values = TypeVarTuple("Values")
 R = TypeVar("R")
 
 
-def recalled(function: Callable[[*Values], R]) -> Callable[[*Values], R]:
+def memoize_by_identity(function: Callable[[*Values], R]) -> Callable[[*Values], R]:
     """Cache the most recent results of a pure function, keyed by the identity of its arguments."""
     latest: list[tuple[tuple[object, ...], R]] = []
 

@@ -13,7 +13,7 @@ import msgspec
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
-from simulation.kernel.marks import Marks
+from simulation.kernel.marks import ChangeTracker
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Timeline
 from simulation.kernel.units import Duration, Instant
@@ -58,9 +58,9 @@ from simulation.kube.store.writes import Refused
 from simulation.machines import engine, filling, virtual
 from simulation.machines.cables import Links, LinksState
 from simulation.machines.machines import Machine
-from simulation.machines.room import Outside
+from simulation.machines.room import ExternalState
 from simulation.machines.shell import Asking
-from simulation.machines.web_servers import Page
+from simulation.machines.web_servers import WebResponse
 from simulation.raft.roles import Role
 
 
@@ -94,7 +94,7 @@ class WorldState(State):
     quota: dict[str, int] = {}
     timeline: list[Event] = []
     server_health: ServerHealthState = msgspec.field(default_factory=ServerHealthState)
-    outside: Outside = msgspec.field(default_factory=Outside)
+    outside: ExternalState = msgspec.field(default_factory=ExternalState)
     remembered: Remembered = msgspec.field(default_factory=Remembered)
     """In a checkpoint: what `traffic.frozen` holds while the lab lives."""
 
@@ -136,7 +136,7 @@ class World(FaultsCluster):
         self.quota = state.quota
         self.last_fault = state.last_fault
         self.aftermath = state.aftermath
-        self.marks = Marks()
+        self.marks = ChangeTracker()
         self.moves = 0
         """Events and commands so far, for those who ask whether anything can have changed."""
         self.consensus = Consensus(
@@ -300,7 +300,7 @@ class World(FaultsCluster):
     def asked_from(self) -> set[str]:
         return solving.asked_from(self)
 
-    def page(self, pod: Pod, port: int, path: str, client: str = "") -> Page | None:
+    def page(self, pod: Pod, port: int, path: str, client: str = "") -> WebResponse | None:
         return pages.page(self, pod, port, path, client)
 
     def traffic_solved(self) -> None:

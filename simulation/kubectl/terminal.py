@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.kernel.budget import BudgetExceeded, charge, limited
+from simulation.kernel.budget import BudgetExceeded, charge, use_budget
 from simulation.kernel.messages import message
 from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.reads import answer
@@ -45,7 +45,7 @@ def read(world: "World", given: str | list[str] | tuple[str, ...], server: str =
     """Run a read-only line."""
     try:
         words = words_of(given)
-        with limited(), world.sessions.repeats.reading(world.now, words):
+        with use_budget(), world.sessions.repeats.reading(world.now, words):
             output = _answered(world, words, server)
     except CommandError as problem:
         mistyped = isinstance(problem, Mistyped)

@@ -55,7 +55,7 @@ REPEAT_FROM: Duration = 60 * SECOND
 """A back-off that long comes after 10, 20 and 40 s: what it ends in has been seen four times."""
 
 
-class Anticipation(Record):
+class Countdown(Record):
     """A wait, with its end, its start and its reason."""
 
     due: Instant
@@ -65,7 +65,7 @@ class Anticipation(Record):
     """It ends in what has been seen several times."""
 
 
-def anticipate(world: "World") -> Anticipation | None:
+def next_countdown(world: "World") -> Countdown | None:
     """Return the countdown that ends first, or None. Return a repeat only if there is no other countdown."""
     waits = [
         *_silent_nodes(world),
@@ -81,18 +81,18 @@ def anticipate(world: "World") -> Anticipation | None:
     return min(ahead, key=lambda wait: (wait.is_repeat, wait.due, wait.reason.key), default=None)
 
 
-def judged_at(world: "World", node: str) -> Instant | None:
+def not_ready_at(world: "World", node: str) -> Instant | None:
     """Return when a silent node will be marked NotReady, or None if no controller is monitoring nodes.
 
     Without a quorum no lease can be renewed, so there is nothing to wait for.
     """
     lease = world.heartbeats.state.leases.get(node)
-    if lease is None or lease.renewing or not is_counting(world):
+    if lease is None or lease.renewing or not is_monitoring_nodes(world):
         return None
     return _judged_at(world, node)
 
 
-def is_counting(world: "World") -> bool:
+def is_monitoring_nodes(world: "World") -> bool:
     """Return whether a controller is timing silent nodes, which requires that it runs and can write."""
     return bool(world.manager.state.holder) and world.has_quorum()
 
@@ -105,7 +105,7 @@ def _judged_at(world: "World", node: str) -> Instant | None:
     return world.heartbeats.judged_at(world, node)
 
 
-def evicts_at(world: "World", node: str) -> Instant | None:
+def next_eviction_at(world: "World", node: str) -> Instant | None:
     """Return when pods will next be evicted from a node, or None if no eviction timer is running.
 
     This reads the controller's per-pod timers, not the time of its next sync. Between the taint and the first
@@ -123,11 +123,11 @@ def evicts_at(world: "World", node: str) -> Instant | None:
     return min((due for due in dues if due > world.now), default=None)
 
 
-def _silent_nodes(world: "World") -> list[Anticipation]:
-    waits: list[Anticipation] = []
+def _silent_nodes(world: "World") -> list[Countdown]:
+    waits: list[Countdown] = []
     leases = world.heartbeats.state.leases
     silent = [node for node, lease in leases.items() if not lease.renewing]
-    if not silent or not is_counting(world):
+    if not silent or not is_monitoring_nodes(world):
         return waits
     for node in sorted(silent):
         due = _judged_at(world, node)
@@ -135,28 +135,28 @@ def _silent_nodes(world: "World") -> list[Anticipation]:
             continue
         limit = world.settings.node_monitor_grace // SECOND
         reason = Reason("waiting-for-lease", {"node": node, "limit": limit})
-        waits.append(Anticipation(due, world.heartbeats.noticed_at(world, node), reason))
+        waits.append(Countdown(due, world.heartbeats.noticed_at(world, node), reason))
     return waits
 
 
-def _tolerations(world: "World") -> list[Anticipation]:
+def _tolerations(world: "World") -> list[Countdown]:
     queue = world.manager.state.queues.get("taint-eviction")
     waits = []
     for node in sorted(queue.queued) if queue is not None else ():
-        due, found = evicts_at(world, node), world.store.get(Node, node)
+        due, found = next_eviction_at(world, node), world.store.get(Node, node)
         if due is None or found is None or due <= world.now + SECOND:
             continue
         taints = [taint for taint in found.spec.taints if taint.effect == NO_EXECUTE]
         since = max(taint.time_added or 0 for taint in taints)
         total = (due - since) // SECOND
         reason = Reason("waiting-for-toleration", {"node": node, "limit": total})
-        waits.append(Anticipation(due, since, reason))
+        waits.append(Countdown(due, since, reason))
     return waits
 
 
-def _boots(world: "World") -> list[Anticipation]:
+def _boots(world: "World") -> list[Countdown]:
     return [
-        Anticipation(
+        Countdown(
             machine.ready_at, machine.since, Reason("waiting-for-boot", {"node": machine.name})
         )
         for _, machine in sorted(world.machines.items())
@@ -164,10 +164,10 @@ def _boots(world: "World") -> list[Anticipation]:
     ]
 
 
-def _pods(world: "World") -> list[Anticipation]:
+def _pods(world: "World") -> list[Countdown]:
     """Return waits for containers: until one is ready, restarted or its image is there."""
     return [
-        Anticipation(
+        Countdown(
             event.due,
             event.due - LONG_START,
             Reason(POD_WAITS[event.purpose], {"node": event.subject}),
@@ -180,11 +180,14 @@ def _pods(world: "World") -> list[Anticipation]:
     ]
 
 
-def _autoscalers(world: "World") -> list[Anticipation]:
+def _autoscalers(world: "World") -> list[Countdown]:
     """Return waits for pods that are needed no more: until the high recommendations are outdated."""
     waits = []
     for autoscaler in world.store.list(HorizontalPodAutoscaler):
-        decision, look = scaling.latest(world, autoscaler), scaling.next_look(world, autoscaler)
+        decision, look = (
+            scaling.latest_decision(world, autoscaler),
+            scaling.next_sync_at(world, autoscaler),
+        )
         if decision is None or decision.held_until is None or look is None:
             continue
         # It acts when it looks, not at the very instant.
@@ -192,14 +195,14 @@ def _autoscalers(world: "World") -> list[Anticipation]:
         due = look + -(-max(0, decision.held_until - look) // period) * period
         target = autoscaler.spec.scale_target_ref.name
         reason = Reason("waiting-for-scale-down", {"target": target})
-        waits.append(Anticipation(due, due - DOWNSCALE_WINDOW, reason))
+        waits.append(Countdown(due, due - DOWNSCALE_WINDOW, reason))
     return waits
 
 
-def _jobs(world: "World") -> list[Anticipation]:
+def _jobs(world: "World") -> list[Countdown]:
     """Return waits of Jobs whose pods failed, until the next pod may try."""
     queue = world.manager.state.queues.get("job")
-    waits: list[Anticipation] = []
+    waits: list[Countdown] = []
     if queue is None:
         return waits
     for key in sorted(queue.queued):
@@ -211,14 +214,14 @@ def _jobs(world: "World") -> list[Anticipation]:
         due = retries.due(failures.in_a_row, failures.latest)
         reason = Reason("waiting-for-replacement", {"job": job.metadata.name})
         is_long = due - failures.latest >= REPEAT_FROM
-        waits.append(Anticipation(due, failures.latest, reason, is_long))
+        waits.append(Countdown(due, failures.latest, reason, is_long))
     return waits
 
 
-def _schedules(world: "World") -> list[Anticipation]:
+def _schedules(world: "World") -> list[Countdown]:
     """Return when CronJobs are due; after the first time it is a repeat."""
     queue = world.manager.state.queues.get("cronjob")
-    waits: list[Anticipation] = []
+    waits: list[Countdown] = []
     for key, waiting in sorted(queue.queued.items()) if queue is not None else ():
         found = world.store.get(CronJob, key)
         if found is None or found.spec.suspend:
@@ -226,7 +229,7 @@ def _schedules(world: "World") -> list[Anticipation]:
         last = found.status.last_schedule_time
         since = found.metadata.creation_timestamp or 0 if last is None else last
         reason = Reason("waiting-for-schedule", {"cronjob": found.metadata.name})
-        waits.append(Anticipation(waiting.due, since, reason, last is not None))
+        waits.append(Countdown(waiting.due, since, reason, last is not None))
     return waits
 
 
@@ -258,7 +261,7 @@ def _container_of(world: "World", event: Event) -> ContainerRun | None:
     return run.container(str(event.data[1])) if run is not None else None
 
 
-def _leases(world: "World") -> list[Anticipation]:
+def _leases(world: "World") -> list[Countdown]:
     waits = []
     for name, lease in sorted(world.leader_election.state.leases.items()):
         if lease.renewing or not world.has_quorum():
@@ -273,5 +276,5 @@ def _leases(world: "World") -> list[Anticipation]:
         )
         if due is not None:
             reason = Reason("waiting-for-office", {"office": name})
-            waits.append(Anticipation(due, lease.last_renewal, reason))
+            waits.append(Countdown(due, lease.last_renewal, reason))
     return waits

@@ -38,7 +38,7 @@ from simulation.machines.machines import CONTROL_PLANE, WORKER, Machine
 from simulation.raft.limits import MEMBERS_MAX
 
 START: Instant = 0
-OPENED: Instant = 2 * MINUTE
+OPENS_AT: Instant = 2 * MINUTE
 """The cluster runs for two minutes before the lab opens; the learner's clock counts from there."""
 
 NAMESPACES = ("default", "kube-node-lease", "kube-public", "kube-system")
@@ -55,7 +55,7 @@ def create_world(seed: int, content: str, calendar: Calendar) -> World:
     world = World(dice, calendar, WorldState(now=START, settings=settings))
     world.traffic.state.solved_at = START
     if "servers" in scenario:
-        server_setup.furnish(world, scenario)
+        server_setup.set_up_servers(world, scenario)
     else:
         _found(world, scenario, calendar)
     for route, rps in scenario.get("load", {}).items():
@@ -84,7 +84,7 @@ def _found(world: World, scenario: dict[str, Any], calendar: Calendar) -> None:
         for write in history.newest(daemonset, [], world.calendar)[1]:
             _commit(world, write.object)
     if scenario.get("settled"):
-        settling.settle(world)
+        settling.create_initial_pods(world)
     world.placement = {key: list(nodes) for key, nodes in scenario.get("placement", {}).items()}
     for server in world.api.state.servers.values():
         server.seen = world.store.version
@@ -109,8 +109,8 @@ def _machine(name: str, role: str, size: dict[str, Any], address: str, pods: str
         name=name,
         role=role,
         zone=str(size.get("zone", "")),
-        cpu=quantities.milli(size.get("cpu", "2")),
-        memory=quantities.whole(size.get("memory", "4Gi")),
+        cpu=quantities.milli_value(size.get("cpu", "2")),
+        memory=quantities.int_value(size.get("memory", "4Gi")),
         since=START,
         address=address,
         pod_cidr=pods,

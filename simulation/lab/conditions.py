@@ -15,8 +15,16 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.lab.expressions import BELIEF, REALITY, TIME, TRAFFIC, Evaluator, Fault, compiled
-from simulation.lab.totals import Mark, mark
+from simulation.lab.expressions import (
+    BELIEF,
+    REALITY,
+    TIME,
+    TRAFFIC,
+    Evaluator,
+    ExpressionError,
+    compile_expression,
+)
+from simulation.lab.totals import Mark, create_mark
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -91,7 +99,7 @@ class Observer:
         self._is_near_timed = any(TIME in self._reads(source) for source in told)
         if watch.begun < 0:
             watch.begun = world.now
-            watch.marks[""] = mark(world, world.now)
+            watch.marks[""] = create_mark(world, world.now)
             self.has_news = True
 
     def value(self, source: str) -> Any:
@@ -169,7 +177,7 @@ class Observer:
 
     def _reads(self, source: str) -> frozenset[str]:
         try:
-            return compiled(source).reads
+            return compile_expression(source).reads
         except ValueError as problem:
             self._complain(source, str(problem))
             return frozenset()
@@ -183,7 +191,7 @@ class Observer:
             return None
         try:
             return self._evaluator.value(source, at)
-        except Fault as problem:
+        except ExpressionError as problem:
             self._complain(source, str(problem))
             return None
 
@@ -239,7 +247,7 @@ class Observer:
         read = self._read(at)
         for name in came:
             self.watch.came[name] = Came(at, read)
-            self.watch.marks[self.watch.stops[name].mark or name] = mark(self._world, at)
+            self.watch.marks[self.watch.stops[name].mark or name] = create_mark(self._world, at)
             self.watch.since.pop(name, None)
         # There is a new mark to count from.
         self._moves = -1

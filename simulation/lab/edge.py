@@ -7,7 +7,7 @@ import msgspec
 from simulation.kernel.reasons import Refused
 
 
-def refuse_unwritable(given: dict[str, Any]) -> None:
+def require_serializable(given: dict[str, Any]) -> None:
     r"""Raise Refused if a JSON object contains a lone surrogate or a number larger than 64 bits.
 
     JSON allows both ("\ud800", or a thousand digits), but a journal, checkpoint or response can't store them.

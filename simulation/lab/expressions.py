@@ -65,7 +65,7 @@ class Wrong(Record):
     text: str
 
 
-class Fault(Exception):
+class ExpressionError(Exception):
     """An expression can't be evaluated on a lab."""
 
 
@@ -95,7 +95,7 @@ class Expression:
 
 
 @lru_cache(EXPRESSIONS_COMPILED_MAX)
-def compiled(source: str) -> Expression:
+def compile_expression(source: str) -> Expression:
     """Compile an expression, cached across labs. Raise ValueError if it can't be parsed."""
     return Expression(source)
 
@@ -152,17 +152,17 @@ class Evaluator:
     def value(self, source: str, at: int) -> Any:
         """Return a value at an instant, None if there is none yet; raise Fault if there never is."""
         try:
-            expression = compiled(source)
+            expression = compile_expression(source)
             self.facts.at, self.facts.wanted = at, expression.fields
             self._calls.start(expression)
             found = self._runner.run(expression.program, expression.work)
         except TooCostly:
-            raise Fault(TOO_COSTLY) from None
+            raise ExpressionError(TOO_COSTLY) from None
         except (LookupError, ArithmeticError):
             # The first of no pods, or the share of no requests: there may be some later.
             return None
         except (RuntimeError, TypeError, ValueError) as problem:
-            raise Fault(str(problem)) from None
+            raise ExpressionError(str(problem)) from None
         return _plain(found)
 
 
@@ -177,7 +177,7 @@ def _plain(value: Any) -> Any:
     return value if value is None or isinstance(value, bool | int | str) else str(value)
 
 
-def check(source: str) -> tuple[Wrong, ...]:
+def check_expression(source: str) -> tuple[Wrong, ...]:
     """Return an expression's errors in source order, or an empty tuple if it is valid."""
     try:
         Expression(source)

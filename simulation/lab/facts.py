@@ -164,7 +164,7 @@ def _pods_of(facts: Facts, app: str) -> list[Pod]:
     found = (
         each
         for _, each in facts.world.store.by(PODS_BY_NAMESPACE, namespace)
-        if name in totals.apps_of(each)
+        if name in totals.app_names(each)
     )
     return sorted(found, key=lambda each: (_created(each), each.metadata.name))
 
@@ -308,34 +308,34 @@ def holder(facts: Facts, name: str) -> str:
 
 def answers(facts: Facts, what: str) -> bool:
     """Tell whether there are requests to a route or Service, and all are answered now."""
-    rates = [each.rates for each in totals.routes(facts.world, facts.marks, what)]
+    rates = [each.rates for each in totals.matching_routes(facts.world, facts.marks, what)]
     return any(each.total() for each in rates) and not any(each.failed for each in rates)
 
 
 def asked(facts: Facts, what: str) -> int:
     """Return how many requests a second users ask for, of a route or Service."""
-    return sum(each.rps for each in totals.routes(facts.world, facts.marks, what))
+    return sum(each.rps for each in totals.matching_routes(facts.world, facts.marks, what))
 
 
 def failing(facts: Facts, what: str) -> int:
     """Return how many requests a second fail now; less than one is one."""
-    rates = [each.rates for each in totals.routes(facts.world, facts.marks, what)]
+    rates = [each.rates for each in totals.matching_routes(facts.world, facts.marks, what)]
     return -(-sum(sum(each.failed.values()) for each in rates) // 1_000)
 
 
 def answered(facts: Facts, what: str, mark: str = "") -> int:
     """Return how many requests were answered since a mark, slow ones too."""
-    return totals.since(facts.world, facts.marks, what, mark, facts.at).answered
+    return totals.requests_since(facts.world, facts.marks, what, mark, facts.at).answered
 
 
 def slow(facts: Facts, what: str, mark: str = "") -> int:
     """Return how many requests were answered late since a mark."""
-    return totals.since(facts.world, facts.marks, what, mark, facts.at).slow
+    return totals.requests_since(facts.world, facts.marks, what, mark, facts.at).slow
 
 
 def failed(facts: Facts, what: str, mark: str = "") -> int:
     """Return how many requests failed since a mark."""
-    return totals.since(facts.world, facts.marks, what, mark, facts.at).failed
+    return totals.requests_since(facts.world, facts.marks, what, mark, facts.at).failed
 
 
 def seconds(facts: Facts, mark: str = "") -> int:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.lab.anticipation import Anticipation, is_stale
+from simulation.lab.anticipation import Countdown, is_stale
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -54,7 +54,7 @@ IN_A_BURST = (
 """Events by which components react to a change before going idle. They have no effect without a quorum."""
 
 
-def step_end(world: "World", awaited: Anticipation | None) -> Instant | None:
+def step_end(world: "World", awaited: Countdown | None) -> Instant | None:
     """Return the latest instant that a step may advance to, or None if nothing is due.
 
     awaited: the current countdown (see `next_countdown`).

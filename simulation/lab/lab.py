@@ -23,13 +23,13 @@ from simulation.kube.world import World, WorldState
 from simulation.kubectl.commands.session import SessionsState
 from simulation.kubectl.sessions.sessions import attach
 from simulation.lab import birth, migrations
-from simulation.lab.anticipation import Anticipation, anticipate
+from simulation.lab.anticipation import Countdown, next_countdown
 from simulation.lab.commands import Command
 from simulation.lab.foresight import step_end
 from simulation.lab.genesis import ENGINE, STATE, Genesis
 from simulation.lab.limits import ACTORS_KEPT_MAX, REFUSALS_KEPT_MAX
 from simulation.lab.notable import is_notable
-from simulation.lab.renewal import renew
+from simulation.lab.renewal import upgrade_world
 
 if TYPE_CHECKING:
     from simulation.lab.conditions import Observer
@@ -120,7 +120,7 @@ class Lab:
         self._refusals = refusals or {}
         self._actors = actors or {}
         self._awaited_at: tuple[int, Instant] | None = None
-        self._awaited: Anticipation | None = None
+        self._awaited: Countdown | None = None
         self.sessions = attach(world, terminals or SessionsState())
 
     @property
@@ -134,7 +134,7 @@ class Lab:
         """Create a lab and let its cluster settle until it opens."""
         world = birth.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
         lab = cls(genesis, world)
-        lab.advance(birth.OPENED)
+        lab.advance(birth.OPENS_AT)
         return lab
 
     @classmethod
@@ -142,7 +142,7 @@ class Lab:
         """Return a lab as it stood when the checkpoint was taken, by a release with this STATE."""
         content = _unpacked(checkpoint)
         if genesis.state != STATE:
-            content = migrations.migrated(content, genesis.state)
+            content = migrations.migrate_checkpoint(content, genesis.state)
             genesis = msgspec.structs.replace(genesis, state=STATE)
         state = _DECODER.decode(content)
         calendar = Calendar(genesis.born_at)
@@ -160,7 +160,7 @@ class Lab:
         if self.genesis.engine == ENGINE:
             return False
         self.genesis = msgspec.structs.replace(self.genesis, engine=ENGINE)
-        renew(self.world)
+        upgrade_world(self.world)
         self.world.story("lab-updated", "Lab")
         return True
 
@@ -244,12 +244,12 @@ class Lab:
         world.now = max(world.now, until)
         return look.progress(True, events)
 
-    def anticipate(self) -> Anticipation | None:
+    def anticipate(self) -> Countdown | None:
         """Return what the cluster is waiting for, if it is anything that learners wait for."""
         look = (self.world.moves, self.world.now)
         if look != self._awaited_at:
             # The host asks before and after each turn, and mostly nothing came in between.
-            self._awaited_at, self._awaited = look, anticipate(self.world)
+            self._awaited_at, self._awaited = look, next_countdown(self.world)
         return self._awaited
 
     def step_end(self) -> Instant | None:

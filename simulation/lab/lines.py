@@ -24,7 +24,7 @@ from simulation.kubectl.shell.inside import SHELLS
 from simulation.kubectl.shell.lines import SHELL, following, may_go_on, written_manifest
 from simulation.kubectl.shell.nodes import ssh
 from simulation.lab.commands import to_json
-from simulation.lab.commands.words import VERBS, orders, understood
+from simulation.lab.commands.words import VERBS, parse_action, to_commands
 from simulation.lab.lab import Lab
 
 REMEMBERED = re.compile(
@@ -36,7 +36,7 @@ GOES = re.compile(r"\b(?:cd|pushd|popd)\b")
 BOTH = 'eval "$1"; eval "$2"'
 
 
-def taken(
+def handle_line(
     lab: Lab, line: str, server: str = "", inside: tuple[str, ...] = (), status: int = 0
 ) -> dict[str, Any]:
     """Return a line's output and what the page should do next.
@@ -44,7 +44,7 @@ def taken(
     status: the exit status of the previous line, for $?.
 
     Result keys: `before` is stderr output that precedes the rest. `waits` means send `argv` as a session.
-    `orders` lists commands to send. `edit` is an object to open. `behind` means that the next line needn't wait
+    `to_commands` lists commands to send. `edit` is an object to open. `behind` means that the next line needn't wait
     for this one. `opens` is a manifest to open once it has been written. `more` means that the input is
     incomplete and continues on the next line. `enters` means that later lines are typed in a container, and the
     page passes its value back as `inside`.
@@ -63,7 +63,7 @@ def taken(
         if words[:1] == ["help"] and words[1:2] and words[1] in VERBS:
             return _said(f"{VERBS[words[1]].usage}\n")
         if words and words[0] in VERBS:
-            given = orders(lab.world, understood(words))
+            given = to_commands(lab.world, parse_action(words))
             return _said() | {"orders": [to_json(each) for each in given]}  # type: ignore[arg-type]
         edited = _file(lab, words) or _edited(lab, words)
     except CommandError as problem:

@@ -8,7 +8,7 @@ from simulation.kube.world import World
 from simulation.raft.messages import Entry
 
 
-def opened(world: World, index: int) -> dict[str, Any]:
+def describe_log_index(world: World, index: int) -> dict[str, Any]:
     """Return what the members' logs hold at an index.
 
     {"index": 412, "oldest": 380, "newest": 415,   what can be opened at present

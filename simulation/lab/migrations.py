@@ -19,12 +19,12 @@ MIGRATIONS: Mapping[int, Callable[[Tree], Tree]] = {}
 """By STATE: what makes of such a checkpoint one of the next STATE."""
 
 
-def readable() -> range:
+def supported_versions() -> range:
     """Return every STATE version whose checkpoints can be read."""
     return range(min(MIGRATIONS, default=STATE), STATE + 1)
 
 
-def migrated(content: bytes, state: int) -> bytes:
+def migrate_checkpoint(content: bytes, state: int) -> bytes:
     """Convert a checkpoint from an earlier STATE version to the current schema."""
     tree = msgspec.msgpack.decode(content)
     for number in range(state, STATE):

@@ -220,6 +220,6 @@ def _is_first(entry: Entry, ledger: Ledger, series: Series) -> bool:
     return True
 
 
-def level_of(key: str) -> str | None:
+def severity_of(key: str) -> str | None:
     """Return the level that colors an event in the story, or None if the story omits it."""
     return TOLD.get(key)

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from simulation.kernel.messages import found_in, recording
+from simulation.kernel.messages import collect_messages, messages_in_output
 from simulation.kernel.reasons import Refused
 from simulation.kube.api.manifests.codec import to_json, to_yaml
 from simulation.kube.api.reads import get
@@ -16,16 +16,16 @@ from simulation.kubectl import terminal
 from simulation.kubectl.commands.remembering import last_applied
 from simulation.kubectl.shell.home import prompted
 from simulation.kubectl.shell.lines import MANIFESTS
-from simulation.lab.edge import refuse_unwritable
+from simulation.lab.edge import require_serializable
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
-from simulation.lab.lines import taken
-from simulation.lab.log_entries import opened
+from simulation.lab.lines import handle_line
+from simulation.lab.log_entries import describe_log_index
 
 
 def answer(lab: Lab, question: dict[str, Any]) -> Any:
     """Answer a query. Raise Refused if it is invalid or refers to something that doesn't exist."""
-    refuse_unwritable(question)
+    require_serializable(question)
     ask = _QUESTIONS.get(str(question.get("ask")))
     if ask is None:
         raise Refused("question-unknown", ask=str(question.get("ask"))[:40])
@@ -108,7 +108,7 @@ def _entry(lab: Lab, entry: Entry) -> dict[str, Any]:
 
 
 def _log_entry(lab: Lab, question: dict[str, Any]) -> Any:
-    return opened(lab.world, int(question["index"]))
+    return describe_log_index(lab.world, int(question["index"]))
 
 
 def _explain(lab: Lab, question: dict[str, Any]) -> Any:
@@ -149,24 +149,26 @@ def _explain(lab: Lab, question: dict[str, Any]) -> Any:
 
 def _kubectl(lab: Lab, question: dict[str, Any]) -> Any:
     argv = [str(word) for word in question["argv"]]
-    with recording([]) as messages:
+    with collect_messages([]) as messages:
         output = terminal.read(lab.world, argv, str(question.get("server", "")))
     return {
         "stdout": output.stdout,
         "stderr": output.stderr,
         "status": output.exit_code,
         "waits": output.waits,
-        "messages": found_in(messages, output.stdout + output.stderr),
+        "messages": messages_in_output(messages, output.stdout + output.stderr),
     }
 
 
 def _line(lab: Lab, question: dict[str, Any]) -> Any:
     inside = tuple(str(word) for word in question.get("inside") or ())
     status = int(question.get("status") or 0) % 256
-    with recording([]) as messages:
-        said = taken(lab, str(question["line"]), str(question.get("server", "")), inside, status)
+    with collect_messages([]) as messages:
+        said = handle_line(
+            lab, str(question["line"]), str(question.get("server", "")), inside, status
+        )
     output = said.get("before", "") + said["stdout"] + said["stderr"]
-    return said | prompted(lab.world) | {"messages": found_in(messages, output)}
+    return said | prompted(lab.world) | {"messages": messages_in_output(messages, output)}
 
 
 def _session(lab: Lab, question: dict[str, Any]) -> Any:

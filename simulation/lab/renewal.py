@@ -17,7 +17,7 @@ BECAUSE = Reason("lab-born")
 """As what is there from the first in a new lab: the story tells of the update once."""
 
 
-def renew(world: World) -> None:
+def upgrade_world(world: World) -> None:
     """Add the StorageClasses, and pin the claims of already scheduled pods to those pods' nodes."""
     if not world.control_plane() or world.store.list("StorageClass"):
         return

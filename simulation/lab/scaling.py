@@ -23,20 +23,20 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def latest(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
+def latest_decision(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
     """Return the decision of the controller's latest sync, or None before the first."""
     queue = world.manager.state.queues.get(HorizontalPodAutoscalerController.name)
     return queue.decisions.get(key_of(autoscaler)) if queue is not None else None
 
 
-def next_look(world: "World", autoscaler: HorizontalPodAutoscaler) -> Instant | None:
+def next_sync_at(world: "World", autoscaler: HorizontalPodAutoscaler) -> Instant | None:
     """Return when the controller syncs next, or None if no controller manager is the leader."""
     queue = world.manager.state.queues.get(HorizontalPodAutoscalerController.name)
     noted = queue.notes.get(key_of(autoscaler)) if queue is not None else None
     return noted[0] + world.settings.autoscaler_period if noted is not None else None
 
 
-def present(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
+def preview_decision(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
     """Return what an autoscaler would decide right now, or None if it has nothing to scale."""
     view, namespace = View(world.store), autoscaler.metadata.namespace
     try:

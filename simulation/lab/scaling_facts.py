@@ -18,7 +18,7 @@ def _latest(none: Any, read: Callable[[Decision], Any]) -> Field:
     """Return a field that is read off the latest decision, and what it is before there is one."""
 
     def reading(facts: Facts, found: HorizontalPodAutoscaler) -> Any:
-        decision = scaling.latest(facts.world, found)
+        decision = scaling.latest_decision(facts.world, found)
         return none if decision is None else read(decision)
 
     return none, reading
@@ -28,7 +28,7 @@ def _present(none: Any, read: Callable[[Decision], Any]) -> Field:
     """Return a field that is read off what the autoscaler would make of this instant."""
 
     def reading(facts: Facts, found: HorizontalPodAutoscaler) -> Any:
-        decision = scaling.present(facts.world, found)
+        decision = scaling.preview_decision(facts.world, found)
         return none if decision is None else read(decision)
 
     return none, reading

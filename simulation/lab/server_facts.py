@@ -10,7 +10,7 @@ from simulation.docker.finding import find_image
 from simulation.kernel.units import MIB, SECOND
 from simulation.lab.fields import Fact, Facts, Field
 from simulation.machines import engine, memory, published, virtual
-from simulation.machines.containers import Container, Engine, Image, Work
+from simulation.machines.containers import Container, EngineState, Image, ImageOperation
 from simulation.machines.machines import Machine
 
 Placed = tuple[Machine, Container]
@@ -20,7 +20,7 @@ def _servers(facts: Facts) -> list[Machine]:
     return [facts.world.machines[name] for name in facts.world.servers()]
 
 
-def _engine(facts: Facts, name: str) -> Engine | None:
+def _engine(facts: Facts, name: str) -> EngineState | None:
     machine = facts.world.machines.get(name)
     return machine.docker if machine is not None else None
 
@@ -38,7 +38,7 @@ CONTAINER: dict[str, Field] = {
     "server": ("", lambda facts, it: it[0].name),
     "status": ("", lambda facts, it: it[1].state),
     "running": (False, lambda facts, it: engine.process_of(*it) is not None),
-    "serves": (False, lambda facts, it: published.serves(facts.world, *it)),
+    "serves": (False, lambda facts, it: published.is_container_serving(facts.world, *it)),
     "exit_code": (0, lambda facts, it: it[1].exit_code),
     "image": ("", lambda facts, it: it[1].spec.image),
     "restarts": (0, lambda facts, it: it[1].restarts),
@@ -46,7 +46,7 @@ CONTAINER: dict[str, Field] = {
     "age": (0, lambda facts, it: (facts.at - it[1].created) // SECOND),
     "ports": ([], lambda facts, it: [outer for outer, _ in it[1].spec.ports]),
     "files": ([], lambda facts, it: sorted(it[1].files)),
-    "answer": ("", lambda facts, it: engine.conduct(facts.world, *it).answer),
+    "answer": ("", lambda facts, it: engine.process_model_of(facts.world, *it).answer),
     "requests": (0, _requests),
 }
 """ports: those of the server. files: what was written in its own layer. answer: its response to requests.
@@ -96,8 +96,8 @@ SERVER: dict[str, Field] = {
     "on": (False, lambda facts, it: it.is_on),
     "containers": (0, lambda facts, it: sum(engine.process_of(it, e) is not None for e in it.docker.containers.values())),
     "vms": (0, lambda facts, it: sum(each.is_on for each in facts.world.virtual_on(it.name))),
-    "serving_vms": (0, lambda facts, it: sum(virtual.serves(facts.world, each) for each in facts.world.virtual_on(it.name))),
-    "free": (0, lambda facts, it: max(0, memory.free(it)) // MIB),
+    "serving_vms": (0, lambda facts, it: sum(virtual.is_serving(facts.world, each) for each in facts.world.virtual_on(it.name))),
+    "free": (0, lambda facts, it: max(0, memory.free_bytes(it)) // MIB),
     "full": (False, lambda facts, it: it.docker.filling is not None and it.docker.filling.is_full),
 }  # fmt: skip
 """containers and vms: those that run. serving_vms: those whose program answers. free: memory in MiB. full: somebody filled it until the next had no room."""
@@ -109,7 +109,7 @@ def server(facts: Facts, name: str) -> Fact:
     return facts.of(SERVER, facts.world.machines[name] if there else None, name)
 
 
-def _moved(facts: Facts, work: Work) -> int:
+def _moved(facts: Facts, work: ImageOperation) -> int:
     return work.size("done", "moving") // 1_000_000
 
 

@@ -12,7 +12,7 @@ from simulation.kernel.units import SECOND, Duration
 from simulation.kube.faults.inventory import plug_in
 from simulation.kube.world import World
 from simulation.machines import quantities, virtual
-from simulation.machines.containers import Engine
+from simulation.machines.containers import EngineState
 from simulation.machines.machines import SERVER, Machine
 
 ADDRESS = "10.0.0."
@@ -22,18 +22,18 @@ TYPED_FOR: Duration = 90 * SECOND
 SETTLED_IN: Duration = 25 * SECOND
 
 
-def furnish(world: World, scenario: dict[str, Any]) -> None:
+def set_up_servers(world: World, scenario: dict[str, Any]) -> None:
     """Create a scenario's servers and run the commands that precede the lab's opening."""
     for number, given in enumerate(scenario["servers"], 1):
         merged = {**scenario.get("server", {}), **given}
         machine = Machine(
             name=str(merged.get("name", f"server-{number}")),
             role=SERVER,
-            cpu=quantities.milli(merged.get("cpu", "4")),
-            memory=quantities.whole(merged.get("memory", "8Gi")),
+            cpu=quantities.milli_value(merged.get("cpu", "4")),
+            memory=quantities.int_value(merged.get("memory", "8Gi")),
             since=world.now,
             address=f"{ADDRESS}{30 + number}",
-            docker=Engine(),
+            docker=EngineState(),
         )
         plug_in(world, machine)
     world.outside.context = world.servers()[0]
@@ -41,7 +41,7 @@ def furnish(world: World, scenario: dict[str, Any]) -> None:
     files.put(world, {str(k): str(v) for k, v in scenario.get("files", {}).items()})
     for host, programs in scenario.get("vms", {}).items():
         for program in programs:
-            virtual.switch_on(world, virtual.add(world, world.machines[host], program))
+            virtual.switch_on(world, virtual.create(world, world.machines[host], program))
     for line in scenario.get("runs", ()):
         _type(world, str(line))
     # Users come when the programs that were started last answer.
@@ -50,10 +50,10 @@ def furnish(world: World, scenario: dict[str, Any]) -> None:
 
 def _type(world: World, line: str) -> None:
     """Let a docker command do all that it has to do, as long as that takes."""
-    invocation = client.begin(tuple(shlex.split(line)))
-    told = client.go_on(world, invocation)
+    invocation = client.create_invocation(tuple(shlex.split(line)))
+    told = client.resume_invocation(world, invocation)
     while told.pause is not None:
         world.now += told.pause
         assert world.now <= TYPED_FOR, f"{line} takes too long for a scenario"
-        told = client.go_on(world, invocation)
+        told = client.resume_invocation(world, invocation)
     assert not invocation.exit_code, f"{line}: {told.lines}"

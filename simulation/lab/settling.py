@@ -74,7 +74,7 @@ def _by_zones(world: World) -> list[str]:
     return found
 
 
-def settle(world: World) -> None:
+def create_initial_pods(world: World) -> None:
     """Create running, ready pods for every workload of a new lab."""
     room = Room(world)
     daemons, deployments = DaemonSetController(), deployment.DeploymentController()

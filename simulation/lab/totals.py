@@ -40,14 +40,16 @@ class Mark(Record):
     """Ready pods by "namespace/name" of what they belong to."""
 
 
-def mark(world: "World", at: Instant) -> Mark:
+def create_mark(world: "World", at: Instant) -> Mark:
     """Return a mark for an instant, which may be anywhere before the next event."""
     routes = sorted(world.traffic.state.routes.items())
     counts = {name: _count(world, each, at) for name, each in routes}
     return Mark(at, counts, ready_pods(world))
 
 
-def since(world: "World", marks: dict[str, Mark], what: str, name: str, at: Instant) -> Count:
+def requests_since(
+    world: "World", marks: dict[str, Mark], what: str, name: str, at: Instant
+) -> Count:
     """Return the requests to a route or Service between a mark and an instant. Count nothing if the mark is
     missing.
     """
@@ -64,7 +66,7 @@ def since(world: "World", marks: dict[str, Mark], what: str, name: str, at: Inst
     return Count(answered // PARTS, slow // PARTS, failed // PARTS)
 
 
-def routes(world: "World", marks: dict[str, Mark], what: str) -> list[Route]:
+def matching_routes(world: "World", marks: dict[str, Mark], what: str) -> list[Route]:
     """Return the routes that match a name, either their own or their Service's."""
     return [world.traffic.state.routes[name] for name in _names(world, marks, what)]
 
@@ -97,11 +99,11 @@ def ready_pods(world: "World") -> dict[str, int]:
     found: Counter[str] = Counter()
     for pod in world.store.list(Pod):
         if is_ready(pod):
-            found.update(f"{pod.metadata.namespace}/{name}" for name in apps_of(pod))
+            found.update(f"{pod.metadata.namespace}/{name}" for name in app_names(pod))
     return dict(sorted(found.items()))
 
 
-def apps_of(pod: Pod) -> set[str]:
+def app_names(pod: Pod) -> set[str]:
     """Return the names that select a pod: its app label, its workload's name and its own name."""
     meta = pod.metadata
     names = {meta.name, meta.labels.get("app", meta.name)}

@@ -11,12 +11,12 @@ from collections.abc import Iterable
 import msgspec
 
 from simulation.kernel.budget import charge_text
-from simulation.machines.listing import FOLDERS, is_folder, names_in
-from simulation.machines.place import Place, Said
+from simulation.machines.listing import ROOT_DIRECTORIES, is_directory, list_directory
+from simulation.machines.place import ExecContext, ExecResult
 
 HALF_KNOWN = ("etc", "lib", "opt", "proc", "sys", "usr", "var")
 """Folders of an image that hold more folders than anybody here knows of."""
-ABSENT = "No such file or directory"
+NO_SUCH_FILE = "No such file or directory"
 RECURSIVE = {"R", "a", "r", "--archive", "--recursive"}
 TIMED = {"-d", "-r", "-t", "--date", "--reference"}
 """Options of `touch` that take a value."""
@@ -25,7 +25,7 @@ TIMED = {"-d", "-r", "-t", "--date", "--reference"}
 class Work:
     """What a program does to the files of a place."""
 
-    def __init__(self, name: str, place: Place, words: Iterable[str]) -> None:
+    def __init__(self, name: str, place: ExecContext, words: Iterable[str]) -> None:
         self.name, self.files = name, dict(place.files)
         self.place = msgspec.structs.replace(place, files=self.files)
         self.written: dict[str, str | None] = {}
@@ -39,9 +39,9 @@ class Work:
             else:
                 self.options |= {word} if word.startswith("--") else set(word[1:])
 
-    def said(self) -> Said:
+    def said(self) -> ExecResult:
         """Return what came of it."""
-        return Said("", self.stderr, int(bool(self.stderr)), self.written)
+        return ExecResult("", self.stderr, int(bool(self.stderr)), self.written)
 
     def complain(self, gnu: str, busybox: str = "") -> None:
         """Say what could not be done; BusyBox may say it in other words."""
@@ -54,12 +54,12 @@ class Work:
 
     def is_there(self, whole: str) -> bool:
         """Tell whether there is a file or a folder."""
-        return whole in self.files or is_folder(self.place, whole or "/")
+        return whole in self.files or is_directory(self.place, whole or "/")
 
     def may_hold(self, whole: str) -> bool:
         """Tell whether there may be a folder in which something is to be made."""
         above = whole.rpartition("/")[0]
-        if above in self.files or is_folder(self.place, above or "/"):
+        if above in self.files or is_directory(self.place, above or "/"):
             return above not in self.files
         # The root of a node may be mounted somewhere.
         inner = {
@@ -67,7 +67,7 @@ class Work:
             for each in self.place.folders
             if above.startswith(f"{each.path}/")
         }
-        return above.split("/")[1] in HALF_KNOWN or bool(inner & {*FOLDERS})
+        return above.split("/")[1] in HALF_KNOWN or bool(inner & {*ROOT_DIRECTORIES})
 
     def below(self, whole: str) -> list[str]:
         """Return a directory's contents, including the directory itself if it was created explicitly."""
@@ -85,23 +85,23 @@ class Work:
                 del self.files[each]
                 self.written[each] = None
         above = whole.rpartition("/")[0]
-        if above and not is_folder(self.place, above):
+        if above and not is_directory(self.place, above):
             self.put(f"{above}/", "")
 
 
-def mkdir(place: Place, words: list[str]) -> Said:
+def mkdir(place: ExecContext, words: list[str]) -> ExecResult:
     """Make folders."""
     work = Work("mkdir", place, words)
     marks = "‘’" if "LANG=C.UTF-8" in place.env else "''"
     with_parents = bool({"p", "--parents"} & work.options)
     for path in work.operands:
         whole, why = work.whole(path), ""
-        if path and with_parents and is_folder(work.place, whole or "/"):
+        if path and with_parents and is_directory(work.place, whole or "/"):
             continue
         if path and work.is_there(whole):
             why = "File exists"
         elif not path or not (with_parents or work.may_hold(whole)):
-            why = ABSENT
+            why = NO_SUCH_FILE
         if why:
             work.complain(
                 f"cannot create directory {marks[0]}{path}{marks[1]}: {why}",
@@ -111,19 +111,19 @@ def mkdir(place: Place, words: list[str]) -> Said:
         steps = whole.split("/")
         for end in range(2, len(steps) + 1):
             folder = "/".join(steps[:end])
-            if not is_folder(work.place, folder):
+            if not is_directory(work.place, folder):
                 work.put(f"{folder}/", "")
     return work.said()
 
 
-def rmdir(place: Place, words: list[str]) -> Said:
+def rmdir(place: ExecContext, words: list[str]) -> ExecResult:
     """Remove empty folders."""
     work = Work("rmdir", place, words)
     for path in work.operands:
         whole = work.whole(path)
-        names = names_in(work.place, whole)
+        names = list_directory(work.place, whole)
         if whole in work.files or names or names is None or not path:
-            why = "Directory not empty" if names else ABSENT
+            why = "Directory not empty" if names else NO_SUCH_FILE
             why = "Not a directory" if whole in work.files else why
             work.complain(f"failed to remove '{path}': {why}", f"'{path}': {why}")
         else:
@@ -131,7 +131,7 @@ def rmdir(place: Place, words: list[str]) -> Said:
     return work.said()
 
 
-def rm(place: Place, words: list[str]) -> Said:
+def rm(place: ExecContext, words: list[str]) -> ExecResult:
     """Remove files, and folders with -r."""
     work = Work("rm", place, words)
     is_recursive, is_forced = bool(RECURSIVE & work.options), bool({"f", "--force"} & work.options)
@@ -139,7 +139,7 @@ def rm(place: Place, words: list[str]) -> Said:
         whole = work.whole(path)
         if path.endswith("/*") and whole not in work.files:
             # Not every shell here knows what a pattern means.
-            inner = names_in(work.place, whole[:-2])
+            inner = list_directory(work.place, whole[:-2])
             for name in inner or ():
                 work.remove(f"{whole[:-2]}/{name}")
             if inner:
@@ -148,53 +148,55 @@ def rm(place: Place, words: list[str]) -> Said:
             work.complain(f"refusing to remove '.' or '..' directory: skipping '{path}'")
         elif path and whole in work.files:
             work.remove(whole)
-        elif path and is_folder(work.place, whole or "/"):
+        elif path and is_directory(work.place, whole or "/"):
             if is_recursive:
                 work.remove(whole)
             else:
                 work.complain(f"cannot remove '{path}': Is a directory", f"'{path}' is a directory")
         elif not is_forced:
-            work.complain(f"cannot remove '{path}': {ABSENT}", f"can't remove '{path}': {ABSENT}")
+            work.complain(
+                f"cannot remove '{path}': {NO_SUCH_FILE}", f"can't remove '{path}': {NO_SUCH_FILE}"
+            )
     return work.said()
 
 
-def touch(place: Place, words: list[str]) -> Said:
+def touch(place: ExecContext, words: list[str]) -> ExecResult:
     """Make empty files where there are none."""
     plain = [each for before, each in zip(["", *words], words, strict=False) if before not in TIMED]
     work = Work("touch", place, plain)
     for path in work.operands:
         whole = work.whole(path)
-        if path and is_folder(work.place, whole or "/"):
+        if path and is_directory(work.place, whole or "/"):
             continue
         if path and work.may_hold(whole):
             work.put(whole, work.files.get(whole, ""))
         else:
-            work.complain(f"cannot touch '{path}': {ABSENT}", f"{path}: {ABSENT}")
+            work.complain(f"cannot touch '{path}': {NO_SUCH_FILE}", f"{path}: {NO_SUCH_FILE}")
     return work.said()
 
 
-def cp(place: Place, words: list[str]) -> Said:
+def cp(place: ExecContext, words: list[str]) -> ExecResult:
     """Copy files, and folders with -r."""
     return _carried(Work("cp", place, words))
 
 
-def mv(place: Place, words: list[str]) -> Said:
+def mv(place: ExecContext, words: list[str]) -> ExecResult:
     """Move files and folders."""
     return _carried(Work("mv", place, words))
 
 
-def _carried(work: Work) -> Said:
+def _carried(work: Work) -> ExecResult:
     if len(work.operands) < 2:
         behind = f"destination file operand after '{work.operands[0]}'" if work.operands else ""
         work.complain(f"missing {behind or 'file operand'}")
         return work.said()
     *sources, target = work.operands
     if "" in work.operands:
-        return Said("", nameless(work.name, sources), 1)
+        return ExecResult("", nameless(work.name, sources), 1)
     goal = work.whole(target)
-    into = is_folder(work.place, goal or "/")
+    into = is_directory(work.place, goal or "/")
     if len(sources) > 1 and not into:
-        why = "Not a directory" if goal in work.files else ABSENT
+        why = "Not a directory" if goal in work.files else NO_SUCH_FILE
         work.complain(f"target '{target}': {why}")
         return work.said()
     for source in sources:
@@ -229,7 +231,7 @@ def _trouble(work: Work, source: str, goal: str, shown: str) -> tuple[str, str] 
     whole, moves = work.whole(source), work.name == "mv"
     if not work.is_there(whole):
         does = "rename" if moves else "stat"
-        return f"cannot stat '{source}': {ABSENT}", f"can't {does} '{source}': {ABSENT}"
+        return f"cannot stat '{source}': {NO_SUCH_FILE}", f"can't {does} '{source}': {NO_SUCH_FILE}"
     is_file = whole in work.files
     if not is_file and not moves and not RECURSIVE & work.options:
         return f"-r not specified; omitting directory '{source}'", f"omitting directory '{source}'"
@@ -239,12 +241,12 @@ def _trouble(work: Work, source: str, goal: str, shown: str) -> tuple[str, str] 
         into = f"to a subdirectory of itself, '{shown}'"
         text = f"cannot move '{source}' {into}" if moves else ""
         return (text or f"cannot copy a directory, '{source}', into itself, '{shown}'",) * 2
-    if is_file and is_folder(work.place, goal or "/"):
+    if is_file and is_directory(work.place, goal or "/"):
         return (f"cannot overwrite directory '{shown}' with non-directory",) * 2
     is_wrong = is_file and shown.endswith("/")
     if not is_wrong and work.may_hold(goal):
         return None
-    why = "Not a directory" if is_wrong else ABSENT
+    why = "Not a directory" if is_wrong else NO_SUCH_FILE
     does = (
         f"move '{source}' to" if moves else "create regular file" if is_file else "create directory"
     )
@@ -262,13 +264,13 @@ def nameless(program: str, sources: list[str]) -> str:
     return f"{program}: cannot {does} '': {why}"
 
 
-def trouble_writing(place: Place, path: str) -> str:
+def write_error(place: ExecContext, path: str) -> str:
     """Return why a shell can't write to a path, or an empty string if it can."""
     work = Work("", place, ())
     whole = work.whole(path)
-    if path and is_folder(place, whole or "/"):
+    if path and is_directory(place, whole or "/"):
         return "Is a directory"
-    return "" if path and work.may_hold(whole) else ABSENT
+    return "" if path and work.may_hold(whole) else NO_SUCH_FILE
 
 
 PROGRAMS = {"cp": cp, "mkdir": mkdir, "mv": mv, "rm": rm, "rmdir": rmdir, "touch": touch}

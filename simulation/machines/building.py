@@ -16,9 +16,9 @@ from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import MILLISECOND, SECOND, Bytes, Duration, Instant
 from simulation.machines import dockerfile
-from simulation.machines.containers import Config, Image, Layer, Step, digest
-from simulation.machines.dockerfile import Instruction, Wrong
-from simulation.machines.hub import KB, MB, listed
+from simulation.machines.containers import HistoryEntry, Image, ImageConfig, Layer, digest
+from simulation.machines.dockerfile import DockerfileError, Instruction
+from simulation.machines.hub import KB, MB, format_exec_form
 from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 from simulation.machines.registries import MISSING_WORDS
 
@@ -43,25 +43,25 @@ VERSION = re.compile(r"[=<>~!@\[;].*")
 class Stage(Record):
     """A partially built image: the result of the instructions so far."""
 
-    steps: tuple[Step, ...]
-    config: Config
+    steps: tuple[HistoryEntry, ...]
+    config: ImageConfig
     files: dict[str, str]
     packages: tuple[str, ...]
     key: str
     """All that the next step's cache depends on."""
 
 
-class Added(Record):
+class InstructionResult(Record):
     """The result of one instruction."""
 
     stage: Stage
-    step: Step
+    step: HistoryEntry
     lasts: Duration
     cached: bool = False
     printed: tuple[str, ...] = ()
 
 
-class Failed(Exception):
+class RunError(Exception):
     """A RUN command failed. Carries its output and exit code."""
 
     def __init__(self, printed: str, exit_code: int) -> None:
@@ -69,7 +69,7 @@ class Failed(Exception):
         self.printed, self.exit_code = printed, exit_code
 
 
-def began(image: Image, name: str) -> Stage:
+def start_stage(image: Image, name: str) -> Stage:
     """Return the initial build stage for a base image."""
     steps = tuple(
         msgspec.structs.replace(step, layer=msgspec.structs.replace(step.layer, base=name))
@@ -80,28 +80,28 @@ def began(image: Image, name: str) -> Stage:
     return Stage(steps, image.config, dict(image.files), image.packages, digest("from", image.id))
 
 
-def added(
+def apply_instruction(
     stage: Stage,
     instruction: Instruction,
     folder: dict[str, str],
-    cache: dict[str, Step],
+    cache: dict[str, HistoryEntry],
     now: Instant,
     dice: Dice,
     where: str,
-) -> Added:
+) -> InstructionResult:
     """Apply an instruction to a stage. Raise DockerfileError or RunError.
 
     where: the server that runs the build. The result of a RUN is never byte-for-byte reproducible.
     """
     known = dict(each.partition("=")[::2] for each in stage.config.env)
     rest = (
-        dockerfile.expanded(instruction.rest, known)
+        dockerfile.expand_variables(instruction.rest, known)
         if instruction.name != "RUN"
         else instruction.rest
     )
     allow_slice(len(rest))
     if len(rest) + sum(map(len, stage.config.env)) > ENVIRONMENT_CHARACTERS_MAX:
-        raise Wrong(message("value-too-large", program=f"Dockerfile:{instruction.line}"))
+        raise DockerfileError(message("value-too-large", program=f"Dockerfile:{instruction.line}"))
     if instruction.name not in ("COPY", "ADD", "RUN", "WORKDIR"):
         return _set(stage, instruction, rest, now)
     files = _copied(stage, rest, folder) if instruction.name in ("COPY", "ADD") else {}
@@ -123,10 +123,12 @@ def added(
         key,
     )
     lasts = 0 if is_cached else _lasts(instruction, step)
-    return Added(after, step, lasts, is_cached, _printed(installed) if not is_cached else ())
+    return InstructionResult(
+        after, step, lasts, is_cached, _printed(installed) if not is_cached else ()
+    )
 
 
-def finished(stage: Stage, now: Instant) -> Image:
+def finish_image(stage: Stage, now: Instant) -> Image:
     """Return the image that a build produced. The same steps produce the same image."""
     identity = digest(
         "built", *(f"{each.made_by}/{each.layer.id if each.layer else ''}" for each in stage.steps)
@@ -141,18 +143,18 @@ def _joined(workdir: str, path: str) -> str:
     return f"{workdir.rstrip('/')}/{path.removeprefix('./').rstrip('/')}".removesuffix("/.") or "/"
 
 
-def _set(stage: Stage, instruction: Instruction, rest: str, now: Instant) -> Added:
+def _set(stage: Stage, instruction: Instruction, rest: str, now: Instant) -> InstructionResult:
     """An instruction that changes settings only."""
     name, config = instruction.name, stage.config
     made_by = instruction.text
     change: dict[str, Any] = {}
     if name in ("CMD", "ENTRYPOINT"):
-        words = dockerfile.command(instruction.rest)
-        made_by = f"{name} {listed(words)}"
+        words = dockerfile.parse_command(instruction.rest)
+        made_by = f"{name} {format_exec_form(words)}"
         # An own ENTRYPOINT forgets the CMD of the image below.
         change = {"program": "", "cmd": (), name.lower(): words}
     elif name in ("ENV", "ARG"):
-        new = dockerfile.pairs(rest)
+        new = dockerfile.parse_key_values(rest)
         kept = [each for each in config.env if each.partition("=")[0] not in new]
         change = {"env": (*kept, *(f"{key}={value}" for key, value in new.items()))}
     elif name == "EXPOSE":
@@ -160,7 +162,7 @@ def _set(stage: Stage, instruction: Instruction, rest: str, now: Instant) -> Add
             int(word.partition("/")[0]) for word in rest.split() if word.partition("/")[0].isdigit()
         ]
         if not ports:
-            raise Wrong(
+            raise DockerfileError(
                 f"dockerfile parse error on line {instruction.line}: invalid containerPort: {rest}"
             )
         made_by = f"EXPOSE map[{' '.join(f'{port}/tcp:{{}}' for port in ports)}]"
@@ -168,22 +170,22 @@ def _set(stage: Stage, instruction: Instruction, rest: str, now: Instant) -> Add
     elif name == "USER":
         change = {"user": rest}
     elif name == "LABEL":
-        change = {"labels": {**config.labels, **dockerfile.pairs(rest)}}
-    step = Step(made_by, now)
+        change = {"labels": {**config.labels, **dockerfile.parse_key_values(rest)}}
+    step = HistoryEntry(made_by, now)
     after = msgspec.structs.replace(
         stage,
         steps=(*stage.steps, step),
         config=msgspec.structs.replace(config, **change),
         key=digest(stage.key, name, rest) if name in ("ENV", "ARG", "USER", "SHELL") else stage.key,
     )
-    return Added(after, step, 0, True)
+    return InstructionResult(after, step, 0, True)
 
 
 def _copied(stage: Stage, rest: str, folder: dict[str, str]) -> dict[str, str]:
     """Return the files that COPY brings, by their place in the image."""
     words = [word for word in rest.split() if not word.startswith("--")]
     if len(words) < 2:
-        raise Wrong(
+        raise DockerfileError(
             "COPY requires at least two arguments, but only one was provided. Destination could not be determined"
         )
     *sources, target = words
@@ -196,7 +198,7 @@ def _copied(stage: Stage, rest: str, folder: dict[str, str]) -> dict[str, str]:
             n for n in folder if is_all or n == path or n.startswith(f"{path}/") or _fits(path, n)
         ]
         if not names:
-            raise Wrong(
+            raise DockerfileError(
                 f'failed to compute cache key: failed to calculate checksum of ref: "/{path}": not found'
             )
         for name in names:
@@ -234,7 +236,7 @@ def _installed(text: str, folder: dict[str, str], stage: Stage) -> tuple[str, ..
                 listing = stage.files.get(path)
                 if listing is None:
                     said = f"ERROR: Could not open requirements file: [Errno 2] No such file or directory: '{after}'"
-                    raise Failed(said, 1)
+                    raise RunError(said, 1)
                 found += [
                     line.strip()
                     for line in listing.splitlines()
@@ -253,21 +255,21 @@ def _installed(text: str, folder: dict[str, str], stage: Stage) -> tuple[str, ..
     return tuple(VERSION.sub("", each).lower() for each in found)
 
 
-def _not_available(tool: str, name: str) -> Failed:
+def _not_available(tool: str, name: str) -> RunError:
     if tool.startswith("pip"):
-        return Failed(
+        return RunError(
             f"ERROR: Could not find a version that satisfies the requirement {name} (from versions: none)\n"
             f"ERROR: No matching distribution found for {name}",
             1,
         )
     if tool == "apk":
-        return Failed(
+        return RunError(
             f"ERROR: unable to select packages:\n  {name} (no such package):\n    required by: world[{name}]",
             1,
         )
     if tool.startswith("apt"):
-        return Failed(f"E: Unable to locate package {name}", 100)
-    return Failed(f"npm error 404 Not Found - GET https://registry.npmjs.org/{name}", 1)
+        return RunError(f"E: Unable to locate package {name}", 100)
+    return RunError(f"npm error 404 Not Found - GET https://registry.npmjs.org/{name}", 1)
 
 
 def _made(
@@ -278,18 +280,18 @@ def _made(
     now: Instant,
     dice: Dice,
     identity: str,
-) -> Step:
+) -> HistoryEntry:
     """Return a step that was not in the cache."""
     if instruction.name in ("COPY", "ADD"):
         size = sum(len(text.encode()) for text in files.values())
         names = ", ".join(path.rpartition("/")[2] for path in list(files)[:2])
         layer = Layer(digest("files", repr(sorted(files.items()))), size, names)
-        return Step(f"{instruction.name} {rest} # buildkit", now, layer)
+        return HistoryEntry(f"{instruction.name} {rest} # buildkit", now, layer)
     if instruction.name == "WORKDIR":
-        return Step(f"WORKDIR {rest}", now, Layer(digest("workdir", identity), 0, rest))
+        return HistoryEntry(f"WORKDIR {rest}", now, Layer(digest("workdir", identity), 0, rest))
     size = sum(_size(name, dice) for name in installed)
     label = ", ".join(installed[:2]) or rest.split()[0]
-    return Step(
+    return HistoryEntry(
         f"RUN /bin/sh -c {rest} # buildkit", now, Layer(digest("run", identity), size, label)
     )
 
@@ -299,7 +301,7 @@ def _size(name: str, dice: Dice) -> Bytes:
     return known if known is not None else dice.between(400, 9_000, "package size", name) * KB
 
 
-def _lasts(instruction: Instruction, step: Step) -> Duration:
+def _lasts(instruction: Instruction, step: HistoryEntry) -> Duration:
     size = step.layer.size if step.layer else 0
     if instruction.name != "RUN":
         return COPY_TIME

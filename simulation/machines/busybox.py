@@ -63,7 +63,7 @@ _OF_DEBIAN = """
 _OF_ALL = "curl dig host"
 """What every image has here, so that one can look around."""
 PROGRAMS = frozenset(_OF_BUSYBOX.split())
-OF_SHELL = frozenset(
+SHELL_BUILTINS = frozenset(
     [
         ".",
         ":",
@@ -109,7 +109,7 @@ OF_SHELL = frozenset(
 """Commands that are built into the shell."""
 MISTYPED = re.compile(r"(?!sleep$)s+l+e+p+")
 """The program that exercises have people mistype; no image has one of such a name."""
-CLOSED = {"alpine": PROGRAMS | frozenset(_OF_ALPINE.split()), "busybox": PROGRAMS}
+PROGRAMS_BY_IMAGE = {"alpine": PROGRAMS | frozenset(_OF_ALPINE.split()), "busybox": PROGRAMS}
 """Images whose complete list of executables is known."""
 _ON_DEBIAN = PROGRAMS | frozenset(f"{_OF_ALPINE} {_OF_DEBIAN} {_OF_ALL}".split())
 _OF_NGINX = "docker-entrypoint.sh envsubst gettext nginx nginx-debug njs openssl"
@@ -123,7 +123,7 @@ OPEN = {
 """Images of which it is known what may be there, whatever they are built on."""
 
 
-def is_missing(image: str, program: str) -> bool:
+def is_program_missing(image: str, program: str) -> bool:
     """Return whether an image lacks a program, or the program's name marks it as missing.
 
     image: the last component of the image's path.
@@ -131,5 +131,5 @@ def is_missing(image: str, program: str) -> bool:
     folder, _, name = program.rpartition("/")
     if any(word in name.lower() for word in MISSING_WORDS) or MISTYPED.fullmatch(name):
         return True
-    known = CLOSED.get(image) or OPEN.get(image)
+    known = PROGRAMS_BY_IMAGE.get(image) or OPEN.get(image)
     return folder in FOLDERS and known is not None and name not in known

@@ -37,7 +37,7 @@ class LinksState(State):
     """Directions whose packets wait until they are released."""
 
 
-class Way(Record):
+class LinkDirection(Record):
     """The faults on one direction of a link."""
 
     cut: bool = False
@@ -150,17 +150,17 @@ class Links:
 
     # --- what is done to cables
 
-    def way(self, a: str, b: str) -> Way:
+    def way(self, a: str, b: str) -> LinkDirection:
         """Return what was done to one direction of just this cable."""
         key, state = f"{a}|{b}", self.state
-        return Way(
+        return LinkDirection(
             key in state.cuts,
             state.delays.get(key, 0),
             state.losses.get(key, 0),
             key in state.holds,
         )
 
-    def put(self, a: str, b: str, way: Way) -> None:
+    def put(self, a: str, b: str, way: LinkDirection) -> None:
         """Let one direction of a cable be so."""
         key, state = f"{a}|{b}", self.state
         tables: list[tuple[dict[str, bool] | dict[str, int], bool | int]] = [

@@ -14,15 +14,15 @@ from simulation.machines.images import (
     EXIT_SOON,
     QUICK_STOP,
     SHELLS,
-    Behaviour,
-    behaviour_of,
+    Behavior,
+    behavior_of,
     parse_reference,
     profile_of,
 )
-from simulation.machines.inside import Place
+from simulation.machines.inside import ExecContext
 from simulation.machines.limits import LOG_LINES_MAX
 from simulation.machines.shell import Said
-from simulation.machines.well_known import missing
+from simulation.machines.well_known import missing_env_failure
 
 CANNOT_START, NO_FILE = 127, 2
 LITTLE: Bytes = MIB
@@ -60,10 +60,10 @@ STARTS = {
 OPERATORS = re.compile(r"[;&|<>$`*]")
 
 
-class Conduct(Record):
+class ProcessModel(Record):
     """What a container's process does."""
 
-    behaviour: Behaviour
+    behaviour: Behavior
     memory: Bytes = LITTLE
     answer: str = ""
     """Its response to requests, if known."""
@@ -80,7 +80,9 @@ def words_of(image: Image, spec: ContainerSpec) -> tuple[str, ...]:
     return image.config.entrypoint + (spec.command or image.config.cmd)
 
 
-def conduct_of(image: Image, spec: ContainerSpec, place: Place, dice: Dice) -> Conduct:
+def model_process(
+    image: Image, spec: ContainerSpec, place: ExecContext, dice: Dice
+) -> ProcessModel:
     """Return what a container does when it starts in a given context."""
     words = words_of(image, spec)
     if spec.entrypoint is None and words[:1] and words[0] in SCRIPTS:
@@ -110,8 +112,8 @@ def _without_shell(words: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _of_words(
-    words: tuple[str, ...], image: Image, spec: ContainerSpec, place: Place, dice: Dice
-) -> Conduct:
+    words: tuple[str, ...], image: Image, spec: ContainerSpec, place: ExecContext, dice: Dice
+) -> ProcessModel:
     program = image.config.program
     if not words:
         return _cannot("no command specified")
@@ -119,8 +121,8 @@ def _of_words(
     if program and own:
         return _well_known(image, place, dice)
     if program and profile_of(program, dice).program:
-        behaviour = behaviour_of(program, words, (), dice)
-        return Conduct(behaviour, profile_of(program, dice).memory)
+        behaviour = behavior_of(program, words, (), dice)
+        return ProcessModel(behaviour, profile_of(program, dice).memory)
     name = words[0].rpartition("/")[2]
     if name in ("python", "python3", "node"):
         return _interpreted(name, words, image, place)
@@ -129,14 +131,14 @@ def _of_words(
     return _command(words, image, place, dice)
 
 
-def _well_known(image: Image, place: Place, dice: Dice) -> Conduct:
+def _well_known(image: Image, place: ExecContext, dice: Dice) -> ProcessModel:
     """The program that an image of a registry is made for."""
     program, known = image.config.program, dict(each.partition("=")[::2] for each in place.env)
     reference = parse_reference(program)
-    need = missing(reference.path, known) if reference is not None else None
+    need = missing_env_failure(reference.path, known) if reference is not None else None
     if need is not None:
         return _ended(tuple(need.text.splitlines()), need.exit_code)
-    behaviour = behaviour_of(program, (), (), dice)
+    behaviour = behavior_of(program, (), (), dice)
     if "library/hello-world" in program:
         behaviour = msgspec.structs.replace(behaviour, says=tuple(Said(0, each) for each in HELLO))
     if behaviour.ports is None:
@@ -146,19 +148,21 @@ def _well_known(image: Image, place: Place, dice: Dice) -> Conduct:
         says = (Said(behaviour.ready_after, line),)
         behaviour = msgspec.structs.replace(behaviour, says=says, tells_all=True)
     page = place.files.get("/usr/share/nginx/html/index.html", "")
-    return Conduct(behaviour, profile_of(program, dice).memory, page)
+    return ProcessModel(behaviour, profile_of(program, dice).memory, page)
 
 
-def _interpreted(name: str, words: tuple[str, ...], image: Image, place: Place) -> Conduct:
+def _interpreted(
+    name: str, words: tuple[str, ...], image: Image, place: ExecContext
+) -> ProcessModel:
     if len(words) == 1:
         # Without a terminal there is nothing to read, and that is the end.
-        return Conduct(Behaviour(0, QUICK_STOP, EXIT_SOON, 0, (), tells_all=True))
+        return ProcessModel(Behavior(0, QUICK_STOP, EXIT_SOON, 0, (), tells_all=True))
     if words[1] in ("--version", "-V", "-v"):
         return _ended(("Python 3.13.9" if name != "node" else "v22.21.0",), 0)
     if words[1] == "-m" and len(words) > 2:
         if words[2] == "http.server":
             port = int(words[3]) if len(words) > 3 and words[3].isdigit() else sources.PYTHON_PORT
-            return _serving((port,), "", sources.WEB_PROGRAM)
+            return _serving((port,), "", sources.WEB_APP_MEMORY)
         return conduct_of_module(words[2:], image, place)
     path = next((word for word in words[1:] if not word.startswith("-")), "")
     there = path if path.startswith("/") else f"{place.workdir.rstrip('/')}/{path}"
@@ -169,13 +173,13 @@ def _interpreted(name: str, words: tuple[str, ...], image: Image, place: Place) 
         missing = f"{name}: can't open file '{there}': [Errno 2] No such file or directory"
         return _ended((missing,), NO_FILE)
     found = (
-        sources.node(text)
+        sources.analyze_javascript(text)
         if name == "node"
-        else sources.python(there, text, dict(place.files), image.packages)
+        else sources.analyze_python(there, text, dict(place.files), image.packages)
     )
     ends = None if found.is_endless else EXIT_SOON
-    behaviour = Behaviour(
-        sources.STARTS_IN,
+    behaviour = Behavior(
+        sources.STARTUP_TIME,
         QUICK_STOP,
         ends,
         found.exit_code,
@@ -183,17 +187,17 @@ def _interpreted(name: str, words: tuple[str, ...], image: Image, place: Place) 
         says=found.says,
         tells_all=True,
     )
-    return Conduct(behaviour, found.memory, found.answer)
+    return ProcessModel(behaviour, found.memory, found.answer)
 
 
-def conduct_of_module(words: tuple[str, ...], image: Image, place: Place) -> Conduct:
+def conduct_of_module(words: tuple[str, ...], image: Image, place: ExecContext) -> ProcessModel:
     """Return what `python -m MODULE` does."""
     if words[0] in SERVERS:
         return _served(words[0], words, image, place)
     return _ended((f"/usr/local/bin/python: No module named {words[0]}",), 1)
 
 
-def _served(name: str, words: tuple[str, ...], image: Image, place: Place) -> Conduct:
+def _served(name: str, words: tuple[str, ...], image: Image, place: ExecContext) -> ProcessModel:
     """A server for somebody's module: gunicorn -w 4 -b 0.0.0.0:8000 shop:app."""
     if name not in image.packages:
         return _cannot(_no_program(words[0]))
@@ -209,47 +213,49 @@ def _served(name: str, words: tuple[str, ...], image: Image, place: Place) -> Co
     text = place.files.get(path)
     if text is None:
         return _ended((f"ModuleNotFoundError: No module named '{module}'",), 1)
-    missing = sources.missing_library(text, dict(place.files), image.packages)
+    missing = sources.find_missing_library(text, dict(place.files), image.packages)
     if missing:
         return _ended((f"ModuleNotFoundError: No module named '{missing}'",), 1)
     workers = WORKERS.search(line)
-    memory = sources.WEB_PROGRAM * (1 + int(workers[1] if workers else 1))
-    ports = (port,) if host in sources.EVERYWHERE else ()
-    return _serving(ports, sources.answer_of(text), memory)
+    memory = sources.WEB_APP_MEMORY * (1 + int(workers[1] if workers else 1))
+    ports = (port,) if host in sources.WILDCARD_ADDRESSES else ()
+    return _serving(ports, sources.extract_response(text), memory)
 
 
-def _command(words: tuple[str, ...], image: Image, place: Place, dice: Dice) -> Conduct:
+def _command(words: tuple[str, ...], image: Image, place: ExecContext, dice: Dice) -> ProcessModel:
     """A shell, a small program, or nothing that is there."""
     if words[0] in SHELLS or words[0].rpartition("/")[2] == "sleep":
         program = image.config.program or "docker.io/library/busybox:latest"
-        behaviour = behaviour_of(program, words, (), dice)
+        behaviour = behavior_of(program, words, (), dice)
         said = inside.run(place, words)
         if said is None:
             return _cannot(_no_program(words[0]))
         if behaviour.exits_after is None or behaviour.exits_after > EXIT_SOON:
-            return Conduct(behaviour, LITTLE, "", "", said.written)
+            return ProcessModel(behaviour, LITTLE, "", "", said.written)
         return _said(said)
     said = inside.run(place, words)
     if said is not None:
         return _said(said)
     if words[0] in ("top", "tail", "watch") and place.system:
-        return Conduct(Behaviour(0, None, None, 0, (), tells_all=True))
+        return ProcessModel(Behavior(0, None, None, 0, (), tells_all=True))
     return _cannot(_no_program(words[0]))
 
 
-def _said(said: inside.Said) -> Conduct:
+def _said(said: inside.ExecResult) -> ProcessModel:
     lines = (said.stdout + said.stderr).splitlines()[-LOG_LINES_MAX:]
     return msgspec.structs.replace(_ended(tuple(lines), said.exit_code), written=said.written)
 
 
-def _ended(lines: tuple[str, ...], exit_code: int) -> Conduct:
+def _ended(lines: tuple[str, ...], exit_code: int) -> ProcessModel:
     says = tuple(Said(0, line) for line in lines)
-    return Conduct(Behaviour(0, QUICK_STOP, EXIT_SOON, exit_code, (), says=says, tells_all=True))
+    return ProcessModel(
+        Behavior(0, QUICK_STOP, EXIT_SOON, exit_code, (), says=says, tells_all=True)
+    )
 
 
-def _serving(ports: tuple[int, ...], answer: str, memory: Bytes) -> Conduct:
-    return Conduct(
-        Behaviour(sources.STARTS_IN, QUICK_STOP, None, 0, ports, tells_all=True), memory, answer
+def _serving(ports: tuple[int, ...], answer: str, memory: Bytes) -> ProcessModel:
+    return ProcessModel(
+        Behavior(sources.STARTUP_TIME, QUICK_STOP, None, 0, ports, tells_all=True), memory, answer
     )
 
 
@@ -259,5 +265,5 @@ def _no_program(name: str) -> str:
     return f'exec: "{name}": executable file not found in $PATH'
 
 
-def _cannot(text: str) -> Conduct:
-    return Conduct(Behaviour(0, QUICK_STOP), trouble=text)
+def _cannot(text: str) -> ProcessModel:
+    return ProcessModel(Behavior(0, QUICK_STOP), trouble=text)

@@ -9,11 +9,11 @@ from hashlib import sha256
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Bytes, Instant
-from simulation.machines.logs import Line
+from simulation.machines.logs import LogLine
 
 CREATED, RUNNING, PAUSED = "created", "running", "paused"
 RESTARTING, EXITED = "restarting", "exited"
-SHORT = 12
+SHORT_ID_LENGTH = 12
 """Digits of an id as docker prints it."""
 BUILT = "buildkit.dockerfile.v0"
 
@@ -34,7 +34,7 @@ class Layer(Record):
     """The image that brought it along by FROM."""
 
 
-class Step(Record):
+class HistoryEntry(Record):
     """One line of an image's history."""
 
     made_by: str
@@ -44,7 +44,7 @@ class Step(Record):
     comment: str = BUILT
 
 
-class Config(Record):
+class ImageConfig(Record):
     """An image's default settings for its containers."""
 
     env: tuple[str, ...] = ()
@@ -63,9 +63,9 @@ class Image(Record):
     """A template for containers."""
 
     id: str
-    steps: tuple[Step, ...]
+    steps: tuple[HistoryEntry, ...]
     """The earliest first."""
-    config: Config
+    config: ImageConfig
     created: Instant
     files: dict[str, str] = {}
     """Text files that were copied into the image. For other content, only the size is tracked."""
@@ -142,7 +142,7 @@ class Container(State):
     """While it is being stopped: with which exit code it will end."""
     files: dict[str, str | None] = {}
     """Its own layer: what was written, and None for what was removed."""
-    said: list[Line] = []
+    said: list[LogLine] = []
     """What earlier runs printed."""
 
     @property
@@ -161,7 +161,7 @@ class LayerProgress(Record):
     """Of a build: the line of the Dockerfile."""
 
 
-class Work(Record):
+class ImageOperation(Record):
     """A build, a pull or a push."""
 
     image: str
@@ -181,7 +181,7 @@ class Work(Record):
         return sum(each.layer.size for each in self.layers if each.state in states)
 
 
-class Filling(Record):
+class FillProgress(Record):
     """The progress of starting containers one by one until a server is full."""
 
     image: str
@@ -191,7 +191,7 @@ class Filling(Record):
     """Whether it has ended for want of room."""
 
 
-class Engine(State):
+class EngineState(State):
     """What the engine of one machine keeps on its disk."""
 
     images: dict[str, Image] = {}
@@ -199,10 +199,10 @@ class Engine(State):
     """Full name to the id of an image."""
     containers: dict[str, Container] = {}
     volumes: dict[str, dict[str, str]] = {}
-    cache: dict[str, Step] = {}
+    cache: dict[str, HistoryEntry] = {}
     """What a step of a build led to, by all that it depended on."""
     made: int = 0
     """Containers so far."""
-    works: dict[str, Work] = {}
+    works: dict[str, ImageOperation] = {}
     """The latest build, pull and push."""
-    filling: Filling | None = None
+    filling: FillProgress | None = None

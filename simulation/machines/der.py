@@ -15,7 +15,7 @@ class Value(Record):
     whole: bytes
 
 
-def values(content: bytes) -> list[Value]:
+def decode_values(content: bytes) -> list[Value]:
     """Decode consecutive values. Raise IndexError if the input is truncated."""
     found, at = [], 0
     while at < len(content):
@@ -32,7 +32,7 @@ def values(content: bytes) -> list[Value]:
     return found
 
 
-def value(tag: int, *inside: bytes) -> bytes:
+def encode_value(tag: int, *inside: bytes) -> bytes:
     """Encode a value."""
     content = b"".join(inside)
     size = len(content)
@@ -42,17 +42,17 @@ def value(tag: int, *inside: bytes) -> bytes:
     return bytes((tag, 0x80 | len(length))) + length + content
 
 
-def integer(number: int) -> bytes:
+def encode_integer(number: int) -> bytes:
     """Encode an integer, with a leading zero byte to keep it from being negative."""
-    return value(INTEGER, number.to_bytes(number.bit_length() // 8 + 1, "big"))
+    return encode_value(INTEGER, number.to_bytes(number.bit_length() // 8 + 1, "big"))
 
 
-def bits(content: bytes, unused: int = 0) -> bytes:
+def encode_bit_string(content: bytes, unused: int = 0) -> bytes:
     """Encode a bit string."""
-    return value(BITS, bytes((unused,)), content)
+    return encode_value(BITS, bytes((unused,)), content)
 
 
-def identifier(text: str) -> bytes:
+def encode_oid(text: str) -> bytes:
     """Encode an object identifier, such as 2.5.4.3."""
     first, second, *rest = map(int, text.split("."))
     written = bytearray((first * 40 + second,))
@@ -61,10 +61,10 @@ def identifier(text: str) -> bytes:
         while number := number >> 7:
             groups.append(0x80 | (number & 0x7F))
         written += bytes(reversed(groups))
-    return value(OBJECT, bytes(written))
+    return encode_value(OBJECT, bytes(written))
 
 
-def identified(content: bytes) -> str:
+def decode_oid(content: bytes) -> str:
     """Decode an object identifier to its dotted form."""
     numbers, number = [*divmod(min(content[0], 119), 40)], 0
     for byte in content[1:]:

@@ -4,21 +4,21 @@ import msgspec
 
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Bytes
-from simulation.machines.containers import Engine, Image, Layer, LayerProgress, Step
+from simulation.machines.containers import EngineState, HistoryEntry, Image, Layer, LayerProgress
 from simulation.machines.limits import CACHE_STEPS_MAX, IMAGES_MAX
 
 
-def layers_on(engine: Engine) -> dict[str, Layer]:
+def stored_layers(engine: EngineState) -> dict[str, Layer]:
     """Return the layers on a disk by ID. Each is stored once, however many images use it."""
     return {layer.id: layer for image in engine.images.values() for layer in image.layers}
 
 
-def used(engine: Engine) -> Bytes:
+def used_bytes(engine: EngineState) -> Bytes:
     """Return the total size of the layers on a disk."""
-    return sum(layer.size for layer in layers_on(engine).values())
+    return sum(layer.size for layer in stored_layers(engine).values())
 
 
-def keep(engine: Engine, name: str, image: Image) -> None:
+def store_image(engine: EngineState, name: str, image: Image) -> None:
     """Store an image under a tag. An image that had the tag loses it but keeps its containers."""
     if image.id not in engine.images and len(engine.images) >= IMAGES_MAX:
         raise Refused("too-many-images", limit=IMAGES_MAX)
@@ -27,9 +27,9 @@ def keep(engine: Engine, name: str, image: Image) -> None:
         engine.tags[name] = image.id
 
 
-def missing(engine: Engine, image: Image) -> tuple[LayerProgress, ...]:
+def plan_pull(engine: EngineState, image: Image) -> tuple[LayerProgress, ...]:
     """Return an image's layers, lowest first, each marked as present or waiting to be pulled."""
-    there = layers_on(engine) | {
+    there = stored_layers(engine) | {
         step.layer.id: step.layer for step in engine.cache.values() if step.layer is not None
     }
     return tuple(
@@ -37,14 +37,16 @@ def missing(engine: Engine, image: Image) -> tuple[LayerProgress, ...]:
     )
 
 
-def remember(engine: Engine, key: str, step: Step) -> None:
+def cache_build_step(engine: EngineState, key: str, step: HistoryEntry) -> None:
     """Cache the result of a build step, evicting the oldest if the cache is full."""
     engine.cache[key] = step
     if len(engine.cache) > CACHE_STEPS_MAX:
         del engine.cache[next(iter(engine.cache))]
 
 
-def marked(layers: tuple[LayerProgress, ...], place: int, state: str) -> tuple[LayerProgress, ...]:
+def with_layer_state(
+    layers: tuple[LayerProgress, ...], place: int, state: str
+) -> tuple[LayerProgress, ...]:
     """Return a copy of the layers with one layer's state changed."""
     after = msgspec.structs.replace(layers[place], state=state)
     return (*layers[:place], after, *layers[place + 1 :])

@@ -17,7 +17,7 @@ STEPS = ("ADD", "COPY", "FROM", "RUN", "WORKDIR")
 VARIABLE = re.compile(r"\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))")
 
 
-class Wrong(Exception):
+class DockerfileError(Exception):
     """The Dockerfile is invalid. Carries the builder's error message."""
 
 
@@ -38,7 +38,7 @@ class Instruction(Record):
         return f"{self.name} {self.rest}"
 
 
-def read(text: str) -> list[Instruction]:
+def parse_dockerfile(text: str) -> list[Instruction]:
     """Return a Dockerfile's instructions with their line numbers. Raise DockerfileError if it is invalid."""
     found: list[Instruction] = []
     begun, words = 0, ""
@@ -53,11 +53,13 @@ def read(text: str) -> list[Instruction]:
         found.append(_instruction(begun, number, words))
         begun, words = 0, ""
     if not found:
-        raise Wrong("the Dockerfile cannot be empty")
+        raise DockerfileError("the Dockerfile cannot be empty")
     first = next((each for each in found if each.name != "ARG"), found[-1])
     if first.name != "FROM":
         where = first.line
-        raise Wrong(f"dockerfile parse error on line {where}: no build stage in current context")
+        raise DockerfileError(
+            f"dockerfile parse error on line {where}: no build stage in current context"
+        )
     return found
 
 
@@ -66,9 +68,11 @@ def _instruction(begun: int, last: int, words: str) -> Instruction:
     if name.upper() not in INSTRUCTIONS:
         near = next((each for each in INSTRUCTIONS if _is_near(name.upper(), each)), "")
         hint = f" (did you mean {near}?)" if near else ""
-        raise Wrong(f"dockerfile parse error on line {begun}: unknown instruction: {name}{hint}")
+        raise DockerfileError(
+            f"dockerfile parse error on line {begun}: unknown instruction: {name}{hint}"
+        )
     if not rest.strip():
-        raise Wrong(
+        raise DockerfileError(
             f"dockerfile parse error on line {begun}: {name.upper()} requires at least one argument"
         )
     return Instruction(begun, last, name.upper(), rest.strip())
@@ -87,7 +91,7 @@ def _is_near(given: str, known: str) -> bool:
     return any(longer[:n] + longer[n + 1 :] == shorter for n in range(len(longer)))
 
 
-def command(rest: str) -> tuple[str, ...]:
+def parse_command(rest: str) -> tuple[str, ...]:
     """Parse the argument of CMD or ENTRYPOINT, in exec (JSON) form or shell form."""
     if rest.startswith("["):
         try:
@@ -98,7 +102,7 @@ def command(rest: str) -> tuple[str, ...]:
     return ("/bin/sh", "-c", rest)
 
 
-def pairs(rest: str) -> dict[str, str]:
+def parse_key_values(rest: str) -> dict[str, str]:
     """Parse the argument of ENV, LABEL or ARG: `A=1 B="2 3"`, or `A 1`."""
     try:
         words = shlex.split(rest)
@@ -109,6 +113,6 @@ def pairs(rest: str) -> dict[str, str]:
     return {name: value for name, _, value in (word.partition("=") for word in words)}
 
 
-def expanded(text: str, known: dict[str, str]) -> str:
+def expand_variables(text: str, known: dict[str, str]) -> str:
     """Expand the variables in a string."""
     return substitute(VARIABLE, lambda found: known.get(found[1] or found[3], found[2] or ""), text)

@@ -10,7 +10,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration
 from simulation.machines import memory, runtime, virtual
-from simulation.machines.conduct import Conduct, conduct_of
+from simulation.machines.conduct import ProcessModel, model_process
 from simulation.machines.containers import (
     CREATED,
     EXITED,
@@ -19,17 +19,17 @@ from simulation.machines.containers import (
     RUNNING,
     Container,
     ContainerSpec,
-    Engine,
+    EngineState,
     Image,
-    Work,
+    ImageOperation,
     digest,
 )
-from simulation.machines.inside import Place
+from simulation.machines.inside import ExecContext
 from simulation.machines.limits import CONTAINERS_MAX, LOG_LINES_KEPT_MAX
-from simulation.machines.logs import Line, printed
+from simulation.machines.logs import LogLine, generate_log
 from simulation.machines.machines import Machine, Process, process_key
 from simulation.machines.room import Room
-from simulation.machines.runtime import KILLED
+from simulation.machines.runtime import SIGKILL_EXIT_CODE
 from simulation.machines.shell import FOREVER
 
 MAIN = "main"
@@ -38,7 +38,7 @@ BRIDGE = "172.17.0"
 """docker's own network; each server has the same."""
 LOST = 255
 """What the daemon says of a container whose end it did not see: the machine went off."""
-CANNOT_START = 127
+START_ERROR_EXIT_CODE = 127
 BACKOFF_FIRST: Duration = 100
 BACKOFF_MOST: Duration = 60 * SECOND
 """moby, restartmanager: 100 ms, doubled with each restart, at most a minute."""
@@ -50,7 +50,7 @@ STARTS_AGAIN_IN: Duration = 2 * SECOND
 """From a machine's boot until its daemon has started the containers that are to run."""
 
 
-def engine_of(machine: Machine) -> Engine:
+def engine_of(machine: Machine) -> EngineState:
     """Return the engine of a machine that has one."""
     assert machine.docker is not None, f"{machine.name} has no container engine"
     return machine.docker
@@ -66,9 +66,9 @@ def process_of(machine: Machine, container: Container) -> Process | None:
     return machine.processes.get(process_key(container.id, MAIN))
 
 
-def place_of(
+def exec_context_of(
     machine: Machine, container: Container, env: tuple[str, ...] = (), workdir: str = ""
-) -> Place:
+) -> ExecContext:
     """Return a container's execution context, optionally with extra variables or another working directory."""
     image, spec, engine = image_of(machine, container), container.spec, engine_of(machine)
     files: dict[str, str] = dict(image.files)
@@ -80,10 +80,10 @@ def place_of(
     for volume, root in spec.volumes:
         files |= {f"{root}{path}": text for path, text in engine.volumes.get(volume, {}).items()}
     process = process_of(machine, container)
-    used = memory.used(machine)
+    used = memory.used_bytes(machine)
     bottom = next((layer.label for layer in image.layers), "")
     system = next((each for each in ("alpine", "debian", "ubuntu") if each in bottom), "")
-    return Place(
+    return ExecContext(
         hostname=spec.hostname or container.id[:12],
         system=system or ("alpine" if "busybox" in image.config.program else ""),
         files=files,
@@ -105,14 +105,14 @@ def command_of(machine: Machine, container: Container) -> tuple[str, ...]:
     return config.entrypoint + (spec.command or config.cmd)
 
 
-def conduct(room: Room, machine: Machine, container: Container) -> Conduct:
+def process_model_of(room: Room, machine: Machine, container: Container) -> ProcessModel:
     """Return the model of what a container's process does."""
-    return conduct_of(
-        image_of(machine, container), container.spec, place_of(machine, container), room.dice
+    return model_process(
+        image_of(machine, container), container.spec, exec_context_of(machine, container), room.dice
     )
 
 
-def write(machine: Machine, container: Container, written: dict[str, str | None]) -> None:
+def write_files(machine: Machine, container: Container, written: dict[str, str | None]) -> None:
     """Store the files that a program wrote: in a mounted volume, or else in the container's writable layer."""
     volumes = engine_of(machine).volumes
     for path, text in written.items():
@@ -152,21 +152,21 @@ def create(room: Room, machine: Machine, spec: ContainerSpec, image: Image) -> C
 
 def start(room: Room, machine: Machine, container: Container) -> str:
     """Start a container's process; return why that is impossible, or an empty text."""
-    does = conduct(room, machine, container)
+    does = process_model_of(room, machine, container)
     container.attempt += 1
     container.stopped, container.out_of_memory, container.ends_with = False, False, 0
     if does.trouble:
-        container.trouble, container.exit_code = does.trouble, CANNOT_START
+        container.trouble, container.exit_code = does.trouble, START_ERROR_EXIT_CODE
         return does.trouble
     keep_log(room, machine, container)
     container.trouble, container.state, container.started = "", RUNNING, room.now
-    wanted = runtime.Container(
+    wanted = runtime.ContainerConfig(
         container.id, container.spec.name, MAIN, container.spec.image, _free_address(machine)
     )
     process = runtime.start(machine, wanted, does.behaviour, room.now, room.dice)
     process.memory = does.memory
-    write(machine, container, does.written)
-    for purpose, delay in runtime.coming(does.behaviour, room.now, room.now):
+    write_files(machine, container, does.written)
+    for purpose, delay in runtime.upcoming_events(does.behaviour, room.now, room.now):
         if purpose == "takes-memory":
             continue
         room.timeline.at(
@@ -174,7 +174,7 @@ def start(room: Room, machine: Machine, container: Container) -> str:
             (container.id, container.attempt), Phase.REALITY,
         )  # fmt: skip
     room.timeline.at(
-        room.now + runtime.TAKES_MEMORY_AFTER, "docker/takes-memory", machine.name,
+        room.now + runtime.ALLOCATION_DELAY, "docker/takes-memory", machine.name,
         (container.id, container.attempt), Phase.REALITY,
     )  # fmt: skip
     room.traffic_changed()
@@ -193,7 +193,7 @@ def stop(room: Room, machine: Machine, container: Container, grace: Duration) ->
         # Its restart policy was about to start it again.
         container.state = EXITED
         return
-    does = conduct(room, machine, container)
+    does = process_model_of(room, machine, container)
     end = runtime.stop(machine, container.id, MAIN, does.behaviour, 0, grace)
     container.ends_with = end.exit_code
     data = (container.id, container.attempt)
@@ -204,14 +204,14 @@ def stopped(room: Room, event: Event) -> None:
     """A process that was asked to end has ended."""
     meant = _meant(room, event)
     if meant is not None:
-        ended(room, *meant, meant[1].ends_with)
+        handle_exit(room, *meant, meant[1].ends_with)
 
 
-def ended(room: Room, machine: Machine, container: Container, exit_code: int) -> None:
+def handle_exit(room: Room, machine: Machine, container: Container, exit_code: int) -> None:
     """Record that a container's process exited, and apply its restart policy."""
     if not container.runs:
         return
-    runtime.end(machine, container.id, MAIN)
+    runtime.remove_process(machine, container.id, MAIN)
     container.state, container.exit_code, container.finished = EXITED, exit_code, room.now
     room.traffic_changed()
     if wants_restart(container):
@@ -249,7 +249,7 @@ def remove(machine: Machine, container: Container) -> None:
     del engine_of(machine).containers[container.id]
 
 
-def pause(room: Room, machine: Machine, container: Container, stands: bool) -> None:
+def set_paused(room: Room, machine: Machine, container: Container, stands: bool) -> None:
     """Pause or resume a container's processes."""
     container.state = PAUSED if stands else RUNNING
     process = process_of(machine, container)
@@ -261,18 +261,18 @@ def pause(room: Room, machine: Machine, container: Container, stands: bool) -> N
 # --- what it printed
 
 
-def said(room: Room, machine: Machine, container: Container) -> list[Line]:
+def read_logs(room: Room, machine: Machine, container: Container) -> list[LogLine]:
     """Return a container's log so far, including earlier runs."""
     if not container.started:
         return list(container.said)
     until = room.now if container.runs else container.finished
-    says = conduct(room, machine, container).behaviour.says
-    return [*container.said, *printed(says, container.started, until)]
+    says = process_model_of(room, machine, container).behaviour.says
+    return [*container.said, *generate_log(says, container.started, until)]
 
 
 def keep_log(room: Room, machine: Machine, container: Container) -> None:
     """Before the next run: what the last one printed stays in the container's log."""
-    container.said = said(room, machine, container)[-LOG_LINES_KEPT_MAX:]
+    container.said = read_logs(room, machine, container)[-LOG_LINES_KEPT_MAX:]
 
 
 # --- events
@@ -297,7 +297,9 @@ def process_ends(room: Room, event: Event) -> None:
             data = (container.id, container.attempt)
             room.timeline.at(room.now + SECOND, event.purpose, machine.name, data, Phase.REALITY)
             return
-        ended(room, machine, container, conduct(room, machine, container).behaviour.exit_code)
+        handle_exit(
+            room, machine, container, process_model_of(room, machine, container).behaviour.exit_code
+        )
 
 
 def serves(room: Room, event: Event) -> None:
@@ -312,8 +314,8 @@ def takes_memory(room: Room, event: Event) -> None:
     if meant is None:
         return
     machine, container = meant
-    does = conduct(room, machine, container)
-    runtime.take_memory(machine, container.id, MAIN, does.behaviour)
+    does = process_model_of(room, machine, container)
+    runtime.allocate_memory(machine, container.id, MAIN, does.behaviour)
     process, limit = process_of(machine, container), container.spec.memory
     if process is not None and limit and process.memory > limit:
         out_of_memory(room, machine, container)
@@ -332,13 +334,13 @@ def restarts(room: Room, event: Event) -> None:
 
 def review_memory(room: Room, machine: Machine) -> None:
     """When a machine has no memory left its kernel ends the largest process, until there is enough."""
-    while memory.free(machine) < 0:
-        largest = memory.largest(machine)
+    while memory.free_bytes(machine) < 0:
+        largest = memory.select_oom_victim(machine)
         if largest is None:
             return
         container = engine_of(machine).containers.get(largest.owner)
         if container is None:
-            virtual.ended_by_kernel(room, largest)
+            virtual.handle_oom_kill(room, largest)
             continue
         out_of_memory(room, machine, container)
 
@@ -350,10 +352,10 @@ def out_of_memory(room: Room, machine: Machine, container: Container) -> None:
     room.story(
         "container-out-of-memory", subject, (), container=container.spec.name, node=machine.name
     )
-    ended(room, machine, container, KILLED)
+    handle_exit(room, machine, container, SIGKILL_EXIT_CODE)
 
 
-def give_up(machine: Machine, *works: Work) -> None:
+def cancel_image_operations(machine: Machine, *works: ImageOperation) -> None:
     """Cancel unfinished builds, pulls and pushes."""
     found = engine_of(machine).works
     for kind, work in found.items():
@@ -361,15 +363,15 @@ def give_up(machine: Machine, *works: Work) -> None:
             found[kind] = msgspec.structs.replace(work, is_done=True, has_failed=True)
 
 
-def power_gone(room: Room, machine: Machine) -> None:
+def handle_power_off(room: Room, machine: Machine) -> None:
     """Handle a power loss: the processes are gone, but the state on disk still says that they run."""
     engine = engine_of(machine)
-    give_up(machine, *(work for work in engine.works.values() if not work.is_done))
+    cancel_image_operations(machine, *(work for work in engine.works.values() if not work.is_done))
     if engine.filling is not None and not engine.filling.is_full:
         engine.filling = None
 
 
-def booted(room: Room, machine: Machine) -> None:
+def handle_boot(room: Room, machine: Machine) -> None:
     """Restore the daemon's state after a boot. Only containers with a restart policy start again."""
     for container in list(engine_of(machine).containers.values()):
         if container.runs or container.state == RESTARTING:

@@ -8,7 +8,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import Duration
 from simulation.machines import engine, memory
-from simulation.machines.containers import ContainerSpec, Filling
+from simulation.machines.containers import ContainerSpec, FillProgress
 from simulation.machines.images import parse_reference, profile_of
 from simulation.machines.limits import CONTAINERS_MAX
 from simulation.machines.machines import Machine
@@ -17,7 +17,7 @@ from simulation.machines.room import Room
 EVERY: Duration = 400
 
 
-def begin(room: Room, machine: Machine, image: str) -> None:
+def start_fill(room: Room, machine: Machine, image: str) -> None:
     """Start filling a server with containers of an image that it already has."""
     if machine.docker is None:
         raise Refused("not-a-server", node=machine.name)
@@ -26,7 +26,7 @@ def begin(room: Room, machine: Machine, image: str) -> None:
     reference = parse_reference(image)
     if reference is None or reference.name not in machine.docker.tags:
         raise Refused("image-not-on-server", image=image, node=machine.name)
-    machine.docker.filling = Filling(image)
+    machine.docker.filling = FillProgress(image)
     _expect(room, machine)
 
 
@@ -50,9 +50,9 @@ def fills(room: Room, event: Event) -> None:
         return
     containers = engine.engine_of(machine).containers
     needed = profile_of(filling.image, room.dice).memory
-    left = memory.free(machine)
+    left = memory.free_bytes(machine)
     if left < needed or len(containers) >= CONTAINERS_MAX:
-        engine.engine_of(machine).filling = Filling(filling.image, filling.number, True)
+        engine.engine_of(machine).filling = FillProgress(filling.image, filling.number, True)
         room.story(
             "server-full", f"Machine/{machine.name}", (),
             node=machine.name, image=filling.image, needed_bytes=needed, free_bytes=max(0, left),
@@ -67,7 +67,7 @@ def fills(room: Room, event: Event) -> None:
     engine.start(
         room, machine, engine.create(room, machine, ContainerSpec(name, filling.image), image)
     )
-    store.filling = Filling(filling.image, filling.number + 1)
+    store.filling = FillProgress(filling.image, filling.number + 1)
     _expect(room, machine)
 
 

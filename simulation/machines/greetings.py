@@ -4,10 +4,10 @@ from collections.abc import Callable
 
 from simulation.kernel.records import Record
 from simulation.machines.images import Reference
-from simulation.machines.programs import options_of
+from simulation.machines.programs import parse_options
 
 
-class Visit(Record):
+class DemoRequest(Record):
     """A request and the container that received it."""
 
     hostname: str
@@ -17,14 +17,16 @@ class Visit(Record):
     """The address that the program takes for the client's."""
 
 
-def greeting(reference: Reference | None, arguments: tuple[str, ...], visit: Visit) -> str | None:
+def demo_response(
+    reference: Reference | None, arguments: tuple[str, ...], visit: DemoRequest
+) -> str | None:
     """Return a demo app's response to a request, or None if the image isn't a known demo app."""
     image = reference.path.rpartition("/")[2] if reference is not None else ""
     if image == "hello-app" and reference is not None:
         version = f"{reference.tag}.0" if reference.tag.count(".") == 1 else "1.0.0"
         return f"Hello, world!\nVersion: {version}\nHostname: {visit.hostname}\n"
     if image == "http-echo":
-        return f"{options_of(arguments).get('text') or 'hello-world'}\n"
+        return f"{parse_options(arguments).get('text') or 'hello-world'}\n"
     if image == "agnhost":
         asked = "netexec" in arguments and visit.path == "/hostname"
         return visit.hostname if "serve-hostname" in arguments or asked else None
@@ -32,7 +34,7 @@ def greeting(reference: Reference | None, arguments: tuple[str, ...], visit: Vis
     return says(visit) if says is not None else None
 
 
-def _echoserver(visit: Visit) -> str:
+def _echoserver(visit: DemoRequest) -> str:
     path, _, query = visit.path.partition("?")
     return (
         f"\n\nHostname: {visit.hostname}\n\nPod Information:\n\t-no pod information available-\n\n"
@@ -43,7 +45,7 @@ def _echoserver(visit: Visit) -> str:
     )
 
 
-ALIKE: dict[str, Callable[[Visit], str]] = {
+ALIKE: dict[str, Callable[[DemoRequest], str]] = {
     "echo-server": lambda visit: (
         f"Request served by {visit.hostname}\n\nHTTP/1.1 GET {visit.path}\n"
     ),

@@ -8,7 +8,7 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, Bytes, Duration
-from simulation.machines.containers import Config, Image, Layer, Step, digest
+from simulation.machines.containers import HistoryEntry, Image, ImageConfig, Layer, digest
 from simulation.machines.images import Reference, profile_of
 from simulation.machines.limits import PUSHED_MAX
 from simulation.machines.registries import is_available
@@ -95,7 +95,7 @@ SHOP_PROGRAM: Bytes = MB
 SHOP_PORT = 8080
 
 
-def found(room: Room, reference: Reference) -> Image | None:
+def resolve_image(room: Room, reference: Reference) -> Image | None:
     """Return the image that a registry has for a reference, or None."""
     pushed = room.outside.pushed.get(reference.name)
     if pushed is not None:
@@ -108,7 +108,7 @@ def found(room: Room, reference: Reference) -> Image | None:
     return _published(room.dice, reference) if is_available(reference) else None
 
 
-def publish(room: Room, name: str, image: Image) -> None:
+def push_image(room: Room, name: str, image: Image) -> None:
     """Store an image in a registry. It replaces any image with that name, whose containers keep running."""
     pushed = room.outside.pushed
     if name not in pushed and len(pushed) >= PUSHED_MAX:
@@ -142,22 +142,22 @@ def _published(dice: Dice, reference: Reference) -> Image:
 def _made(dice: Dice, reference: Reference, origin: Origin) -> Image:
     """Return a well-known image: its distribution, what it adds, and how it begins."""
     born = -dice.between(6, 40, "image age", reference.name) * DAY
-    title = called(reference)
-    steps: list[Step] = []
+    title = familiar_name(reference)
+    steps: list[HistoryEntry] = []
     if origin.base:
         size, made_by, comment = DISTRIBUTIONS[origin.base]
         layer = Layer(digest("distribution", origin.base), size, origin.base, title)
-        steps.append(Step(made_by, born - 5 * DAY, layer, comment))
+        steps.append(HistoryEntry(made_by, born - 5 * DAY, layer, comment))
     if origin.own:
         made_by = INSTALLS if origin.base else "COPY / / # buildkit"
         layer = Layer(digest("published", reference.name), origin.own, _word(reference), title)
-        steps.append(Step(made_by, born, layer))
-    steps += [Step(f"EXPOSE map[{port}/tcp:{{}}]", born) for port in origin.ports]
+        steps.append(HistoryEntry(made_by, born, layer))
+    steps += [HistoryEntry(f"EXPOSE map[{port}/tcp:{{}}]", born) for port in origin.ports]
     if origin.entrypoint:
-        steps.append(Step(f"ENTRYPOINT {listed(origin.entrypoint)}", born))
+        steps.append(HistoryEntry(f"ENTRYPOINT {format_exec_form(origin.entrypoint)}", born))
     if origin.cmd:
-        steps.append(Step(f"CMD {listed(origin.cmd)}", born))
-    config = Config(
+        steps.append(HistoryEntry(f"CMD {format_exec_form(origin.cmd)}", born))
+    config = ImageConfig(
         (PATH,), origin.workdir, origin.entrypoint, origin.cmd, origin.ports, program=reference.name
     )
     return Image(digest("image", reference.name), tuple(steps), config, born)
@@ -174,14 +174,14 @@ def _of_the_shop(dice: Dice, reference: Reference) -> Image:
     program = Layer(digest("published", reference.name), SHOP_PROGRAM, f"{word}.py")
     steps = (
         *python.steps,
-        Step("WORKDIR /app", born),
-        Step("RUN /bin/sh -c pip install flask # buildkit", born, libraries),
-        Step(f"COPY {word}.py . # buildkit", born, program),
-        Step(f"EXPOSE map[{SHOP_PORT}/tcp:{{}}]", born),
-        Step(f'CMD ["python" "{word}.py"]', born),
+        HistoryEntry("WORKDIR /app", born),
+        HistoryEntry("RUN /bin/sh -c pip install flask # buildkit", born, libraries),
+        HistoryEntry(f"COPY {word}.py . # buildkit", born, program),
+        HistoryEntry(f"EXPOSE map[{SHOP_PORT}/tcp:{{}}]", born),
+        HistoryEntry(f'CMD ["python" "{word}.py"]', born),
     )
     cmd = ("python", f"{word}.py")
-    config = Config((PATH,), "/app", (), cmd, (SHOP_PORT,), program=reference.name)
+    config = ImageConfig((PATH,), "/app", (), cmd, (SHOP_PORT,), program=reference.name)
     return Image(digest("image", reference.name), steps, config, born)
 
 
@@ -189,7 +189,7 @@ def _word(reference: Reference) -> str:
     return reference.path.rpartition("/")[2]
 
 
-def called(reference: Reference) -> str:
+def familiar_name(reference: Reference) -> str:
     """Return an image's short name, without the default registry and namespace."""
     path = reference.path.removeprefix("library/")
     host = "" if reference.registry == "docker.io" else f"{reference.registry}/"
@@ -198,7 +198,7 @@ def called(reference: Reference) -> str:
     )
 
 
-def listed(words: tuple[str, ...]) -> str:
+def format_exec_form(words: tuple[str, ...]) -> str:
     """Format a command as it appears in an image's history: ["nginx" "-g"]."""
     quoted = " ".join(f'"{word}"' for word in words)
     return f"[{quoted}]"

@@ -35,16 +35,16 @@ LARGEST_UNKNOWN_IMAGE = 300 * MIB
 SHELLS = ("sh", "bash", "/bin/sh", "/bin/bash")
 LOOKING_UP = ("curl", "nslookup", "wget")
 SPACE = re.compile(r"\s")
-SHELL_SIGNS = re.compile(r"[;&|<>$`\n]")
+SHELL_METACHARACTERS = re.compile(r"[;&|<>$`\n]")
 """Characters that make a line more than a simple command."""
 CURL_IMAGE = re.compile(r"(?:docker\.io/|quay\.io/)?(?:curlimages|curl)/curl(?:[:@]|$)")
 """Its own program takes what it is given as arguments of curl."""
 QUICK_STOP: Duration = 600 * MILLISECOND
 SLOW_STOP: Duration = 1_500 * MILLISECOND
 EXIT_SOON: Duration = 200 * MILLISECOND
-CANNOT_START = 128
+START_ERROR_EXIT_CODE = 128
 """What containerd notes as the exit code of a program that it could not start."""
-NOT_STARTED = (
+START_ERROR_PREFIX = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc "
     "create failed: unable to start container process: error during container init: "
 )
@@ -89,7 +89,7 @@ class Profile(Record):
     """Whether it does what it is told and ends."""
 
 
-class Behaviour(Record):
+class Behavior(Record):
     """What the process of one container will do."""
 
     ready_after: Duration
@@ -243,7 +243,7 @@ def _is_host(word: str) -> bool:
     return word == "localhost" or "." in word or ":" in word or bool(UPPER_CASE.search(word))
 
 
-def reference_trouble(image: str) -> str:
+def invalid_reference_message(image: str) -> str:
     """Return the kubelet's error for an image name that `parse_reference` rejects."""
     host, slash, path = image.partition("/")
     if not (slash and _is_host(host)):
@@ -283,18 +283,18 @@ def _small(reference: Reference) -> Profile | None:
     return Profile(tool[0] * MIB, 0, QUICK_STOP, EXIT_SOON, tool[1], ports=(), is_tool=True)
 
 
-def behaviour_of(
+def behavior_of(
     image: str, command: tuple[str, ...], args: tuple[str, ...], dice: Dice
-) -> Behaviour:
+) -> Behavior:
     """Return what a container of this image does when given this command."""
     profile = profile_of(image, dice)
     words = command + args
     looks_up = _looked_up(image, command, args)
     if looks_up:
-        return Behaviour(0, QUICK_STOP, EXIT_SOON, 0, (), (), looks_up=looks_up)
+        return Behavior(0, QUICK_STOP, EXIT_SOON, 0, (), (), looks_up=looks_up)
     if words and SPACE.search(words[0]) and (command or profile.exits_after is not None):
         # The classic mistake: `command: ["sleep 3600"]`.
-        return without_program(words[0])
+        return missing_executable_behavior(words[0])
     script = _script_of(words) if words else None
     if script is None and profile.program:
         return _by_arguments(profile, command[1:] + args)
@@ -314,16 +314,16 @@ def _is_other(image: str, words: tuple[str, ...], profile: Profile) -> bool:
     return is_base and bool(words) and "-m" not in words and "-c" not in words
 
 
-def without_program(name: str) -> Behaviour:
+def missing_executable_behavior(name: str) -> Behavior:
     """Return the behavior of a container whose executable isn't in its image."""
-    return Behaviour(0, QUICK_STOP, EXIT_SOON, CANNOT_START, (), trouble=_no_program(name))
+    return Behavior(0, QUICK_STOP, EXIT_SOON, START_ERROR_EXIT_CODE, (), trouble=_no_program(name))
 
 
 def _no_program(name: str) -> str:
     text = f'exec: "{name}": executable file not found in $PATH'
     if "/" in name:
         text = f'exec: "{name}": stat {name}: no such file or directory'
-    return f"{NOT_STARTED}{text}: unknown"
+    return f"{START_ERROR_PREFIX}{text}: unknown"
 
 
 def _looked_up(image: str, command: tuple[str, ...], args: tuple[str, ...]) -> tuple[str, ...]:
@@ -331,7 +331,7 @@ def _looked_up(image: str, command: tuple[str, ...], args: tuple[str, ...]) -> t
     words = command + args
     if len(words) == 3 and words[0] in SHELLS and words[1] == "-c":
         try:
-            words = () if SHELL_SIGNS.search(words[2]) else tuple(shlex.split(words[2]))
+            words = () if SHELL_METACHARACTERS.search(words[2]) else tuple(shlex.split(words[2]))
         except ValueError:
             return ()
     elif words and not command and words[0] not in LOOKING_UP and CURL_IMAGE.match(image):
@@ -339,8 +339,8 @@ def _looked_up(image: str, command: tuple[str, ...], args: tuple[str, ...]) -> t
     return words if words and words[0].rpartition("/")[2] in LOOKING_UP else ()
 
 
-def _as_built(profile: Profile) -> Behaviour:
-    return Behaviour(
+def _as_built(profile: Profile) -> Behavior:
+    return Behavior(
         profile.ready_after,
         profile.stops_after,
         profile.exits_after,
@@ -351,7 +351,7 @@ def _as_built(profile: Profile) -> Behaviour:
     )
 
 
-def _by_arguments(profile: Profile, arguments: tuple[str, ...]) -> Behaviour:
+def _by_arguments(profile: Profile, arguments: tuple[str, ...]) -> Behavior:
     doing = programs.PROGRAMS[profile.program](arguments)
     return msgspec.structs.replace(
         _as_built(profile),
@@ -375,16 +375,16 @@ def _script_of(words: tuple[str, ...]) -> str | None:
     return None
 
 
-def _of_script(text: str, profile: Profile) -> Behaviour:
+def _of_script(text: str, profile: Profile) -> Behavior:
     allow_slice(len(text) * 5)
     waits = waiting.read(text)
     if waits is not None:
-        return Behaviour(0, None, ports=(), waits=waits)
+        return Behavior(0, None, ports=(), waits=waits)
     script = shell.read(text)
     # A loop or a sleep listens on nothing, what it hands over to is the image's own program.
     ports = profile.ports if script.hands_over else (*script.ports, *(profile.ports or ()))
     # A shell as process 1 has no handler for SIGTERM unless it sets one, so it waits for SIGKILL.
-    return Behaviour(
+    return Behavior(
         0,
         shell.ends_when_asked(text),
         None if script.is_endless else script.lasts + EXIT_SOON,

@@ -26,13 +26,13 @@ DISTANCES = {
     2048: (2234, 103, 935, 81, 165, 279, 92, 42, 1588, 1764, 1120, 1261, 163, 650, 237, 1092),
 }  # fmt: skip
 """Bits of a prime to how many odd numbers lie before each."""
-SIZES = tuple(2 * bits for bits in DISTANCES)
+KEY_SIZES = tuple(2 * bits for bits in DISTANCES)
 RSA, SHA256_WITH_RSA = "1.2.840.113549.1.1.1", "1.2.840.113549.1.1.11"
 DIGEST = bytes.fromhex("3031300d060960864801650304020105000420")
 """What stands before a SHA-256 that is signed (RFC 8017, 9.2)."""
 
 
-class Key(Record):
+class PrivateKey(Record):
     """A private key: two primes."""
 
     p: int
@@ -49,10 +49,10 @@ class Key(Record):
         return pow(EXPONENT, -1, (self.p - 1) * (self.q - 1))
 
 
-def key_of(size: int, number: int) -> Key:
+def derive_key(size: int, number: int) -> PrivateKey:
     """Return the key with a given size and number."""
     pairs = list(combinations(range(len(DISTANCES[size // 2])), 2))
-    return Key(*(_prime(size // 2, each) for each in pairs[number % len(pairs)]))
+    return PrivateKey(*(_prime(size // 2, each) for each in pairs[number % len(pairs)]))
 
 
 @lru_cache(maxsize=128)
@@ -65,7 +65,7 @@ def _prime(bits: int, number: int) -> int:
     return begins + 2 * DISTANCES[bits][number]
 
 
-def sign(content: bytes, key: Key) -> bytes:
+def sign(content: bytes, key: PrivateKey) -> bytes:
     """Return a signature: RSA with SHA-256, each prime for itself, which is four times as quick."""
     size = (key.modulus.bit_length() + 7) // 8
     digest = DIGEST + sha256(content).digest()
@@ -77,7 +77,7 @@ def sign(content: bytes, key: Key) -> bytes:
     return signed.to_bytes(size, "big")
 
 
-def is_signed(content: bytes, signature: bytes, modulus: int) -> bool:
+def is_valid_signature(content: bytes, signature: bytes, modulus: int) -> bool:
     """Return whether a signature was made with the key for a modulus. An oversized modulus isn't checked."""
     if modulus.bit_length() > MODULUS_BITS_MAX:
         return False
@@ -85,45 +85,52 @@ def is_signed(content: bytes, signature: bytes, modulus: int) -> bool:
     return (opened & (1 << 256) - 1) == int.from_bytes(sha256(content).digest(), "big")
 
 
-def public(key: Key) -> bytes:
+def encode_public_key(key: PrivateKey) -> bytes:
     """Encode the public key as it appears in certificates."""
-    numbers = der.value(der.SEQUENCE, der.integer(key.modulus), der.integer(EXPONENT))
-    return der.value(der.SEQUENCE, _algorithm(RSA), der.bits(numbers))
+    numbers = der.encode_value(
+        der.SEQUENCE, der.encode_integer(key.modulus), der.encode_integer(EXPONENT)
+    )
+    return der.encode_value(der.SEQUENCE, _algorithm(RSA), der.encode_bit_string(numbers))
 
 
 def _algorithm(name: str) -> bytes:
-    return der.value(der.SEQUENCE, der.identifier(name), der.value(der.NULL))
+    return der.encode_value(der.SEQUENCE, der.encode_oid(name), der.encode_value(der.NULL))
 
 
-def signed(content: bytes, key: Key) -> bytes:
+def append_signature(content: bytes, key: PrivateKey) -> bytes:
     """Return content with its signature appended."""
-    return der.value(
-        der.SEQUENCE, content, _algorithm(SHA256_WITH_RSA), der.bits(sign(content, key))
+    return der.encode_value(
+        der.SEQUENCE,
+        content,
+        _algorithm(SHA256_WITH_RSA),
+        der.encode_bit_string(sign(content, key)),
     )
 
 
-def private_text(key: Key) -> str:
+def encode_private_key(key: PrivateKey) -> str:
     """Return a private key in its file format (PKCS #8)."""
     exponent = key.exponent
     numbers = (0, key.modulus, EXPONENT, exponent, key.p, key.q)
     rest = (exponent % (key.p - 1), exponent % (key.q - 1), pow(key.q, -1, key.p))
-    inner = der.value(der.SEQUENCE, *map(der.integer, (*numbers, *rest)))
-    whole = der.value(der.SEQUENCE, der.integer(0), _algorithm(RSA), der.value(der.OCTETS, inner))
-    return pem("PRIVATE KEY", whole)
+    inner = der.encode_value(der.SEQUENCE, *map(der.encode_integer, (*numbers, *rest)))
+    whole = der.encode_value(
+        der.SEQUENCE, der.encode_integer(0), _algorithm(RSA), der.encode_value(der.OCTETS, inner)
+    )
+    return encode_pem("PRIVATE KEY", whole)
 
 
-def private_of(content: bytes) -> Key | None:
+def decode_private_key(content: bytes) -> PrivateKey | None:
     """Decode an RSA private key, or return None if the bytes don't contain one."""
     try:
-        parts = der.values(der.values(content)[0].content)
+        parts = der.decode_values(der.decode_values(content)[0].content)
         if parts[1].tag == der.SEQUENCE:
-            parts = der.values(der.values(parts[2].content)[0].content)
-        return Key(*(int.from_bytes(each.content, "big") for each in parts[4:6]))
+            parts = der.decode_values(der.decode_values(parts[2].content)[0].content)
+        return PrivateKey(*(int.from_bytes(each.content, "big") for each in parts[4:6]))
     except (IndexError, TypeError):
         return None
 
 
-def pem(name: str, content: bytes) -> str:
+def encode_pem(name: str, content: bytes) -> str:
     """Encode bytes as a PEM block: -----BEGIN …-----."""
     body = "\n".join(textwrap.wrap(base64.b64encode(content).decode(), 64))
     return f"-----BEGIN {name}-----\n{body}\n-----END {name}-----\n"

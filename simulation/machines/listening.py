@@ -23,7 +23,7 @@ VARIABLES = {
 PORTS = range(1, 65_536)
 
 
-def told(path: str, words: tuple[str, ...], variables: Mapping[str, str]) -> int:
+def configured_port(path: str, words: tuple[str, ...], variables: Mapping[str, str]) -> int:
     """Return the port that a program's arguments or environment set, or 0 if they set none."""
     found = re.search(rf"(?:^|\s){FLAGS[path]}(?:\s|$)", " ".join(words)) if path in FLAGS else None
     text = found[1] if found is not None else variables.get(VARIABLES.get(path, ""), "")

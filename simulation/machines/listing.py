@@ -6,10 +6,10 @@ needed.
 
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
-from simulation.machines.place import Folder, Place, Said
+from simulation.machines.place import ExecContext, ExecResult, MountPoint
 from simulation.machines.zeros import size_of
 
-FOLDERS = ("bin", "dev", "etc", "home", "lib", "media", "mnt", "opt", "proc", "root", "run", "sbin", "srv",
+ROOT_DIRECTORIES = ("bin", "dev", "etc", "home", "lib", "media", "mnt", "opt", "proc", "root", "run", "sbin", "srv",
            "sys", "tmp", "usr", "var")  # fmt: skip
 BLOCK = 4096
 BUSYBOX = (4, 8, 8, 9)
@@ -29,7 +29,7 @@ class Entry(Record):
     name: str
 
 
-def ls(place: Place, words: list[str]) -> Said:
+def ls(place: ExecContext, words: list[str]) -> ExecResult:
     """List what is in folders."""
     named = sorted(word for word in words if not word.startswith("-")) or ["."]
     flags = "".join(word[1:] for word in words if word.startswith("-") and word[1:2] != "-")
@@ -39,7 +39,7 @@ def ls(place: Place, words: list[str]) -> Said:
     folders = []
     for path in named:
         whole = _plain(place.whole(path))
-        is_there = bool(path) and names_in(place, whole) is not None
+        is_there = bool(path) and list_directory(place, whole) is not None
         if whole in place.files or ("d" in flags and is_there):
             stdout += _lines(place, [_entry(place, whole, path)], flags)
         elif not is_there:
@@ -52,21 +52,21 @@ def ls(place: Place, words: list[str]) -> Said:
         has_title = len(named) > 1 or "R" in flags
         stdout += f"{chr(10) if stdout else ''}{path}:\n" if has_title else ""
         stdout += _folder(place, whole, flags)
-    return Said(stdout, stderr, 2 if stderr else 0)
+    return ExecResult(stdout, stderr, 2 if stderr else 0)
 
 
-def _with_all_below(place: Place, path: str, whole: str) -> list[tuple[str, str]]:
+def _with_all_below(place: ExecContext, path: str, whole: str) -> list[tuple[str, str]]:
     """Return a folder and all folders in it, each as it is named and by its whole path."""
     found = [(path, whole)]
-    for name in sorted(names_in(place, whole) or ()):
-        if name[0] != "." and is_folder(place, f"{whole}/{name}"):
+    for name in sorted(list_directory(place, whole) or ()):
+        if name[0] != "." and is_directory(place, f"{whole}/{name}"):
             found += _with_all_below(place, f"{path.rstrip('/')}/{name}", f"{whole}/{name}")
     return found
 
 
-def everything(place: Place) -> list[str]:
+def all_paths(place: ExecContext) -> list[str]:
     """Return the absolute paths of all files and directories. Directories end with a slash."""
-    found = {f"/{name}/" for name in FOLDERS} | {f"{path}/" for path in OPEN}
+    found = {f"/{name}/" for name in ROOT_DIRECTORIES} | {f"{path}/" for path in OPEN}
     made = (place.workdir, *(folder.path for folder in place.folders))
     for path in (*place.files, *(f"{each.rstrip('/')}/" for each in made)):
         found.add(path)
@@ -77,13 +77,13 @@ def everything(place: Place) -> list[str]:
     return sorted(found)
 
 
-def is_folder(place: Place, path: str) -> bool:
+def is_directory(place: ExecContext, path: str) -> bool:
     """Return whether a directory exists."""
     whole = _plain(place.whole(path))
-    return whole not in place.files and names_in(place, whole) is not None
+    return whole not in place.files and list_directory(place, whole) is not None
 
 
-def names_in(place: Place, whole: str) -> set[str] | None:
+def list_directory(place: ExecContext, whole: str) -> set[str] | None:
     """Return the names in a directory, or None if it doesn't exist.
 
     An explicitly created directory is stored among the files with a trailing slash.
@@ -96,8 +96,8 @@ def names_in(place: Place, whole: str) -> set[str] | None:
     is_made = "" in inner
     inner.discard("")
     if not whole:
-        return inner | set(FOLDERS)
-    known = whole == place.workdir.rstrip("/") or whole.removeprefix("/") in FOLDERS
+        return inner | set(ROOT_DIRECTORIES)
+    known = whole == place.workdir.rstrip("/") or whole.removeprefix("/") in ROOT_DIRECTORIES
     known = (
         known or is_made or whole in OPEN or any(folder.path == whole for folder in place.folders)
     )
@@ -108,8 +108,8 @@ def _plain(whole: str) -> str:
     return whole.rstrip("/")
 
 
-def _folder(place: Place, whole: str, flags: str) -> str:
-    names = names_in(place, whole) or set()
+def _folder(place: ExecContext, whole: str, flags: str) -> str:
+    names = list_directory(place, whole) or set()
     shows_all = "a" in flags or "A" in flags
     shown = sorted(name for name in names if shows_all or name[0] != ".")
     entries = [_entry(place, f"{whole}/{name}", name) for name in shown]
@@ -124,7 +124,7 @@ def _folder(place: Place, whole: str, flags: str) -> str:
     return total + _lines(place, entries, flags)
 
 
-def _lines(place: Place, entries: list[Entry], flags: str) -> str:
+def _lines(place: ExecContext, entries: list[Entry], flags: str) -> str:
     if "r" in flags:
         entries = entries[::-1]
     if "l" not in flags:
@@ -157,11 +157,11 @@ def _readable(size: int) -> str:
     return f"{amount:.1f}G"
 
 
-def _entry(place: Place, whole: str, name: str) -> Entry:
+def _entry(place: ExecContext, whole: str, name: str) -> Entry:
     """Return what there is to say of a file or a folder."""
     text, around = place.files.get(whole), _mounted(place, whole.rpartition("/")[0])
     if text is None:
-        inner = names_in(place, whole) or set()
+        inner = list_directory(place, whole) or set()
         links = 2 + sum(f"{whole}/{each}" not in place.files for each in inner)
         own = next((folder for folder in place.folders if folder.path == whole), None)
         if own is not None:
@@ -179,9 +179,9 @@ def _entry(place: Place, whole: str, name: str) -> Entry:
     return Entry("-rw-r--r--", 1, place.user, group, size, name)
 
 
-def _link(folder: Folder, name: str, target: str) -> Entry:
+def _link(folder: MountPoint, name: str, target: str) -> Entry:
     return Entry("lrwxrwxrwx", 1, "root", folder.group, len(target), f"{name} -> {target}")
 
 
-def _mounted(place: Place, whole: str) -> Folder | None:
+def _mounted(place: ExecContext, whole: str) -> MountPoint | None:
     return next((each for each in place.folders if f"{whole}/".startswith(f"{each.path}/")), None)

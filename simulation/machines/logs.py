@@ -10,21 +10,21 @@ from simulation.machines.limits import LOG_LINES_MAX
 from simulation.machines.shell import Said
 
 
-class Line(Record):
+class LogLine(Record):
     """A line of a container's log."""
 
     at: Instant
     text: str
 
 
-def printed(says: tuple[Said, ...], started: Instant, until: Instant) -> list[Line]:
+def generate_log(says: tuple[Said, ...], started: Instant, until: Instant) -> list[LogLine]:
     """Return the most recent lines that a program printed between its start and an instant."""
-    lines: list[Line] = []
+    lines: list[LogLine] = []
     for each in says:
         first = started + each.after
         if first > until:
             continue
         times = (until - first) // each.every if each.every else 0
         for number in range(max(0, times - LOG_LINES_MAX), times + 1):
-            lines.append(Line(first + number * each.every, each.text))
+            lines.append(LogLine(first + number * each.every, each.text))
     return sorted(lines, key=lambda line: line.at)[-LOG_LINES_MAX:]

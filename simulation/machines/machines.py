@@ -9,7 +9,7 @@ import msgspec
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import GIB, MIB, Bytes, Duration, Instant, MilliCpu
-from simulation.machines.containers import Engine
+from simulation.machines.containers import EngineState
 
 ON = "on"
 OFF = "off"
@@ -79,7 +79,7 @@ class Machine(State):
     """The server that hosts this virtual machine."""
     program: str = ""
     """What a virtual machine was made to run, by the name of its image."""
-    docker: Engine | None = None
+    docker: EngineState | None = None
     """The container engine of a server without an orchestrator."""
 
     @property
@@ -148,7 +148,7 @@ def process_of(machine: Machine, container: str) -> Process | None:
     return next((each for each in named if each.container == container), None)
 
 
-def own_ip(machine: Machine, owner: str) -> str:
+def process_pod_ip(machine: Machine, owner: str) -> str:
     """Return a pod's actual IP address, as its processes see it."""
     running = processes_of(machine, owner)
     return running[0].ip if running else ""
@@ -164,7 +164,7 @@ def is_serving(machine: Machine, owner: str, now: Instant, port: int | None = No
     return False
 
 
-def listener(machine: Machine, ip: str, port: int, now: Instant) -> str:
+def find_listener(machine: Machine, ip: str, port: int, now: Instant) -> str:
     """Return the pod known to listen on a machine's address and port, or an empty string."""
     for key in sorted(machine.processes):
         each = machine.processes[key]
@@ -173,7 +173,7 @@ def listener(machine: Machine, ip: str, port: int, now: Instant) -> str:
     return ""
 
 
-def usage(machine: Machine, load: dict[str, MilliCpu]) -> Usage:
+def resource_usage(machine: Machine, load: dict[str, MilliCpu]) -> Usage:
     """Return what is used: the idle needs of every process plus the load of each pod by uid."""
     if not machine.is_on:
         return Usage(0, 0)

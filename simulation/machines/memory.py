@@ -9,17 +9,17 @@ from simulation.kernel.units import Bytes
 from simulation.machines.machines import SYSTEM_MEMORY, Machine, Process
 
 
-def used(machine: Machine) -> Bytes:
+def used_bytes(machine: Machine) -> Bytes:
     """Return the memory used by a machine's system and all its processes."""
     return SYSTEM_MEMORY + sum(each.memory for each in machine.processes.values())
 
 
-def free(machine: Machine) -> Bytes:
+def free_bytes(machine: Machine) -> Bytes:
     """Return the free memory. A negative value means that a process must be killed."""
-    return machine.memory - used(machine)
+    return machine.memory - used_bytes(machine)
 
 
-def largest(machine: Machine) -> Process | None:
+def select_oom_victim(machine: Machine) -> Process | None:
     """Return the process that the kernel kills first: the largest, or the newest in a tie."""
     running = list(machine.processes.values())
     return max(running, key=lambda each: (each.memory, each.started), default=None)

@@ -28,7 +28,7 @@ class Directive(NamedTuple):
     inside: tuple["Directive", ...] = ()
 
 
-class Place(NamedTuple):
+class Location(NamedTuple):
     """What is to be served for a path: a text, or files below a folder."""
 
     code: int = 0
@@ -36,12 +36,12 @@ class Place(NamedTuple):
     file: str = ""
 
 
-def ports(files: Files) -> tuple[int, ...]:
+def listen_ports(files: Files) -> tuple[int, ...]:
     """Return the ports that a configuration listens on."""
     return tuple(dict.fromkeys(port for server in _servers(files) for port in _listens(server)))
 
 
-def place(files: Files, port: int, path: str) -> Place | None:
+def resolve_location(files: Files, port: int, path: str) -> Location | None:
     """Return what to serve for a path on a port, or None if the configuration isn't supported."""
     servers = [each for each in _servers(files) if port in _listens(each)]
     if not servers:
@@ -64,12 +64,12 @@ def place(files: Files, port: int, path: str) -> Place | None:
         return None
     if "return" in known:
         code, *text = known["return"] or ("",)
-        return Place(int(code), " ".join(text)) if CODE.fullmatch(code) else None
+        return Location(int(code), " ".join(text)) if CODE.fullmatch(code) else None
     if inner and known.get("alias"):
         rest = path.removeprefix(chosen[0].words[-1])
-        return Place(file=f"{known['alias'][0].rstrip('/')}/{rest.lstrip('/')}")
+        return Location(file=f"{known['alias'][0].rstrip('/')}/{rest.lstrip('/')}")
     root = (known.get("root") or ("/etc/nginx/html",))[0].rstrip("/")
-    return Place(file=f"{root}{path}")
+    return Location(file=f"{root}{path}")
 
 
 def _servers(files: Files) -> list[Directive]:

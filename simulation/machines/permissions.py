@@ -13,7 +13,7 @@ from collections.abc import Callable
 
 from simulation.kernel.records import Record
 from simulation.machines.images import Reference
-from simulation.machines.well_known import Need
+from simulation.machines.well_known import StartupFailure
 
 READ_ONLY, DENIED, NOT_PERMITTED = (
     (30, "Read-only file system"),
@@ -24,7 +24,7 @@ Trouble = tuple[int, str]
 EVERYBODY = -1
 
 
-class Mounted(Record):
+class Mount(Record):
     """A directory that is mounted into a container."""
 
     path: str
@@ -35,7 +35,7 @@ class Mounted(Record):
     """Whether somebody has given it to that user before."""
 
 
-class Standing(Record):
+class Privileges(Record):
     """What the processes of a container may do."""
 
     user: int = 0
@@ -43,7 +43,7 @@ class Standing(Record):
     """The usual capabilities that were taken from them."""
     is_read_only: bool = False
     """Whether the files that the image brings cannot be changed."""
-    mounts: tuple[Mounted, ...] = ()
+    mounts: tuple[Mount, ...] = ()
     """The deepest path first."""
     settings: str = ""
     """What somebody has mounted where the program looks for its settings."""
@@ -89,7 +89,9 @@ TEMPORARY = {
 }
 
 
-def _nginx(reference: Reference, standing: Standing, variables: dict[str, str]) -> Need | None:
+def _nginx(
+    reference: Reference, standing: Privileges, variables: dict[str, str]
+) -> StartupFailure | None:
     is_usual = reference.path == NGINX
     cache, run = ("/var/cache/nginx", "/run") if is_usual else ("/tmp", "/tmp")
     folders = [
@@ -114,7 +116,7 @@ def _set(settings: str, name: str) -> str:
     return found[1] if found is not None else ""
 
 
-def _nginx_ends(standing: Standing, text: str, trouble: Trouble) -> Need:
+def _nginx_ends(standing: Privileges, text: str, trouble: Trouble) -> StartupFailure:
     said = [("warn", NO_USER)] if standing.user else []
     said.append(("emerg", f"{text} ({trouble[0]}: {trouble[1]})"))
     lines = (
@@ -122,7 +124,7 @@ def _nginx_ends(standing: Standing, text: str, trouble: Trouble) -> Need:
         for level, words in said
     )
     listens = UNCHANGED if standing.user or standing.is_read_only else CHANGED
-    return Need((), ENTRYPOINT.replace("{listens}", listens) + "\n".join(lines))
+    return StartupFailure((), ENTRYPOINT.replace("{listens}", listens) + "\n".join(lines))
 
 
 # --- postgres: it must own its data directory
@@ -143,7 +145,9 @@ OWN_FOLDER_SINCE = 18
 """From this release on, the data directory is created below the image's volume."""
 
 
-def _postgres(reference: Reference, standing: Standing, variables: dict[str, str]) -> Need | None:
+def _postgres(
+    reference: Reference, standing: Privileges, variables: dict[str, str]
+) -> StartupFailure | None:
     is_alpine = "alpine" in reference.tag
     major = POSTGRES_MAJOR.match(reference.tag)
     release = int(major[0]) if major is not None else OWN_FOLDER_SINCE
@@ -163,18 +167,18 @@ def _postgres(reference: Reference, standing: Standing, variables: dict[str, str
     else:
         trouble = _trouble(standing, Folder(data, ""))
         if trouble is not None:
-            return Need((), f"mkdir: cannot create directory '{data}': {trouble[1]}")
+            return StartupFailure((), f"mkdir: cannot create directory '{data}': {trouble[1]}")
         is_owner = True
     if is_alpine and standing.user != own:
         text = f"could not look up effective user ID {standing.user}: user does not exist"
-        return Need((), f"initdb: error: {text}")
+        return StartupFailure((), f"initdb: error: {text}")
     if is_owner:
         return None
     changes = f"{data}:" if is_alpine else f"changing permissions of '{data}':"
     error = f'initdb: error: could not change permissions of directory "{data}"'
     why = NOT_PERMITTED[1]
     ends = f"{error}: {why}\nfixing permissions on existing directory {data} ... "
-    return Need((), f"chmod: {changes} {why}\n{INITDB}\n{ends}")
+    return StartupFailure((), f"chmod: {changes} {why}\n{INITDB}\n{ends}")
 
 
 # --- all others
@@ -232,16 +236,19 @@ BECOMES = {
 }
 """Whom the scripts of images become that begin as root, and the folder that they give that user first."""
 
-KNOWN = frozenset((*FOLDERS, *OF_THEIR_OWN, *BECOMES))
-PROGRAMS = frozenset(
+KNOWN_IMAGES = frozenset((*FOLDERS, *OF_THEIR_OWN, *BECOMES))
+ENTRYPOINT_PROGRAMS = frozenset(
     ("httpd-foreground", "mariadbd", "mongod", "mysqld", "nginx", "postgres", "redis-server")
 )
 """Commands that still count as running the image's own program."""
 
 
-def refusal(
-    reference: Reference, standing: Standing, variables: dict[str, str], dated: Callable[[str], str]
-) -> Need | None:
+def permission_failure(
+    reference: Reference,
+    standing: Privileges,
+    variables: dict[str, str],
+    dated: Callable[[str], str],
+) -> StartupFailure | None:
     """Return how an image's program fails at startup, or None if it has the permissions that it needs.
 
     dated: formats the time into a string, like strftime(3).
@@ -254,11 +261,11 @@ def refusal(
     trouble = _trouble(standing, folder) if folder is not None else None
     if need is None and folder is not None and trouble is not None:
         text = folder.says.replace("{number}", str(trouble[0])).replace("{why}", trouble[1])
-        need = Need((), text, folder.exit_code)
-    return need and Need((), dated(need.text), need.exit_code)
+        need = StartupFailure((), text, folder.exit_code)
+    return need and StartupFailure((), dated(need.text), need.exit_code)
 
 
-def _step_down(reference: Reference, standing: Standing) -> Need | None:
+def _step_down(reference: Reference, standing: Privileges) -> StartupFailure | None:
     """Return how a script ends that may not become the user of its program."""
     user, folder = BECOMES.get(reference.path, ("", ""))
     if not user or standing.user:
@@ -267,13 +274,13 @@ def _step_down(reference: Reference, standing: Standing) -> Need | None:
     if mount is not None and "CHOWN" in standing.lacks and not mount.is_given:
         where = "." if user in ("redis", "valkey") else mount.path
         of = f"{where}:" if "alpine" in reference.tag else f"changing ownership of '{where}':"
-        return Need((), f"chown: {of} {NOT_PERMITTED[1]}")
+        return StartupFailure((), f"chown: {of} {NOT_PERMITTED[1]}")
     if standing.lacks & {"SETUID", "SETGID"}:
-        return Need((), f'error: failed switching to "{user}": operation not permitted')
+        return StartupFailure((), f'error: failed switching to "{user}": operation not permitted')
     return None
 
 
-def _trouble(standing: Standing, folder: Folder) -> Trouble | None:
+def _trouble(standing: Privileges, folder: Folder) -> Trouble | None:
     """Return why a container cannot write in a folder."""
     mount = _mount_at(standing, folder.path)
     if mount is not None:
@@ -285,6 +292,6 @@ def _trouble(standing: Standing, folder: Folder) -> Trouble | None:
     return None if standing.user in (0, folder.owner) or folder.owner == EVERYBODY else DENIED
 
 
-def _mount_at(standing: Standing, path: str) -> Mounted | None:
+def _mount_at(standing: Privileges, path: str) -> Mount | None:
     path = path.replace("/var/run", "/run")
     return next((each for each in standing.mounts if f"{path}/".startswith(f"{each.path}/")), None)

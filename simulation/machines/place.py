@@ -7,7 +7,7 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Bytes, MilliCpu
 
 
-class Folder(Record):
+class MountPoint(Record):
     """A mounted directory."""
 
     path: str
@@ -21,7 +21,7 @@ class Folder(Record):
     """How much can still be written there, if it is less than the disk has."""
 
 
-class Place(Record):
+class ExecContext(Record):
     """A container or machine, as seen by a program that runs in it."""
 
     hostname: str
@@ -43,7 +43,7 @@ class Place(Record):
     user: str = "root"
     group: str = "root"
     """Whom its processes run as."""
-    folders: tuple[Folder, ...] = ()
+    folders: tuple[MountPoint, ...] = ()
     """What is mounted, the deepest path first."""
     since: str = ""
     """When its files were made, as `ls -l` tells it."""
@@ -62,10 +62,10 @@ class Place(Record):
 
     def whole(self, path: str) -> str:
         """Return the whole path of a file; that of a folder may end with a slash."""
-        return joined(self.workdir, path)
+        return resolve_path(self.workdir, path)
 
 
-class Said(Record):
+class ExecResult(Record):
     """A command's output, exit code and file writes."""
 
     stdout: str = ""
@@ -75,7 +75,7 @@ class Said(Record):
     """Files that it wrote, and None for those that it removed."""
 
 
-def joined(folder: str, path: str) -> str:
+def resolve_path(folder: str, path: str) -> str:
     """Resolve a path relative to a directory, keeping any trailing slash.
 
     An empty path stays empty: it names neither a file nor the directory itself.

@@ -9,14 +9,14 @@ from collections.abc import Callable, Mapping
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import GIB, MIB, MILLISECOND, SECOND, Bytes, Duration, MilliCpu
-from simulation.machines.quantities import whole
+from simulation.machines.quantities import int_value
 from simulation.machines.shell import FOREVER
 
 Arguments = tuple[str, ...]
 
-TAKES_MEMORY_AFTER: Duration = 150 * MILLISECOND
+ALLOCATION_DELAY: Duration = 150 * MILLISECOND
 """From the start of a program until it has touched all the memory that it wants."""
-OVERHEAD: Bytes = MIB
+MEMORY_OVERHEAD: Bytes = MIB
 EXIT_SOON: Duration = 200 * MILLISECOND
 DIGITS = 12
 """A longer number is no number of workers, bytes or seconds that a person means."""
@@ -51,7 +51,7 @@ class Doing(Record):
     exits_after: Duration | None = None
 
 
-def options_of(arguments: Arguments) -> dict[str, str]:
+def parse_options(arguments: Arguments) -> dict[str, str]:
     """Return the value of each flag. `--vm 1`, `--vm=1` and `-vm 1` are equivalent."""
     found: dict[str, str] = {}
     for number, word in enumerate(arguments):
@@ -65,7 +65,7 @@ def options_of(arguments: Arguments) -> dict[str, str]:
 
 def _stress(arguments: Arguments) -> Doing:
     """stress(1): workers that use memory and CPU, for a set time or forever."""
-    given = {STRESS_FLAGS.get(name, name): text for name, text in options_of(arguments).items()}
+    given = {STRESS_FLAGS.get(name, name): text for name, text in parse_options(arguments).items()}
     workers = _scaled(given.get("vm", "0"), STRESS_BYTES)
     each = _scaled(given.get("vm-bytes", ""), STRESS_BYTES) or STRESS_WORKER
     # A worker that hangs sleeps on what it took, others touch it again and again.
@@ -75,7 +75,7 @@ def _stress(arguments: Arguments) -> Doing:
         return Doing((), exits_after=EXIT_SOON)
     lasts = _scaled(given.get("timeout", ""), STRESS_TIMES)
     ends = min(lasts * SECOND, FOREVER) if lasts else None
-    return Doing((), OVERHEAD + workers * each, busy * 1_000, exits_after=ends)
+    return Doing((), MEMORY_OVERHEAD + workers * each, busy * 1_000, exits_after=ends)
 
 
 def _scaled(text: str, units: Mapping[str, int]) -> int:
@@ -89,12 +89,14 @@ def _scaled(text: str, units: Mapping[str, int]) -> int:
 
 def _stress_by_vishh(arguments: Arguments) -> Doing:
     """github.com/vishh/stress: -mem-total QUANTITY and -cpus N."""
-    given = options_of(arguments)
+    given = parse_options(arguments)
     try:
-        memory = max(0, whole(given.get("mem-total", "0")))
+        memory = max(0, int_value(given.get("mem-total", "0")))
     except ValueError:
         memory = 0
-    return Doing((), OVERHEAD + memory, _scaled(given.get("cpus", "0"), STRESS_BYTES) * 1_000)
+    return Doing(
+        (), MEMORY_OVERHEAD + memory, _scaled(given.get("cpus", "0"), STRESS_BYTES) * 1_000
+    )
 
 
 def _agnhost(arguments: Arguments) -> Doing:
@@ -104,7 +106,7 @@ def _agnhost(arguments: Arguments) -> Doing:
         return Doing(())
     if serves_as not in AGNHOST_PORTS:
         return Doing(None)
-    given = options_of(arguments)
+    given = parse_options(arguments)
     port = _scaled(given.get("http-port") or given.get("port", ""), STRESS_BYTES)
     fails = HEALTHY_FOR if serves_as == "liveness" else None
     return Doing((port or AGNHOST_PORTS[serves_as],), fails_after=fails)
@@ -114,7 +116,7 @@ def _listens(flag: str, usual: int) -> Callable[[Arguments], Doing]:
     """Return how a program of tutorials reads where it listens: `-listen=:8080`, `--port 8080`."""
 
     def listens(arguments: Arguments) -> Doing:
-        port = _scaled(options_of(arguments).get(flag, "").rpartition(":")[2], STRESS_BYTES)
+        port = _scaled(parse_options(arguments).get(flag, "").rpartition(":")[2], STRESS_BYTES)
         return Doing((port or usual,))
 
     return listens

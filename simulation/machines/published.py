@@ -14,7 +14,7 @@ from simulation.machines.room import Room
 ANSWERS, REFUSES, SILENT = "answers", "refuses", "silent"
 
 
-class Found(Record):
+class ConnectResult(Record):
     """The result of connecting to a port on a server."""
 
     state: str
@@ -22,17 +22,19 @@ class Found(Record):
     """The name of the container behind it, if one has the port."""
 
 
-def ask(room: Room, server: str, port: int) -> Found:
+def connect(room: Room, server: str, port: int) -> ConnectResult:
     """Return the result of an external request to a port on a server."""
     machine = room.machines.get(server)
     if machine is None or not machine.is_on or not room.links.both_ways(INTERNET, server):
-        return Found(SILENT)
+        return ConnectResult(SILENT)
     owner = behind(machine, port)
     if owner is None:
-        return Found(REFUSES)
+        return ConnectResult(REFUSES)
     inner = next(inner for outer, inner in owner.spec.ports if outer == port)
     name = owner.spec.name
-    return Found(ANSWERS if serves(room, machine, owner, inner) else REFUSES, name)
+    return ConnectResult(
+        ANSWERS if is_container_serving(room, machine, owner, inner) else REFUSES, name
+    )
 
 
 def behind(machine: Machine, port: int) -> Container | None:
@@ -43,7 +45,9 @@ def behind(machine: Machine, port: int) -> Container | None:
     return next((e for e in running if any(port == outer for outer, _ in e.spec.ports)), None)
 
 
-def serves(room: Room, machine: Machine, container: Container, port: int | None = None) -> bool:
+def is_container_serving(
+    room: Room, machine: Machine, container: Container, port: int | None = None
+) -> bool:
     """Return whether a container responds to requests, on a specific port if one is given."""
     process = engine.process_of(machine, container)
     if process is None or process.serves_from > room.now:
@@ -53,19 +57,19 @@ def serves(room: Room, machine: Machine, container: Container, port: int | None 
     return process.ports is None or port in process.ports
 
 
-def page(room: Room, server: str, name: str) -> str:
+def response_body(room: Room, server: str, name: str) -> str:
     """Return a container's response to a request."""
     machine = room.machines[server]
     found = next(e for e in engine.engine_of(machine).containers.values() if e.spec.name == name)
-    answer = engine.conduct(room, machine, found).answer
+    answer = engine.process_model_of(room, machine, found).answer
     return answer or f"{name} on {server} answered"
 
 
-def rotation(room: Room) -> dict[str, bool]:
+def backend_health(room: Room) -> dict[str, bool]:
     """Return whether each of the load balancer's backends responds, keyed by "server:port"."""
     ports = sorted(set(room.outside.balancer.values()))
     return {
-        f"{server}:{port}": ask(room, server, port).state == ANSWERS
+        f"{server}:{port}": connect(room, server, port).state == ANSWERS
         for server in sorted(room.servers())
         for port in ports
     }

@@ -17,7 +17,7 @@ BINARY = {"Ki": 10, "Mi": 20, "Gi": 30, "Ti": 40, "Pi": 50, "Ei": 60}
 SUFFIXES = {power: suffix for suffix, power in DECIMAL.items()}
 
 
-def parse(text: str | int | float) -> Decimal:
+def parse_quantity(text: str | int | float) -> Decimal:
     """Parse a quantity, exactly up to the cap. Raise ValueError if it is invalid."""
     found = PATTERN.fullmatch(str(text))
     if found is None or found[1].count(".") > 1 or not any(map(str.isdigit, found[1])):
@@ -44,37 +44,37 @@ def _capped(value: Decimal) -> Decimal:
 MOST = Decimal(QUANTITY_MAX)
 
 
-def percent(text: str) -> int:
+def parse_percent(text: str) -> int:
     """Parse a percentage such as 25%. The API accepts any number of digits."""
     digits = text.removesuffix("%").lstrip("+0") or "0"
     return int(digits) if len(digits) <= NUMBER_CHARACTERS_MAX else QUANTITY_MAX
 
 
-def rounded_up(value: Decimal) -> int:
+def round_up(value: Decimal) -> int:
     """Round up to an integer, so that a quantity is never understated."""
     whole = int(value)
     return whole + (value > whole)
 
 
-def milli(text: str | int | float) -> int:
+def milli_value(text: str | int | float) -> int:
     """Return a quantity in thousandths."""
-    return rounded_up(_capped(parse(text) * 1000))
+    return round_up(_capped(parse_quantity(text) * 1000))
 
 
-def whole(text: str | int | float) -> int:
+def int_value(text: str | int | float) -> int:
     """Return a quantity in whole units."""
-    return rounded_up(_capped(parse(text)))
+    return round_up(_capped(parse_quantity(text)))
 
 
-def print_milli(value: int) -> str:
+def format_milli(value: int) -> str:
     """Format thousandths: 250m, 2."""
-    return print_decimal(value // 1000) if value % 1000 == 0 else f"{value}m"
+    return format_decimal_si(value // 1000) if value % 1000 == 0 else f"{value}m"
 
 
-def print_bytes(value: int) -> str:
+def format_binary_si(value: int) -> str:
     """Format bytes with the largest binary suffix that is exact."""
     if value < 1024:
-        return print_decimal(value)
+        return format_decimal_si(value)
     for suffix in reversed(BINARY):
         size = 1 << BINARY[suffix]
         if value and value % size == 0:
@@ -82,7 +82,7 @@ def print_bytes(value: int) -> str:
     return str(value)
 
 
-def print_decimal(value: int) -> str:
+def format_decimal_si(value: int) -> str:
     """Format an integer with the largest decimal suffix that is exact."""
     for suffix in ("E", "P", "T", "G", "M", "k"):
         size = 10 ** DECIMAL[suffix]
@@ -91,18 +91,18 @@ def print_decimal(value: int) -> str:
     return str(value)
 
 
-def canonical(text: str | int | float) -> str:
+def canonicalize(text: str | int | float) -> str:
     """Return a quantity in Kubernetes' canonical form, which keeps its suffix family.
 
     1024Mi becomes 1Gi and 0.5 becomes 500m, but 1000Mi, 512M and 128e6 are unchanged. Raise ValueError if the
     string isn't a quantity.
     """
-    value = parse(text)
+    value = parse_quantity(text)
     found = PATTERN.fullmatch(str(text))
     suffix = (found[2] if found else "") or ""
     if suffix in BINARY and abs(value) >= 1024 and value == int(value):
-        return f"{'-' if value < 0 else ''}{print_bytes(abs(int(value)))}"
-    nanos = rounded_up(abs(value).scaleb(9))
+        return f"{'-' if value < 0 else ''}{format_binary_si(abs(int(value)))}"
+    nanos = round_up(abs(value).scaleb(9))
     exponent = -9
     while nanos and nanos % 1000 == 0 and exponent < 18:
         nanos, exponent = nanos // 1000, exponent + 3

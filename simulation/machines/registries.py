@@ -28,7 +28,7 @@ SHOP = "shop.local"
 SHOP_TAGS = ("latest", "1", "1.0", "1.1", "1.2", "1.3", "1.4", "1.5", "2", "2.0")
 """The lab's own registry has these versions of the shop's programs, and nothing else."""
 
-OFFICIAL = "docker.io/library/"
+OFFICIAL_PREFIX = "docker.io/library/"
 _OFFICIAL = """
     adminer aerospike almalinux alpine amazoncorretto amazonlinux api-firewall arangodb archlinux
     backdrop bash bonita buildpack-deps busybox caddy cassandra centos chronograf cirros clearlinux
@@ -175,7 +175,9 @@ def _is_repository(reference: Reference) -> bool:
     name = f"{reference.registry}/{reference.path}"
     if reference.registry == SHOP:
         return name in PROFILES
-    return not name.startswith(OFFICIAL) or name.removeprefix(OFFICIAL) in OFFICIAL_NAMES
+    return (
+        not name.startswith(OFFICIAL_PREFIX) or name.removeprefix(OFFICIAL_PREFIX) in OFFICIAL_NAMES
+    )
 
 
 def _has(tags: Tags, tag: str) -> bool:
@@ -214,7 +216,7 @@ def _is_between(number: int, span: str) -> bool:
     return int(first) <= number <= int(last or first)
 
 
-def missing_path(reference: Reference) -> bool:
+def is_repository_missing(reference: Reference) -> bool:
     """Return whether a registry has no repository with this name, whatever the tag."""
     return not _is_repository(reference) or any(word in reference.path for word in MISSING_WORDS)
 
@@ -234,7 +236,7 @@ def pull_error(reference: Reference) -> str:
             f'rpc error: code = NotFound desc = failed to pull and unpack image "{name}": no match '
             "for platform in manifest: not found"
         )
-    if missing_path(reference):
+    if is_repository_missing(reference):
         return (
             f"rpc error: code = Unknown desc = {prefix}pull access denied, repository does not "
             "exist or may require authorization: server message: insufficient_scope: "

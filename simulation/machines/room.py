@@ -12,7 +12,7 @@ from simulation.machines.containers import Image
 from simulation.machines.machines import SERVER, VIRTUAL, Machine
 
 
-class Outside(State):
+class ExternalState(State):
     """Checkpointed state that belongs to no machine."""
 
     context: str = ""
@@ -38,7 +38,7 @@ class Room(ABC):
     timeline: Timeline
     machines: dict[str, Machine]
     links: Links
-    outside: Outside
+    outside: ExternalState
 
     def servers(self) -> list[str]:
         """Return the names of the machines that run containers without an orchestrator."""

@@ -8,16 +8,16 @@ Restarting containers is the client's job.
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Bytes, Duration, Instant, MilliCpu
-from simulation.machines.images import Behaviour, Reference, parse_reference, profile_of
+from simulation.machines.images import Behavior, Reference, parse_reference, profile_of
 from simulation.machines.machines import Machine, Process, process_key
-from simulation.machines.programs import TAKES_MEMORY_AFTER
+from simulation.machines.programs import ALLOCATION_DELAY
 from simulation.machines.registries import is_available, pull_error
 
-KILLED = 137
+SIGKILL_EXIT_CODE = 137
 """The exit code of a process that SIGKILL ended: 128 + 9."""
 
 
-class Container(Record):
+class ContainerConfig(Record):
     """The container that a client wants to run."""
 
     owner: str
@@ -67,11 +67,11 @@ def pull(machine: Machine, image: str, is_online: bool, dice: Dice) -> str:
         )
     if not is_available(reference):
         return pull_error(reference)
-    load(machine, image, dice)
+    load_image(machine, image, dice)
     return ""
 
 
-def load(machine: Machine, image: str, dice: Dice) -> Bytes:
+def load_image(machine: Machine, image: str, dice: Dice) -> Bytes:
     """Put an image on a machine's disk without using a registry, and return its size."""
     size = profile_of(image, dice).size
     machine.images[_reference(image).name] = size
@@ -89,8 +89,8 @@ def _reference(image: str) -> Reference:
 
 def start(
     machine: Machine,
-    container: Container,
-    program: Behaviour,
+    container: ContainerConfig,
+    program: Behavior,
     now: Instant,
     dice: Dice,
     cpu: MilliCpu = 0,
@@ -113,7 +113,9 @@ def start(
     return process
 
 
-def coming(program: Behaviour, started: Instant, now: Instant) -> list[tuple[str, Duration]]:
+def upcoming_events(
+    program: Behavior, started: Instant, now: Instant
+) -> list[tuple[str, Duration]]:
     """Return the events that a running program will cause, each with its delay."""
     found = []
     serves_in = max(0, started + program.ready_after - now)
@@ -122,11 +124,11 @@ def coming(program: Behaviour, started: Instant, now: Instant) -> list[tuple[str
     if program.exits_after is not None:
         found.append(("process-ends", max(0, started + program.exits_after - now)))
     if program.memory:
-        found.append(("takes-memory", TAKES_MEMORY_AFTER))
+        found.append(("takes-memory", ALLOCATION_DELAY))
     return found
 
 
-def take_memory(machine: Machine, owner: str, name: str, program: Behaviour) -> bool:
+def allocate_memory(machine: Machine, owner: str, name: str, program: Behavior) -> bool:
     """Give a program all the memory that it wants. Return whether it is still running."""
     process = machine.processes.get(process_key(owner, name))
     if process is None:
@@ -136,16 +138,18 @@ def take_memory(machine: Machine, owner: str, name: str, program: Behaviour) -> 
 
 
 def stop(
-    machine: Machine, owner: str, name: str, program: Behaviour, hook: Duration, grace: Duration
+    machine: Machine, owner: str, name: str, program: Behavior, hook: Duration, grace: Duration
 ) -> Ending:
     """Send SIGTERM, after a hook that takes a while, and SIGKILL when the grace is over."""
     needs = grace if program.stops_after is None else hook + program.stops_after
     process = machine.processes.get(process_key(owner, name))
     if process is not None:
         process.stopping = True
-    return Ending(min(needs, grace), KILLED if needs >= grace else 0, process is not None)
+    return Ending(
+        min(needs, grace), SIGKILL_EXIT_CODE if needs >= grace else 0, process is not None
+    )
 
 
-def end(machine: Machine, owner: str, name: str) -> None:
+def remove_process(machine: Machine, owner: str, name: str) -> None:
     """Remove a container's process from its machine."""
     machine.processes.pop(process_key(owner, name), None)

@@ -26,15 +26,15 @@ PORT = re.compile(r"port\s*=\s*(\d{2,5})\b|\.listen\(\s*(\d{2,5})\b|,\s*(\d{2,5}
 HOST = re.compile(r"host\s*=\s*([\"'])([^\"']*)\1")
 ANSWER = re.compile(r"(?:return|\.send\(|\.end\(|write\()\s*b?f?([\"'])(.*?)\1")
 FLASK_PORT, PYTHON_PORT, NODE_PORT = 5000, 8000, 3000
-EVERYWHERE = ("0.0.0.0", "::", "")
+WILDCARD_ADDRESSES = ("0.0.0.0", "::", "")
 
 INTERPRETER: Bytes = 12 * MIB
-WEB_PROGRAM: Bytes = 45 * MIB
+WEB_APP_MEMORY: Bytes = 45 * MIB
 """Resident memory of a Python web program that has just started."""
-STARTS_IN: Duration = 400
+STARTUP_TIME: Duration = 400
 
 
-class Program(Record):
+class AppModel(Record):
     """The behavior inferred from an app's source code."""
 
     ports: tuple[int, ...] = ()
@@ -46,7 +46,7 @@ class Program(Record):
     memory: Bytes = INTERPRETER
 
 
-def missing_library(text: str, files: dict[str, str], packages: tuple[str, ...]) -> str:
+def find_missing_library(text: str, files: dict[str, str], packages: tuple[str, ...]) -> str:
     """Return the first library that a Python app imports but that isn't installed, or an empty string."""
     there = {name.rpartition("/")[2].removesuffix(".py") for name in files}
     for name in IMPORT.findall(text):
@@ -56,9 +56,11 @@ def missing_library(text: str, files: dict[str, str], packages: tuple[str, ...])
     return ""
 
 
-def python(path: str, text: str, files: dict[str, str], packages: tuple[str, ...]) -> Program:
+def analyze_python(
+    path: str, text: str, files: dict[str, str], packages: tuple[str, ...]
+) -> AppModel:
     """Return what `python FILE` does."""
-    library = missing_library(text, files, packages)
+    library = find_missing_library(text, files, packages)
     if library:
         line = next(
             n
@@ -71,32 +73,32 @@ def python(path: str, text: str, files: dict[str, str], packages: tuple[str, ...
             f"    {text.splitlines()[line - 1].strip()}",
             f"ModuleNotFoundError: No module named '{library}'",
         )
-        return Program(says=tuple(Said(0, each) for each in said), exit_code=1)
+        return AppModel(says=tuple(Said(0, each) for each in said), exit_code=1)
     port = FLASK_PORT if "flask" in text.lower() else PYTHON_PORT
     return _read(text, port, "127.0.0.1" if ".run(" in text else "")
 
 
-def node(text: str) -> Program:
+def analyze_javascript(text: str) -> AppModel:
     """Return what `node FILE` does."""
     return _read(text, NODE_PORT, "")
 
 
-def _read(text: str, port: int, host: str) -> Program:
+def _read(text: str, port: int, host: str) -> AppModel:
     says = tuple(Said(0, found[1]) for found in PRINT.findall(text))
     if not LISTENS.search(text):
-        return Program((), bool(ENDLESS.search(text)), says)
+        return AppModel((), bool(ENDLESS.search(text)), says)
     named = PORT.search(text)
     if named is not None:
         port = int(next(filter(None, named.groups())))
     bound = HOST.search(text)
     host = bound[2] if bound else host
     # What listens on 127.0.0.1 hears only its own container, whatever is published.
-    ports = (port,) if host in EVERYWHERE else ()
-    says = (*says, Said(STARTS_IN, f" * Running on http://{host or '0.0.0.0'}:{port}"))
-    return Program(ports, True, says, answer_of(text), memory=WEB_PROGRAM)
+    ports = (port,) if host in WILDCARD_ADDRESSES else ()
+    says = (*says, Said(STARTUP_TIME, f" * Running on http://{host or '0.0.0.0'}:{port}"))
+    return AppModel(ports, True, says, extract_response(text), memory=WEB_APP_MEMORY)
 
 
-def answer_of(text: str) -> str:
+def extract_response(text: str) -> str:
     """Return an app's first response, as far as it is a literal in the source."""
     found = ANSWER.search(text)
     return found[2][:ANSWER_CHARACTERS_MAX] if found else ""

@@ -8,7 +8,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Phase
 from simulation.kernel.units import GIB, SECOND, Bytes, Duration
 from simulation.machines import machines, memory
-from simulation.machines.images import behaviour_of, parse_reference, profile_of
+from simulation.machines.images import behavior_of, parse_reference, profile_of
 from simulation.machines.limits import VIRTUAL_MAX
 from simulation.machines.machines import Machine, Process, process_key
 from simulation.machines.registries import is_available
@@ -27,7 +27,7 @@ def owner_of(name: str) -> str:
     return f"vm/{name}"
 
 
-def add(room: Room, host: Machine, program: str) -> Machine:
+def create(room: Room, host: Machine, program: str) -> Machine:
     """Make a virtual machine for a program, and switch it on."""
     reference = parse_reference(program)
     if reference is None or not is_available(reference):
@@ -57,7 +57,7 @@ def add(room: Room, host: Machine, program: str) -> Machine:
     return made
 
 
-def refuse_without_room(room: Room, machine: Machine) -> None:
+def require_host_capacity(room: Room, machine: Machine) -> None:
     """Raise Refused if a virtual machine's host is off or lacks the memory to start it."""
     _refuse(room.machines[machine.host], machine.memory)
 
@@ -65,12 +65,12 @@ def refuse_without_room(room: Room, machine: Machine) -> None:
 def _refuse(host: Machine, size: Bytes) -> None:
     if not host.is_on:
         raise Refused("host-off", node=host.name)
-    if memory.free(host) < size:
+    if memory.free_bytes(host) < size:
         raise Refused(
             "no-memory-for-virtual",
             node=host.name,
             needed_bytes=size,
-            free_bytes=max(0, memory.free(host)),
+            free_bytes=max(0, memory.free_bytes(host)),
         )
 
 
@@ -93,9 +93,9 @@ def switch_on(room: Room, machine: Machine) -> None:
     room.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
-def booted(room: Room, machine: Machine) -> None:
+def handle_boot(room: Room, machine: Machine) -> None:
     """Start a virtual machine's program once it has booted."""
-    program = behaviour_of(machine.program, (), (), room.dice)
+    program = behavior_of(machine.program, (), (), room.dice)
     profile = profile_of(machine.program, room.dice)
     key = process_key("system", "main")
     machine.processes[key] = Process(
@@ -116,13 +116,13 @@ def booted(room: Room, machine: Machine) -> None:
     room.traffic_changed()
 
 
-def serves(room: Room, machine: Machine) -> bool:
+def is_serving(room: Room, machine: Machine) -> bool:
     """Return whether a virtual machine's program responds to requests."""
     process = machines.process_of(machine, "main")
     return process is not None and process.serves_from <= room.now
 
 
-def power_gone(room: Room, machine: Machine) -> None:
+def handle_power_off(room: Room, machine: Machine) -> None:
     """Return a stopped virtual machine's memory to its host."""
     host = room.machines.get(machine.host)
     if host is not None:
@@ -132,19 +132,19 @@ def power_gone(room: Room, machine: Machine) -> None:
 def remove(room: Room, machine: Machine) -> None:
     """Take a virtual machine away: its memory and its disk are free."""
     machines.switch_off(machine, room.now)
-    power_gone(room, machine)
+    handle_power_off(room, machine)
     del room.machines[machine.name]
     room.traffic_changed()
 
 
-def ended_by_kernel(room: Room, process: Process) -> None:
+def handle_oom_kill(room: Room, process: Process) -> None:
     """Turn off a virtual machine whose process was killed by the host's kernel."""
     machine = room.machines[process.owner_name]
     room.story(
         "virtual-out-of-memory", f"Machine/{machine.name}", (), node=machine.name, host=machine.host
     )
     machines.switch_off(machine, room.now)
-    power_gone(room, machine)
+    handle_power_off(room, machine)
     room.traffic_changed()
 
 

@@ -15,7 +15,7 @@ Files = Mapping[str, str]
 
 OK, MOVED, FORBIDDEN, NOT_FOUND = 200, 301, 403, 404
 REDIRECTS = (301, 302, 303, 307, 308)
-PHRASES = {
+REASON_PHRASES = {
     200: "OK",
     204: "No Content",
     300: "Multiple Choices",
@@ -45,7 +45,7 @@ TYPES = {
 UNTYPED = "application/octet-stream"
 
 
-class Page(Record):
+class WebResponse(Record):
     """A web server's response."""
 
     code: int
@@ -95,52 +95,56 @@ SERVERS = {
 }
 
 
-def server_of(reference: Reference | None) -> WebServer | None:
+def web_server_of(reference: Reference | None) -> WebServer | None:
     """Return an image's web server, or None if it isn't one whose files are known."""
     if reference is None:
         return None
     return SERVERS.get(reference.path) or SERVERS.get(reference.path.rpartition("/")[2])
 
 
-def files_of(reference: Reference | None) -> dict[str, str]:
+def default_files(reference: Reference | None) -> dict[str, str]:
     """Return the files that an image ships for its web server."""
-    server = server_of(reference)
+    server = web_server_of(reference)
     if server is None:
         return {}
     return {f"{server.folder}{path}": text for path, text in server.pages.items()}
 
 
-def answer(server: WebServer, files: Files, port: int, path: str) -> Page | None:
+def serve_path(server: WebServer, files: Files, port: int, path: str) -> WebResponse | None:
     """Return a server's response for a path, or None if its configuration isn't supported."""
     path = unquote(path.partition("?")[0] or "/")
     if not any(each.startswith(server.settings) for each in files):
         return _found(server, files, path, f"{server.folder}{path}")
-    place = nginx.place(files, port, path) if server is NGINX else None
+    place = nginx.resolve_location(files, port, path) if server is NGINX else None
     if place is None:
         return None
     if place.code:
         moved = {"Location": place.text} if place.code in REDIRECTS else {}
         text = "" if moved else place.text
-        return Page(
+        return WebResponse(
             place.code, text, {"Server": server.name, "Content-Type": "text/plain", **moved}
         )
     return _found(server, files, path, place.file)
 
 
-def _found(server: WebServer, files: Files, path: str, wanted: str) -> Page:
+def _found(server: WebServer, files: Files, path: str, wanted: str) -> WebResponse:
     """Return the file that a path leads to, or what is said instead."""
     folder = wanted.rstrip("/")
     inside = [each for each in files if each.startswith(f"{folder}/")]
     is_folder = bool(inside) or path == "/"
     if is_folder and not wanted.endswith("/"):
-        return said(server, MOVED, {"Location": f"{path}/"})
+        return status_response(server, MOVED, {"Location": f"{path}/"})
     if not is_folder:
-        return _file(server, files[wanted], wanted) if wanted in files else said(server, NOT_FOUND)
+        return (
+            _file(server, files[wanted], wanted)
+            if wanted in files
+            else status_response(server, NOT_FOUND)
+        )
     index = f"{folder}/index.html"
     if index in files:
         return _file(server, files[index], index)
     if not server.lists:
-        return said(server, FORBIDDEN)
+        return status_response(server, FORBIDDEN)
     names = dict.fromkeys(
         each.removeprefix(f"{folder}/").partition("/")[0] for each in sorted(inside)
     )
@@ -150,23 +154,23 @@ def _found(server: WebServer, files: Files, path: str, wanted: str) -> Page:
     return _file(server, text, index)
 
 
-def _file(server: WebServer, text: str, path: str) -> Page:
+def _file(server: WebServer, text: str, path: str) -> WebResponse:
     sort = TYPES.get(path.rpartition(".")[2], UNTYPED)
     length = str(len(text.encode()))
     headers = {"Server": server.name, "Content-Type": sort, "Content-Length": length}
-    return Page(OK, text, headers, is_file=True)
+    return WebResponse(OK, text, headers, is_file=True)
 
 
-def about(code: int, server: str = "nginx") -> str:
+def error_page(code: int, server: str = "nginx") -> str:
     """Return nginx's error page for a status code."""
-    title = f"{code} {PHRASES.get(code, '')}"
+    title = f"{code} {REASON_PHRASES.get(code, '')}"
     return (
         f"<html>\n<head><title>{title}</title></head>\n<body>\n<center><h1>{title}</h1></center>\n"
         f"<hr><center>{server}</center>\n</body>\n</html>\n"
     )
 
 
-def said(server: WebServer, code: int, headers: dict[str, str] = {}) -> Page:
+def status_response(server: WebServer, code: int, headers: dict[str, str] = {}) -> WebResponse:
     """Return a server's built-in response for a status code."""
-    text = about(code, server.name)
-    return Page(code, text, {"Server": server.name, "Content-Type": "text/html", **headers})
+    text = error_page(code, server.name)
+    return WebResponse(code, text, {"Server": server.name, "Content-Type": "text/html", **headers})

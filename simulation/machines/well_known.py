@@ -8,10 +8,10 @@ from collections.abc import Mapping
 
 from simulation.kernel.records import Record
 
-ROOT = "0"
+ROOT_UID = "0"
 
 
-class Need(Record):
+class StartupFailure(Record):
     """How a program fails at startup, and the variables of which one would prevent that."""
 
     one_of: tuple[str, ...]
@@ -83,32 +83,34 @@ error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'
        both must be specified for a user to be created"""
 
 
-def _bitnami(variable: str, *others: str) -> Need:
-    return Need((variable, *others, "ALLOW_EMPTY_PASSWORD"), BITNAMI.format(variable))
+def _bitnami(variable: str, *others: str) -> StartupFailure:
+    return StartupFailure((variable, *others, "ALLOW_EMPTY_PASSWORD"), BITNAMI.format(variable))
 
 
 _OF_MARIADB = ("ROOT_PASSWORD", "ALLOW_EMPTY_ROOT_PASSWORD", "RANDOM_ROOT_PASSWORD")
-NEEDS: dict[str, Need] = {
+NEEDS: dict[str, StartupFailure] = {
     "bitnami/mariadb": _bitnami("MARIADB_ROOT_PASSWORD"),
     "bitnami/mongodb": _bitnami("MONGODB_ROOT_PASSWORD"),
     "bitnami/mysql": _bitnami("MYSQL_ROOT_PASSWORD"),
     "bitnami/postgresql": _bitnami("POSTGRESQL_PASSWORD", "POSTGRES_PASSWORD"),
     "bitnami/redis": _bitnami("REDIS_PASSWORD"),
-    "dpage/pgadmin4": Need(("PGADMIN_DEFAULT_EMAIL",), PGADMIN),
-    "library/couchdb": Need(("COUCHDB_PASSWORD",), COUCHDB),
-    "library/mariadb": Need(
+    "dpage/pgadmin4": StartupFailure(("PGADMIN_DEFAULT_EMAIL",), PGADMIN),
+    "library/couchdb": StartupFailure(("COUCHDB_PASSWORD",), COUCHDB),
+    "library/mariadb": StartupFailure(
         (
             *(f"MARIADB_{each}" for each in (*_OF_MARIADB, "ROOT_PASSWORD_HASH")),
             *("MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD"),
         ),
         MARIADB,
     ),
-    "library/mysql": Need(
+    "library/mysql": StartupFailure(
         ("MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD"), MYSQL
     ),
-    "library/postgres": Need(("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES),
-    "mssql/server": Need(("ACCEPT_EULA",), LICENCE),
-    "opensearchproject/opensearch": Need(
+    "library/postgres": StartupFailure(
+        ("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES
+    ),
+    "mssql/server": StartupFailure(("ACCEPT_EULA",), LICENCE),
+    "opensearchproject/opensearch": StartupFailure(
         (
             "OPENSEARCH_INITIAL_ADMIN_PASSWORD",
             "DISABLE_INSTALL_DEMO_CONFIG",
@@ -116,9 +118,13 @@ NEEDS: dict[str, Need] = {
         ),
         OPENSEARCH,
     ),
-    "pgvector/pgvector": Need(("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES),
-    "postgis/postgis": Need(("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES),
-    "timescale/timescaledb": Need(("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES),
+    "pgvector/pgvector": StartupFailure(
+        ("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES
+    ),
+    "postgis/postgis": StartupFailure(("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES),
+    "timescale/timescaledb": StartupFailure(
+        ("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"), POSTGRES
+    ),
 }
 """What databases want to be told before their first start."""
 
@@ -140,7 +146,7 @@ USERS: dict[str, str] = {
     "coredns/coredns": "65532",
     "curl/curl": "curl_user",
     "curlimages/curl": "curl_user",
-    "distroless/": ROOT,
+    "distroless/": ROOT_UID,
     "grafana/": "472",
     "hashicorp/http-echo": "65532",
     "ingress-nginx/controller": "101",
@@ -161,7 +167,7 @@ USERS: dict[str, str] = {
 }
 """Whom images run as that do not run as root: a number, or a name that only the image understands."""
 
-NUMBERS = {
+USER_IDS = {
     "app": 100,
     "curl_user": 100,
     "haproxy": 99,
@@ -174,17 +180,17 @@ NUMBERS = {
 """What these names stand for in their images."""
 
 
-def missing(path: str, variables: Mapping[str, str]) -> Need | None:
+def missing_env_failure(path: str, variables: Mapping[str, str]) -> StartupFailure | None:
     """Return how an image's program fails for lack of a variable, or None if it can start."""
     need = NEEDS.get(path)
     if need is not None and not any(variables.get(name) for name in need.one_of):
         return need
     if path == "library/mysql" and variables.get("MYSQL_USER") == "root":
-        return Need((), USER_IS_ROOT)
+        return StartupFailure((), USER_IS_ROOT)
     user, password = (
         bool(variables.get(f"MONGO_INITDB_ROOT_{each}")) for each in ("USERNAME", "PASSWORD")
     )
-    return Need((), HALF_A_USER) if path == "library/mongo" and user != password else None
+    return StartupFailure((), HALF_A_USER) if path == "library/mongo" and user != password else None
 
 
 def has_shell(path: str, tag: str) -> bool:
@@ -194,9 +200,9 @@ def has_shell(path: str, tag: str) -> bool:
     )
 
 
-def user_of(path: str, tag: str) -> str:
+def default_user(path: str, tag: str) -> str:
     """Return the user that an image runs as by default."""
     if "nonroot" in tag:
         return "65532"
     below = (each for start, each in USERS.items() if start[-1] == "/" and path.startswith(start))
-    return USERS.get(path) or next(below, ROOT)
+    return USERS.get(path) or next(below, ROOT_UID)

@@ -6,7 +6,7 @@ from ipaddress import ip_address
 
 from simulation.kernel.records import Record
 from simulation.machines import der, keys
-from simulation.machines.keys import Key
+from simulation.machines.keys import PrivateKey
 
 ATTRIBUTES = {
     "C": "2.5.4.6",
@@ -41,12 +41,12 @@ class Extension(Record):
     @property
     def written(self) -> bytes:
         """Return its bytes."""
-        critical = der.value(1, b"\xff") if self.is_critical else b""
-        held = der.value(der.OCTETS, self.content)
-        return der.value(der.SEQUENCE, der.identifier(self.id), critical, held)
+        critical = der.encode_value(1, b"\xff") if self.is_critical else b""
+        held = der.encode_value(der.OCTETS, self.content)
+        return der.encode_value(der.SEQUENCE, der.encode_oid(self.id), critical, held)
 
 
-class Paper(Record):
+class Certificate(Record):
     """A certificate or a certificate signing request."""
 
     subject: Name
@@ -65,10 +65,10 @@ class Paper(Record):
     @property
     def modulus(self) -> int:
         """Return the modulus of its RSA key, 0 if it has another key."""
-        algorithm, held = der.values(der.values(self.public)[0].content)
-        if der.identified(der.values(algorithm.content)[0].content) != keys.RSA:
+        algorithm, held = der.decode_values(der.decode_values(self.public)[0].content)
+        if der.decode_oid(der.decode_values(algorithm.content)[0].content) != keys.RSA:
             return 0
-        numbers = der.values(der.values(held.content[1:])[0].content)
+        numbers = der.decode_values(der.decode_values(held.content[1:])[0].content)
         return int.from_bytes(numbers[0].content, "big")
 
     def names(self, field: str) -> tuple[str, ...]:
@@ -77,23 +77,25 @@ class Paper(Record):
 
     def is_signed_by(self, modulus: int) -> bool:
         """Tell whether the key of a modulus has signed it."""
-        return modulus > 0 and keys.is_signed(self.signed, self.signature, modulus)
+        return modulus > 0 and keys.is_valid_signature(self.signed, self.signature, modulus)
 
 
 # --- reading
 
 
-def certificate_of(content: bytes) -> Paper:
+def parse_certificate(content: bytes) -> Certificate:
     """Parse a certificate. Raise IndexError or ValueError if it is malformed."""
-    body, _, signature = der.values(der.values(content)[0].content)
-    parts = der.values(body.content)
+    body, _, signature = der.decode_values(der.decode_values(content)[0].content)
+    parts = der.decode_values(body.content)
     version = 1
     if parts[0].tag == 0xA0:
         version = parts.pop(0).content[-1] + 1
     serial, _, issuer, validity, subject, public = parts[:6]
-    begins, ends = (_time(each) for each in der.values(validity.content))
-    more = [each for part in parts[6:] if part.tag == 0xA3 for each in der.values(part.content)]
-    return Paper(
+    begins, ends = (_time(each) for each in der.decode_values(validity.content))
+    more = [
+        each for part in parts[6:] if part.tag == 0xA3 for each in der.decode_values(part.content)
+    ]
+    return Certificate(
         _name(subject.content),
         public.whole,
         body.whole,
@@ -107,18 +109,18 @@ def certificate_of(content: bytes) -> Paper:
     )
 
 
-def request_of(content: bytes) -> Paper:
+def parse_csr(content: bytes) -> Certificate:
     """Parse a certificate signing request. Raise IndexError or ValueError if it is malformed."""
-    body, _, signature = der.values(der.values(content)[0].content)
-    _, subject, public, *rest = der.values(body.content)
+    body, _, signature = der.decode_values(der.decode_values(content)[0].content)
+    _, subject, public, *rest = der.decode_values(body.content)
     asked = [
         each
         for part in rest
-        for attribute in der.values(part.content)
-        if der.identified(der.values(attribute.content)[0].content) == REQUESTED
-        for each in der.values(der.values(attribute.content)[1].content)
+        for attribute in der.decode_values(part.content)
+        if der.decode_oid(der.decode_values(attribute.content)[0].content) == REQUESTED
+        for each in der.decode_values(der.decode_values(attribute.content)[1].content)
     ]
-    return Paper(
+    return Certificate(
         _name(subject.content),
         public.whole,
         body.whole,
@@ -129,10 +131,10 @@ def request_of(content: bytes) -> Paper:
 
 def _name(content: bytes) -> Name:
     found = []
-    for group in der.values(content):
-        for pair in der.values(group.content):
-            sort, text = der.values(pair.content)[:2]
-            number = der.identified(sort.content)
+    for group in der.decode_values(content):
+        for pair in der.decode_values(group.content):
+            sort, text = der.decode_values(pair.content)[:2]
+            number = der.decode_oid(sort.content)
             found.append((SHORT.get(number, number), text.content.decode(errors="replace")))
     return tuple(found)
 
@@ -147,9 +149,9 @@ def _time(part: der.Value) -> str:
 def _extensions(lists: Iterable[der.Value]) -> tuple[Extension, ...]:
     found = []
     for listed in lists:
-        for each in der.values(listed.content):
-            sort, *flags, held = der.values(each.content)
-            found.append(Extension(der.identified(sort.content), held.content, bool(flags)))
+        for each in der.decode_values(listed.content):
+            sort, *flags, held = der.decode_values(each.content)
+            found.append(Extension(der.decode_oid(sort.content), held.content, bool(flags)))
     return tuple(found)
 
 
@@ -158,15 +160,15 @@ def _extensions(lists: Iterable[der.Value]) -> tuple[Extension, ...]:
 
 def _written_name(name: Name) -> bytes:
     tags = {"C": der.PRINTABLE, "emailAddress": der.IA5}
-    return der.value(
+    return der.encode_value(
         der.SEQUENCE,
         *(
-            der.value(
+            der.encode_value(
                 der.SET,
-                der.value(
+                der.encode_value(
                     der.SEQUENCE,
-                    der.identifier(ATTRIBUTES.get(sort, sort)),
-                    der.value(tags.get(sort, der.TEXT), text.encode()),
+                    der.encode_oid(ATTRIBUTES.get(sort, sort)),
+                    der.encode_value(tags.get(sort, der.TEXT), text.encode()),
                 ),
             )
             for sort, text in name
@@ -177,85 +179,91 @@ def _written_name(name: Name) -> bytes:
 def _written_time(text: str) -> bytes:
     # X.509 has short years until 2049.
     is_short = text < "2050"
-    return der.value(der.UTC_TIME if is_short else der.TIME, text[2 * is_short :].encode())
+    return der.encode_value(der.UTC_TIME if is_short else der.TIME, text[2 * is_short :].encode())
 
 
-def request(subject: Name, key: Key, extensions: tuple[Extension, ...] = ()) -> bytes:
+def create_csr(subject: Name, key: PrivateKey, extensions: tuple[Extension, ...] = ()) -> bytes:
     """Create a certificate signing request."""
-    asked = der.value(der.SEQUENCE, *(each.written for each in extensions))
-    attribute = der.value(der.SEQUENCE, der.identifier(REQUESTED), der.value(der.SET, asked))
-    body = der.value(
-        der.SEQUENCE,
-        der.integer(0),
-        _written_name(subject),
-        keys.public(key),
-        der.value(0xA0, attribute if extensions else b""),
+    asked = der.encode_value(der.SEQUENCE, *(each.written for each in extensions))
+    attribute = der.encode_value(
+        der.SEQUENCE, der.encode_oid(REQUESTED), der.encode_value(der.SET, asked)
     )
-    return keys.signed(body, key)
+    body = der.encode_value(
+        der.SEQUENCE,
+        der.encode_integer(0),
+        _written_name(subject),
+        keys.encode_public_key(key),
+        der.encode_value(0xA0, attribute if extensions else b""),
+    )
+    return keys.append_signature(body, key)
 
 
-def certificate(
+def create_certificate(
     subject: Name,
     public: bytes,
     issuer: Name,
-    key: Key,
+    key: PrivateKey,
     serial: int,
     begins: str,
     ends: str,
     extensions: tuple[Extension, ...] = (),
 ) -> bytes:
     """Create a certificate for a public key, signed with the issuer's `key`."""
-    algorithm = der.value(der.SEQUENCE, der.identifier(keys.SHA256_WITH_RSA), der.value(der.NULL))
-    listed = der.value(der.SEQUENCE, *(each.written for each in extensions))
-    body = der.value(
+    algorithm = der.encode_value(
+        der.SEQUENCE, der.encode_oid(keys.SHA256_WITH_RSA), der.encode_value(der.NULL)
+    )
+    listed = der.encode_value(der.SEQUENCE, *(each.written for each in extensions))
+    body = der.encode_value(
         der.SEQUENCE,
-        der.value(0xA0, der.integer(2)) if extensions else b"",
-        der.integer(serial),
+        der.encode_value(0xA0, der.encode_integer(2)) if extensions else b"",
+        der.encode_integer(serial),
         algorithm,
         _written_name(issuer),
-        der.value(der.SEQUENCE, _written_time(begins), _written_time(ends)),
+        der.encode_value(der.SEQUENCE, _written_time(begins), _written_time(ends)),
         _written_name(subject),
         public,
-        der.value(0xA3, listed) if extensions else b"",
+        der.encode_value(0xA3, listed) if extensions else b"",
     )
-    return keys.signed(body, key)
+    return keys.append_signature(body, key)
 
 
 def key_id(public: bytes) -> bytes:
     """Return what a public key is known by: the SHA-1 of its bits."""
-    return sha1(der.values(der.values(public)[0].content)[1].content[1:]).digest()
+    return sha1(der.decode_values(der.decode_values(public)[0].content)[1].content[1:]).digest()
 
 
-def subject_key(public: bytes) -> Extension:
+def subject_key_identifier(public: bytes) -> Extension:
     """Return the extension that identifies a certificate's key."""
-    return Extension(SUBJECT_KEY, der.value(der.OCTETS, key_id(public)))
+    return Extension(SUBJECT_KEY, der.encode_value(der.OCTETS, key_id(public)))
 
 
-def authority_key(public: bytes) -> Extension:
+def authority_key_identifier(public: bytes) -> Extension:
     """Return the extension that identifies the signing key."""
-    return Extension(AUTHORITY_KEY, der.value(der.SEQUENCE, der.value(0x80, key_id(public))))
+    return Extension(
+        AUTHORITY_KEY, der.encode_value(der.SEQUENCE, der.encode_value(0x80, key_id(public)))
+    )
 
 
-def constraints(is_authority: bool, is_critical: bool = True) -> Extension:
+def basic_constraints(is_authority: bool, is_critical: bool = True) -> Extension:
     """Return the extension that says whether a certificate is a CA."""
-    held = der.value(der.SEQUENCE, der.value(1, b"\xff") if is_authority else b"")
+    held = der.encode_value(der.SEQUENCE, der.encode_value(1, b"\xff") if is_authority else b"")
     return Extension(CONSTRAINTS, held, is_critical)
 
 
-def usage(names: Iterable[str], is_critical: bool = False) -> Extension:
+def key_usage(names: Iterable[str], is_critical: bool = False) -> Extension:
     """Return the keyUsage extension. Raise ValueError for an unknown usage."""
     number = sum(0x80 >> USAGES.index(each) for each in names)
     unused = (number & -number).bit_length() - 1 if number else 0
-    return Extension(USAGE, der.bits(bytes((number,)), unused), is_critical)
+    return Extension(USAGE, der.encode_bit_string(bytes((number,)), unused), is_critical)
 
 
-def purposes(names: Iterable[str]) -> Extension:
+def extended_key_usage(names: Iterable[str]) -> Extension:
     """Return the extendedKeyUsage extension. Raise KeyError for an unknown usage."""
-    numbers = (der.identifier(PURPOSE_NUMBERS[each]) for each in names)
-    return Extension(PURPOSES, der.value(der.SEQUENCE, *numbers))
+    numbers = (der.encode_oid(PURPOSE_NUMBERS[each]) for each in names)
+    return Extension(PURPOSES, der.encode_value(der.SEQUENCE, *numbers))
 
 
-def other_names(names: Iterable[tuple[str, str]]) -> Extension:
+def subject_alt_names(names: Iterable[tuple[str, str]]) -> Extension:
     """Return the subjectAltName extension for hosts and IP addresses. Raise ValueError for other types."""
     written = []
     for sort, text in names:
@@ -263,5 +271,5 @@ def other_names(names: Iterable[tuple[str, str]]) -> Extension:
             raise ValueError(sort)
         is_host = sort == "DNS"
         held = text.encode() if is_host else ip_address(text).packed
-        written.append(der.value(DNS if is_host else ADDRESS, held))
-    return Extension(OTHER_NAMES, der.value(der.SEQUENCE, *written))
+        written.append(der.encode_value(DNS if is_host else ADDRESS, held))
+    return Extension(OTHER_NAMES, der.encode_value(der.SEQUENCE, *written))

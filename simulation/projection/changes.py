@@ -15,7 +15,7 @@ Tables = dict[str, Rows]
 Delta = list[list[Any]]
 
 
-def difference(before: Tables, after: Tables) -> Delta:
+def compute_delta(before: Tables, after: Tables) -> Delta:
     """Return the delta that leads from one state to another, sorted by table and key."""
     delta: Delta = []
     for table in sorted({*before, *after}):
@@ -32,7 +32,7 @@ def difference(before: Tables, after: Tables) -> Delta:
     return delta
 
 
-def renewed(rows: Rows, fresh: Mapping[str, Row | None]) -> Rows:
+def update_rows(rows: Rows, fresh: Mapping[str, Row | None]) -> Rows:
     """Return a table with some rows replaced, or deleted if None. Return the same object if nothing differs."""
     changed = {key: row for key, row in fresh.items() if rows.get(key) != row}
     if not changed:

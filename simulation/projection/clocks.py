@@ -10,7 +10,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.faults.aftermath import Aftermath, is_heard, suffered
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.pods import condition
-from simulation.lab.anticipation import evicts_at, judged_at
+from simulation.lab.anticipation import next_eviction_at, not_ready_at
 from simulation.machines.machines import OFF
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ def clocks_row(world: "World") -> dict[str, Any] | None:
     ready = condition(node, "Ready") if node is not None else None
     lease = world.heartbeats.state.leases.get(name)
     silent = lease is not None and not lease.renewing
-    judged = judged_at(world, name)
+    judged = not_ready_at(world, name)
     return {
         "id": fault.id,
         "fault_at": fault.at,
@@ -56,7 +56,7 @@ def clocks_row(world: "World") -> dict[str, Any] | None:
         "judged_at": judged,
         "limit_s": world.settings.node_monitor_grace // SECOND,
         "looks_s": world.settings.node_monitor_period // SECOND,
-        "evicts_at": evicts_at(world, name),
+        "evicts_at": next_eviction_at(world, name),
         "users_at": mark.users_at,
         **_moments(world, mark),
         "over_at": mark.over_at,

@@ -16,16 +16,16 @@ from simulation.kubectl.shell.home import named_with_folders
 from simulation.lab import birth
 from simulation.lab.lab import Lab
 from simulation.lab.limits import STORY_MAX
-from simulation.lab.notable import is_notable, level_of
+from simulation.lab.notable import is_notable, severity_of
 from simulation.projection import rows, servers
-from simulation.projection.changes import Delta, Rows, Tables, difference, renewed
+from simulation.projection.changes import Delta, Rows, Tables, compute_delta, update_rows
 from simulation.projection.clocks import clocks_row
 from simulation.projection.history import History
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
-from simulation.projection.news import Looker, News
-from simulation.projection.pods import Pods
+from simulation.projection.news import DirtySet, DirtyTracker
+from simulation.projection.pods import PodTable
 from simulation.projection.scaling import autoscaler_rows
-from simulation.projection.tiles import Tiles
+from simulation.projection.tiles import TileTable
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -45,10 +45,10 @@ class FrameFolder:
         self.history = history or History()
         """Samples from earlier reads. A restored lab continues its recorded history."""
         self._tables: Tables = {}
-        self._looker = Looker()
+        self._looker = DirtyTracker()
         self._tables_kept: Tables = {}
         """Tables that are read only where something changed."""
-        self._pods, self._tiles = Pods(), Tiles()
+        self._pods, self._tiles = PodTable(), TileTable()
         self._is_whole = True
         self._story: dict[str, dict[str, Any]] = {}
         self._told = 0
@@ -67,7 +67,7 @@ class FrameFolder:
         if self._is_unchanged():
             return [], messages
         before = self._tables
-        return difference(before, self.snapshot()), messages
+        return compute_delta(before, self.snapshot()), messages
 
     def _is_unchanged(self) -> bool:
         """Nothing can have changed if no event happened and no command came."""
@@ -108,7 +108,7 @@ class FrameFolder:
             "link": links,
             "story": self._tell(),
             "settings": {
-                "lab": rows.settings_row(world, genesis.scenario, genesis.seed, birth.OPENED)
+                "lab": rows.settings_row(world, genesis.scenario, genesis.seed, birth.OPENS_AT)
             },
         }
         texts = named_with_folders(world)
@@ -123,7 +123,7 @@ class FrameFolder:
             tables["census"] = {"pods": self._tiles.census()}
         if world.servers():
             del tables["office"]
-            tables |= servers.tables(world)
+            tables |= servers.server_tables(world)
             tables["settings"]["lab"]["kind"] = "servers"
         clocks = clocks_row(world)
         if clocks is not None:
@@ -133,9 +133,9 @@ class FrameFolder:
     def _begin(self, is_whole: bool) -> None:
         """Forget what was read: the lab has grown so large that other things are told of it, or shrunk."""
         self._is_whole = is_whole
-        self._looker = Looker()
+        self._looker = DirtyTracker()
         self._tables_kept = {}
-        self._pods, self._tiles = Pods(), Tiles()
+        self._pods, self._tiles = PodTable(), TileTable()
 
     def opened(self, name: str) -> Tables:
         """Return all about one node: what a large lab's tables leave out."""
@@ -158,13 +158,13 @@ class FrameFolder:
     def _services(self, world: "World") -> Rows:
         return rows.service_rows(world, self._is_whole)
 
-    def _kept(self, table: str, news: News, kinds: tuple[str, ...], read: Read) -> Rows:
+    def _kept(self, table: str, news: DirtySet, kinds: tuple[str, ...], read: Read) -> Rows:
         """Return a cached table that depends only on some kinds, rebuilding it if any of their objects changed."""
         if news.concerns(*kinds):
             self._tables_kept[table] = read(self.lab.world)
         return self._tables_kept[table]
 
-    def _machines(self, news: News) -> Rows:
+    def _machines(self, news: DirtySet) -> Rows:
         world, known = self.lab.world, self._tables_kept.get("machine", {})
         names = [*known, *world.machines] if news.is_all else news.machines
         fresh = {
@@ -173,10 +173,10 @@ class FrameFolder:
             else None
             for name in names
         }
-        self._tables_kept["machine"] = renewed(known, fresh)
+        self._tables_kept["machine"] = update_rows(known, fresh)
         return self._tables_kept["machine"]
 
-    def _nodes(self, news: News) -> Rows:
+    def _nodes(self, news: DirtySet) -> Rows:
         world, known = self.lab.world, self._tables_kept.get("node", {})
         names = [*known, *world.store.keys(Node)] if news.is_all else news.nodes
         found = {name: world.store.get(Node, name) for name in names}
@@ -187,13 +187,13 @@ class FrameFolder:
         for name in news.clocks:
             if name not in fresh and name in known:
                 fresh[name] = {**known[name], **rows.node_clocks(world, name)}
-        self._tables_kept["node"] = renewed(known, fresh)
+        self._tables_kept["node"] = update_rows(known, fresh)
         return self._tables_kept["node"]
 
     def _tell(self) -> dict[str, dict[str, Any]]:
         ledger = self.lab.world.ledger
         for entry in ledger.since(self._told):
-            level = level_of(entry.reason.key)
+            level = severity_of(entry.reason.key)
             if level is not None:
                 row = {
                     "at": entry.at,
@@ -206,7 +206,7 @@ class FrameFolder:
                     "system": _is_system(entry.subject),
                 }
                 self._story[str(entry.id)] = row
-                if row["notable"] and entry.at >= birth.OPENED:
+                if row["notable"] and entry.at >= birth.OPENS_AT:
                     self.history.mark(str(entry.id), row)
         self._told = ledger.next_id - 1
         self._forget()

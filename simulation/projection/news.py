@@ -17,7 +17,7 @@ Names = dict[str, None]
 """Names in the order in which they were found, each once."""
 
 
-class News:
+class DirtySet:
     """The names of everything that must be read again."""
 
     def __init__(self, is_all: bool) -> None:
@@ -37,7 +37,7 @@ class News:
         return self.is_all or any(kind in self.kinds for kind in kinds)
 
 
-class Looker:
+class DirtyTracker:
     """Remembers how far a lab was read."""
 
     def __init__(self) -> None:
@@ -51,7 +51,7 @@ class Looker:
         """Who counts the silence of nodes, and since when."""
         self._links: dict[str, Any] = {}
 
-    def look(self, world: "World", links: dict[str, Any], is_whole: bool = True) -> News:
+    def look(self, world: "World", links: dict[str, Any], is_whole: bool = True) -> DirtySet:
         """Return the news since the last look.
 
         links: the rows of the cables, as they are now. is_whole: what really happens in each pod is told;
@@ -59,7 +59,7 @@ class Looker:
         """
         changes = world.store.changes_since(self._version) if self._version >= 0 else None
         # Servers without an orchestrator are a handful, and believe nothing.
-        news = News(changes is None or bool(world.servers()))
+        news = DirtySet(changes is None or bool(world.servers()))
         marked = dict.fromkeys(world.marks.since(self._marks))
         self._version, self._marks = world.store.version, world.marks.count
         load, self._load = self._load, world.traffic.state.load
@@ -112,7 +112,7 @@ def _counting(world: "World") -> tuple[Any, ...]:
     return manager.term, manager.holder, heartbeats.looks_from, world.has_quorum()
 
 
-def _follow(world: "World", news: News, change: Change) -> None:
+def _follow(world: "World", news: DirtySet, change: Change) -> None:
     news.kinds[change.kind] = None
     if change.kind == "Node":
         news.nodes[change.key] = None
@@ -131,7 +131,7 @@ def _follow(world: "World", news: News, change: Change) -> None:
             news.pods |= dict.fromkeys(key for key, _ in owned)
 
 
-def _follow_load(world: "World", news: News, before: dict[str, int]) -> None:
+def _follow_load(world: "World", news: DirtySet, before: dict[str, int]) -> None:
     """Name the pods whose requests take another share of a CPU than before, and their machines."""
     now = world.traffic.state.load
     for key in {**before, **now}:

@@ -8,7 +8,7 @@ OF_THE_SYSTEM = 100
 """The first place of pods that run the cluster itself: they stand apart from the others."""
 
 
-class Places:
+class SlotAllocator:
     """Assigns each new pod the first free slot on its node."""
 
     def __init__(self) -> None:

@@ -4,25 +4,25 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.objects.pod import Pod
 from simulation.projection import rows
-from simulation.projection.changes import Row, Rows, renewed
-from simulation.projection.news import News
-from simulation.projection.places import Places
+from simulation.projection.changes import Row, Rows, update_rows
+from simulation.projection.news import DirtySet
+from simulation.projection.places import SlotAllocator
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class Pods:
+class PodTable:
     """The table of pods, cached between reads."""
 
     def __init__(self) -> None:
         self.rows: Rows = {}
-        self._places = Places()
+        self._places = SlotAllocator()
         self._services: Rows = {}
         self._listed: dict[str, list[str]] = {}
         """Pod to the Services that list it."""
 
-    def read(self, world: "World", news: News, services: Rows) -> Rows:
+    def read(self, world: "World", news: DirtySet, services: Rows) -> Rows:
         """Return the table, rebuilding the rows of the dirty pods."""
         keys = [*news.pods, *self._follow_services(services)]
         if news.is_all:
@@ -34,7 +34,7 @@ class Pods:
                 self._places.leave(uid)
         self._places.take([pod for pod in found.values() if pod is not None])
         fresh = {key: self._row(world, key, pod) for key, pod in found.items()}
-        self.rows = renewed(self.rows, fresh)
+        self.rows = update_rows(self.rows, fresh)
         return self.rows
 
     def _row(self, world: "World", key: str, pod: Pod | None) -> Row | None:

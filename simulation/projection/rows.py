@@ -24,7 +24,7 @@ from simulation.kube.rules.zones import POOL_LABEL
 from simulation.kube.scheduler.pod_infos import requests_of
 from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, SLICES_BY_SERVICE
 from simulation.kube.store.view import View
-from simulation.lab.anticipation import evicts_at, is_counting, judged_at
+from simulation.lab.anticipation import is_monitoring_nodes, next_eviction_at, not_ready_at
 from simulation.machines import machines
 from simulation.projection.changes import Row, Rows
 
@@ -47,7 +47,7 @@ def machine_row(world: "World", machine: machines.Machine, is_whole: bool = True
     }
     if not is_whole:
         return row
-    used = machines.usage(machine, _load_on(world, machine))
+    used = machines.resource_usage(machine, _load_on(world, machine))
     return {**row, "used_cpu": used.cpu, "used_memory": used.memory}
 
 
@@ -90,12 +90,12 @@ def node_row(world: "World", node: Node) -> Row:
 def node_clocks(world: "World", name: str) -> Row:
     """Return what runs out for a node: the patience with its silence, and that of its pods."""
     silent = name in world.heartbeats.state.leases and not world.heartbeats.renewing(name)
-    counted = silent and is_counting(world)
+    counted = silent and is_monitoring_nodes(world)
     return {
         "heartbeat": world.heartbeats.last_renewal(world, name) if silent else None,
         "noticed": world.heartbeats.noticed_at(world, name) if counted else None,
-        "judged_at": judged_at(world, name) if counted else None,
-        "evicts_at": evicts_at(world, name),
+        "judged_at": not_ready_at(world, name) if counted else None,
+        "evicts_at": next_eviction_at(world, name),
     }
 
 
@@ -145,7 +145,7 @@ def pod_row(world: "World", key: str, pod: Pod, slot: int, services: list[str]) 
     """Return a pod's row, with both its reported state and its actual state."""
     meta = pod.metadata
     reality = world.kubelets.reality_of(pod)
-    parted = parting_of(world, pod)
+    parted = pod_discrepancy(world, pod)
     workload = owner_of(world, pod)
     status = pod_status(pod)
     requests = requests_of(pod)
@@ -191,7 +191,7 @@ ORPHAN = "orphan"
 """It runs, on a machine that hears nothing of the cluster."""
 
 
-def parting_of(world: "World", pod: Pod) -> str:
+def pod_discrepancy(world: "World", pod: Pod) -> str:
     """Return how a pod's actual state differs from its reported state, or an empty string if they agree."""
     node = pod.spec.node_name
     machine = world.machines.get(node)

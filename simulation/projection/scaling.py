@@ -33,15 +33,15 @@ def autoscaler_rows(world: "World") -> dict[str, Row]:
     rows = {}
     for number, each in enumerate(world.store.list(HorizontalPodAutoscaler)):
         meta, spec, target = each.metadata, each.spec, each.spec.scale_target_ref
-        decision = scaling.latest(world, each)
-        now = scaling.present(world, each) if number < PRESENT_SUMS_MAX else None
+        decision = scaling.latest_decision(world, each)
+        now = scaling.preview_decision(world, each) if number < PRESENT_SUMS_MAX else None
         rows[f"{meta.namespace}/{meta.name}"] = {
             "name": meta.name,
             "ns": meta.namespace,
             "workload": f"{meta.namespace}/{target.kind}/{target.name}",
             "min": 1 if spec.min_replicas is None else spec.min_replicas,
             "max": spec.max_replicas,
-            "next_at": scaling.next_look(world, each),
+            "next_at": scaling.next_sync_at(world, each),
             **(_decided(decision) if decision is not None else UNDECIDED),
             "live": [_sum(one) for one in now.sums] if now is not None else [],
         }

@@ -6,7 +6,14 @@ Everything is the actual state, except for a container's state, which is what it
 from typing import TYPE_CHECKING, Any
 
 from simulation.machines import disk, dockerfile, engine, machines, memory, published, virtual
-from simulation.machines.containers import SHORT, Container, Engine, Image, Layer, Work
+from simulation.machines.containers import (
+    SHORT_ID_LENGTH,
+    Container,
+    EngineState,
+    Image,
+    ImageOperation,
+    Layer,
+)
 from simulation.machines.images import parse_reference, profile_of
 from simulation.machines.machines import BOOTING, SYSTEM_MEMORY, Machine
 
@@ -17,7 +24,7 @@ Row = dict[str, Any]
 Rows = dict[str, Row]
 
 
-def tables(world: "World") -> dict[str, Rows]:
+def server_tables(world: "World") -> dict[str, Rows]:
     """Return the tables that only such a lab has."""
     stores = [
         (world.machines[name], engine.engine_of(world.machines[name])) for name in world.servers()
@@ -37,10 +44,10 @@ def tables(world: "World") -> dict[str, Rows]:
         for each in store.containers.values():
             found["container"][f"{name}/{each.spec.name}"] = _container(world, machine, each)
         for image in store.images.values():
-            found["image"][f"{name}/{image.id[:SHORT]}"] = _image(name, store, image)
-        for layer in disk.layers_on(store).values():
-            users = [i.id[:SHORT] for i in store.images.values() if layer in i.layers]
-            found["layer"][f"{name}/{layer.id[:SHORT]}"] = {
+            found["image"][f"{name}/{image.id[:SHORT_ID_LENGTH]}"] = _image(name, store, image)
+        for layer in disk.stored_layers(store).values():
+            users = [i.id[:SHORT_ID_LENGTH] for i in store.images.values() if layer in i.layers]
+            found["layer"][f"{name}/{layer.id[:SHORT_ID_LENGTH]}"] = {
                 "server": name,
                 **_layer(layer),
                 "images": users,
@@ -50,13 +57,13 @@ def tables(world: "World") -> dict[str, Rows]:
     return found
 
 
-def _server(world: "World", machine: Machine, store: Engine) -> Row:
+def _server(world: "World", machine: Machine, store: EngineState) -> Row:
     filling = store.filling
     return {
         "memory": machine.memory,
         "system": SYSTEM_MEMORY,
-        "free": max(0, memory.free(machine)) if machine.is_on else machine.memory,
-        "disk": disk.used(store),
+        "free": max(0, memory.free_bytes(machine)) if machine.is_on else machine.memory,
+        "disk": disk.used_bytes(store),
         "running": sum(
             engine.process_of(machine, e) is not None for e in store.containers.values()
         ),
@@ -84,7 +91,7 @@ def _virtual(world: "World") -> Rows:
             "slot": slots[machine.host],
             "state": "running" if machine.is_on else machine.power,
             "ready_at": machine.ready_at if machine.power == BOOTING else None,
-            "serves": virtual.serves(world, machine),
+            "serves": virtual.is_serving(world, machine),
         }
     return rows
 
@@ -102,13 +109,13 @@ def _container(world: "World", machine: Machine, each: Container) -> Row:
         "server": machine.name,
         "name": each.spec.name,
         "app": _word(each.spec.image),
-        "id": each.id[:SHORT],
+        "id": each.id[:SHORT_ID_LENGTH],
         "image": each.spec.image,
-        "image_id": each.image[:SHORT],
-        "layers": [layer.id[:SHORT] for layer in image.layers],
+        "image_id": each.image[:SHORT_ID_LENGTH],
+        "layers": [layer.id[:SHORT_ID_LENGTH] for layer in image.layers],
         "state": each.state,
         "alive": process is not None,
-        "serves": published.serves(world, machine, each),
+        "serves": published.is_container_serving(world, machine, each),
         "slot": each.slot,
         "memory": process.memory if process is not None else 0,
         "takes": _takes(world, machine, each),
@@ -129,18 +136,18 @@ def _takes(world: "World", machine: Machine, each: Container) -> int:
     process = engine.process_of(machine, each)
     if process is not None:
         return process.memory
-    return engine.conduct(world, machine, each).memory if each.runs else 0
+    return engine.process_model_of(world, machine, each).memory if each.runs else 0
 
 
-def _image(server: str, store: Engine, each: Image) -> Row:
+def _image(server: str, store: EngineState, each: Image) -> Row:
     names = [name for name, id in sorted(store.tags.items()) if id == each.id]
     return {
         "server": server,
-        "id": each.id[:SHORT],
+        "id": each.id[:SHORT_ID_LENGTH],
         "names": [called(name) for name in names],
         "size": each.size,
         "created": each.created,
-        "layers": [layer.id[:SHORT] for layer in each.layers],
+        "layers": [layer.id[:SHORT_ID_LENGTH] for layer in each.layers],
         "containers": sum(one.image == each.id for one in store.containers.values()),
     }
 
@@ -151,15 +158,20 @@ def called(name: str) -> str:
 
 
 def _layer(layer: Layer) -> Row:
-    return {"id": layer.id[:SHORT], "label": layer.label, "size": layer.size, "base": layer.base}
+    return {
+        "id": layer.id[:SHORT_ID_LENGTH],
+        "label": layer.label,
+        "size": layer.size,
+        "base": layer.base,
+    }
 
 
 def _pushed(name: str, each: Image) -> Row:
     layers = [_layer(layer) for layer in each.layers]
-    return {"name": called(name), "id": each.id[:SHORT], "layers": layers}
+    return {"name": called(name), "id": each.id[:SHORT_ID_LENGTH], "layers": layers}
 
 
-def _work(work: Work) -> Row:
+def _work(work: ImageOperation) -> Row:
     return {
         "image": work.image,
         "since": work.since,
@@ -176,16 +188,20 @@ def _file(world: "World", name: str, text: str) -> Row:
     if name.rpartition("/")[2] != "Dockerfile":
         return {"text": text}
     built = _latest_build(world)
-    made = {each.line: each.layer.id[:SHORT] for each in built.layers} if built is not None else {}
+    made = (
+        {each.line: each.layer.id[:SHORT_ID_LENGTH] for each in built.layers}
+        if built is not None
+        else {}
+    )
     try:
-        read = dockerfile.read(text)
-    except dockerfile.Wrong:
+        read = dockerfile.parse_dockerfile(text)
+    except dockerfile.DockerfileError:
         return {"text": text, "lines": []}
     lines = [{"line": e.line, "text": e.text, "layer": made.get(e.line, "")} for e in read]
     return {"text": text, "lines": lines}
 
 
-def _latest_build(world: "World") -> Work | None:
+def _latest_build(world: "World") -> ImageOperation | None:
     stores = [engine.engine_of(world.machines[name]) for name in world.servers()]
     works = [store.works["build"] for store in stores if "build" in store.works]
     return max(works, key=lambda work: work.since, default=None)

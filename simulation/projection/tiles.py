@@ -14,21 +14,21 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import condition, is_ready
 from simulation.projection import rows
-from simulation.projection.changes import Row, Rows, renewed
+from simulation.projection.changes import Row, Rows, update_rows
 from simulation.projection.limits import UNWELL_PODS_TOLD_MAX
-from simulation.projection.news import News
-from simulation.projection.places import Places
+from simulation.projection.news import DirtySet
+from simulation.projection.places import SlotAllocator
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
-FREE = "."
+FREE_SLOT = "."
 READY = "r"
 FAILING = "f"
 UNFIT = "u"
 WAITING = "w"
 LETTERS = {
-    FREE: "a place that is free",
+    FREE_SLOT: "a place that is free",
     READY: "ready",
     "s": "starting",
     "t": "terminating",
@@ -56,7 +56,7 @@ def letter_of(world: "World", pod: Pod) -> str:
         scheduled = condition(pod, "PodScheduled")
         is_unfit = scheduled is not None and scheduled.reason == "Unschedulable"
         return UNFIT if is_unfit else WAITING
-    parted = rows.parting_of(world, pod)
+    parted = rows.pod_discrepancy(world, pod)
     if parted:
         return "g" if parted == rows.GHOST else "o"
     if pod.status.phase == "Succeeded":
@@ -66,14 +66,14 @@ def letter_of(world: "World", pod: Pod) -> str:
     return READY if is_ready(pod) else "s"
 
 
-class Tiles:
+class TileTable:
     """The tiles of all nodes, cached between reads."""
 
     def __init__(self) -> None:
         self.tiles: Rows = {}
         self.unwell: Rows = {}
         """The rows of pods that fail or wait."""
-        self._places = Places()
+        self._places = SlotAllocator()
         self._seen: dict[str, tuple[str, str, str]] = {}
         """Pod to its uid, its node and its letter."""
         self._on: dict[str, dict[str, None]] = {}
@@ -82,7 +82,7 @@ class Tiles:
         """Pods that are not well, and how grave that is."""
         self._counts: dict[str, int] = {}
 
-    def read(self, world: "World", news: News) -> None:
+    def read(self, world: "World", news: DirtySet) -> None:
         """Take in the pods and nodes that are named in the news."""
         keys = [*self._seen, *world.store.keys(Pod)] if news.is_all else news.pods
         found = {key: world.store.get(Pod, key) for key in keys}
@@ -93,7 +93,7 @@ class Tiles:
         self._places.take([pod for pod in found.values() if pod is not None])
         stale = {name: None for key, pod in found.items() for name in self._see(world, key, pod)}
         fresh = {name: self._tile(name) for name in stale if name}
-        self.tiles = renewed(self.tiles, fresh)
+        self.tiles = update_rows(self.tiles, fresh)
         ranked = nsmallest(UNWELL_PODS_TOLD_MAX, ((rank, key) for key, rank in self._ranks.items()))
         told = dict.fromkeys(key for _, key in ranked)
         left: dict[str, Row | None] = {key: None for key in self.unwell if key not in told}
@@ -102,7 +102,9 @@ class Tiles:
             for key in told
             if key in found or key not in self.unwell or self._seen[key][1] in news.machines
         ]
-        self.unwell = renewed(self.unwell, left | {key: self.row(world, key) for key in told_anew})
+        self.unwell = update_rows(
+            self.unwell, left | {key: self.row(world, key) for key in told_anew}
+        )
 
     def census(self) -> Row:
         """Return how many pods there are of each letter; those that run the cluster do not count."""
@@ -150,6 +152,6 @@ class Tiles:
             self._on.pop(node, None)
             return None
         return {
-            "pods": "".join(at.get(place, FREE) for place in range(max(at, default=-1) + 1))
+            "pods": "".join(at.get(place, FREE_SLOT) for place in range(max(at, default=-1) + 1))
             + behind
         }

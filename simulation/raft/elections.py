@@ -1,13 +1,13 @@
 """Leader election: timeouts, pre-votes, votes and leadership transfer."""
 
 from simulation.raft import quorum
-from simulation.raft.messages import NO_MEMBER, Kind, MemberId, Message
-from simulation.raft.quorum import Outcome
+from simulation.raft.messages import NO_MEMBER, MemberId, Message, MessageType
+from simulation.raft.quorum import VoteResult
 from simulation.raft.replication import broadcast_append, maybe_commit, send_append
-from simulation.raft.roles import Memory, Role
+from simulation.raft.roles import RaftState, Role
 
 
-def stand(member: Memory, forced: bool = False) -> None:
+def campaign(member: RaftState, forced: bool = False) -> None:
     """Start an election, with a pre-vote first unless the old leader requested it."""
     if member.role is Role.LEADER or not member.is_promotable():
         return
@@ -15,12 +15,12 @@ def stand(member: Memory, forced: bool = False) -> None:
         return
     if member.rules.pre_vote and not forced:
         member.become_pre_candidate()
-        _ask(member, Kind.PRE_VOTE, member.term + 1, forced)
+        _ask(member, MessageType.PRE_VOTE, member.term + 1, forced)
     else:
         _stand_for_real(member, forced)
 
 
-def _has_unapplied_change(member: Memory) -> bool:
+def _has_unapplied_change(member: RaftState) -> bool:
     log = member.log
     return any(
         entry.change is not None
@@ -28,12 +28,12 @@ def _has_unapplied_change(member: Memory) -> bool:
     )
 
 
-def _stand_for_real(member: Memory, forced: bool = False) -> None:
+def _stand_for_real(member: RaftState, forced: bool = False) -> None:
     member.become_candidate()
-    _ask(member, Kind.VOTE, member.term, forced)
+    _ask(member, MessageType.VOTE, member.term, forced)
 
 
-def _ask(member: Memory, kind: Kind, term: int, forced: bool) -> None:
+def _ask(member: RaftState, kind: MessageType, term: int, forced: bool) -> None:
     for voter in member.membership.everyone():
         if voter != member.id and member.membership.is_voter(voter):
             member.send(
@@ -48,12 +48,12 @@ def _ask(member: Memory, kind: Kind, term: int, forced: bool) -> None:
     count_vote(member, member.id, granted=True)
 
 
-def _known_commit(member: Memory) -> dict[str, int]:
+def _known_commit(member: RaftState) -> dict[str, int]:
     log = member.log
     return {"commit": log.committed, "commit_term": log.term_at(log.committed) or 0}
 
 
-def learn_commit(member: Memory, message: Message) -> None:
+def learn_commit(member: RaftState, message: Message) -> None:
     """Adopt the commit index from a vote request or rejection, if the logs match at that index.
 
     Without this, a membership change can leave no member able to lead. The removed member knows that the change
@@ -70,22 +70,22 @@ def learn_commit(member: Memory, message: Message) -> None:
         member.become_follower(member.term, NO_MEMBER)
 
 
-def count_vote(member: Memory, voter: MemberId, granted: bool) -> None:
+def count_vote(member: RaftState, voter: MemberId, granted: bool) -> None:
     """Count a vote, the first of each voter, and draw the consequence."""
     member.votes.setdefault(voter, granted)
-    match quorum.outcome(member.membership, member.votes):
-        case Outcome.WON if member.role is Role.PRE_CANDIDATE:
+    match quorum.vote_result(member.membership, member.votes):
+        case VoteResult.WON if member.role is Role.PRE_CANDIDATE:
             _stand_for_real(member)
-        case Outcome.WON:
+        case VoteResult.WON:
             member.become_leader()
             # Alone, the leader is its own majority.
             maybe_commit(member)
             broadcast_append(member)
-        case Outcome.LOST:
+        case VoteResult.LOST:
             member.become_follower(member.term, NO_MEMBER)
 
 
-def is_lease_held(member: Memory) -> bool:
+def is_lease_held(member: RaftState) -> bool:
     """Tell whether this member heard its leader so lately that it hears no other candidate."""
     return (
         member.rules.check_quorum
@@ -94,15 +94,15 @@ def is_lease_held(member: Memory) -> bool:
     )
 
 
-def handle_vote_request(member: Memory, request: Message) -> None:
+def handle_vote_request(member: RaftState, request: Message) -> None:
     """Grant a vote to the first fresh enough candidate of a term; a pre-vote does not bind."""
-    is_pre_vote = request.kind is Kind.PRE_VOTE
+    is_pre_vote = request.kind is MessageType.PRE_VOTE
     is_free = (
         member.vote == request.sender
         or (member.vote == NO_MEMBER and member.leader == NO_MEMBER)
         or (is_pre_vote and request.term > member.term)
     )
-    reply = Kind.PRE_VOTE_REPLY if is_pre_vote else Kind.VOTE_REPLY
+    reply = MessageType.PRE_VOTE_REPLY if is_pre_vote else MessageType.VOTE_REPLY
     if not (is_free and member.log.is_outdone_by(request.index, request.log_term)):
         member.send(reply, request.sender, reject=True, **_known_commit(member))
         learn_commit(member, request)
@@ -114,13 +114,13 @@ def handle_vote_request(member: Memory, request: Message) -> None:
         member.vote = request.sender
 
 
-def check_quorum(leader: Memory) -> None:
+def check_quorum(leader: RaftState) -> None:
     """Step down unless a majority was heard of since the last check (thesis §6.2)."""
     heard = {
         peer: progress.recent_active or peer == leader.id
         for peer, progress in leader.progress.items()
     }
-    if quorum.outcome(leader.membership, heard) is not Outcome.WON:
+    if quorum.vote_result(leader.membership, heard) is not VoteResult.WON:
         leader.become_follower(leader.term, NO_MEMBER)
         return
     for peer, progress in leader.progress.items():
@@ -128,7 +128,7 @@ def check_quorum(leader: Memory) -> None:
             progress.recent_active = False
 
 
-def hand_over(leader: Memory, to: MemberId) -> None:
+def transfer_leadership(leader: RaftState, to: MemberId) -> None:
     """Bring the transferee up to date, then tell it to campaign immediately (thesis §3.10)."""
     if to not in leader.progress or not leader.membership.is_voter(to):
         return
@@ -141,6 +141,6 @@ def hand_over(leader: Memory, to: MemberId) -> None:
     leader.election_elapsed = 0
     leader.transferee = to
     if leader.progress[to].match == leader.log.last_index:
-        leader.send(Kind.TIMEOUT_NOW, to)
+        leader.send(MessageType.TIMEOUT_NOW, to)
     else:
         send_append(leader, to)

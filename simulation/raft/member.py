@@ -12,29 +12,29 @@ from simulation.raft import elections, replication
 from simulation.raft.messages import (
     NO_MEMBER,
     Entry,
-    Kind,
     MemberId,
     Membership,
     Message,
+    MessageType,
     Ready,
 )
 from simulation.raft.progress import Progress
-from simulation.raft.roles import Memory, Role, Rules
+from simulation.raft.roles import RaftConfig, RaftState, Role
 
-VOTE_REQUESTS = (Kind.VOTE, Kind.PRE_VOTE)
-REFUSALS = (Kind.VOTE_REPLY, Kind.PRE_VOTE_REPLY)
-FROM_LEADER = (Kind.APPEND, Kind.HEARTBEAT, Kind.SNAPSHOT)
+VOTE_REQUESTS = (MessageType.VOTE, MessageType.PRE_VOTE)
+REFUSALS = (MessageType.VOTE_REPLY, MessageType.PRE_VOTE_REPLY)
+FROM_LEADER = (MessageType.APPEND, MessageType.HEARTBEAT, MessageType.SNAPSHOT)
 
 
-class Member(Memory):
+class Member(RaftState):
     """A member and its way of dealing with messages."""
 
     @classmethod
     def new(
-        cls, id: MemberId, membership: Membership, dice: Dice, rules: Rules | None = None
+        cls, id: MemberId, membership: Membership, dice: Dice, rules: RaftConfig | None = None
     ) -> "Member":
         """Return a member with an empty log and no leader yet."""
-        member = cls(id, membership, dice, rules or Rules())
+        member = cls(id, membership, dice, rules or RaftConfig())
         member.become_follower(0, NO_MEMBER)
         return member
 
@@ -48,7 +48,7 @@ class Member(Memory):
         self.election_elapsed += 1
         if self.is_promotable() and self.election_elapsed >= self.randomized_timeout:
             self.election_elapsed = 0
-            elections.stand(self)
+            elections.campaign(self)
 
     def _tick_as_leader(self) -> None:
         self.heartbeat_elapsed += 1
@@ -75,14 +75,14 @@ class Member(Memory):
 
     def campaign(self) -> None:
         """Stand for election now, as if the timer had run out."""
-        elections.stand(self)
+        elections.campaign(self)
 
     def transfer(self, to: MemberId) -> None:
         """Ask the leader to hand leadership over."""
         if self.role is Role.LEADER:
-            elections.hand_over(self, to)
+            elections.transfer_leadership(self, to)
         elif self.leader != NO_MEMBER:
-            self.send(Kind.TRANSFER, self.leader, target=to)
+            self.send(MessageType.TRANSFER, self.leader, target=to)
 
     def propose(self, data: Any) -> bool:
         """Offer a value to the log, through the leader; tell whether it was not dropped here."""
@@ -97,7 +97,7 @@ class Member(Memory):
         if self.role is Role.LEADER:
             return self._append_as_leader(entries)
         if self.role is Role.FOLLOWER and self.leader != NO_MEMBER:
-            self.send(Kind.PROPOSAL, self.leader, 0, entries=entries)
+            self.send(MessageType.PROPOSAL, self.leader, 0, entries=entries)
             return True
         return False
 
@@ -192,7 +192,7 @@ class Member(Memory):
         if message.term > self.term:
             if not self._accept_newer_term(message):
                 return
-        elif message.term < self.term and message.kind is not Kind.PROPOSAL:
+        elif message.term < self.term and message.kind is not MessageType.PROPOSAL:
             self._answer_stale(message)
             return
         if message.kind in VOTE_REQUESTS:
@@ -206,9 +206,9 @@ class Member(Memory):
         if is_request and not message.forced and elections.is_lease_held(self):
             return False
         # Asking whether one would get votes in a later term begins no term; nor does a yes.
-        if message.kind is Kind.PRE_VOTE:
+        if message.kind is MessageType.PRE_VOTE:
             return True
-        if message.kind is Kind.PRE_VOTE_REPLY and not message.reject:
+        if message.kind is MessageType.PRE_VOTE_REPLY and not message.reject:
             return True
         leader = message.sender if message.kind in FROM_LEADER else NO_MEMBER
         self.become_follower(message.term, leader)
@@ -218,30 +218,34 @@ class Member(Memory):
         """Ignore what comes from an earlier term, or tell its sender that time has moved on."""
         rules = self.rules
         if (rules.check_quorum or rules.pre_vote) and message.kind in (
-            Kind.APPEND,
-            Kind.HEARTBEAT,
+            MessageType.APPEND,
+            MessageType.HEARTBEAT,
         ):
             # With these switches a member left behind in a higher term cannot force an election
             # by its votes; this answer makes the old leader step down instead.
-            self.send(Kind.APPEND_REPLY, message.sender)
-        elif message.kind is Kind.PRE_VOTE:
-            self.send(Kind.PRE_VOTE_REPLY, message.sender, reject=True)
+            self.send(MessageType.APPEND_REPLY, message.sender)
+        elif message.kind is MessageType.PRE_VOTE:
+            self.send(MessageType.PRE_VOTE_REPLY, message.sender, reject=True)
 
     def _step_as_leader(self, message: Message) -> None:
         kind = message.kind
-        if kind is Kind.PROPOSAL:
+        if kind is MessageType.PROPOSAL:
             self._append_as_leader(message.entries)
-        elif kind is Kind.TRANSFER:
-            elections.hand_over(self, message.target)
+        elif kind is MessageType.TRANSFER:
+            elections.transfer_leadership(self, message.target)
         elif message.sender not in self.progress:
             return
-        elif kind is Kind.APPEND_REPLY:
+        elif kind is MessageType.APPEND_REPLY:
             replication.handle_append_reply(self, message)
-        elif kind is Kind.HEARTBEAT_REPLY:
+        elif kind is MessageType.HEARTBEAT_REPLY:
             replication.handle_heartbeat_reply(self, message)
 
     def _step_as_candidate(self, message: Message) -> None:
-        awaited = Kind.PRE_VOTE_REPLY if self.role is Role.PRE_CANDIDATE else Kind.VOTE_REPLY
+        awaited = (
+            MessageType.PRE_VOTE_REPLY
+            if self.role is Role.PRE_CANDIDATE
+            else MessageType.VOTE_REPLY
+        )
         if message.kind in FROM_LEADER:
             self.become_follower(message.term, message.sender)
             self._hear_leader(message)
@@ -255,19 +259,19 @@ class Member(Memory):
         kind = message.kind
         if kind in FROM_LEADER:
             self._hear_leader(message)
-        elif kind is Kind.PROPOSAL and self.leader != NO_MEMBER:
-            self.send(Kind.PROPOSAL, self.leader, 0, entries=message.entries)
-        elif message.kind is Kind.TRANSFER and self.leader != NO_MEMBER:
-            self.send(Kind.TRANSFER, self.leader, target=message.target)
-        elif message.kind is Kind.TIMEOUT_NOW:
-            elections.stand(self, forced=True)
+        elif kind is MessageType.PROPOSAL and self.leader != NO_MEMBER:
+            self.send(MessageType.PROPOSAL, self.leader, 0, entries=message.entries)
+        elif message.kind is MessageType.TRANSFER and self.leader != NO_MEMBER:
+            self.send(MessageType.TRANSFER, self.leader, target=message.target)
+        elif message.kind is MessageType.TIMEOUT_NOW:
+            elections.campaign(self, forced=True)
         elif message.kind in REFUSALS and message.reject:
             elections.learn_commit(self, message)
 
     def _hear_leader(self, message: Message) -> None:
         self.election_elapsed = 0
         self.leader = message.sender
-        LEADERS_WORDS[message.kind](self, message)
+        LEADER_MESSAGE_HANDLERS[message.kind](self, message)
 
 
 HANDLERS: dict[Role, Callable[[Member, Message], None]] = {
@@ -277,8 +281,8 @@ HANDLERS: dict[Role, Callable[[Member, Message], None]] = {
     Role.LEADER: Member._step_as_leader,
 }
 
-LEADERS_WORDS: dict[Kind, Callable[[Memory, Message], None]] = {
-    Kind.APPEND: replication.handle_append,
-    Kind.HEARTBEAT: replication.handle_heartbeat,
-    Kind.SNAPSHOT: replication.handle_snapshot,
+LEADER_MESSAGE_HANDLERS: dict[MessageType, Callable[[RaftState, Message], None]] = {
+    MessageType.APPEND: replication.handle_append,
+    MessageType.HEARTBEAT: replication.handle_heartbeat,
+    MessageType.SNAPSHOT: replication.handle_snapshot,
 }

@@ -14,7 +14,7 @@ NO_MEMBER: MemberId = ""
 """No vote, no known leader, no transferee."""
 
 
-class Kind(StrEnum):
+class MessageType(StrEnum):
     """The messages of the protocol."""
 
     PROPOSAL = "proposal"
@@ -76,7 +76,7 @@ class Message(Record):
     target: who shall become leader (transfer).
     """
 
-    kind: Kind
+    kind: MessageType
     sender: MemberId
     to: MemberId
     term: int = 0

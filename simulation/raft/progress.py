@@ -15,7 +15,7 @@ from simulation.kernel.records import State
 from simulation.raft.limits import INFLIGHT_APPENDS_MAX
 
 
-class Pace(StrEnum):
+class ProgressState(StrEnum):
     """How the leader replicates to a follower."""
 
     PROBE = "probe"
@@ -30,7 +30,7 @@ class Progress(State):
     """The last entry that the follower is known to hold."""
     next: int = 1
     """The first entry of the next append."""
-    pace: Pace = Pace.PROBE
+    pace: ProgressState = ProgressState.PROBE
     pending_snapshot: int = 0
     sent_commit: int = 0
     """The highest commit index told to it, as far as it could have used it."""
@@ -41,7 +41,7 @@ class Progress(State):
     inflight: list[int] = msgspec.field(default_factory=list)
     """The last index of each append that is not answered yet."""
 
-    def _reset(self, pace: Pace) -> None:
+    def _reset(self, pace: ProgressState) -> None:
         self.pace = pace
         self.waiting = False
         self.pending_snapshot = 0
@@ -49,19 +49,19 @@ class Progress(State):
 
     def become_probe(self) -> None:
         """Look again for the place where the logs meet."""
-        snapshot = self.pending_snapshot if self.pace is Pace.SNAPSHOT else 0
-        self._reset(Pace.PROBE)
+        snapshot = self.pending_snapshot if self.pace is ProgressState.SNAPSHOT else 0
+        self._reset(ProgressState.PROBE)
         self.next = max(self.match, snapshot) + 1
         self.sent_commit = min(self.sent_commit, self.next - 1)
 
     def become_replicate(self) -> None:
         """Send ahead from what the follower holds."""
-        self._reset(Pace.REPLICATE)
+        self._reset(ProgressState.REPLICATE)
         self.next = self.match + 1
 
     def become_snapshot(self, index: int) -> None:
         """Wait until the follower has the snapshot up to an index."""
-        self._reset(Pace.SNAPSHOT)
+        self._reset(ProgressState.SNAPSHOT)
         self.pending_snapshot = index
         self.next = index + 1
         self.sent_commit = index
@@ -72,7 +72,7 @@ class Progress(State):
 
     def sent(self, entries: int) -> None:
         """Count an append with so many entries as sent."""
-        if self.pace is Pace.REPLICATE:
+        if self.pace is ProgressState.REPLICATE:
             if entries:
                 self.next += entries
                 self.inflight.append(self.next - 1)
@@ -100,7 +100,7 @@ class Progress(State):
 
     def refuse(self, index: int, hint: int) -> bool:
         """Step back after a refused append; tell whether the refusal was not a stale one."""
-        if self.pace is Pace.REPLICATE:
+        if self.pace is ProgressState.REPLICATE:
             if index <= self.match:
                 return False
             self.next = self.match + 1

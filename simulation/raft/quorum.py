@@ -13,7 +13,7 @@ INFINITY = 1 << 62
 """Without voters every index counts as committed."""
 
 
-class Outcome(StrEnum):
+class VoteResult(StrEnum):
     """The state of a vote."""
 
     PENDING = "pending"
@@ -21,41 +21,48 @@ class Outcome(StrEnum):
     LOST = "lost"
 
 
-def needed(voters: int) -> int:
+def quorum_size(voters: int) -> int:
     """Return the size of a majority for a number of voters."""
     return voters // 2 + 1
 
 
-def committed_by(voters: Collection[MemberId], acknowledged: Mapping[MemberId, int]) -> int:
+def majority_committed_index(
+    voters: Collection[MemberId], acknowledged: Mapping[MemberId, int]
+) -> int:
     """Return the highest index that a majority has acknowledged. A missing voter counts as 0."""
     if not voters:
         return INFINITY
     indexes = sorted(acknowledged.get(voter, 0) for voter in voters)
-    return indexes[len(voters) - needed(len(voters))]
+    return indexes[len(voters) - quorum_size(len(voters))]
 
 
-def committed(membership: Membership, acknowledged: Mapping[MemberId, int]) -> int:
+def committed_index(membership: Membership, acknowledged: Mapping[MemberId, int]) -> int:
     """Return the highest index that both halves acknowledged."""
     return min(
-        committed_by(membership.voters, acknowledged),
-        committed_by(membership.outgoing, acknowledged),
+        majority_committed_index(membership.voters, acknowledged),
+        majority_committed_index(membership.outgoing, acknowledged),
     )
 
 
-def outcome_by(voters: Collection[MemberId], votes: Mapping[MemberId, bool]) -> Outcome:
+def majority_vote_result(
+    voters: Collection[MemberId], votes: Mapping[MemberId, bool]
+) -> VoteResult:
     """Return the result of a vote among one set of voters."""
     if not voters:
-        return Outcome.WON
+        return VoteResult.WON
     yes = sum(votes.get(voter) is True for voter in voters)
     missing = sum(voter not in votes for voter in voters)
-    if yes >= needed(len(voters)):
-        return Outcome.WON
-    return Outcome.PENDING if yes + missing >= needed(len(voters)) else Outcome.LOST
+    if yes >= quorum_size(len(voters)):
+        return VoteResult.WON
+    return VoteResult.PENDING if yes + missing >= quorum_size(len(voters)) else VoteResult.LOST
 
 
-def outcome(membership: Membership, votes: Mapping[MemberId, bool]) -> Outcome:
+def vote_result(membership: Membership, votes: Mapping[MemberId, bool]) -> VoteResult:
     """Return the result of a joint vote: lost if either half lost, and won if both won."""
-    halves = (outcome_by(membership.voters, votes), outcome_by(membership.outgoing, votes))
-    if Outcome.LOST in halves:
-        return Outcome.LOST
-    return Outcome.PENDING if Outcome.PENDING in halves else Outcome.WON
+    halves = (
+        majority_vote_result(membership.voters, votes),
+        majority_vote_result(membership.outgoing, votes),
+    )
+    if VoteResult.LOST in halves:
+        return VoteResult.LOST
+    return VoteResult.PENDING if VoteResult.PENDING in halves else VoteResult.WON

@@ -14,10 +14,10 @@ from simulation.raft.log import Log
 from simulation.raft.messages import (
     NO_MEMBER,
     Entry,
-    Kind,
     MemberId,
     Membership,
     Message,
+    MessageType,
     Snapshot,
 )
 from simulation.raft.progress import Progress
@@ -40,7 +40,7 @@ FORBIDDEN = {
 """A member leads only after it has asked for votes; a leader steps down before it asks again."""
 
 
-class Rules(Record):
+class RaftConfig(Record):
     """Protocol options, with etcd's defaults."""
 
     election_ticks: int = 10
@@ -49,13 +49,13 @@ class Rules(Record):
     check_quorum: bool = True
 
 
-class Memory(State):
+class RaftState(State):
     """The complete state of one member."""
 
     id: MemberId
     membership: Membership
     dice: Dice
-    rules: Rules = Rules()
+    rules: RaftConfig = RaftConfig()
     term: int = 0
     vote: MemberId = NO_MEMBER
     log: Log = msgspec.field(default_factory=Log)
@@ -85,7 +85,7 @@ class Memory(State):
         self.randomized_timeout = election + draw
         self.resets += 1
 
-    def send(self, kind: Kind, to: MemberId, term: int | None = None, **fields: Any) -> None:
+    def send(self, kind: MessageType, to: MemberId, term: int | None = None, **fields: Any) -> None:
         """Put a message into the outbox, in this member's term unless another is named."""
         term = self.term if term is None else term
         self.outbox.append(Message(kind, self.id, to, term, **fields))

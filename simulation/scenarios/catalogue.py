@@ -54,7 +54,7 @@ def with_workers(content: str, count: int) -> str:
     return str(yaml.safe_dump(scenario, sort_keys=False))
 
 
-def with_added(content: str, more: str) -> str:
+def with_overlay(content: str, more: str) -> str:
     """Return a scenario merged with the manifests, load and placement of another.
 
     An object with the same kind and name replaces the scenario's.
@@ -77,7 +77,7 @@ def _identity(manifest: dict[str, Any]) -> tuple[str, str, str]:
     return manifest["kind"], meta.get("namespace", "default"), meta["name"]
 
 
-def example(path: str) -> str | None:
+def read_example(path: str) -> str | None:
     """Return a bundled manifest of the Kubernetes documentation by its path, or None."""
     root = (FOLDER / "examples").resolve()
     found = (root / path).resolve()

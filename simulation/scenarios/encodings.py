@@ -14,7 +14,7 @@ KOREAN = re.compile(r"[\x00-\x7f\u3000-\u303f\u3130-\u318f\uac00-\ud7a3\uff00-\u
 """The characters of Korean text. Most Western text fails this test when it is decoded as CP949."""
 
 
-class NoText(ValueError):
+class UnsupportedEncoding(ValueError):
     """A file's encoding is unsupported. `line` is where decoding failed."""
 
     def __init__(self, line: int, file: str = "") -> None:
@@ -22,14 +22,14 @@ class NoText(ValueError):
         self.line, self.file = line, file
 
 
-def print_in_any_terminal() -> None:
+def escape_unencodable_output() -> None:
     """Print escape codes for characters that the terminal can't encode, instead of raising an error."""
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(errors="backslashreplace")
 
 
-def text_of(content: bytes) -> str:
+def decode_text(content: bytes) -> str:
     """Decode a file's content. Raise UnsupportedEncoding if that fails."""
     encoding = next((name for mark, name in MARKS.items() if content.startswith(mark)), "utf-8")
     try:
@@ -39,9 +39,9 @@ def text_of(content: bytes) -> str:
     try:
         korean = content.decode("cp949")
     except UnicodeDecodeError:
-        raise NoText(line) from None
+        raise UnsupportedEncoding(line) from None
     if not _is_korean(korean):
-        raise NoText(line)
+        raise UnsupportedEncoding(line)
     return korean
 
 

@@ -10,7 +10,7 @@ import msgspec
 
 from simulation.lab.commands import Command
 from simulation.lab.commands.terminal import Kubectl
-from simulation.scenarios.catalogue import example
+from simulation.scenarios.catalogue import read_example
 
 ADDRESSES = (
     re.compile(r"^https?://(?:www\.)?(?:k8s\.io|kubernetes\.io)/examples/(?P<path>[\w./-]+)$"),
@@ -27,7 +27,7 @@ def fetch(address: str) -> str | None:
     for pattern in ADDRESSES:
         found = pattern.match(address)
         if found is not None:
-            return example(found["path"])
+            return read_example(found["path"])
     return None
 
 
@@ -42,7 +42,7 @@ def with_examples(argv: tuple[str, ...], files: dict[str, str]) -> dict[str, str
     return added
 
 
-def with_bundled(command: Command) -> Command:
+def attach_examples(command: Command) -> Command:
     """Return a command with the examples that it refers to added to its files."""
     if not isinstance(command, Kubectl):
         return command

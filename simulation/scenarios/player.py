@@ -18,18 +18,18 @@ from simulation.kubectl.shell.home import named
 from simulation.kubectl.shell.lines import SHELL, following
 from simulation.lab import commands
 from simulation.lab.commands.base import CommandRecord
-from simulation.lab.commands.words import VERBS, orders, understood
+from simulation.lab.commands.words import VERBS, parse_action, to_commands
 from simulation.lab.conditions import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab, RefusedCommand
-from simulation.lab.notable import level_of
+from simulation.lab.notable import severity_of
 from simulation.scenarios.catalogue import content_of, with_control_plane
-from simulation.scenarios.encodings import NoText
+from simulation.scenarios.encodings import UnsupportedEncoding
 from simulation.scenarios.examples import with_examples
-from simulation.scenarios.script import MORE, PROMPT, Mistake, Script, Statement, span
-from simulation.scenarios.telling import clock, sentence
+from simulation.scenarios.script import MORE, PROMPT, Script, ScriptError, Statement, parse_duration
+from simulation.scenarios.telling import format_clock, format_reason
 
-BORN_AT = 1_763_942_400
+CREATED_AT = 1_763_942_400
 """Monday, 24 November 2025: a script prints the same dates whenever it is played."""
 SESSION_LASTS: Duration = HOUR
 """A command that takes longer is interrupted."""
@@ -49,7 +49,7 @@ def genesis_of(script: Script, seed: int | None = None) -> Genesis:
     if script.control_plane:
         content = with_control_plane(content, script.control_plane)
     chosen = script.seed if seed is None else seed
-    return Genesis(chosen, script.scenario, content, BORN_AT)
+    return Genesis(chosen, script.scenario, content, CREATED_AT)
 
 
 class Player:
@@ -87,9 +87,9 @@ class Player:
             self._echo(statement)
             try:
                 self._one(statement)
-            except NoText as problem:
+            except UnsupportedEncoding as problem:
                 where = f"{problem.file}:{problem.line}"
-                raise Mistake(statement.line, f"{where}: {problem}") from None
+                raise ScriptError(statement.line, f"{where}: {problem}") from None
             self._tell()
         for _, remark in remarks:
             self.say(remark)
@@ -105,7 +105,7 @@ class Player:
         if statement.verb in VERBS:
             self._act(statement)
         elif statement.verb == "wait":
-            self._advance(self.lab.now + span(statement.words[1]))
+            self._advance(self.lab.now + parse_duration(statement.words[1]))
         elif statement.verb == "settle":
             self._settle(statement)
         elif statement.verb == "request":
@@ -115,16 +115,16 @@ class Player:
 
     def _act(self, statement: Statement) -> None:
         try:
-            given = orders(self.lab.world, understood(list(statement.words)))
+            given = to_commands(self.lab.world, parse_action(list(statement.words)))
         except CommandError as problem:
-            raise Mistake(statement.line, problem.text) from None
+            raise ScriptError(statement.line, problem.text) from None
         for command in given:
             self._submit(statement, command)
 
     def _submit(self, statement: Statement, command: CommandRecord) -> None:
         answer = self.lab.submit(command, f"line-{statement.line}", "script")  # type: ignore[arg-type]
         if isinstance(answer, RefusedCommand):
-            raise Mistake(statement.line, sentence(answer.reason))
+            raise ScriptError(statement.line, format_reason(answer.reason))
 
     def _advance(self, until: Instant) -> None:
         """Let time pass, telling the story as it happens."""
@@ -151,7 +151,7 @@ class Player:
             self._session(statement, words)
             return
         if output.mistyped:
-            raise Mistake(statement.line, output.stderr.removesuffix("\n"))
+            raise ScriptError(statement.line, output.stderr.removesuffix("\n"))
         self.status = output.exit_code
         before, after = apart(output)
         self._print(before)
@@ -176,7 +176,7 @@ class Player:
         printed = 0
         while True:
             if session.mistyped:
-                raise Mistake(statement.line, "\n".join(each.text for each in session.lines))
+                raise ScriptError(statement.line, "\n".join(each.text for each in session.lines))
             answer = sessions.output_since(session.id, printed)
             printed = answer["next"]
             for line in answer["lines"]:
@@ -224,14 +224,14 @@ class Player:
                 if name in files or (name == "-" and place):
                     continue
                 if name == "-":
-                    raise Mistake(
+                    raise ScriptError(
                         statement.line, "-f - needs input from a pipe or a here-document (<<EOF)"
                     )
                 if named(name) in self.lab.world.outside.files:
                     continue
                 found = None if name.startswith(("http://", "https://")) else self.file(name)
                 if found is None:
-                    raise Mistake(statement.line, f"file not found: {name}")
+                    raise ScriptError(statement.line, f"file not found: {name}")
                 files.update(found)
         return files
 
@@ -248,7 +248,7 @@ class Player:
         return named + list(call.values("patch-file"))
 
     def _settle(self, statement: Statement) -> None:
-        longest = span(statement.words[1]) if len(statement.words) > 1 else SETTLE_LASTS
+        longest = parse_duration(statement.words[1]) if len(statement.words) > 1 else SETTLE_LASTS
         end = self.lab.now + longest
         quiet_since, version = self.lab.now, self.lab.world.store.version
         while self.lab.now < end:
@@ -265,7 +265,7 @@ class Player:
             with world.sessions.repeats.reading(world.now, words):
                 output = request.request(world, words)
         except CommandError as problem:
-            raise Mistake(statement.line, problem.text) from None
+            raise ScriptError(statement.line, problem.text) from None
         for line in output.stdout.splitlines():
             self.say(line)
 
@@ -273,8 +273,8 @@ class Player:
         ledger = self.lab.world.ledger
         for entry in ledger.since(self.told):
             self.told = entry.id
-            if not self.story or level_of(entry.reason.key) is None:
+            if not self.story or severity_of(entry.reason.key) is None:
                 continue
             kind = entry.subject.partition("/")[0].lower()
             if "*" in self.story or kind in self.story:
-                self.say(f"  {clock(entry.at)}  {sentence(entry.reason)}")
+                self.say(f"  {format_clock(entry.at)}  {format_reason(entry.reason)}")

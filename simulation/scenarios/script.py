@@ -21,7 +21,7 @@ from simulation.kubectl.grammar.errors import CommandError, NotHere
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.shell import home, request
 from simulation.kubectl.shell.builtins import BUILTINS
-from simulation.lab.commands.words import VERBS, understood
+from simulation.lab.commands.words import VERBS, parse_action
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios.catalogue import DEFAULT, content_of, names
 from simulation.scenarios.limits import LINES_MAX
@@ -51,7 +51,7 @@ DEFINITION = re.compile(r"\b(?:alias|function) +([\w.-]+)|(?<![\w.-])([\w.-]+) *
 """Finds the name of an alias or function, which later lines may use as a command."""
 
 
-class Mistake(Exception):
+class ScriptError(Exception):
     """An error in a script, with its line number."""
 
     def __init__(self, line: int, text: str) -> None:
@@ -86,11 +86,11 @@ class Script(Record):
     """How many control plane nodes there are; 0: as many as the scenario has."""
 
 
-def read(text: str) -> Script:
+def parse_script(text: str) -> Script:
     """Parse a script. Raise ScriptError if it is invalid."""
     lines = text.splitlines()
     if len(lines) > LINES_MAX:
-        raise Mistake(LINES_MAX, f"the script is too long: the limit is {LINES_MAX} lines")
+        raise ScriptError(LINES_MAX, f"the script is too long: the limit is {LINES_MAX} lines")
     golden = any(line.startswith(PROMPT) for line in lines)
     statements: list[Statement] = []
     remarks: list[tuple[int, str]] = []
@@ -102,7 +102,7 @@ def read(text: str) -> Script:
             remarks.append((len(statements), line))
             name, value = _header(number, line, bool(statements))
             if name in settings:
-                raise Mistake(number, f'"# {name}:" is already set on line {settings[name][0]}')
+                raise ScriptError(number, f'"# {name}:" is already set on line {settings[name][0]}')
             if name:
                 settings[name] = (number, value)
         elif golden and not line.startswith(PROMPT):
@@ -125,9 +125,9 @@ def _header(number: int, line: str, is_late: bool) -> tuple[str, str]:
     if not colon or name not in HEADERS:
         return "", ""
     if written != name:
-        raise Mistake(number, f'write "# {name}:" instead of "# {written}:"')
+        raise ScriptError(number, f'write "# {name}:" instead of "# {written}:"')
     if is_late:
-        raise Mistake(number, f'"# {name}:" must come before the first command')
+        raise ScriptError(number, f'"# {name}:" must come before the first command')
     return name, value.strip()
 
 
@@ -138,22 +138,24 @@ def _script(
 ) -> Script:
     line, scenario = settings.get("scenario", (0, DEFAULT))
     if scenario not in names():
-        raise Mistake(line, f'unknown scenario "{scenario}". Choose from: {", ".join(names())}')
+        raise ScriptError(line, f'unknown scenario "{scenario}". Choose from: {", ".join(names())}')
     line, size = settings.get("control-plane", (0, ""))
     if line and not (WHOLE.fullmatch(size) and 1 <= int(size) <= MEMBERS_MAX):
-        raise Mistake(line, f'the control plane must have 1 to {MEMBERS_MAX} nodes, not "{size}"')
+        raise ScriptError(
+            line, f'the control plane must have 1 to {MEMBERS_MAX} nodes, not "{size}"'
+        )
     if line and "controlPlane" not in content_of(scenario):
-        raise Mistake(line, f'the "{scenario}" scenario has no control plane')
+        raise ScriptError(line, f'the "{scenario}" scenario has no control plane')
     line, seed = settings.get("seed", (0, str(SEED)))
     if not WHOLE.fullmatch(seed):
-        raise Mistake(line, f'the seed must be a whole number, not "{seed}"')
+        raise ScriptError(line, f'the seed must be a whole number, not "{seed}"')
     line, story = settings.get("story", (0, ""))
     shown = tuple(each.strip().lower() for each in story.split(",") if each.strip())
     unknown = [each for each in shown if each not in TELLABLE]
     if line and (unknown or not shown):
         wanted = ", ".join(sorted(TELLABLE))
         problem = f'unknown story topic "{unknown[0]}"' if unknown else '"# story:" needs a topic'
-        raise Mistake(line, f"{problem}. Choose from: {wanted}")
+        raise ScriptError(line, f"{problem}. Choose from: {wanted}")
     return Script(tuple(statements), tuple(remarks), scenario, int(seed), shown, int(size or "0"))
 
 
@@ -171,7 +173,7 @@ def _statement(
                 break
             body.append(plain.removesuffix("\n"))
         else:
-            raise Mistake(number, f"the here-document is missing its closing {heredoc[1]} line")
+            raise ScriptError(number, f"the here-document is missing its closing {heredoc[1]} line")
         stdin = "\n".join(body) + "\n"
         if command.split()[0] not in (*pipes.NAMES, "cat", docker.NAME):
             # Only those commands get the text as the file "-". For the others, the shell reads it.
@@ -179,17 +181,17 @@ def _statement(
     try:
         words = tuple(pipes.split(text))
     except CommandError as problem:
-        raise Mistake(number, problem.text) from None
+        raise ScriptError(number, problem.text) from None
     words, behind = pipes.behind(words)
     verb = words[0] if words else ""
     statement = Statement(number, command, verb, words, stdin, behind)
-    if verb in TERMINAL:
+    if verb in TERMINAL_COMMANDS:
         _check_kubectl(statement)
-    elif verb in VERBS or verb in OWN:
+    elif verb in VERBS or verb in SCRIPT_VERBS:
         _check_words(statement)
     elif verb not in defined:
-        known = ", ".join(sorted([*VERBS, *OWN]))
-        raise Mistake(
+        known = ", ".join(sorted([*VERBS, *SCRIPT_VERBS]))
+        raise ScriptError(
             number,
             f'unknown command "{verb}". Use a terminal command such as kubectl, or one of: {known}',
         )
@@ -206,16 +208,16 @@ def _check_kubectl(statement: Statement) -> None:
         return
     except CommandError as problem:
         if problem.exit_code:
-            raise Mistake(statement.line, problem.text) from None
+            raise ScriptError(statement.line, problem.text) from None
 
 
-OWN = {
+SCRIPT_VERBS = {
     "request": (1, 3, request.USAGE),
     "settle": (0, 1, "settle [DURATION]"),
     "wait": (1, 1, "wait DURATION"),
 }
 """Commands that the player runs itself, with their minimum and maximum argument counts and usage."""
-TERMINAL = tuple(
+TERMINAL_COMMANDS = tuple(
     name
     for name in (
         *pipes.NAMES,
@@ -225,7 +227,7 @@ TERMINAL = tuple(
         docker.NAME,
         *files.NAMES,
     )
-    if name not in OWN
+    if name not in SCRIPT_VERBS
 )
 """Commands that the terminal runs."""
 
@@ -233,21 +235,21 @@ TERMINAL = tuple(
 def _check_words(statement: Statement) -> None:
     words = list(statement.words)
     try:
-        if statement.verb not in OWN:
-            understood(words)
+        if statement.verb not in SCRIPT_VERBS:
+            parse_action(words)
             return
-        least, most, usage = OWN[statement.verb]
+        least, most, usage = SCRIPT_VERBS[statement.verb]
         if not least <= len(words) - 1 <= most:
             raise CommandError(message("wrong-arguments", command=statement.verb, usage=usage))
         if statement.verb == "request":
             request.understood(words)
         elif len(words) > 1:
-            span(words[1])
+            parse_duration(words[1])
     except CommandError as problem:
-        raise Mistake(statement.line, problem.text) from None
+        raise ScriptError(statement.line, problem.text) from None
 
 
-def span(text: str) -> Duration:
+def parse_duration(text: str) -> Duration:
     """Parse a duration such as `50s` into milliseconds. Raise CommandError if it is invalid."""
     try:
         length = duration(text)

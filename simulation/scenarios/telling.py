@@ -3,16 +3,16 @@
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MIB, SECOND, Instant
 from simulation.kube.reasons import REASONS
-from simulation.lab.birth import OPENED
+from simulation.lab.birth import OPENS_AT
 
 
-def clock(at: Instant) -> str:
+def format_clock(at: Instant) -> str:
     """Return an instant as the lab's clock shows it: 00:06:12."""
-    seconds = max(at - OPENED, 0) // SECOND
+    seconds = max(at - OPENS_AT, 0) // SECOND
     return f"{seconds // 3600:02}:{seconds // 60 % 60:02}:{seconds % 60:02}"
 
 
-def sentence(reason: Reason) -> str:
+def format_reason(reason: Reason) -> str:
     """Return a reason in English."""
     params = {key: _said(key, value) for key, value in reason.params.items()}
     return REASONS[reason.key].format_map(params)
@@ -20,7 +20,7 @@ def sentence(reason: Reason) -> str:
 
 def _said(name: str, value: object) -> object:
     if name == "since" and isinstance(value, int):
-        return clock(value)
+        return format_clock(value)
     if name.endswith("bytes") and isinstance(value, int):
         return f"{value // MIB}Mi"
     return value

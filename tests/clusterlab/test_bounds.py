@@ -41,7 +41,7 @@ from clusterlab.runtime.web import daphne
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
-from simulation.lab.anticipation import Anticipation
+from simulation.lab.anticipation import Countdown
 from simulation.lab.genesis import ENGINE, STATE
 from tests.clusterlab.running import PATIENCE_S, ROOT
 
@@ -274,7 +274,7 @@ def ms_of_a_step() -> int:
 def speed_of_auto() -> float:
     """Let Auto hurry towards something far away, and return the most it comes to."""
     pace = pacer.Pace(current=1000.0)
-    awaited = Anticipation(due=10**9, since=0, reason=Reason("message-malformed"))
+    awaited = Countdown(due=10**9, since=0, reason=Reason("message-malformed"))
     return pacer.speed_now(pace, 0, awaited, clock=1000.0)
 
 

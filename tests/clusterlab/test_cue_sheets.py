@@ -6,7 +6,7 @@ from clusterlab.classroom import headers, sheets
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.opened import sheet_of
-from simulation.scenarios.script import Mistake
+from simulation.scenarios.script import ScriptError
 from tests.clusterlab.teaching import an_instructor
 
 CUES = "cue 0\nnote hi\n"
@@ -67,7 +67,7 @@ def test_an_exact_header_wins_over_another_spelling() -> None:
 
 
 def test_a_misspelled_lesson_is_reported_on_its_line_when_the_cues_need_it() -> None:
-    with pytest.raises(Mistake, match=r'line 2: Unknown lesson .* Did you mean "a-node-dies"'):
+    with pytest.raises(ScriptError, match=r'line 2: Unknown lesson .* Did you mean "a-node-dies"'):
         read_new("# Title: Mine\n# Lesson: a-node-dise\ncue 0\ndo plug\n")
 
 

@@ -8,7 +8,7 @@ from clusterlab.runtime import limits, pacer
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
-from simulation.lab.anticipation import Anticipation
+from simulation.lab.anticipation import Countdown
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.projection.clocks import clocks_row
@@ -60,7 +60,7 @@ def test_a_pace_is_taken_or_refused_by_name(wish: dict, wrong: str) -> None:
 def test_auto_hurries_towards_what_is_awaited_and_lands_softly() -> None:
     pace = pacer.Pace()
     due = 300 * SECOND
-    awaited = Anticipation(due, 0, Reason("waiting-for-toleration", {"node": "n", "limit": 300}))
+    awaited = Countdown(due, 0, Reason("waiting-for-toleration", {"node": "n", "limit": 300}))
     now, clock, fastest = 0, 100.0, 0.0
 
     while now < due:
@@ -84,6 +84,6 @@ def test_touching_the_speed_leaves_auto() -> None:
 
 def test_auto_does_not_hurry_towards_what_only_repeats() -> None:
     pace = pacer.Pace()
-    again = Anticipation(300 * SECOND, 0, Reason("waiting-for-restart", {"node": "n"}), True)
+    again = Countdown(300 * SECOND, 0, Reason("waiting-for-restart", {"node": "n"}), True)
 
     assert {pacer.speed_now(pace, 0, again, 100 + turn / 10) for turn in range(100)} == {1.0}

@@ -22,7 +22,7 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios import catalogue
-from simulation.scenarios.script import read
+from simulation.scenarios.script import parse_script
 from tests.clusterlab.running import ROOT
 
 COMMANDS: tuple[dict[str, Any], ...] = (
@@ -97,7 +97,7 @@ LINES = (
     "kill-container report",
     "provoke-split-vote",
 )
-"""Lines of a script, which only `read` sees here: none is played, and no shell ever runs them."""
+"""Lines of a script, which only `parse_script` sees here: none is played, and no shell ever runs them."""
 HEADERS = "# control-plane: 5\n# scenario: default\n# seed: 9\n# story: node, pod\n# a remark\n\n"
 
 
@@ -158,7 +158,7 @@ def test_a_program_plays_a_lab_without_a_server(lab: Lab) -> None:
 
 @pytest.mark.parametrize("line", LINES)
 def test_a_line_of_a_script_is_still_understood(line: str) -> None:
-    script = read(HEADERS + line)
+    script = parse_script(HEADERS + line)
 
     assert len(script.statements) == 1
     assert (script.control_plane, script.scenario, script.seed) == (5, "default", 9)

@@ -24,7 +24,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import genesis, migrations
 from simulation.lab import lab as lab_module
-from simulation.lab.birth import OPENED
+from simulation.lab.birth import OPENS_AT
 from simulation.lab.migrations import Tree
 from tests.stored import SAMPLES, Sample, StoredLab
 
@@ -247,7 +247,7 @@ def test_a_lab_that_was_never_stored_is_born_by_new_rules_and_says_so(
     hosted = taken(Host("a"), lab)
     told = lookback.moment(lab, 5 * MINUTE)
 
-    assert notices(hosted) == [OPENED]
+    assert notices(hosted) == [OPENS_AT]
     assert told and told["at"] == 5 * MINUTE
 
 

@@ -13,7 +13,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from random import Random
 
-from simulation.kernel.budget import slicing
+from simulation.kernel.budget import time_slices
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kubectl.commands.session import DONE
@@ -349,7 +349,7 @@ def _measure(lab, lines, results):
         advance = lab.advance
         # A host also gets control back between two events.
         lab.advance = lambda until, advance=advance: (advance(until), end_slice())
-        with slicing(end_slice):
+        with time_slices(end_slice):
             output = enter(lab, line)
         del lab.advance
         end_slice()

@@ -15,7 +15,7 @@ judge never asks the code it judges how many are a majority.
 from collections.abc import Collection, Mapping
 
 from simulation.raft.member import Member
-from simulation.raft.messages import Entry, Kind, Membership, Message
+from simulation.raft.messages import Entry, Membership, Message, MessageType
 from simulation.raft.roles import Role
 
 Place = tuple[int, int]
@@ -60,7 +60,7 @@ class Judge:
         self, member: Member, message: Message, then: tuple[int, int, int, int, str]
     ) -> None:
         """Judge what came from an earlier term: it has changed nothing (Raft §5.1)."""
-        if message.term < then[0] and message.kind is not Kind.PROPOSAL:
+        if message.term < then[0] and message.kind is not MessageType.PROPOSAL:
             log = member.log
             now = (member.term, log.committed, log.last_index, log.last_term, member.vote)
             assert now == then, f"{member.id} in term {then[0]} followed {message}"
@@ -158,13 +158,13 @@ class Judge:
 
     def says(self, message: Message) -> None:
         """Judge what goes out: a vote, once given, is given for the whole term."""
-        if message.kind is Kind.VOTE_REPLY and not message.reject:
+        if message.kind is MessageType.VOTE_REPLY and not message.reject:
             given = self.votes.setdefault((message.sender, message.term), message.to)
             assert given == message.to, (
                 f"{message.sender} gave its vote of term {message.term} to {given}"
                 f" and to {message.to}"
             )
-        if message.kind is Kind.VOTE:
+        if message.kind is MessageType.VOTE:
             given = self.votes.setdefault((message.sender, message.term), message.sender)
             assert given == message.sender, (
                 f"{message.sender} stands in term {message.term} and has voted for {given}"

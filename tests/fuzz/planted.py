@@ -14,8 +14,8 @@ from simulation.kube.kubelet import outages
 from simulation.machines import machines
 from simulation.raft import elections, quorum, replication
 from simulation.raft.log import Log
-from simulation.raft.member import LEADERS_WORDS, Member
-from simulation.raft.messages import NO_MEMBER, Kind, Message
+from simulation.raft.member import LEADER_MESSAGE_HANDLERS, Member
+from simulation.raft.messages import NO_MEMBER, Message, MessageType
 from simulation.raft.roles import Role
 
 Patch = tuple[Any, str, Any]
@@ -23,7 +23,9 @@ Patch = tuple[Any, str, Any]
 
 
 def _vote_twice(member: Member, request: Message) -> None:
-    if request.kind is Kind.VOTE and member.log.is_outdone_by(request.index, request.log_term):
+    if request.kind is MessageType.VOTE and member.log.is_outdone_by(
+        request.index, request.log_term
+    ):
         member.vote = NO_MEMBER
         member.leader = NO_MEMBER
     _handle_vote_request(member, request)
@@ -72,7 +74,7 @@ def _commit_all_one_has(
 def _believe_the_past(member: Member, message: Message) -> None:
     if (
         message.term < member.term
-        and message.kind is Kind.APPEND
+        and message.kind is MessageType.APPEND
         and member.role is not Role.LEADER
     ):
         member.leader = message.sender
@@ -86,25 +88,25 @@ def _acknowledge_all_one_has(follower: Member, append: Message) -> None:
     reply = follower.outbox[-1]
     if not reply.reject:
         follower.outbox.pop()
-        follower.send(Kind.APPEND_REPLY, reply.to, index=follower.log.last_index)
+        follower.send(MessageType.APPEND_REPLY, reply.to, index=follower.log.last_index)
 
 
 def _beat_beyond_match(leader: Member) -> None:
     for peer in leader.progress:
         if peer != leader.id:
-            leader.send(Kind.HEARTBEAT, peer, commit=leader.log.committed)
+            leader.send(MessageType.HEARTBEAT, peer, commit=leader.log.committed)
 
 
 def _new_half_alone(membership: Any, acknowledged: Any) -> int:
-    return quorum.committed_by(membership.voters, acknowledged)
+    return quorum.majority_committed_index(membership.voters, acknowledged)
 
 
-def _new_half_elects(membership: Any, votes: Any) -> quorum.Outcome:
-    return quorum.outcome_by(membership.voters, votes)
+def _new_half_elects(membership: Any, votes: Any) -> quorum.VoteResult:
+    return quorum.majority_vote_result(membership.voters, votes)
 
 
 def _stay_in_office(member: Member, message: Message) -> bool:
-    if member.role is Role.LEADER and message.kind is not Kind.PRE_VOTE:
+    if member.role is Role.LEADER and message.kind is not MessageType.PRE_VOTE:
         member.term = message.term
         return True
     return _accept_newer_term(member, message)
@@ -115,7 +117,7 @@ def _take_any_snapshot(follower: Member, message: Message) -> None:
     assert snapshot is not None
     follower.log.restore(snapshot.index, snapshot.term)
     follower.membership, follower.restored = snapshot.membership, snapshot
-    follower.send(Kind.APPEND_REPLY, message.sender, index=follower.log.last_index)
+    follower.send(MessageType.APPEND_REPLY, message.sender, index=follower.log.last_index)
 
 
 def _learn_any_commit(member: Member, message: Message) -> None:
@@ -164,7 +166,7 @@ BUGS: dict[str, tuple[Patch, ...]] = {
     ),
     "stays in office in a newer term": ((Member, "_accept_newer_term", _stay_in_office),),
     "takes a snapshot older than its log": (
-        (LEADERS_WORDS, Kind.SNAPSHOT.value, _take_any_snapshot),
+        (LEADER_MESSAGE_HANDLERS, MessageType.SNAPSHOT.value, _take_any_snapshot),
     ),
     "learns a commit without comparing logs": ((elections, "learn_commit", _learn_any_commit),),
     "keeps from the others what it knows to be committed": (
@@ -179,7 +181,7 @@ DIRECTED_BUGS: dict[str, tuple[Patch, ...]] = {
     ),
     "acknowledges entries that were not compared": (
         (replication, "handle_append", _acknowledge_all_one_has),
-        (LEADERS_WORDS, Kind.APPEND.value, _acknowledge_all_one_has),
+        (LEADER_MESSAGE_HANDLERS, MessageType.APPEND.value, _acknowledge_all_one_has),
     ),
 }
 """What only a leader of another make would bring to light; found by the paper's directed tests."""

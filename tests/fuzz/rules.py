@@ -8,8 +8,8 @@ from collections import Counter
 
 from simulation.raft import quorum
 from simulation.raft.member import Member
-from simulation.raft.messages import Entry, Kind, Message
-from simulation.raft.progress import Pace
+from simulation.raft.messages import Entry, Message, MessageType
+from simulation.raft.progress import ProgressState
 from simulation.raft.roles import Role
 
 RULES = (
@@ -53,7 +53,12 @@ RULES = (
     "TiKV: a commit is learnt from a vote",
 )
 
-VOTING = (Kind.VOTE, Kind.PRE_VOTE, Kind.VOTE_REPLY, Kind.PRE_VOTE_REPLY)
+VOTING = (
+    MessageType.VOTE,
+    MessageType.PRE_VOTE,
+    MessageType.VOTE_REPLY,
+    MessageType.PRE_VOTE_REPLY,
+)
 
 
 class Witness:
@@ -93,13 +98,13 @@ class Witness:
         """A member dealt with a message."""
         role, term, committed, last, last_term, _ = then
         kind = message.kind
-        if message.term < term and kind is not Kind.PROPOSAL:
+        if message.term < term and kind is not MessageType.PROPOSAL:
             self.note("5.1 what comes")
             return
         if member.term > term:
             if role is Role.LEADER:
                 self.note("5.1 a newer term ends a l")
-            elif role is not Role.FOLLOWER and kind is not Kind.PRE_VOTE_REPLY:
+            elif role is not Role.FOLLOWER and kind is not MessageType.PRE_VOTE_REPLY:
                 self.note("5.1 a newer term ends a c")
         if role is Role.CANDIDATE and member.role is Role.FOLLOWER and member.leader:
             self.note("5.2 a candidate yields")
@@ -107,19 +112,21 @@ class Witness:
             self.note("5.2 an election is won")
             self.note("8")
         match kind:
-            case Kind.VOTE | Kind.PRE_VOTE:
+            case MessageType.VOTE | MessageType.PRE_VOTE:
                 self._asked(member, message, then)
-            case Kind.APPEND:
+            case MessageType.APPEND:
                 self._appended(member, message, last, last_term)
-            case Kind.APPEND_REPLY | Kind.HEARTBEAT_REPLY if member.role is Role.LEADER:
+            case MessageType.APPEND_REPLY | MessageType.HEARTBEAT_REPLY if (
+                member.role is Role.LEADER
+            ):
                 self._answered(member, committed)
-            case Kind.SNAPSHOT:
+            case MessageType.SNAPSHOT:
                 is_new = member.log.snapshot_index > committed or member.restored is not None
                 self.note("7 a snapshot r" if is_new else "7 a snapshot that")
-            case Kind.TIMEOUT_NOW if member.role is not Role.FOLLOWER:
+            case MessageType.TIMEOUT_NOW if member.role is not Role.FOLLOWER:
                 self.note("3.10 a leadership")
         if member.log.committed > committed:
-            if kind in (Kind.APPEND, Kind.HEARTBEAT):
+            if kind in (MessageType.APPEND, MessageType.HEARTBEAT):
                 self.note("5.3 a follower learns")
             elif kind in VOTING and member.role is not Role.LEADER:
                 self.note("TiKV")
@@ -127,8 +134,8 @@ class Witness:
     def _asked(
         self, member: Member, message: Message, then: tuple[Role, int, int, int, int, str]
     ) -> None:
-        is_pre = message.kind is Kind.PRE_VOTE
-        wanted = Kind.PRE_VOTE_REPLY if is_pre else Kind.VOTE_REPLY
+        is_pre = message.kind is MessageType.PRE_VOTE
+        wanted = MessageType.PRE_VOTE_REPLY if is_pre else MessageType.VOTE_REPLY
         answers = [m for m in member.outbox if m.kind is wanted and m.to == message.sender]
         if not answers:
             self.note("etcd: who")
@@ -146,7 +153,7 @@ class Witness:
             self.note("5.4.1")
 
     def _appended(self, member: Member, message: Message, last: int, last_term: int) -> None:
-        refused = [m for m in member.outbox if m.kind is Kind.APPEND_REPLY and m.reject]
+        refused = [m for m in member.outbox if m.kind is MessageType.APPEND_REPLY and m.reject]
         if refused:
             self.note("5.3 an append that")
             if refused[-1].hint < message.index - 1:
@@ -166,19 +173,19 @@ class Witness:
                 self.note("5.4.2 an earlier term's entry is c")
             return
         held = {peer: progress.match for peer, progress in leader.progress.items()}
-        index = quorum.committed(leader.membership, held)
+        index = quorum.committed_index(leader.membership, held)
         if index > committed and log.term_at(index) not in (None, leader.term):
             self.note("5.4.2 an earlier term's entry is h")
 
     def said(self, member: Member, message: Message) -> None:
         """A message goes out."""
-        if message.kind is Kind.SNAPSHOT:
+        if message.kind is MessageType.SNAPSHOT:
             self.note("7 a snapshot is")
         progress = member.progress.get(message.to)
-        if message.kind is Kind.APPEND and progress is not None:
-            if progress.pace is Pace.REPLICATE and progress.is_window_full():
+        if message.kind is MessageType.APPEND and progress is not None:
+            if progress.pace is ProgressState.REPLICATE and progress.is_window_full():
                 self.note("etcd: a window of appends is fu")
-            elif progress.pace is Pace.REPLICATE and progress.inflight:
+            elif progress.pace is ProgressState.REPLICATE and progress.inflight:
                 self.note("etcd: a window of appends is fr")
 
     def applied(self, member: Member, entry: Entry, learners: tuple[str, ...]) -> None:

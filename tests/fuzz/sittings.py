@@ -28,7 +28,7 @@ from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.projection.changes import apply
 from simulation.projection.frame import FrameFolder
-from simulation.scenarios.examples import with_bundled
+from simulation.scenarios.examples import attach_examples
 from tests.fuzz import fields
 from tests.fuzz.lines import INTERNAL
 from tests.simulation.kubectl.terminals import a_lab
@@ -198,7 +198,7 @@ class Sitting:
 
     def _submit(self, given: dict[str, Any]) -> None:
         try:
-            command = with_bundled(commands.parse(given))
+            command = attach_examples(commands.parse(given))
         except Refused:
             self.seen["refused"] += 1
             return

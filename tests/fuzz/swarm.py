@@ -14,7 +14,7 @@ from simulation.raft import progress, replication
 from simulation.raft.log import Log
 from simulation.raft.member import Member
 from simulation.raft.messages import Membership, Message
-from simulation.raft.roles import Role, Rules
+from simulation.raft.roles import RaftConfig, Role
 from tests.fuzz.judge import Judge
 from tests.fuzz.rules import Witness
 
@@ -56,11 +56,11 @@ class Storm:
         self.faults = [fault for fault in FAULTS if self.dice.chance(1, 2, "fault", fault)]
         size = self.dice.between(1, 5, "size")
         self.names = list("abcdefg"[: size + ("membership change" in self.faults) * 2])
-        rules = Rules(election_ticks=5, pre_vote=True, check_quorum=True)
+        rules = RaftConfig(election_ticks=5, pre_vote=True, check_quorum=True)
         if "membership change" not in self.faults:
             # Who was removed and does not know it disrupts the others for ever without them.
             pre_vote = self.dice.chance(2, 3, "pre-vote")
-            rules = Rules(5, 1, pre_vote, self.dice.chance(2, 3, "check-quorum"))
+            rules = RaftConfig(5, 1, pre_vote, self.dice.chance(2, 3, "check-quorum"))
         membership = Membership(tuple(self.names[:size]))
         self.members = {n: Member.new(n, membership, Dice(seed), rules) for n in self.names}
         self.judge = Judge(self.members)

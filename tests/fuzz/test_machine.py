@@ -11,7 +11,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 from simulation.kernel.dice import Dice
 from simulation.raft.member import Member
 from simulation.raft.messages import Membership, Message
-from simulation.raft.roles import Role, Rules
+from simulation.raft.roles import RaftConfig, Role
 from tests.fuzz.judge import Judge
 
 WHO = st.integers(0, 4)
@@ -23,7 +23,7 @@ class RaftMachine(RuleBasedStateMachine):
     @initialize(size=st.integers(1, 5), seed=st.integers(0, 99), pre_vote=st.booleans())
     def found(self, size: int, seed: int, pre_vote: bool) -> None:
         self.names = list("abcde"[:size])
-        rules = Rules(election_ticks=3, pre_vote=pre_vote, check_quorum=True)
+        rules = RaftConfig(election_ticks=3, pre_vote=pre_vote, check_quorum=True)
         membership = Membership(tuple(self.names))
         self.members = {n: Member.new(n, membership, Dice(seed), rules) for n in self.names}
         self.judge = Judge(self.members)

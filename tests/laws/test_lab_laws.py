@@ -13,7 +13,7 @@ from simulation.kubectl import pipes
 from simulation.lab import commands
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.projection.changes import apply, difference, merge, reverse
+from simulation.projection.changes import apply, compute_delta, merge, reverse
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
 from tests.fuzz import custom_kinds
@@ -184,9 +184,9 @@ def test_a_snapshot_and_the_frames_behind_it_make_the_later_snapshot(
         merged = merge(merged, delta)
 
     last = folder.snapshot()
-    assert difference(state, last) == []
-    assert difference(apply(first, merged), last) == []
-    assert difference(apply(last, reverse(merged)), first) == []
+    assert compute_delta(state, last) == []
+    assert compute_delta(apply(first, merged), last) == []
+    assert compute_delta(apply(last, reverse(merged)), first) == []
 
 
 @settings(max_examples=12)

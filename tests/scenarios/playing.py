@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from simulation.__main__ import files_beside
+from simulation.__main__ import read_relative_files
 from simulation.scenarios.player import Player
-from simulation.scenarios.script import read
+from simulation.scenarios.script import parse_script
 
 HERE = Path(__file__).parent
 
@@ -18,5 +18,5 @@ def played(text: str, **settings: object) -> list[str]:
 
 def player(text: str, said: list[str], **settings: object) -> Player:
     """Return who will play a script; its lines go to `said`."""
-    beside = lambda name: files_beside(HERE / "script.txt", name)  # noqa: E731
-    return Player(read(text), beside, said.append, **settings)  # type: ignore[arg-type]
+    beside = lambda name: read_relative_files(HERE / "script.txt", name)  # noqa: E731
+    return Player(parse_script(text), beside, said.append, **settings)  # type: ignore[arg-type]

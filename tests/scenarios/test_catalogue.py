@@ -16,7 +16,7 @@ manifests: |
 def test_what_is_added_to_a_scenario_stands_beside_what_it_had():
     shop = yaml.safe_load(catalogue.content_of("default"))
 
-    found = yaml.safe_load(catalogue.with_added(catalogue.content_of("default"), MORE))
+    found = yaml.safe_load(catalogue.with_overlay(catalogue.content_of("default"), MORE))
 
     assert found["load"] == {**shop["load"], "shop.local/search": 30}
     kinds = [each["kind"] for each in yaml.safe_load_all(found["manifests"])]
@@ -27,7 +27,7 @@ def test_what_is_added_to_a_scenario_stands_beside_what_it_had():
 def test_an_added_object_takes_the_place_of_one_with_its_kind_and_name():
     smaller = "manifests: |\n  {kind: Deployment, metadata: {name: cart}, spec: {replicas: 1}}"
 
-    found = yaml.safe_load(catalogue.with_added(catalogue.content_of("default"), smaller))
+    found = yaml.safe_load(catalogue.with_overlay(catalogue.content_of("default"), smaller))
 
     objects = list(yaml.safe_load_all(found["manifests"]))
     carts = [each for each in objects if each["metadata"]["name"] == "cart"]

@@ -12,7 +12,7 @@ from simulation.kubectl.grammar.verbs import VERBS as KUBECTL_VERBS
 from simulation.kubectl.shell import home
 from simulation.lab.commands.words import VERBS
 from simulation.scenarios.player import Player
-from simulation.scenarios.script import HEADERS, OWN, read
+from simulation.scenarios.script import HEADERS, SCRIPT_VERBS, parse_script
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 PAGE = (DOCS / "scripts.md").read_text(encoding="utf-8")
@@ -31,7 +31,7 @@ def blocks(language: str) -> list[str]:
 def test_an_example_is_played(script: str, said: str) -> None:
     lines: list[str] = []
 
-    Player(read(script), lambda _: None, lines.append).play()
+    Player(parse_script(script), lambda _: None, lines.append).play()
 
     assert said in "\n".join(lines)
 
@@ -47,7 +47,7 @@ def test_the_example_in_python_runs() -> None:
 
 
 def test_every_line_that_there_is_stands_there() -> None:
-    known = {*VERBS, *OWN, *(f"# {name}" for name in HEADERS)}
+    known = {*VERBS, *SCRIPT_VERBS, *(f"# {name}" for name in HEADERS)}
 
     assert [name for name in sorted(known) if f"`{name}" not in PAGE] == []
 

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from simulation.__main__ import files_beside
-from simulation.scenarios.encodings import NoText, text_of
+from simulation.__main__ import read_relative_files
+from simulation.scenarios.encodings import UnsupportedEncoding, decode_text
 from simulation.scenarios.player import Player
-from simulation.scenarios.script import Mistake, read
+from simulation.scenarios.script import ScriptError, parse_script
 from tests.simulation.kubectl.terminals import a_lab
 
 SAID = "note 노드 하나가 죽으면 → 파드는 어디로 갈까요?\n"
@@ -17,15 +17,15 @@ SAID = "note 노드 하나가 죽으면 → 파드는 어디로 갈까요?\n"
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp949"])
 def test_a_korean_text_is_read_whatever_it_was_saved_as(encoding: str) -> None:
-    assert text_of(SAID.encode(encoding)) == SAID
+    assert decode_text(SAID.encode(encoding)) == SAID
 
 
 @pytest.mark.parametrize(
     "content", ["wait 1s\n# café, über".encode("latin-1"), b"wait 1s\n\xff\x00"]
 )
 def test_what_cannot_be_read_for_sure_is_named_with_its_line(content: bytes) -> None:
-    with pytest.raises(NoText) as told:
-        text_of(content)
+    with pytest.raises(UnsupportedEncoding) as told:
+        decode_text(content)
     assert told.value.line == 2
 
 
@@ -33,10 +33,10 @@ def apply_manifest(folder: Path, text: str, encoding: str) -> str:
     """Apply a ConfigMap that is saved in an encoding, and return its text as the cluster has it."""
     manifest = f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\ndata:\n  text: {text}\n"
     (folder / "a.yaml").write_bytes(manifest.encode(encoding))
-    script = read("kubectl apply -f a.yaml\nkubectl get cm a -o jsonpath='{.data.text}'")
+    script = parse_script("kubectl apply -f a.yaml\nkubectl get cm a -o jsonpath='{.data.text}'")
     output: list[str] = []
     Player(
-        script, lambda name: files_beside(folder / "s.txt", name), output.append, lab=a_lab()
+        script, lambda name: read_relative_files(folder / "s.txt", name), output.append, lab=a_lab()
     ).play()
     return output[-1]
 
@@ -48,14 +48,14 @@ def test_a_korean_manifest_keeps_its_text(tmp_path: Path, encoding: str) -> None
 
 @pytest.mark.parametrize("text", ["café", "it’s", "Äpfel"])
 def test_a_windows_1252_manifest_is_rejected_for_its_encoding(tmp_path: Path, text: str) -> None:
-    with pytest.raises(Mistake, match=r"line 1: a\.yaml:5: the file's encoding is not UTF-8"):
+    with pytest.raises(ScriptError, match=r"line 1: a\.yaml:5: the file's encoding is not UTF-8"):
         apply_manifest(tmp_path, text, "cp1252")
 
 
 def test_a_binary_file_next_to_a_script_is_not_an_encoding_error(tmp_path: Path) -> None:
     (tmp_path / "logo.png").write_bytes(b"\x89PNG\x00\xff")
 
-    assert "logo.png" in (files_beside(tmp_path / "s.txt", "logo.png") or {})
+    assert "logo.png" in (read_relative_files(tmp_path / "s.txt", "logo.png") or {})
 
 
 def test_a_script_can_be_played_where_the_terminal_knows_no_korean(tmp_path: Path) -> None:

@@ -9,7 +9,7 @@ import yaml
 from simulation.lab import commands
 from simulation.scenarios import examples
 from simulation.scenarios.catalogue import FOLDER
-from simulation.scenarios.script import Mistake
+from simulation.scenarios.script import ScriptError
 from tests.scenarios.playing import played, player
 
 EXAMPLES = sorted(
@@ -187,11 +187,11 @@ def test_the_journal_holds_the_text_behind_an_address():
     address = "https://k8s.io/examples/pods/simple-pod.yaml"
     given = {"do": "kubectl", "argv": ["kubectl", "apply", "-f", address], "files": {}}
 
-    journaled = commands.to_json(examples.with_bundled(commands.parse(given)))
+    journaled = commands.to_json(examples.attach_examples(commands.parse(given)))
 
     assert "kind: Pod" in journaled["files"][address]
 
 
 def test_an_address_that_is_not_bundled_is_a_mistake_of_a_script():
-    with pytest.raises(Mistake, match=r"file not found: https://example\.com/unknown\.yaml"):
+    with pytest.raises(ScriptError, match=r"file not found: https://example\.com/unknown\.yaml"):
         played("kubectl apply -f https://example.com/unknown.yaml")

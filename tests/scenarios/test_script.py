@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from simulation.scenarios.script import Mistake, read
+from simulation.scenarios.script import ScriptError, parse_script
 from tests.scenarios.playing import played
 
 MANIFEST = """
@@ -196,7 +196,10 @@ def test_a_line_may_go_on_on_the_next():
 
 
 def test_a_rate_may_stand_before_or_behind_its_route():
-    both = [read(f"load {words}").statements[0] for words in ("9 shop.local/", "shop.local/ 9/s")]
+    both = [
+        parse_script(f"load {words}").statements[0]
+        for words in ("9 shop.local/", "shop.local/ 9/s")
+    ]
 
     assert [each.verb for each in both] == ["load", "load"]
 
@@ -208,7 +211,7 @@ def test_a_played_script_is_a_script_again():
 
 
 def test_what_stands_behind_a_golden_script_is_not_read_as_commands():
-    script = read("$ kubectl get nodes\nNAME STATUS\nfrobnicate\n$ wait 1s")
+    script = parse_script("$ kubectl get nodes\nNAME STATUS\nfrobnicate\n$ wait 1s")
 
     assert [each.verb for each in script.statements] == ["kubectl", "wait"]
 
@@ -220,8 +223,8 @@ def test_a_watch_ends_by_itself_in_a_script():
 
 
 def test_a_mistake_knows_its_line():
-    with pytest.raises(Mistake) as caught:
-        read("wait 1s\nfly")
+    with pytest.raises(ScriptError) as caught:
+        parse_script("wait 1s\nfly")
 
     assert caught.value.line == 2
 

@@ -24,7 +24,7 @@ LABS = [
 def tree(checkpoint: bytes, state: int = STATE) -> Any:
     """Return what a checkpoint holds as today's schema has it, without any type of today."""
     content = lzma.decompress(checkpoint, lzma.FORMAT_ALONE)
-    return msgspec.msgpack.decode(migrations.migrated(content, state))
+    return msgspec.msgpack.decode(migrations.migrate_checkpoint(content, state))
 
 
 def whole(lab: Lab) -> Any:

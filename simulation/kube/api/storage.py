@@ -49,7 +49,7 @@ def unresizable(live: AnyObject, new: AnyObject, store: Store) -> str:
     """Return the error message if a claim requests more storage but can't be expanded."""
     if not isinstance(live, PersistentVolumeClaim) or not isinstance(new, PersistentVolumeClaim):
         return ""
-    had, wants = (quantities.parse(volumes.asked_for(each)) for each in (live, new))
+    had, wants = (quantities.parse_quantity(volumes.asked_for(each)) for each in (live, new))
     if wants <= had:
         return ""
     storage_class = store.get("StorageClass", volumes.class_of(live))

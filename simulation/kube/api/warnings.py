@@ -221,7 +221,7 @@ def _amounts(path: str, owner: Json, names: tuple[str, ...]) -> Texts:
     for name in names:
         for field in ("limits", "requests"):
             amount = (given.get(field) or {}).get(name)
-            value = quantities.parse(amount or 0)
+            value = quantities.parse_quantity(amount or 0)
             if value != value.to_integral_value():
                 text = f'fractional byte value "{amount}" is invalid, must be an integer'
                 yield f"{path}.resources.{field}[{name}]: {text}"

@@ -7,7 +7,7 @@ new budget, and its result doesn't depend on who is advancing the lab.
 from collections.abc import Callable
 from typing import TypeVar
 
-from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kube.store.writes import Refused
 
 T = TypeVar("T")
@@ -23,7 +23,7 @@ TOO_COSTLY = Refused(
 def within_budget(step: Callable[[], T]) -> T | Refused:
     """Return the result of a step, or a refusal if it costs too much. It must not change the store."""
     try:
-        with limited(Budget()):
+        with use_budget(Budget()):
             return step()
     except BudgetExceeded:
         return TOO_COSTLY

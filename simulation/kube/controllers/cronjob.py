@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 import msgspec
 
-from simulation.kernel.calendar import Calendar, is_zone
+from simulation.kernel.calendar import Calendar, is_time_zone
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MILLISECOND, SECOND, Duration, Instant
 from simulation.kube.api.manifests.defaults import with_defaults
@@ -59,7 +59,7 @@ class CronJobController:
         assert calendar is not None, "a CronJob goes by the calendar"
         if cron.metadata.deletion_timestamp is not None or cron.spec.suspend:
             return Outcome((old, _status_write(cron, status)))
-        if zone and not is_zone(zone):
+        if zone and not is_time_zone(zone):
             text = f'invalid timeZone: "{zone}": unknown time zone {zone}'
             tools.event(cron, "Warning", "UnknownTimeZone", text)
             return Outcome((old, _status_write(cron, status)))

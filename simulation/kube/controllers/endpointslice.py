@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 
 from simulation.kernel.reasons import Reason
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.units import Instant
 from simulation.kube.controllers.listings import ZONE, Listing, Listings
 from simulation.kube.controllers.manager import Outcome, Tools
@@ -222,7 +222,7 @@ def _because(service: Service, before: tuple[Endpoint, ...], after: tuple[Endpoi
     return Reason(key, params)
 
 
-@recalled
+@memoize_by_identity
 def _count_ready(endpoints: tuple[Endpoint, ...]) -> int:
     """Return how many endpoints are ready; what was written last is what is found next."""
     return sum(map(bool, map(_IS_READY, endpoints)))

@@ -179,7 +179,11 @@ def _resized(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Outcome:
     is_ours = (
         volume is not None and volume.metadata.annotations.get(volumes.PROVISIONED_BY) == SHARED
     )
-    if volume is None or not is_ours or quantities.parse(wanted) <= quantities.parse(has):
+    if (
+        volume is None
+        or not is_ours
+        or quantities.parse_quantity(wanted) <= quantities.parse_quantity(has)
+    ):
         return Outcome()
     text = f"External resizer is resizing volume {volume.metadata.name}"
     tools.event(claim, "Normal", "Resizing", text, f"external-resizer {SHARED}")

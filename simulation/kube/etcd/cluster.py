@@ -31,7 +31,7 @@ class EtcdCluster(Cluster):
         touched = dict.fromkeys(self.members_in_touch(name), True)
         now = self.consensus.membership()
         votes = {each: each in touched for each in now.everyone()}
-        return quorum.outcome(now, votes) is quorum.Outcome.WON
+        return quorum.vote_result(now, votes) is quorum.VoteResult.WON
 
     @abstractmethod
     def leader_elected(self) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from simulation.kernel.units import Duration
 from simulation.kube.etcd.state import ConsensusState, Instance, Wires
 from simulation.raft.member import Member
-from simulation.raft.quorum import needed
+from simulation.raft.quorum import quorum_size
 
 
 def facts(member: Member) -> tuple[int, str, int, int]:
@@ -42,4 +42,4 @@ def _heard_after(wires: Wires, name: str, names: Sequence[str], voters: int) -> 
         if other != name
     )
     # Its own pre-vote counts; so many others have to say yes.
-    return trips[needed(voters) - 2]
+    return trips[quorum_size(voters) - 2]

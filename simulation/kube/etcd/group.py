@@ -28,8 +28,8 @@ from simulation.kube.etcd.state import (
 )
 from simulation.kube.limits import ENTRIES_KEPT
 from simulation.raft.member import Member
-from simulation.raft.messages import NO_MEMBER, Entry, Kind, Membership
-from simulation.raft.roles import Role, Rules
+from simulation.raft.messages import NO_MEMBER, Entry, Membership, MessageType
+from simulation.raft.roles import RaftConfig, Role
 
 TICK: Duration = 100
 """etcd's --heartbeat-interval."""
@@ -88,7 +88,7 @@ class Consensus:
         names: Sequence[str],
         now: Instant,
         leader: str = NO_MEMBER,
-        rules: Rules | None = None,
+        rules: RaftConfig | None = None,
     ) -> None:
         """Bootstrap the group. If a leader is named, it is elected before any time passes."""
         membership = Membership(tuple(sorted(names)))
@@ -302,7 +302,7 @@ class Consensus:
     def _deliver(self, flight: int, now: Instant) -> None:
         message = wires.land(self.state, self._wires, flight)
         if message is not None:
-            if message.kind is Kind.SNAPSHOT:
+            if message.kind is MessageType.SNAPSHOT:
                 self.state.instances[message.sender].member.report_delivered(message)
             self._let(message.to, Member.step, now, message)
         self._rest.consider(now)

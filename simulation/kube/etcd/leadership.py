@@ -11,7 +11,7 @@ from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.raft.messages import NO_MEMBER
-from simulation.raft.quorum import needed
+from simulation.raft.quorum import quorum_size
 from simulation.raft.roles import Role
 
 if TYPE_CHECKING:
@@ -74,7 +74,7 @@ class Leadership:
         if len(rivals) > 1:
             voters = len(cluster.consensus.membership().voters)
             params: dict[str, str | int] = {
-                "term": stood, "members": ", ".join(rivals), "needed": needed(voters),
+                "term": stood, "members": ", ".join(rivals), "needed": quorum_size(voters),
             }  # fmt: skip
             cluster.story("etcd-split-vote", "Member/etcd", (cluster.last_fault,), **params)
 
@@ -104,9 +104,9 @@ class Leadership:
         voters = cluster.consensus.membership().voters
         up = sum(cluster.etcd_runs(name) for name in voters)
         params: dict[str, str | int] = {
-            "up": up, "members": len(voters), "quorum": needed(len(voters)),
+            "up": up, "members": len(voters), "quorum": quorum_size(len(voters)),
         }  # fmt: skip
-        apart = up >= needed(len(voters))
+        apart = up >= quorum_size(len(voters))
         key = "quorum-restored" if has else "quorum-apart" if apart else "quorum-lost"
         cluster.story(key, "Member/etcd", (cause or cluster.last_fault,), **params)
 

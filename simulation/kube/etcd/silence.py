@@ -16,9 +16,9 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration, Instant
 from simulation.raft import quorum
 from simulation.raft.member import Member
-from simulation.raft.messages import NO_MEMBER, Kind, MemberId, Message
-from simulation.raft.progress import Pace
-from simulation.raft.quorum import Outcome
+from simulation.raft.messages import NO_MEMBER, MemberId, Message, MessageType
+from simulation.raft.progress import ProgressState
+from simulation.raft.quorum import VoteResult
 from simulation.raft.roles import Role
 
 TICKS_UNTIL_HEARD = 3
@@ -109,7 +109,7 @@ def _is_leader_calm(leader: Member, core: Mapping[MemberId, Member]) -> bool:
         and not leader.membership.outgoing
         and leader.rules.heartbeat_ticks == 1
         and leader.heartbeat_elapsed == 0
-        and quorum.outcome(leader.membership, present) is Outcome.WON
+        and quorum.vote_result(leader.membership, present) is VoteResult.WON
     )
 
 
@@ -123,7 +123,7 @@ def _is_follower_calm(member: Member, leader: Member) -> bool:
         and log.applied == log.committed == log.last_index == last
         and log.last_term == leader.log.last_term
         and member.election_elapsed + TICKS_UNTIL_HEARD <= member.rules.election_ticks
-        and progress.pace is Pace.REPLICATE
+        and progress.pace is ProgressState.REPLICATE
         and (progress.match, progress.next) == (last, last + 1)
         and progress.sent_commit == last
         and progress.recent_active
@@ -162,10 +162,12 @@ def wake(
         arrives = last_beat + follower.there
         if ticks and arrives > until:
             commit = leader.log.committed
-            beat = Message(Kind.HEARTBEAT, leader.id, follower.name, leader.term, commit=commit)
+            beat = Message(
+                MessageType.HEARTBEAT, leader.id, follower.name, leader.term, commit=commit
+            )
             beats.append(Beat(beat, last_beat, arrives))
         elif ticks and arrives + follower.back > until:
-            answer = Message(Kind.HEARTBEAT_REPLY, follower.name, leader.id, leader.term)
+            answer = Message(MessageType.HEARTBEAT_REPLY, follower.name, leader.id, leader.term)
             beats.append(Beat(answer, arrives, arrives + follower.back))
     return beats
 

@@ -7,7 +7,7 @@ from simulation.kube.etcd.silence import TickTimes, last_beat_heard
 from simulation.kube.etcd.state import ConsensusState, Instance, Wires
 from simulation.kube.limits import LOG_ROWS_MAX
 from simulation.raft.messages import NO_MEMBER
-from simulation.raft.quorum import Outcome, outcome
+from simulation.raft.quorum import VoteResult, vote_result
 from simulation.raft.roles import Role
 
 Shown = tuple[int, str, str, str, Instant, Instant]
@@ -85,7 +85,7 @@ def has_quorum_view(state: ConsensusState, wires: Wires, name: str) -> bool:
     }
     # A leader can't serve reads until it has committed an entry in its current term.
     is_settled = head.log.term_at(head.log.committed) == head.term
-    return is_settled and outcome(head.membership, follows) is Outcome.WON
+    return is_settled and vote_result(head.membership, follows) is VoteResult.WON
 
 
 def _hears(state: ConsensusState, wires: Wires, name: str, leader: str) -> bool:

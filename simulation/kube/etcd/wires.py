@@ -4,7 +4,7 @@ from simulation.kernel.timeline import Phase, Timeline
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.etcd.state import ConsensusState, Flight, Trace, Wires
 from simulation.kube.limits import HELD_MESSAGES_MAX, RECENT_MESSAGES_MAX
-from simulation.raft.messages import Kind, Message
+from simulation.raft.messages import Message, MessageType
 
 
 def latency(wires: Wires, sender: str, to: str) -> Duration:
@@ -79,7 +79,7 @@ def land(state: ConsensusState, wires: Wires, flight: int) -> Message | None:
 
 def lose(state: ConsensusState, message: Message) -> None:
     """Tell the sender that a message did not get through, as far as it wants to know."""
-    if message.kind in (Kind.APPEND, Kind.SNAPSHOT):
+    if message.kind in (MessageType.APPEND, MessageType.SNAPSHOT):
         state.instances[message.sender].member.report_lost(message)
 
 

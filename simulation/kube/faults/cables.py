@@ -12,12 +12,12 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration
 from simulation.kube.faults import disks
 from simulation.kube.limits import DELAY_MAX
-from simulation.machines.cables import EVERYTHING, INTERNET, Way
+from simulation.machines.cables import EVERYTHING, INTERNET, LinkDirection
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
 
-WHOLE = Way()
+WHOLE = LinkDirection()
 Ways = list[tuple[str, str]]
 
 

@@ -3,7 +3,7 @@
 from abc import abstractmethod
 from typing import NoReturn
 
-from simulation.kernel.marks import Marks
+from simulation.kernel.marks import ChangeTracker
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import Instant
 from simulation.kube.faults import aftermath
@@ -20,7 +20,7 @@ class FaultsCluster(AftermathCluster, KubeletCluster, SchedulerCluster):
     removed: dict[str, Instant]
     """Machines that were taken away, and when, the earliest first."""
     workers_made: int
-    marks: Marks
+    marks: ChangeTracker
     """Machines on which something really happened, for those who show what runs there."""
 
     def machine(self, name: str) -> Machine:

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kernel.reasons import Refused
-from simulation.raft.quorum import needed
+from simulation.raft.quorum import quorum_size
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -16,7 +16,7 @@ def provoke_split_vote(cluster: "FaultsCluster") -> None:
     voters = consensus.membership().voters
     among = max(heard.values(), key=len, default=[])
     rivals = [n for n in voters if n in among and set(among) <= set(heard[n])]
-    if len(rivals) < max(2, needed(len(voters))):
+    if len(rivals) < max(2, quorum_size(len(voters))):
         raise Refused("split-vote-alone", up=len(rivals))
     if not consensus.can_run_out_together(rivals):
         raise Refused("split-vote-too-far")

@@ -23,8 +23,8 @@ from simulation.machines import machines
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.raft.member import Member
 from simulation.raft.messages import Membership
-from simulation.raft.quorum import needed
-from simulation.raft.roles import Rules
+from simulation.raft.quorum import quorum_size
+from simulation.raft.roles import RaftConfig
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -72,8 +72,8 @@ class Members:
         voters = cluster.consensus.membership().voters
         up = _in_touch(cluster, voters)
         # Counted as if the newcomer were a dead member already; one may always become two.
-        if len(voters) > 1 and up < needed(len(voters) + 1):
-            raise Refused("members-unhealthy", up=up, needed=needed(len(voters) + 1))
+        if len(voters) > 1 and up < quorum_size(len(voters) + 1):
+            raise Refused("members-unhealthy", up=up, needed=quorum_size(len(voters) + 1))
         machine = self._machine(cluster)
         cause = cluster.fault("member-joins", f"Machine/{machine.name}", node=machine.name)
         due = machines.switch_on(machine, cluster.now, cluster.settings.boot_duration, cluster.dice)
@@ -92,8 +92,8 @@ class Members:
         if not rest:
             raise Refused("last-control-plane-node", node=name)
         up = _in_touch(cluster, rest)
-        if up < needed(len(rest)):
-            raise Refused("members-would-lose-quorum", up=up, needed=needed(len(rest)))
+        if up < quorum_size(len(rest)):
+            raise Refused("members-would-lose-quorum", up=up, needed=quorum_size(len(rest)))
         cause = cluster.fault("member-leaves", f"Machine/{name}", node=name)
         self._begin(cluster, Move(name, LEAVING, cluster.now, cause))
 
@@ -231,7 +231,7 @@ def _in_touch(cluster: "FaultsCluster", names: "tuple[str, ...] | list[str]") ->
     return sum(each in names for each in cluster.members_in_touch(leader))
 
 
-def _rules(cluster: "FaultsCluster") -> Rules:
+def _rules(cluster: "FaultsCluster") -> RaftConfig:
     return next(iter(cluster.consensus.state.instances.values())).member.rules
 
 

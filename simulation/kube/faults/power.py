@@ -90,7 +90,7 @@ def _end_all(cluster: "FaultsCluster", machine: machines.Machine) -> None:
     was_on = machine.is_on
     outages.power_off(cluster, name)
     machines.switch_off(machine, cluster.now)
-    servers.power_gone(cluster, machine)
+    servers.handle_power_off(cluster, machine)
     if machine.role == machines.CONTROL_PLANE and was_on:
         control_plane.power_gone(cluster, name)
 
@@ -120,7 +120,7 @@ def power_on(cluster: "FaultsCluster", name: str) -> None:
     if machine.power != machines.OFF:
         raise Refused("machine-already-on", node=name)
     if machine.role == machines.VIRTUAL:
-        virtual.refuse_without_room(cluster, machine)
+        virtual.require_host_capacity(cluster, machine)
     cluster.fault("machine-booting", f"Machine/{name}", node=name)
     if machine.role == machines.VIRTUAL:
         virtual.switch_on(cluster, machine)
@@ -144,7 +144,7 @@ def booted(cluster: "FaultsCluster", event: Event) -> None:
     cause = cluster.fault(told, f"Machine/{machine.name}", node=machine.name)
     control_plane.booted(cluster, machine.name)
     outages.power_on(cluster, machine.name)
-    servers.booted(cluster, machine)
+    servers.handle_boot(cluster, machine)
     cluster.reality_changed(cause, before_ticks=True)
 
 

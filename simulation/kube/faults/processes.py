@@ -13,7 +13,7 @@ from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kube.network import solving
 from simulation.kube.objects.pod import Pod
 from simulation.machines import machines
-from simulation.machines.runtime import KILLED
+from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -40,7 +40,7 @@ def leak(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
 
 
 def kill_container(
-    cluster: "FaultsCluster", pod_key: str, container: str, code: int = KILLED
+    cluster: "FaultsCluster", pod_key: str, container: str, code: int = SIGKILL_EXIT_CODE
 ) -> None:
     """Kill a container's process; the kubelet sees it and restarts the container."""
     pod = cluster.store.get(Pod, pod_key)

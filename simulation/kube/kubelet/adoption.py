@@ -33,8 +33,8 @@ def adopt(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
         each = run.containers[container.name]
         each.stage, each.creations, each.started, each.ready = "running", 1, since, True
         each.image = container.image
-        runtime.load(machine, container.image, cluster.dice)
-        wanted = runtime.Container(run.uid, run.key, each.name, container.image, run.ip)
+        runtime.load_image(machine, container.image, cluster.dice)
+        wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
         program = program_of(container, cluster.dice)
         runtime.start(machine, wanted, program, since, cluster.dice).serves_from = since
     kubelet.pods[run.uid] = run

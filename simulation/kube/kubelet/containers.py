@@ -45,7 +45,7 @@ from simulation.kube.rules.pods import FINISHED
 from simulation.kube.rules.programs import program_of
 from simulation.kube.store.events import Rhythm
 from simulation.machines import runtime
-from simulation.machines.images import CANNOT_START, Behaviour
+from simulation.machines.images import START_ERROR_EXIT_CODE, Behavior
 from simulation.machines.machines import process_key
 
 replace = msgspec.structs.replace
@@ -137,7 +137,7 @@ def started(
         _never_ran(cluster, kubelet, run, each, trouble)
         return
     event(cluster, run, "Normal", "Started", "Container started")
-    wanted = runtime.Container(run.uid, run.key, each.name, container.image, run.ip)
+    wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
     cpu = resizing.cpu_of(container, behaviour)
     runtime.start(cluster.machines[kubelet.node], wanted, behaviour, cluster.now, cluster.dice, cpu)
     words = behaviour.looks_up
@@ -175,8 +175,8 @@ def _never_ran(
 ) -> None:
     """Mark a container as exited because the runtime couldn't start its process."""
     event(cluster, run, "Warning", "Failed", f"Error: {trouble}")
-    each.answer = Answer("", CANNOT_START, 0, is_script=True, trouble=trouble)
-    each.ended_at, each.ended_code = cluster.now, CANNOT_START
+    each.answer = Answer("", START_ERROR_EXIT_CODE, 0, is_script=True, trouble=trouble)
+    each.ended_at, each.ended_code = cluster.now, START_ERROR_EXIT_CODE
     data = (run.uid, each.name, each.attempt, each.ended_code, each.ended_at)
     cluster.timeline.at(cluster.now, "kubelet/exited", kubelet.node, data)
 
@@ -186,8 +186,8 @@ def with_settings(
     kubelet: KubeletState,
     run: PodRun,
     each: ContainerRun,
-    behaviour: Behaviour,
-) -> Behaviour:
+    behaviour: Behavior,
+) -> Behavior:
     """Return a container's behavior with the ports from its configuration files."""
     ports = ports_of(cluster, kubelet, run, each) if behaviour.ports else ()
     return replace(behaviour, ports=ports) if ports else behaviour
@@ -210,11 +210,11 @@ def await_program(
     kubelet: KubeletState,
     run: PodRun,
     each: ContainerRun,
-    behaviour: Behaviour,
+    behaviour: Behavior,
 ) -> None:
     """Set timers for the actions that a container's program takes on its own."""
     filling.go_on(cluster, kubelet, run, each)
-    for what, wait in runtime.coming(behaviour, each.started, cluster.now):
+    for what, wait in runtime.upcoming_events(behaviour, each.started, cluster.now):
         timer(cluster, kubelet, run, each, f"kubelet/{what}", wait)
 
 
@@ -223,7 +223,7 @@ def takes_memory(
 ) -> None:
     """Charge a container for all the memory that its program uses. The kernel enforces the limit."""
     program = program_of(definition_of(run, each), cluster.dice)
-    if runtime.take_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
+    if runtime.allocate_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
         cluster.memory_taken(kubelet.node, run.uid)
 
 
@@ -258,7 +258,7 @@ def process_ends(
     """End a container's process immediately. The kubelet notices within a second."""
     if each.stage not in ("running", "stopping"):
         return
-    runtime.end(cluster.machines[kubelet.node], run.uid, each.name)
+    runtime.remove_process(cluster.machines[kubelet.node], run.uid, each.name)
     cluster.serves_otherwise(run.key)
     quiet(cluster, run, each.name)
     each.attempt += 1

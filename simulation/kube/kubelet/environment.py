@@ -17,7 +17,7 @@ from simulation.kube.objects.service import Service
 from simulation.kube.store.view import View
 from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 from simulation.machines.machines import Machine
-from simulation.machines.quantities import milli, whole
+from simulation.machines.quantities import int_value, milli_value
 from simulation.machines.substitution import substitute
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -169,7 +169,7 @@ def amount_of(pod: Pod, container: Container, asked: Mapping[str, Any], machine:
     amount = getattr(given, resource) or usual
     divisor = str(asked.get("divisor") or "1")
     try:
-        unit = milli(divisor) if resource == "cpu" else whole(divisor)
+        unit = milli_value(divisor) if resource == "cpu" else int_value(divisor)
     except ValueError:
         return "0"
     return str(-(-amount // (unit or (1000 if resource == "cpu" else 1))))

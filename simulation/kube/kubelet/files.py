@@ -30,8 +30,8 @@ from simulation.kube.store.view import View
 from simulation.machines.images import parse_reference
 from simulation.machines.inside import release_of, run
 from simulation.machines.machines import Machine
-from simulation.machines.place import Folder, Place, Said
-from simulation.machines.web_servers import files_of
+from simulation.machines.place import ExecContext, ExecResult, MountPoint
+from simulation.machines.web_servers import default_files
 from simulation.machines.well_known import has_shell
 from simulation.machines.zeros import seen, size_of, stored
 
@@ -251,13 +251,13 @@ def place_of(
     run: PodRun,
     each: ContainerRun,
     is_entered: bool = False,
-) -> Place:
+) -> ExecContext:
     """Return the context in which a simple program runs inside a container.
 
     is_entered: whether this is an interactive use, which also needs all variables and the free disk space.
     """
     container, machine = definition_of(run, each), cluster.machines[kubelet.node]
-    own = files_of(parse_reference(container.image)) | each.written
+    own = default_files(parse_reference(container.image)) | each.written
     files = {path: text for path, text in own.items() if text is not None}
     there = mounts(cluster, kubelet, run, each)
     for mount in reversed(there):
@@ -269,7 +269,7 @@ def place_of(
     if is_entered:
         services = environment.addresses(cluster.store.list(Service), run.pod)
         known = {"PATH": environment.PATH, **known, **(services | known), "HOME": "/root"}
-    return Place(
+    return ExecContext(
         hostname=hostname_of(run.pod),
         domain=full_name_of(run.pod).partition(".")[2],
         system=_system_of(container.image),
@@ -303,16 +303,16 @@ def _system_of(image: str) -> str:
     return "alpine" if "alpine" in image or "busybox" in image else "debian"
 
 
-def _folder_of(run: PodRun, mount: Mount, linked: str) -> Folder:
+def _folder_of(run: PodRun, mount: Mount, linked: str) -> MountPoint:
     """Return whose a mounted folder is; fsGroup is for volumes that belong to the pod alone."""
     group = (run.pod.spec.rest.get("securityContext") or {}).get("fsGroup")
     if group is None or not mount.takes_group:
-        return Folder(
+        return MountPoint(
             mount.path,
             "drwxrwxrwx" if mount.is_open else "drwxr-xr-x",
             linked=linked if mount.is_made else "",
         )
-    return Folder(
+    return MountPoint(
         mount.path,
         "drwxrwsrwx" if mount.is_open else "drwxrwsr-x",
         users.name_of(int(group)),
@@ -327,7 +327,7 @@ def ran(
     pod: PodRun,
     each: ContainerRun,
     words: tuple[str, ...],
-) -> Said | None:
+) -> ExecResult | None:
     """Return the result of a simple program in a container, or None if it is unknown. Writes aren't applied yet."""
     looks = any("env" in word or "$" in word for word in words)
     said = run(place_of(cluster, kubelet, pod, each, looks), words)
@@ -336,7 +336,7 @@ def ran(
     trouble = "".join(
         trouble_with(cluster, kubelet, pod, each, path, text) for path, text in said.written.items()
     )
-    return Said(said.stdout, said.stderr + trouble, 1) if trouble else said
+    return ExecResult(said.stdout, said.stderr + trouble, 1) if trouble else said
 
 
 def trouble_with(

@@ -10,7 +10,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.reports import event
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun
 from simulation.kube.objects.pod import Container
-from simulation.machines.images import Behaviour
+from simulation.machines.images import Behavior
 
 
 def post_start_time(container: Container) -> Duration:
@@ -18,7 +18,7 @@ def post_start_time(container: Container) -> Duration:
     return stopping.hook_time(container, "postStart") if "lifecycle" in container.rest else 0
 
 
-def post_start_fails(container: Container, program: Behaviour) -> bool:
+def post_start_fails(container: Container, program: Behavior) -> bool:
     """Tell whether what is run or asked beside a new container ends with an error."""
     return stopping.hook_fails(container, "postStart", program)
 

@@ -48,7 +48,7 @@ from simulation.kube.rules.pods import MIRROR, is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.writes import Committed, Refused, Result
-from simulation.machines.runtime import KILLED
+from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
 LIST_TIME: Duration = SECOND
 """From the start of a kubelet until it has listed its pods."""
@@ -316,7 +316,7 @@ def kill(
     uid: str,
     container: str,
     cause: int,
-    code: int = KILLED,
+    code: int = SIGKILL_EXIT_CODE,
 ) -> None:
     """Kill a container's process with a signal."""
     kubelet = cluster.kubelets.state.kubelets[node]

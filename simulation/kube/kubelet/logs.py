@@ -14,9 +14,9 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod
 from simulation.kube.rules.programs import program_of
 from simulation.kube.store.writes import Refused
-from simulation.machines.images import Behaviour
+from simulation.machines.images import Behavior
 from simulation.machines.limits import LOG_LINES_MAX
-from simulation.machines.logs import Line, printed
+from simulation.machines.logs import LogLine, generate_log
 from simulation.machines.machines import process_key
 
 WAITING = {
@@ -28,7 +28,7 @@ WAITING = {
 
 def log_of(
     cluster: KubeletCluster, server: str, pod: Pod, name: str, previous: bool = False
-) -> list[Line] | Refused:
+) -> list[LogLine] | Refused:
     """Return the container log that an API server requests, or the reason why there is none.
 
     previous: return the log from before the latest restart.
@@ -55,7 +55,7 @@ def log_of(
     return lines_of(cluster, pod, name, ended.started_at or 0, ended.finished_at, ended.exit_code)
 
 
-def kept_logs(cluster: KubeletCluster, pod: Pod) -> Iterator[tuple[str, int, list[Line]]]:
+def kept_logs(cluster: KubeletCluster, pod: Pod) -> Iterator[tuple[str, int, list[LogLine]]]:
     """Yield the logs stored on a pod's node as (container, run number, lines)."""
     for status in pod.status.every_container:
         name, number = status.name, status.restart_count
@@ -87,7 +87,7 @@ def lines_of(
     begun: Instant,
     finished: Instant | None,
     code: int,
-) -> list[Line]:
+) -> list[LogLine]:
     """Return the output of a container that started at `begun` and, if it has exited, ended at `finished`."""
     container = next(each for each in pod.spec.every_container if each.name == name)
     each = _run_of(cluster, pod, name)
@@ -104,25 +104,25 @@ def lines_of(
         # Who asks the network prints when it ends.
         text = answer.text if finished is not None or not program.looks_up else ""
         at = finished or 0 if program.looks_up else begun
-        return [Line(at, each) for each in text.splitlines()]
-    spoken = printed(program.says, begun, cluster.now if finished is None else finished)
+        return [LogLine(at, each) for each in text.splitlines()]
+    spoken = generate_log(program.says, begun, cluster.now if finished is None else finished)
     if program.tells_all:
         return spoken
-    said = [Line(begun, f"starting {name} ({container.image})"), *spoken]
+    said = [LogLine(begun, f"starting {name} ({container.image})"), *spoken]
     process = cluster.machines[pod.spec.node_name].processes.get(
         process_key(pod.metadata.uid, name)
     )
     if finished is None and process is not None and process.serves_from <= cluster.now:
         ports = ", ".join(f":{port}" for port in process.ports or ())
-        said.append(Line(process.serves_from, f"listening on {ports}" if ports else "ready"))
+        said.append(LogLine(process.serves_from, f"listening on {ports}" if ports else "ready"))
         said += [
-            Line(cluster.now, f"serving {route}: {rate} requests/s")
+            LogLine(cluster.now, f"serving {route}: {rate} requests/s")
             for route, rate in cluster.requests_served(key_of(pod))
         ]
     if finished is not None:
-        said.append(Line(finished, f"exited with code {code}"))
+        said.append(LogLine(finished, f"exited with code {code}"))
     said.sort(key=lambda line: line.at)
-    return [Line(each.at, f"{_clock(cluster, each.at)} {each.text}") for each in said]
+    return [LogLine(each.at, f"{_clock(cluster, each.at)} {each.text}") for each in said]
 
 
 def _followed(
@@ -132,7 +132,7 @@ def _followed(
     answer: Answer,
     begun: Instant,
     until: Instant,
-) -> list[Line]:
+) -> list[LogLine]:
     """Return what a script has printed that is known from its first step on."""
     if answer.goes_on:
         words = container.command + container.args
@@ -140,22 +140,22 @@ def _followed(
         if played is not None and not played.breaks_off:
             return list(played.lines)
     lines = [
-        Line(begun + after, text)
+        LogLine(begun + after, text)
         for after, text in zip(answer.after, answer.text.splitlines(), strict=False)
     ]
     return [line for line in lines if line.at <= until]
 
 
-def _waited(wait: Wait, until: Instant, program: Behaviour) -> list[Line]:
+def _waited(wait: Wait, until: Instant, program: Behavior) -> list[LogLine]:
     """Return the lines of a script that waits: each try, then what comes behind the loop."""
     lines = []
     for number in range(max(0, wait.tries - LOG_LINES_MAX), wait.tries):
         texts = (*wait.missed.splitlines(), *wait.says)
-        lines += [Line(wait.since + number * wait.every, text) for text in texts]
+        lines += [LogLine(wait.since + number * wait.every, text) for text in texts]
     if wait.until >= 0:
-        lines += [Line(wait.until, text) for text in wait.found.splitlines()]
+        lines += [LogLine(wait.until, text) for text in wait.found.splitlines()]
         # The API tells whole seconds alone.
-        lines += printed(program.says, wait.until, max(wait.until, until))
+        lines += generate_log(program.says, wait.until, max(wait.until, until))
     return lines[-LOG_LINES_MAX:]
 
 

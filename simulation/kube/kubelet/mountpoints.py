@@ -10,7 +10,7 @@ from simulation.kube.kubelet import files
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun
 from simulation.kube.objects.pod import Container
-from simulation.machines.images import NOT_STARTED, parse_reference
+from simulation.machines.images import START_ERROR_PREFIX, parse_reference
 
 COMMON = ("/etc/group", "/etc/os-release", "/etc/passwd", "/etc/profile")
 FILES = {
@@ -57,7 +57,7 @@ def trouble(
             source = _source(run, container, mount, kind, number)
             task = f"/run/containerd/io.containerd.runtime.v2.task/k8s.io/{run.uid.replace('-', '') * 2}"
             return (
-                f'{NOT_STARTED}error mounting "{source}" to rootfs at "{path}": create mountpoint for {path} '
+                f'{START_ERROR_PREFIX}error mounting "{source}" to rootfs at "{path}": create mountpoint for {path} '
                 f'mount: cannot create subdirectories in "{task}/rootfs{path}": not a directory: unknown'
             )
     return ""

@@ -6,7 +6,7 @@ exist. Follows checkTypeInternal in pkg/volume/hostpath/host_path.go.
 
 from simulation.kube.kubelet.stages import KubeletState
 from simulation.kube.objects.pod import Pod
-from simulation.machines.listing import FOLDERS
+from simulation.machines.listing import ROOT_DIRECTORIES
 from simulation.machines.machines import Machine
 
 FOR_PEOPLE = ("home", "media", "mnt", "opt", "srv", "tmp")
@@ -36,7 +36,7 @@ def missing(machine: Machine, kubelet: KubeletState, pod: Pod) -> str:
 
 def _is_there(machine: Machine, kubelet: KubeletState, path: str) -> bool:
     top, _, below = path.removeprefix("/").partition("/")
-    if not top or (top in FOLDERS and not (below and top in FOR_PEOPLE)):
+    if not top or (top in ROOT_DIRECTORIES and not (below and top in FOR_PEOPLE)):
         return True
     return any(f"{each}/".startswith(f"{path}/") for each in (*machine.written, *_made(kubelet)))
 

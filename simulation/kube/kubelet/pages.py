@@ -6,14 +6,16 @@ from simulation.kube.kubelet.files import place_of
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, definition_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.hostnames import hostname_of
-from simulation.machines.greetings import Visit, greeting
+from simulation.machines.greetings import DemoRequest, demo_response
 from simulation.machines.images import parse_reference
 from simulation.machines.machines import processes_of
-from simulation.machines.nginx import ports
-from simulation.machines.web_servers import NGINX, OK, Page, answer, server_of
+from simulation.machines.nginx import listen_ports
+from simulation.machines.web_servers import NGINX, OK, WebResponse, serve_path, web_server_of
 
 
-def page(cluster: KubeletCluster, pod: Pod, port: int, path: str, client: str = "") -> Page | None:
+def page(
+    cluster: KubeletCluster, pod: Pod, port: int, path: str, client: str = ""
+) -> WebResponse | None:
     """Return a pod's response to a client on a port, or None if it is unknown."""
     kubelet = cluster.kubelets.state.kubelets.get(pod.spec.node_name)
     run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
@@ -28,7 +30,7 @@ def page(cluster: KubeletCluster, pod: Pod, port: int, path: str, client: str = 
 
 def is_web_server(run: PodRun, each: ContainerRun) -> bool:
     """Return whether a container serves files from its filesystem."""
-    return server_of(parse_reference(definition_of(run, each).image)) is not None
+    return web_server_of(parse_reference(definition_of(run, each).image)) is not None
 
 
 def page_of(
@@ -39,26 +41,26 @@ def page_of(
     port: int,
     path: str,
     client: str = "",
-) -> Page | None:
+) -> WebResponse | None:
     """Return the response of a container's program, or None if it is unknown."""
     container = definition_of(run, each)
     reference = parse_reference(container.image)
-    server = server_of(reference)
+    server = web_server_of(reference)
     if server is not None:
-        return answer(server, place_of(cluster, kubelet, run, each).files, port, path)
+        return serve_path(server, place_of(cluster, kubelet, run, each).files, port, path)
     source = sources.read(cluster, kubelet, run, each, container)
     if source is not None and source.answer:
-        return Page(OK, source.answer)
-    visit = Visit(hostname_of(run.pod), run.ip, path, client)
-    text = greeting(reference, container.args, visit)
-    return None if text is None or container.command else Page(OK, text)
+        return WebResponse(OK, source.answer)
+    visit = DemoRequest(hostname_of(run.pod), run.ip, path, client)
+    text = demo_response(reference, container.args, visit)
+    return None if text is None or container.command else WebResponse(OK, text)
 
 
 def ports_of(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> tuple[int, ...]:
     """Return the ports in a web server's custom configuration, which are empty if it has none."""
-    server = server_of(parse_reference(definition_of(run, each).image))
+    server = web_server_of(parse_reference(definition_of(run, each).image))
     if server is not NGINX:
         return ()
-    return ports(place_of(cluster, kubelet, run, each).files)
+    return listen_ports(place_of(cluster, kubelet, run, each).files)

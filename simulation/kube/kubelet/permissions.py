@@ -6,7 +6,13 @@ from simulation.kube.kubelet.stages import Answer, ContainerRun, KubeletState, P
 from simulation.kube.objects.pod import Container
 from simulation.kube.rules.programs import is_read_only
 from simulation.machines.images import EXIT_SOON, Reference, parse_reference
-from simulation.machines.permissions import KNOWN, PROGRAMS, Mounted, Standing, refusal
+from simulation.machines.permissions import (
+    ENTRYPOINT_PROGRAMS,
+    KNOWN_IMAGES,
+    Mount,
+    Privileges,
+    permission_failure,
+)
 
 SETTINGS = "/etc/nginx/"
 
@@ -28,12 +34,12 @@ def refused(
         return None
     there = files.mounts(cluster, kubelet, run, each)
     seen = {path: text for mount in there for path, text in mount.seen().items()}
-    standing = Standing(
+    standing = Privileges(
         user,
         lacks,
         is_closed,
         tuple(
-            Mounted(
+            Mount(
                 mount.path.replace("/var/run", "/run"),
                 mount.read_only,
                 files.may_write(run, container, mount),
@@ -49,7 +55,7 @@ def refused(
     def dated(text: str) -> str:
         return cluster.calendar.date_of(cluster.now).strftime(text)
 
-    need = refusal(reference, standing, known, dated)
+    need = permission_failure(reference, standing, known, dated)
     if need is None:
         return None
     after = (0,) * len(need.text.splitlines())
@@ -59,8 +65,8 @@ def refused(
 def _own_program(container: Container) -> Reference | None:
     """Return the image whose own program a container runs, None if it is another or nothing is known."""
     reference = parse_reference(container.image)
-    if reference is None or reference.path not in KNOWN:
+    if reference is None or reference.path not in KNOWN_IMAGES:
         return None
     words = container.command + container.args
-    is_own = not words or words[0].rpartition("/")[2] in PROGRAMS
+    is_own = not words or words[0].rpartition("/")[2] in ENTRYPOINT_PROGRAMS
     return reference if is_own or (not container.command and words[0][:1] == "-") else None

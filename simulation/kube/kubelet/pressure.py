@@ -25,7 +25,7 @@ from simulation.kube.rules.pods import qos_class
 from simulation.kube.rules.taints import tolerated
 from simulation.machines.images import parse_reference
 from simulation.machines.machines import SYSTEM_MEMORY, Machine, Process, process_key, processes_of
-from simulation.machines.runtime import KILLED
+from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
 LINGERS: Duration = 5 * MINUTE
 """--eviction-pressure-transition-period: the condition stays so long after the last shortage."""
@@ -138,7 +138,7 @@ def _oom(cluster: KubeletCluster, kubelet: KubeletState, process: Process) -> No
     if run is None or each is None:
         return
     each.is_out_of_memory = True
-    containers.process_ends(cluster, kubelet, run, each, KILLED)
+    containers.process_ends(cluster, kubelet, run, each, SIGKILL_EXIT_CODE)
 
 
 def look(cluster: KubeletCluster, happened: Event) -> None:

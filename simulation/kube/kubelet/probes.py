@@ -13,8 +13,8 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.objects.pod import Container, Probe
 from simulation.kube.rules.programs import lacks
 from simulation.kube.store.events import FOR_EVER, Rhythm
-from simulation.machines.busybox import OF_SHELL
-from simulation.machines.images import Behaviour
+from simulation.machines.busybox import SHELL_BUILTINS
+from simulation.machines.images import Behavior
 from simulation.machines.shell import File
 
 PROBE_TIME: Duration = 15
@@ -88,7 +88,7 @@ def failures(
 
 
 def answers_of(
-    container: Container, probe: Probe, behaviour: Behaviour, started: Instant
+    container: Container, probe: Probe, behaviour: Behavior, started: Instant
 ) -> Answers:
     """Return the interval in which a started container's program passes a probe."""
     command = _command(probe)
@@ -133,7 +133,7 @@ def _unknown(container: Container, probe: Probe) -> str:
     words = WORD.match(command)
     return (
         words[0]
-        if words is not None and words[0] not in OF_SHELL and lacks(container.image, words[0])
+        if words is not None and words[0] not in SHELL_BUILTINS and lacks(container.image, words[0])
         else ""
     )
 

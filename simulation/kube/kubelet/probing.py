@@ -13,7 +13,7 @@ from simulation.kube.kubelet.reports import repeated, report
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, spec_of
 from simulation.kube.kubelet.steps import timer
 from simulation.kube.objects.pod import Container, Probe
-from simulation.machines.images import Behaviour
+from simulation.machines.images import Behavior
 
 FAILS_FROM = 400
 """The least HTTP status that fails a probe (pkg/probe/http/http.go)."""
@@ -37,7 +37,7 @@ def begin(
     run: PodRun,
     each: ContainerRun,
     container: Container,
-    behaviour: Behaviour,
+    behaviour: Behavior,
     since: Instant | None = None,
 ) -> None:
     """Compute the probe results of a running container, and set a timer for each.
@@ -82,7 +82,7 @@ def _found(
     each: ContainerRun,
     kind: str,
     probe: Probe,
-    behaviour: Behaviour,
+    behaviour: Behavior,
 ) -> Finding:
     """Return what a probe finds: what is known of the program, and of files that were written since."""
     container, now = spec_of(run, each.name), cluster.now

@@ -19,7 +19,7 @@ from simulation.kube.kubelet.stages import (
     spec_of,
 )
 from simulation.machines import runtime
-from simulation.machines.images import parse_reference, profile_of, reference_trouble
+from simulation.machines.images import invalid_reference_message, parse_reference, profile_of
 
 BACKOFF_SHOWN_AFTER: Duration = 1_200
 """The kubelet's next look at the pod, which finds the back-off and says so."""
@@ -36,7 +36,7 @@ def ensure_image(
     if reference is None:
         trouble = (
             f'Failed to apply default image tag "{container.image}": couldn\'t parse image name '
-            f'"{container.image}": {reference_trouble(container.image)}'
+            f'"{container.image}": {invalid_reference_message(container.image)}'
         )
         fails(each, "invalid-name", trouble)
         event(cluster, run, "Warning", "InspectFailed", each.message)

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from msgspec import UNSET
 
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.environment import texts_in
@@ -45,7 +45,7 @@ def heard(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> Non
         run.shown = run.shown[-SHOWN_BEFORE_MAX:]
 
 
-@recalled
+@memoize_by_identity
 def _texts_of(found: AnyObject | None) -> dict[str, str]:
     """Return the texts of an object, the very same ones to all kubelets that hear of it."""
     return texts_in(found)

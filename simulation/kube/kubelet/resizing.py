@@ -34,7 +34,7 @@ from simulation.kube.rules.amounts import MILLI, of_pod
 from simulation.kube.rules.pod_resources import RESIZABLE, with_amounts
 from simulation.kube.rules.pods import FINISHED
 from simulation.kube.rules.programs import program_of
-from simulation.machines.images import Behaviour
+from simulation.machines.images import Behavior
 from simulation.machines.machines import process_key, processes_of
 
 replace = msgspec.structs.replace
@@ -265,7 +265,7 @@ def _told(container: Container) -> Json:
     return {"name": container.name, "resources": {key: e for key, e in amounts.items() if e}}
 
 
-def cpu_of(container: Container, behaviour: Behaviour) -> MilliCpu:
+def cpu_of(container: Container, behaviour: Behavior) -> MilliCpu:
     """Return the CPU that a program uses on its own, capped at its limit."""
     return min(behaviour.cpu, container.resources.limits.cpu or behaviour.cpu)
 

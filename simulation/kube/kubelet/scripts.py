@@ -20,7 +20,7 @@ from simulation.kube.kubelet.stages import (
     spec_of,
 )
 from simulation.kube.objects.pod import Container
-from simulation.machines.images import EXIT_SOON, SHELLS, Behaviour
+from simulation.machines.images import EXIT_SOON, SHELLS, Behavior
 from simulation.machines.shell import FOREVER, ends_by_itself
 
 ONE_THING = (3 * SECOND, 10 * SECOND)
@@ -33,7 +33,7 @@ def begin(
     run: PodRun,
     each: ContainerRun,
     container: Container,
-    behaviour: Behaviour,
+    behaviour: Behavior,
 ) -> None:
     """Run a container's command if its behavior can't be inferred from the text alone."""
     if each.answer is not None and each.answer.saved:
@@ -91,7 +91,7 @@ def _guess(
     run: PodRun,
     each: ContainerRun,
     container: Container,
-    behaviour: Behaviour,
+    behaviour: Behavior,
 ) -> None:
     """Let a program come to its end that nobody knows, if it is there to do one thing."""
     if _does_one_thing(run, each, container, behaviour):
@@ -101,7 +101,7 @@ def _guess(
 
 
 def _does_one_thing(
-    run: PodRun, each: ContainerRun, container: Container, behaviour: Behaviour
+    run: PodRun, each: ContainerRun, container: Container, behaviour: Behavior
 ) -> bool:
     """Tell whether a program that nobody knows is there to do one thing, and taken to succeed.
 
@@ -128,7 +128,7 @@ def after_start(
         files.write(cluster, kubelet, run, each, played.written)
 
 
-def _is_server(run: PodRun, each: ContainerRun, container: Container, behaviour: Behaviour) -> bool:
+def _is_server(run: PodRun, each: ContainerRun, container: Container, behaviour: Behavior) -> bool:
     """Return whether a script ends with a program that should keep running.
 
     A container that is always restarted is assumed not to be a one-shot task.

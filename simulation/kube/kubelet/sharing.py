@@ -9,7 +9,7 @@ from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, d
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kube.objects.pod import Container
 from simulation.machines.hub import ORIGINS
-from simulation.machines.images import SHELL_SIGNS, SHELLS, parse_reference
+from simulation.machines.images import SHELL_METACHARACTERS, SHELLS, parse_reference
 from simulation.machines.inside import PAUSE
 from simulation.machines.machines import Machine
 
@@ -59,7 +59,7 @@ def title_of(container: Container) -> str:
     words = container.command + container.args
     if len(words) == 3 and words[0] in SHELLS and words[1] == "-c":
         # A shell that is told one program becomes that program.
-        words = words if SHELL_SIGNS.search(words[2]) else tuple(words[2].split())
+        words = words if SHELL_METACHARACTERS.search(words[2]) else tuple(words[2].split())
     reference = parse_reference(container.image)
     if container.command or reference is None:
         return " ".join(words)

@@ -14,7 +14,7 @@ from simulation.kube.objects.pod import Container
 from simulation.machines import shell, sources
 from simulation.machines.images import EXIT_SOON, SHELLS, parse_reference
 from simulation.machines.machines import process_key
-from simulation.machines.place import Place
+from simulation.machines.place import ExecContext
 from simulation.machines.shell import Said
 
 INTERPRETERS = {"node": "library/node", "python": "library/python", "python3": "library/python"}
@@ -37,7 +37,7 @@ def begin(
     if program is None or process is None:
         return False
     process.ports, process.memory = program.ports, max(process.memory, program.memory)
-    process.serves_from = each.started + sources.STARTS_IN
+    process.serves_from = each.started + sources.STARTUP_TIME
     each.answer = Answer(
         "".join(f"{said.text}\n" for said in program.says),
         program.exit_code,
@@ -55,7 +55,7 @@ def read(
     run: PodRun,
     each: ContainerRun,
     container: Container,
-) -> sources.Program | None:
+) -> sources.AppModel | None:
     """Return the behavior of the source that a container runs, or None if no source is visible."""
     words, packages = _interpreted(container.command + container.args)
     if not words:
@@ -65,18 +65,18 @@ def read(
     there, name = place.whole(path), words[0].rpartition("/")[2]
     text = place.files.get(there)
     if text is not None and name == "node":
-        return sources.node(text)
+        return sources.analyze_javascript(text)
     if text is not None:
-        return sources.python(path, text, dict(place.files), packages)
+        return sources.analyze_python(path, text, dict(place.files), packages)
     reference = parse_reference(container.image)
     if reference is None or reference.path != INTERPRETERS[name] or _may_be_there(place, there):
         return None
     missing = f"{name}: can't open file '{there}': [Errno 2] No such file or directory"
     missing = f"Error: Cannot find module '{there}'" if name == "node" else missing
-    return sources.Program(says=(Said(0, missing),), exit_code=1 if name == "node" else NO_FILE)
+    return sources.AppModel(says=(Said(0, missing),), exit_code=1 if name == "node" else NO_FILE)
 
 
-def _without_archive(container: Container) -> sources.Program | None:
+def _without_archive(container: Container) -> sources.AppModel | None:
     """Return how Java ends that finds nothing to run: its own images bring no program."""
     words, reference = container.command + container.args, parse_reference(container.image)
     is_bare = reference is not None and reference.path in JAVA
@@ -86,7 +86,7 @@ def _without_archive(container: Container) -> sources.Program | None:
     mounts = container.rest.get("volumeMounts") or ()
     if any(path.startswith(str(each.get("mountPath"))) for each in mounts):
         return None
-    return sources.Program(says=(Said(0, f"Error: Unable to access jarfile {path}"),), exit_code=1)
+    return sources.AppModel(says=(Said(0, f"Error: Unable to access jarfile {path}"),), exit_code=1)
 
 
 def _interpreted(words: tuple[str, ...]) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -107,6 +107,6 @@ def _interpreted(words: tuple[str, ...]) -> tuple[tuple[str, ...], tuple[str, ..
     return words, tuple(packages)
 
 
-def _may_be_there(place: Place, path: str) -> bool:
+def _may_be_there(place: ExecContext, path: str) -> bool:
     """Tell whether a path leads into a volume, of which not everything is known."""
     return any(path.startswith(f"{folder.path}/") for folder in place.folders if not folder.linked)

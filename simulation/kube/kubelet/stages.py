@@ -16,7 +16,7 @@ from simulation.kube.limits import PULL_BACKOFF_MAX
 from simulation.kube.objects.pod import Container, EnvVar, Pod, PodStatus, ResourceRequirements
 from simulation.kube.rules import backoff
 from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
-from simulation.machines.logs import Line
+from simulation.machines.logs import LogLine
 
 PULL_BACKOFF_FIRST: Duration = 10 * SECOND
 STATUS_RETRY: Duration = 10 * SECOND
@@ -97,7 +97,7 @@ class Answer(Record):
 class Played(Record):
     """What a container's command does between two instants."""
 
-    lines: tuple[Line, ...]
+    lines: tuple[LogLine, ...]
     exit_code: int = 0
     ended: Instant | None = None
     """When the command finished, or None if it is still running."""

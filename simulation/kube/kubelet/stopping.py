@@ -23,7 +23,7 @@ from simulation.kube.limits import SECONDS_MAX
 from simulation.kube.objects.pod import Container
 from simulation.kube.rules.programs import program_of
 from simulation.machines import runtime
-from simulation.machines.images import Behaviour, behaviour_of
+from simulation.machines.images import Behavior, behavior_of
 
 _NO_DICE = Dice(0)
 """Well-known images need no roll."""
@@ -107,11 +107,11 @@ def hook_time(container: Container, name: str) -> Duration:
     command = tuple(map(str, (hook.get("exec") or {}).get("command") or ()))
     if not command:
         return 0
-    behaviour = behaviour_of("busybox:1", command, (), _NO_DICE)
+    behaviour = behavior_of("busybox:1", command, (), _NO_DICE)
     return behaviour.exits_after or 0
 
 
-def hook_fails(container: Container, name: str, program: Behaviour) -> bool:
+def hook_fails(container: Container, name: str, program: Behavior) -> bool:
     """Tell whether a hook ends with an error: a command that does, or a port where nobody listens."""
     hook = (container.rest.get("lifecycle") or {}).get(name) or {}
     asked = (hook.get("httpGet") or {}).get("port")
@@ -122,7 +122,7 @@ def hook_fails(container: Container, name: str, program: Behaviour) -> bool:
     command = tuple(map(str, (hook.get("exec") or {}).get("command") or ()))
     if not command:
         return False
-    behaviour = behaviour_of("busybox:1", command, (), _NO_DICE)
+    behaviour = behavior_of("busybox:1", command, (), _NO_DICE)
     return behaviour.exits_after is not None and behaviour.exit_code != 0
 
 

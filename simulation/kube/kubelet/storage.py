@@ -83,7 +83,7 @@ def excess(run: PodRun) -> Excess | None:
     for volume in _empty_dirs(run):
         limit = _limit_of(volume)
         if 0 < limit < _in_volume(run, volume["name"]):
-            size = quantities.canonical(volume["emptyDir"]["sizeLimit"])
+            size = quantities.canonicalize(volume["emptyDir"]["sizeLimit"])
             text = f'Usage of EmptyDir volume "{volume["name"]}" exceeds the limit "{size}". '
             return Excess(text, True)
     most = amounts.of_pod(run.pod, "limits").get(STORAGE)
@@ -146,7 +146,7 @@ def _is_in_memory(volume: dict[str, Any]) -> bool:
 
 
 def _limit_of(volume: dict[str, Any]) -> Bytes:
-    return quantities.whole((volume["emptyDir"] or {}).get("sizeLimit") or 0)
+    return quantities.int_value((volume["emptyDir"] or {}).get("sizeLimit") or 0)
 
 
 def _in_volume(run: PodRun, name: str) -> Bytes:
@@ -156,5 +156,5 @@ def _in_volume(run: PodRun, name: str) -> Bytes:
 def _printed(limits: list[Resources], amount: Bytes) -> str:
     """Return an amount in the family of suffixes in which the first one was written."""
     if any(STORAGE in each.written for each in limits):
-        return quantities.print_decimal(amount)
-    return quantities.print_bytes(amount)
+        return quantities.format_decimal_si(amount)
+    return quantities.format_binary_si(amount)

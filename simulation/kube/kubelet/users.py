@@ -8,7 +8,7 @@ from typing import Any
 
 from simulation.kube.objects.pod import Container, Pod
 from simulation.machines.images import parse_reference
-from simulation.machines.well_known import NUMBERS, ROOT, user_of
+from simulation.machines.well_known import ROOT_UID, USER_IDS, default_user
 
 USUAL = frozenset(
     (
@@ -37,8 +37,8 @@ def trouble(pod: Pod, container: Container) -> str:
     if user is not None:
         return "" if user else f"container's runAsUser breaks non-root policy {who}"
     reference = parse_reference(container.image)
-    usual = user_of(reference.path, reference.tag) if reference is not None else ROOT
-    if usual == ROOT:
+    usual = default_user(reference.path, reference.tag) if reference is not None else ROOT_UID
+    if usual == ROOT_UID:
         return f"container has runAsNonRoot and image will run as root {who}"
     if usual.isdecimal():
         return ""
@@ -53,8 +53,8 @@ def numbers_of(pod: Pod, container: Container) -> tuple[int, int]:
     user, group = (_told(pod, container, field) for field in ("runAsUser", "runAsGroup"))
     if user is None:
         reference = parse_reference(container.image)
-        usual = user_of(reference.path, reference.tag) if reference is not None else ROOT
-        user = int(usual) if usual.isdecimal() else NUMBERS[usual]
+        usual = default_user(reference.path, reference.tag) if reference is not None else ROOT_UID
+        user = int(usual) if usual.isdecimal() else USER_IDS[usual]
     return int(user), int(group or 0)
 
 

@@ -118,7 +118,7 @@ def _go_on(
     process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, each.name))
     if process is not None:
         process.ports, process.serves_from = behaviour.ports, cluster.now + behaviour.ready_after
-    for what, wait in runtime.coming(behaviour, cluster.now, cluster.now):
+    for what, wait in runtime.upcoming_events(behaviour, cluster.now, cluster.now):
         data = (run.uid, each.name, each.attempt)
         due = cluster.now + max(wait, EXIT_SOON)
         cluster.timeline.at(due, f"kubelet/{what}", kubelet.node, data)

@@ -23,7 +23,7 @@ def fare(cluster: NetworkCluster, route: str, rate: int) -> Rates:
         return Rates(failed={"unreachable": rate} if rate else {})
     targets = []
     for server in known:
-        found = published.ask(cluster, server, port)
+        found = published.connect(cluster, server, port)
         late = 2 * cluster.links.round_trip_lag("internet", server)
         targets.append(Target(f"{server}/{found.container}", found.state, CAPACITY, late))
     return solve(rate, targets)

@@ -21,7 +21,7 @@ from simulation.machines.machines import (
     Usage,
     process_key,
     processes_of,
-    usage,
+    resource_usage,
 )
 
 FRESH: Duration = 10 * SECOND
@@ -109,7 +109,7 @@ def node_use(cluster: NetworkCluster, name: str) -> Usage | None:
         meter = cluster.traffic.state.meters.get(process.owner_name)
         if meter is not None:
             taken[process.owner] = meter.between_scrapes(cluster.now, scrapes) // scrapes.period
-    return usage(machine, taken)
+    return resource_usage(machine, taken)
 
 
 def _reached(cluster: NetworkCluster, name: str) -> Machine | None:

@@ -162,7 +162,7 @@ def _custom(cluster: NetworkCluster, words: list[str]) -> Json:
             "describedObject": {"kind": kind, "namespace": namespace, "name": each},
             "metricName": metric,
             "timestamp": _stamp(cluster, cluster.now),
-            "value": quantities.print_milli(value),
+            "value": quantities.format_milli(value),
             "selector": None,
         }
         for each, value in values.items()
@@ -180,7 +180,7 @@ def _external(cluster: NetworkCluster, words: list[str]) -> Json:
             "metricName": metric,
             "metricLabels": {},
             "timestamp": _stamp(cluster, cluster.now),
-            "value": quantities.print_milli(known[metric]),
+            "value": quantities.format_milli(known[metric]),
         }
         for metric in (metric,)
         if metric in known

@@ -6,7 +6,7 @@ from simulation.kube.network import proxy_pages
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.hops import Trace
 from simulation.kube.objects.pod import Pod
-from simulation.machines.web_servers import NGINX, said
+from simulation.machines.web_servers import NGINX, status_response
 
 READING = ("GET", "HEAD")
 NOT_ALLOWED = 405
@@ -26,6 +26,6 @@ def read(cluster: NetworkCluster, done: Trace, path: str, method: str = "GET") -
     if page is None:
         return done
     if method not in READING and page.headers.get("Server") == NGINX.name and page.is_file:
-        page = said(NGINX, NOT_ALLOWED)
+        page = status_response(NGINX, NOT_ALLOWED)
     headers = {**page.headers, **done.headers}
     return msgspec.structs.replace(done, code=page.code, body=page.body, headers=headers)

@@ -20,7 +20,7 @@ from simulation.kube.rules.isolation import (
 )
 from simulation.kube.store.store import Change
 from simulation.machines.cables import INTERNET
-from simulation.machines.machines import own_ip
+from simulation.machines.machines import process_pod_ip
 
 KIND = "NetworkPolicy"
 
@@ -89,7 +89,7 @@ def end_of(cluster: NetworkCluster, pod: Pod) -> End:
     meta = pod.metadata
     namespace = cluster.store.get(Namespace, meta.namespace)
     return End(
-        own_ip(machine, meta.uid) or pod.status.pod_ip,
+        process_pod_ip(machine, meta.uid) or pod.status.pod_ip,
         node,
         meta.name,
         meta.namespace,

@@ -12,7 +12,7 @@ from simulation.kube.network.knowledge import services_known
 from simulation.kube.network.services import near
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
-from simulation.machines.web_servers import Page
+from simulation.machines.web_servers import WebResponse
 
 OWNER = "kube-system/kube-proxy-"
 METRICS_PORT, HEALTH_PORT = 10249, 10256
@@ -31,12 +31,16 @@ def listener(cluster: NetworkCluster, machine: str, port: int, is_loopback: bool
     return name if is_known else ""
 
 
-def page(cluster: NetworkCluster, pod: Pod, port: int, path: str) -> Page:
+def page(cluster: NetworkCluster, pod: Pod, port: int, path: str) -> WebResponse:
     """Return kube-proxy's response for a path."""
     path = path.partition("?")[0]
     if port == METRICS_PORT:
         said = {"/proxyMode": "iptables", "/healthz": "ok"}.get(path)
-        return Page(OK, said, TEXT) if said else Page(NOT_FOUND, "404 page not found\n", TEXT)
+        return (
+            WebResponse(OK, said, TEXT)
+            if said
+            else WebResponse(NOT_FOUND, "404 page not found\n", TEXT)
+        )
     checked = services_known(cluster, pod.spec.node_name).checked_at(port)
     if checked is not None:
         namespace, _, name = checked[0].partition("/")
@@ -48,10 +52,10 @@ def page(cluster: NetworkCluster, pod: Pod, port: int, path: str) -> Page:
             "serviceProxyHealthy": True,
         }
         code = OK if count else UNAVAILABLE
-        return Page(code, json.dumps(told, indent="\t") + "\n", JSON)
+        return WebResponse(code, json.dumps(told, indent="\t") + "\n", JSON)
     if path not in ("/healthz", "/livez"):
-        return Page(NOT_FOUND, "404 page not found\n", TEXT)
+        return WebResponse(NOT_FOUND, "404 page not found\n", TEXT)
     now = f"{cluster.calendar.date_of(cluster.now):%Y-%m-%d %H:%M:%S} +0000 UTC"
-    return Page(
+    return WebResponse(
         OK, json.dumps({"lastUpdated": now, "currentTime": now, "nodeEligible": True}), JSON
     )

@@ -146,7 +146,7 @@ def _cpu_of(cluster: NetworkCluster, key: str, rate: int) -> MilliCpu:
 def _answering(cluster: NetworkCluster) -> dict[str, bool]:
     """Return who answers users now: ingress controllers, or ports of servers without a cluster."""
     if cluster.outside.balancer:
-        return published.rotation(cluster)
+        return published.backend_health(cluster)
     return {
         key: is_serving(cluster, pod) and cluster.links.both_ways(INTERNET, pod.spec.node_name)
         for key, pod in ingress_pods(cluster)

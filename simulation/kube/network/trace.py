@@ -38,7 +38,13 @@ from simulation.kube.rules.hostnames import ZONE, hostname_of
 from simulation.kube.rules.programs import program_of
 from simulation.kube.rules.routing import BALANCER_ADDRESS
 from simulation.machines.cables import INTERNET
-from simulation.machines.machines import Machine, is_serving, listener, own_ip, processes_of
+from simulation.machines.machines import (
+    Machine,
+    find_listener,
+    is_serving,
+    process_pod_ip,
+    processes_of,
+)
 
 replace = msgspec.structs.replace
 
@@ -118,7 +124,7 @@ def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
     """Trace one request from a pod: name resolution, routing and response."""
     hops = [Hop(0, pod.metadata.name, phrase("hop-on-node", node=pod.spec.node_name))]
     machine = cluster.machines[pod.spec.node_name]
-    if _is_itself(pod, own_ip(machine, pod.metadata.uid), request.host):
+    if _is_itself(pod, process_pod_ip(machine, pod.metadata.uid), request.host):
         return read(
             cluster,
             _looped(cluster, machine, pod, request.port, hops),
@@ -424,7 +430,7 @@ def _on_machine(
         hops.append(Hop(spent + 3, place, phrase("hop-forbidden")))
         return Trace(403, f"kube-system/{place}", spent + ANSWER_TIME, tuple(hops))
     there = cluster.machines[machine]
-    key = listener(there, there.address, port, cluster.now) or proxy_pages.listener(
+    key = find_listener(there, there.address, port, cluster.now) or proxy_pages.listener(
         cluster, machine, port, is_loopback
     )
     if not key:

@@ -46,10 +46,10 @@ def _check(content: dict[str, Any]) -> Found:
     handler = content.get("handler")
     found = dns_label("handler", handler) if handler else [required("handler")]
     for name, amount in ((content.get("overhead") or {}).get("podFixed") or {}).items():
-        if quantities.parse(amount) < 0:
+        if quantities.parse_quantity(amount) < 0:
             # The API server checks them as limits, and says so.
             where = f"overhead.limits[{name}]"
-            found.append(bad(where, quantities.canonical(amount), NOT_NEGATIVE))
+            found.append(bad(where, quantities.canonicalize(amount), NOT_NEGATIVE))
     scheduling = content.get("scheduling") or {}
     found += labels("scheduling.nodeSelector", scheduling.get("nodeSelector") or {})
     for number, each in enumerate(scheduling.get("tolerations") or ()):

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from simulation.machines.quantities import percent
+from simulation.machines.quantities import parse_percent
 
 Found = list[tuple[str, str]]
 """Path and text of each thing that is wrong."""
@@ -362,6 +362,6 @@ def amount_or_percent(path: str, value: Any) -> Found:
 
 def at_most_all(path: str, value: Any) -> Found:
     """Return an error if a percentage exceeds 100%."""
-    if isinstance(value, str) and PERCENT.fullmatch(value) and percent(value) > 100:
+    if isinstance(value, str) and PERCENT.fullmatch(value) and parse_percent(value) > 100:
         return [bad(path, value, "must not be greater than 100%")]
     return []

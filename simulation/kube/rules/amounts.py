@@ -19,7 +19,7 @@ MILLI = 1000
 
 def read(given: dict[str, Any] | None) -> Amounts:
     """Parse the quantities in a manifest's resource list."""
-    return {name: quantities.parse(text) for name, text in (given or {}).items()}
+    return {name: quantities.parse_quantity(text) for name, text in (given or {}).items()}
 
 
 def of(resources: Resources) -> Amounts:
@@ -39,8 +39,8 @@ def printed(name: str, amount: Decimal) -> str:
     """Format an amount as the API does: binary suffixes for bytes, decimal suffixes for everything else."""
     last = name.rpartition(".")[2].rpartition("/")[2]
     if last.endswith(IN_BYTES) or last.startswith("hugepages-"):
-        return quantities.print_bytes(quantities.rounded_up(amount))
-    return quantities.print_milli(quantities.rounded_up(amount * MILLI))
+        return quantities.format_binary_si(quantities.round_up(amount))
+    return quantities.format_milli(quantities.round_up(amount * MILLI))
 
 
 def total(several: Iterable[Amounts]) -> Amounts:

@@ -9,7 +9,7 @@ import shlex
 from collections.abc import Iterator
 
 from simulation.kernel.captures import search
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kernel.records import Record
 
 ZONE = "cluster.local"
@@ -174,7 +174,7 @@ def _by_pattern(name: str, old: str, new: str) -> str:
     """Return what the groups of an expression put into another name; it sees the name with its last dot."""
     try:
         groups = search(old, f"{name}.").groups
-    except (Invalid, Unsupported):
+    except (InvalidPattern, UnsupportedPattern):
         return name
     if groups is None:
         return name

@@ -6,7 +6,7 @@ pkg/controller/deployment/util/deployment_util.go.
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Instant
-from simulation.machines.quantities import percent
+from simulation.machines.quantities import parse_percent
 
 ROLLING_UPDATE = "RollingUpdate"
 NO_DEADLINE = 2**31 - 1
@@ -38,7 +38,7 @@ def scaled_value(value: int | str, total: int, round_up: bool) -> int:
         raise ValueError(
             f'invalid value for IntOrString: invalid type: string is not a percentage "{value}"'
         )
-    product = total * percent(value)
+    product = total * parse_percent(value)
     return -(-product // 100) if round_up else product // 100
 
 

@@ -28,7 +28,7 @@ def can_be_shared(resource: str) -> bool:
 def amounts_in(given: Mapping[str, Any] | None) -> Amounts:
     """Parse quantities: CPU in millicores, everything else in whole units."""
     return {
-        name: quantities.milli(text) if name == "cpu" else quantities.whole(text)
+        name: quantities.milli_value(text) if name == "cpu" else quantities.int_value(text)
         for name, text in (given or {}).items()
         if can_be_shared(name)
     }

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.meta import Condition, LabelSelector, Resources
 from simulation.kube.objects.pod import Container, Pod
@@ -157,7 +157,7 @@ def qos_class(pod: Pod) -> str:
     return _class_by(pod.spec.init_containers, pod.spec.containers)
 
 
-@recalled
+@memoize_by_identity
 def _class_by(init_containers: tuple[Container, ...], containers: tuple[Container, ...]) -> str:
     amounts = [
         (_amount(each.resources.requests, name), _amount(each.resources.limits, name))

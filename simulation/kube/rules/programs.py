@@ -3,31 +3,31 @@
 import msgspec
 
 from simulation.kernel.dice import Dice
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 from simulation.kube.objects.pod import Container
 from simulation.machines import listening
-from simulation.machines.busybox import CLOSED, is_missing
+from simulation.machines.busybox import PROGRAMS_BY_IMAGE, is_program_missing
 from simulation.machines.images import (
     EXIT_SOON,
     QUICK_STOP,
     SHELLS,
-    Behaviour,
-    behaviour_of,
+    Behavior,
+    behavior_of,
+    missing_executable_behavior,
     parse_reference,
-    without_program,
 )
-from simulation.machines.permissions import PROGRAMS
+from simulation.machines.permissions import ENTRYPOINT_PROGRAMS
 from simulation.machines.shell import Said
-from simulation.machines.well_known import has_shell, missing
+from simulation.machines.well_known import has_shell, missing_env_failure
 
 FOREVER = ("sleep", "infinity")
 
 
-@recalled
-def program_of(container: Container, dice: Dice) -> Behaviour:
+@memoize_by_identity
+def program_of(container: Container, dice: Dice) -> Behavior:
     """Return a container's behavior. If its ports aren't known, it listens on those it declares."""
     if _is_missing(container):
-        return without_program((container.command + container.args)[0])
+        return missing_executable_behavior((container.command + container.args)[0])
     if container.command[:1] == ("chroot",):
         # chroot runs the command that follows the directory, or a shell if there is none.
         command = (container.command + container.args)[2:] or ("sh",)
@@ -35,13 +35,13 @@ def program_of(container: Container, dice: Dice) -> Behaviour:
     lacks = _without_what_it_needs(container)
     if lacks is not None:
         return lacks
-    behaviour = behaviour_of(container.image, container.command, container.args, dice)
+    behaviour = behavior_of(container.image, container.command, container.args, dice)
     words = container.command + container.args
     # A base image's default command prints nothing and exits immediately.
     is_base = not words and behaviour.exits_after is not None and not behaviour.says
     if container.rest.get("stdin") and (is_base or _reads_lines(words)):
         # It waits for lines to run.
-        waits = behaviour_of(container.image, FOREVER, (), dice)
+        waits = behavior_of(container.image, FOREVER, (), dice)
         return msgspec.structs.replace(waits, is_shell=True)
     declared = tuple(each.container_port for each in container.ports if each.protocol == "TCP")
     told = _told(container) if behaviour.ports else 0
@@ -57,7 +57,9 @@ def _told(container: Container) -> int:
     reference = parse_reference(container.image)
     variables = {each.name: each.value for each in container.env}
     words = container.command + container.args
-    return listening.told(reference.path, words, variables) if reference is not None else 0
+    return (
+        listening.configured_port(reference.path, words, variables) if reference is not None else 0
+    )
 
 
 def _reads_lines(words: tuple[str, ...]) -> bool:
@@ -71,7 +73,7 @@ def _is_missing(container: Container) -> bool:
     reference = parse_reference(container.image)
     image = reference.path.removeprefix("library/") if reference is not None else ""
     # An image with an entrypoint passes the arguments to it.
-    words = container.command or (container.args if image in CLOSED else ())
+    words = container.command or (container.args if image in PROGRAMS_BY_IMAGE else ())
     return bool(words) and lacks(container.image, words[0])
 
 
@@ -81,23 +83,23 @@ def lacks(image: str, program: str) -> bool:
     if reference is None:
         return False
     has_none = program in SHELLS and not has_shell(reference.path, reference.tag)
-    return has_none or is_missing(reference.path.removeprefix("library/"), program)
+    return has_none or is_program_missing(reference.path.removeprefix("library/"), program)
 
 
-def _without_what_it_needs(container: Container) -> Behaviour | None:
+def _without_what_it_needs(container: Container) -> Behavior | None:
     """Return how an image's own program ends that was not told what it has to know."""
     reference = parse_reference(container.image) if not container.command else None
     first = container.args[0].rpartition("/")[2] if container.args else ""
-    if reference is None or (first[:1] not in ("", "-") and first not in PROGRAMS):
+    if reference is None or (first[:1] not in ("", "-") and first not in ENTRYPOINT_PROGRAMS):
         # The scripts of images look after their own program alone: a client needs no password here.
         return None
     # What comes from elsewhere has a value, or the container would not have started.
     given = {each.name: each.value or ("?" if each.rest else "") for each in container.env}
-    need = missing(reference.path, given)
+    need = missing_env_failure(reference.path, given)
     if need is None:
         return None
     says = tuple(Said(0, line) for line in need.text.splitlines())
-    return Behaviour(0, QUICK_STOP, EXIT_SOON, need.exit_code, ports=(), says=says, tells_all=True)
+    return Behavior(0, QUICK_STOP, EXIT_SOON, need.exit_code, ports=(), says=says, tells_all=True)
 
 
 def is_read_only(container: Container) -> bool:

@@ -7,7 +7,7 @@ import re
 
 import msgspec
 
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 from simulation.kube.limits import REVISION_HISTORY_CHARS_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import PodTemplateSpec
@@ -48,7 +48,7 @@ def same_template(replicaset: ReplicaSet, template: PodTemplateSpec) -> bool:
     return _are_alike(replicaset.spec.template, template)
 
 
-@recalled
+@memoize_by_identity
 def _are_alike(one: PodTemplateSpec, other: PodTemplateSpec) -> bool:
     return without_hash(one) == without_hash(other)
 

@@ -7,7 +7,7 @@ runs in the missing hour are skipped. When they move back, the hour occurs twice
 import re
 from functools import cache
 
-from simulation.kernel.calendar import Calendar, Clock
+from simulation.kernel.calendar import Calendar, LocalTime
 from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
 
@@ -102,7 +102,7 @@ def next_after(text: str, after: Instant, calendar: Calendar, zone: str = "") ->
         at += skipped * MINUTE
 
 
-def _skipped(schedule: Schedule, clock: Clock) -> int:
+def _skipped(schedule: Schedule, clock: LocalTime) -> int:
     """Return how many minutes can be left out from here, 0 if the schedule is due.
 
     Nobody knows how long a day is until the clock has been looked at: before midnight it goes by hours.
@@ -117,7 +117,7 @@ def _skipped(schedule: Schedule, clock: Clock) -> int:
     return min(later, default=60) - clock.minute
 
 
-def _is_day(schedule: Schedule, clock: Clock) -> bool:
+def _is_day(schedule: Schedule, clock: LocalTime) -> bool:
     """Tell whether a day is meant: if both its number and its name are told, either will do."""
     by_number, by_name = clock.day in schedule.days, clock.weekday in schedule.weekdays
     if schedule.any_day or schedule.any_weekday:

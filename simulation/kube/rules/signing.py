@@ -11,7 +11,7 @@ from functools import lru_cache
 
 from simulation.kube.limits import CERTIFICATE_CHARACTERS_MAX
 from simulation.machines import keys, x509
-from simulation.machines.x509 import Name, Paper
+from simulation.machines.x509 import Certificate, Name
 
 AUTHORITY: Name = (("CN", "kubernetes"),)
 KEY_SIZE = 2048
@@ -40,33 +40,33 @@ def _bytes(text: str, wanted: str) -> bytes | None:
 
 
 @lru_cache(maxsize=64)
-def requested(request: str) -> Paper | None:
+def requested(request: str) -> Certificate | None:
     """Parse a CertificateSigningRequest's `spec.request`. Return None if it isn't a valid request."""
     try:
         text = base64.b64decode("".join(request.split()), validate=True).decode("ascii")
         content = _bytes(text, REQUEST)
-        return x509.request_of(content) if content is not None else None
+        return x509.parse_csr(content) if content is not None else None
     except (IndexError, ValueError):
         return None
 
 
-def issued(paper: Paper, usages: Iterable[str], begins: str, ends: str, serial: int) -> str:
+def issued(paper: Certificate, usages: Iterable[str], begins: str, ends: str, serial: int) -> str:
     """Return a signed certificate for a request."""
     asked = tuple(usages)
     uses = [USAGES[each] for each in asked if each in USAGES]
     purposes = [PURPOSES[each] for each in asked if each in PURPOSES]
-    key = keys.key_of(KEY_SIZE, 0)
+    key = keys.derive_key(KEY_SIZE, 0)
     extensions = (
-        *([x509.usage(uses, True)] if uses else []),
-        *([x509.purposes(purposes)] if purposes else []),
-        x509.constraints(False),
-        x509.authority_key(keys.public(key)),
+        *([x509.key_usage(uses, True)] if uses else []),
+        *([x509.extended_key_usage(purposes)] if purposes else []),
+        x509.basic_constraints(False),
+        x509.authority_key_identifier(keys.encode_public_key(key)),
         *(each for each in paper.extensions if each.id == x509.OTHER_NAMES),
     )
-    made = x509.certificate(
+    made = x509.create_certificate(
         paper.subject, paper.public, AUTHORITY, key, serial, begins, ends, extensions
     )
-    return keys.pem(CERTIFICATE, made)
+    return keys.encode_pem(CERTIFICATE, made)
 
 
 @lru_cache(maxsize=64)
@@ -74,9 +74,9 @@ def holder(certificate: str) -> tuple[str, tuple[str, ...]] | None:
     """Return a certificate's user and groups, or None if another authority signed it."""
     try:
         content = _bytes(certificate, CERTIFICATE)
-        paper = x509.certificate_of(content) if content is not None else None
+        paper = x509.parse_certificate(content) if content is not None else None
     except (IndexError, ValueError):
         return None
-    if paper is None or not paper.is_signed_by(keys.key_of(KEY_SIZE, 0).modulus):
+    if paper is None or not paper.is_signed_by(keys.derive_key(KEY_SIZE, 0).modulus):
         return None
     return "".join(paper.names("CN")[:1]), paper.names("O")

@@ -156,7 +156,7 @@ def mismatch(volume: AnyObject, claim: PersistentVolumeClaim) -> str:
     spec = spec_of(volume)
     if volume.metadata.deletion_timestamp is not None:
         return f'the volume is marked for deletion "{volume.metadata.name}"'
-    if quantities.parse(size_of(volume)) < quantities.parse(asked_for(claim)):
+    if quantities.parse_quantity(size_of(volume)) < quantities.parse_quantity(asked_for(claim)):
         return "requested PV is too small"
     if str(spec.get("storageClassName") or "") != class_of(claim):
         return "storageClassName does not match"
@@ -184,7 +184,9 @@ def best_match(
             spec.get("claimRef") and not is_kept_for(volume, claim)
         ):
             continue
-        too_small = quantities.parse(size_of(volume)) < quantities.parse(asked_for(claim))
+        too_small = quantities.parse_quantity(size_of(volume)) < quantities.parse_quantity(
+            asked_for(claim)
+        )
         if too_small or _mode(spec) != _mode(claim.spec):
             continue
         can_be_there = node is None or is_reachable(terms_of(volume), node)
@@ -221,7 +223,7 @@ def best_of_least(
 
 
 def _price(volume: AnyObject) -> tuple[Any, str]:
-    return quantities.parse(size_of(volume)), volume.metadata.name
+    return quantities.parse_quantity(size_of(volume)), volume.metadata.name
 
 
 def _mode(spec: Mapping[str, Any]) -> str:

@@ -4,7 +4,7 @@ from typing import Any
 
 import msgspec
 
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.records import Record
 from simulation.kernel.units import Bytes, Instant, MilliCpu
 from simulation.kube.objects.kinds import KINDS
@@ -191,7 +191,7 @@ def _asked(pod: Pod) -> Asked:
     )
 
 
-@recalled
+@memoize_by_identity
 def _asked_by(
     init_containers: tuple[Container, ...],
     containers: tuple[Container, ...],
@@ -369,7 +369,7 @@ def default_selector(pod: Pod, view: View) -> Selector | None:
     return selector if selector.requirements else None
 
 
-@recalled
+@memoize_by_identity
 def _compiled(selector: LabelSelector) -> Selector:
     expressions = tuple(
         Requirement(each.key, each.operator, each.values) for each in selector.match_expressions

@@ -55,7 +55,7 @@ def read(world: "World", words: list[str]) -> Output:
             return Output(said.stdout, said.stderr, said.exit_code)
     except DockerError as problem:
         raise _error(problem) from None
-    printed = client.read(world, tuple(words))
+    printed = client.run_read_only(world, tuple(words))
     return Output(
         printed.stdout, printed.stderr, printed.exit_code, printed.waits, printed.mistyped
     )
@@ -70,12 +70,12 @@ def curl(world: "World", words: list[str]) -> Output:
     servers = _asked(world, request.host, request.port, request.path)
     if not servers:
         return Output("", f"curl: (6) Could not resolve host: {request.host}\n", 6)
-    found = [(server, published.ask(world, server, port)) for server, port in servers]
+    found = [(server, published.connect(world, server, port)) for server, port in servers]
     answering = [(server, each) for server, each in found if each.state == published.ANSWERS]
     if answering:
         server, answer = answering[0]
         head = "HTTP/1.1 200 OK\n"
-        page = f"{published.page(world, server, answer.container)}\n"
+        page = f"{published.response_body(world, server, answer.container)}\n"
         return Output(
             head if options.head_only else f"{head}\n{page}" if options.with_head else page
         )

@@ -18,7 +18,7 @@ from simulation.kubectl.grammar.resources import RESOURCES, find
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.output.notes import note_about
 from simulation.kubectl.reading import chosen, fetched, missing
-from simulation.machines.logs import Line
+from simulation.machines.logs import LogLine
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -108,7 +108,7 @@ def _shown(world: "World", call: Call, pod: Pod, name: str) -> list[str]:
     return lines
 
 
-def _read(world: "World", pod: Pod, name: str, previous: bool) -> list[Line]:
+def _read(world: "World", pod: Pod, name: str, previous: bool) -> list[LogLine]:
     found = log_of(world, world.api.pick(world, "internet"), pod, name, previous)
     if isinstance(found, Refused):
         reason = f" ({found.reason})" if found.reason else ""

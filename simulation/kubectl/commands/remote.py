@@ -33,7 +33,7 @@ from simulation.kubectl.grammar.verbs import GLOBAL
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.reading import fetched, missing
 from simulation.kubectl.shell import container, home
-from simulation.machines.listing import is_folder
+from simulation.machines.listing import is_directory
 from simulation.machines.machines import process_key
 
 if TYPE_CHECKING:
@@ -143,14 +143,14 @@ def copy(world: "World", call: Call, may_write: bool = False) -> Output:
     said = "" if call.given("container") else defaulted(pod)
     if call.args[0] == remote:
         there = home.whole(call.args[1]).rstrip("/")
-        name = path.rstrip("/").rpartition("/")[2] if is_folder(here.place(), there) else ""
+        name = path.rstrip("/").rpartition("/")[2] if is_directory(here.place(), there) else ""
         there = f"{there}/{name}" if name else there
         found = _copied(entered.place.files, entered.whole(path), there)
         if not found:
             raise CommandError(f"tar: {path}: Cannot stat: No such file or directory\n{NO_TAR}")
         return Output("", f"{said}\n" if said else "", 0, written={**found})
     target = entered.whole(path)
-    if is_folder(entered.place, target):
+    if is_directory(entered.place, target):
         target = f"{target.rstrip('/')}/{call.args[0].rstrip('/').rpartition('/')[2]}"
     found = _copied(local, home.whole(call.args[0]), target)
     if not may_write:

@@ -167,7 +167,7 @@ def _amounts(call: Call, field: str) -> dict[str, str]:
                 f"error: Invalid argument syntax {each}, expected <resource>=<value>"
             )
         try:
-            quantities.parse(value)
+            quantities.parse_quantity(value)
         except ValueError as trouble:
             why = str(trouble).rpartition('": ')[2]
             raise CommandError(f"error: {why}") from None

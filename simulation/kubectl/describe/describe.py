@@ -7,7 +7,7 @@ aligned.
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from simulation.kernel.budget import charged
+from simulation.kernel.budget import charge_each
 from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.reads import event_object, every, get
 from simulation.kube.objects.config import Event
@@ -57,7 +57,7 @@ def describe(world: "World", call: Call) -> Output:
     # Events of several objects, and of what a prefix means, are only shown if asked for.
     alone = len(found) == 1 and meant == wanted and not problems
     blocks = (
-        text_of(world, obj, call.on("show-events", alone)) for _, obj in charged(found, 1_000)
+        text_of(world, obj, call.on("show-events", alone)) for _, obj in charge_each(found, 1_000)
     )
     said = [*problems, *notes_about(found), *_remarks(found)]
     stderr = warnings_about(each.resource for each in meant)

@@ -169,6 +169,8 @@ def _sidecars(pod: Pod) -> list[Any]:
 def _shares(used: list[int], alls: tuple[int, int, int]) -> list[str]:
     texts = []
     for place, amount in enumerate(used):
-        printed = quantities.print_milli(amount) if place < 2 else quantities.print_bytes(amount)
+        printed = (
+            quantities.format_milli(amount) if place < 2 else quantities.format_binary_si(amount)
+        )
         texts.append(f"{printed} ({amount * 100 // alls[place // 2]}%)")
     return texts

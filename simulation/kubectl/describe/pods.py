@@ -16,7 +16,7 @@ from simulation.kubectl.describe.text import (
     truth,
 )
 from simulation.kubectl.describe.volumes import volumes
-from simulation.machines.quantities import parse, rounded_up
+from simulation.machines.quantities import parse_quantity, round_up
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -317,8 +317,8 @@ def _environment(each: Json, pod_meta: Json) -> Lines:
 def _amount(asked: Json, resources: Json) -> str:
     """Return what the downward API says of a container's requests and limits, in whole units."""
     sort, _, resource = str(asked.get("resource") or "").partition(".")
-    amount = parse((resources.get(sort) or {}).get(resource) or "0")
-    value = rounded_up(amount / (parse(asked.get("divisor") or "1") or 1))
+    amount = parse_quantity((resources.get(sort) or {}).get(resource) or "0")
+    value = round_up(amount / (parse_quantity(asked.get("divisor") or "1") or 1))
     is_free = not value and sort == "limits" and resource in ("cpu", "memory")
     return "node allocatable" if is_free else str(value)
 

@@ -7,7 +7,7 @@ base64decode. Every step is counted, because nested ranges multiply the work.
 import json
 from typing import Any
 
-from simulation.kernel.budget import charge, charged
+from simulation.kernel.budget import charge, charge_each
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
@@ -106,7 +106,7 @@ class _Writer:
         if not pairs:
             self.body(node[3], here, names)
         charge(len(pairs) // 4)
-        for key, each in charged(pairs, 4):
+        for key, each in charge_each(pairs, 4):
             named = dict(zip(given, (each,) if len(given) == 1 else (key, each), strict=False))
             try:
                 self.body(node[2], each, {**names, **named})

@@ -1,6 +1,6 @@
 """Table printer. As in kubectl, columns are three spaces apart and at least six characters wide."""
 
-from simulation.kernel.budget import charge, charge_characters, charged
+from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.tables import columns, row, selector_text
@@ -63,7 +63,7 @@ def table(
         head += [each.rpartition("/")[2].upper() for each in label_columns]
         head += ["LABELS"] if with_labels else []
         rows.append(["NAMESPACE", *head] if with_namespace else head)
-    for obj in charged(objects, 30 + len(label_columns)):
+    for obj in charge_each(objects, 30 + len(label_columns)):
         found = cells(obj, now, wide, calendar)
         if with_kind and resource.kind != "Event":
             found[0] = f"{resource.typed}/{found[0]}"

@@ -34,14 +34,14 @@ def begin(world: "World", session: Session) -> Duration | None:
                 raise not_here(phrase("piped-from-slow-command", filter=part[0]), "| grep")
             filters.apply(list(part), "")
         files.put(world, {name: text for name, text in session.files.items() if name != "-"})
-        session.invocation = client.begin(tuple(first))
+        session.invocation = client.create_invocation(tuple(first))
     except (CommandError, DockerError) as problem:
         session.say(world.now, problem.text, STDERR)
         session.status = problem.exit_code
         session.mistyped = getattr(problem, "mistyped", False)
         return None
     session.argv, session.pipes = tuple(first), [tuple(part) for part in pipes]
-    if client.changes(session.argv):
+    if client.is_mutating(session.argv):
         session.asks(world)
     session.stage, session.goal = (
         WAITING,
@@ -53,7 +53,7 @@ def begin(world: "World", session: Session) -> Duration | None:
 def go_on(world: "World", session: Session) -> Duration | None:
     """Run the next steps of a docker command. Return the delay until the next poll."""
     assert session.invocation is not None, "a session without an invocation"
-    told = client.go_on(world, session.invocation)
+    told = client.resume_invocation(world, session.invocation)
     for stream, text in told.lines:
         session.say(world.now, text, stream)
     session.status = session.invocation.exit_code

@@ -5,7 +5,7 @@ The kubelet calls this when a container starts, and so does anything that reads 
 
 from typing import TYPE_CHECKING
 
-from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
@@ -30,7 +30,7 @@ def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None
     try:
         if inside.asks_elsewhere(world, pod, words):
             return _brought(words)
-        with limited(Budget(SCRIPT_WORK_MAX)):
+        with use_budget(Budget(SCRIPT_WORK_MAX)):
             output = inside.run(world, pod, words)
     except BudgetExceeded:
         return Answer(message("over-budget") + "\n", 1, 0)

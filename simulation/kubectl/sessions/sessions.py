@@ -13,9 +13,9 @@ from contextlib import contextmanager, nullcontext
 from typing import TYPE_CHECKING, Any
 
 from simulation.docker import client
-from simulation.kernel.budget import Budget, BudgetExceeded, is_limited, limited
+from simulation.kernel.budget import Budget, BudgetExceeded, is_limited, use_budget
 from simulation.kernel.limits import WORK_MAX
-from simulation.kernel.messages import recording
+from simulation.kernel.messages import collect_messages
 from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import Duration, Instant
@@ -102,7 +102,7 @@ class Sessions:
         is_outermost = not is_limited()
         budget = _line_budget(line, world.now) if is_outermost else nullcontext()
         try:
-            with budget, recording(session.messages):
+            with budget, collect_messages(session.messages):
                 step()
         except (BudgetExceeded, RecursionError) as problem:
             if not is_outermost:
@@ -130,8 +130,8 @@ class Sessions:
         scripts.flush(world, session)
         scripts.ended(world, session)
         if session.invocation is not None:
-            client.interrupted(world, session.invocation)
-        with recording(session.messages):
+            client.interrupt_invocation(world, session.invocation)
+        with collect_messages(session.messages):
             session.complain(world.now, over_limit(problem))
         self.end(world, session, 1)
 
@@ -157,7 +157,7 @@ class Sessions:
             session.say(world.now, "^C")
         scripts.ended(world, session)
         if session.invocation is not None:
-            client.interrupted(world, session.invocation)
+            client.interrupt_invocation(world, session.invocation)
         if session.goal != ATTACHED or not attaching.interrupt(world, session):
             self.end(world, session, INTERRUPTED)
 
@@ -238,7 +238,7 @@ def _line_budget(line: Session, now: Instant) -> Iterator[None]:
     budget = Budget(min(WORK_MAX, WORK_MAX - line.work + rested_ms * WORK_EARNED_PER_MS))
     line.resting_since = max(line.resting_since, now)
     try:
-        with limited(budget):
+        with use_budget(budget):
             yield
     finally:
         line.work = min(WORK_MAX, WORK_MAX - budget.left)

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from simulation.kernel.messages import found_in, phrase
+from simulation.kernel.messages import messages_in_output, phrase
 from simulation.kernel.reasons import Reason
 from simulation.kubectl.commands import attaching, forwarding, proxying
 from simulation.kubectl.commands.attaching import ATTACHED
@@ -37,7 +37,9 @@ def told(session: Session, n: int, child: Session | None = None) -> dict[str, An
         "session": session.id,
         "command": session.typed,
         "lines": [{"at": line.at, "stream": line.stream, "text": line.text} for line in lines],
-        "messages": found_in((*dropped, *session.messages), "\n".join(line.text for line in lines)),
+        "messages": messages_in_output(
+            (*dropped, *session.messages), "\n".join(line.text for line in lines)
+        ),
         "next": session.dropped + len(session.lines),
         "done": session.stage == DONE,
         "attached": session.goal == ATTACHED,

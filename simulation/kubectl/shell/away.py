@@ -24,8 +24,8 @@ from simulation.kubectl.shell.running import Builtin, Env, Runner
 from simulation.kubectl.shell.streams import STDERR, Input, Streams
 from simulation.machines import arranging
 from simulation.machines import inside as machines
-from simulation.machines.listing import everything
-from simulation.machines.place import Place
+from simulation.machines.listing import all_paths
+from simulation.machines.place import ExecContext
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -43,7 +43,7 @@ class Away:
     """The message key that says where a command runs."""
     """How messages call it."""
 
-    def __init__(self, world: "World", place: Place) -> None:
+    def __init__(self, world: "World", place: ExecContext) -> None:
         """Look around; place: its files, its processes, and the folder in which one stands."""
         self.world, self.place = world, place
 
@@ -102,9 +102,9 @@ class Away:
 
     def write(self, path: str, text: str, adds: bool) -> Ran:
         """Write a file."""
-        why = arranging.trouble_writing(self.place, path)
+        why = arranging.write_error(self.place, path)
         if why:
-            why = "nonexistent directory" if why == arranging.ABSENT else why
+            why = "nonexistent directory" if why == arranging.NO_SUCH_FILE else why
             return Ran(((STDERR, f"sh: can't create {path}: {why}\n"),), 1)
         trouble = self.put(self.whole(path), (self.read(path) or "" if adds else "") + text)
         return Ran(((STDERR, trouble),), 1) if trouble else Ran()
@@ -119,7 +119,7 @@ class Away:
 
     def names(self) -> Collection[str]:
         """Return the whole paths of all files, and of all folders with a slash at their end."""
-        return everything(self.place)
+        return all_paths(self.place)
 
     @property
     def folder(self) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from ipaddress import ip_address
 
 from simulation.machines import der, keys, x509
-from simulation.machines.x509 import Extension, Name, Paper
+from simulation.machines.x509 import Certificate, Extension, Name
 
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 USAGES = (
@@ -44,7 +44,7 @@ def _lines(content: bytes, indent: int, width: int) -> str:
     return "".join(f"{' ' * indent}{row}\n" for row in ":\n".join(rows).split("\n"))
 
 
-def certificate(paper: Paper) -> str:
+def certificate(paper: Certificate) -> str:
     """Format all fields of a certificate."""
     size = (paper.serial.bit_length() + 7) // 8
     serial = f" {paper.serial} ({paper.serial:#x})\n"
@@ -66,7 +66,7 @@ def certificate(paper: Paper) -> str:
     return text + _signature(paper)
 
 
-def request(paper: Paper) -> str:
+def request(paper: Certificate) -> str:
     """Format all fields of a CSR."""
     text = (
         "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n"
@@ -78,9 +78,9 @@ def request(paper: Paper) -> str:
     return text + _signature(paper)
 
 
-def _public(paper: Paper) -> str:
-    algorithm, held = der.values(der.values(paper.public)[0].content)
-    sort = der.identified(der.values(algorithm.content)[0].content)
+def _public(paper: Certificate) -> str:
+    algorithm, held = der.decode_values(der.decode_values(paper.public)[0].content)
+    sort = der.decode_oid(der.decode_values(algorithm.content)[0].content)
     text = (
         "        Subject Public Key Info:\n"
         f"            Public Key Algorithm: {ALGORITHMS.get(sort, sort)}\n"
@@ -95,7 +95,7 @@ def _public(paper: Paper) -> str:
     )
 
 
-def _signature(paper: Paper) -> str:
+def _signature(paper: Certificate) -> str:
     return (
         f"    Signature Algorithm: {ALGORITHMS[keys.SHA256_WITH_RSA]}\n    Signature Value:\n"
         f"{_lines(paper.signature, 8, 18)}"
@@ -113,18 +113,21 @@ def extensions(given: tuple[Extension, ...], indent: int) -> str:
 
 
 def _usage(content: bytes) -> str:
-    held = der.values(content)[0].content[1]
+    held = der.decode_values(content)[0].content[1]
     return ", ".join(text for place, text in enumerate(USAGES) if held & 0x80 >> place)
 
 
 def _purposes(content: bytes) -> str:
-    numbers = (der.identified(each.content) for each in der.values(der.values(content)[0].content))
+    numbers = (
+        der.decode_oid(each.content)
+        for each in der.decode_values(der.decode_values(content)[0].content)
+    )
     return ", ".join(PURPOSES.get(each, each) for each in numbers)
 
 
 def _other_names(content: bytes) -> str:
     found = []
-    for each in der.values(der.values(content)[0].content):
+    for each in der.decode_values(der.decode_values(content)[0].content):
         is_address = each.tag == x509.ADDRESS
         text = str(ip_address(each.content)) if is_address else each.content.decode()
         found.append(f"{'IP Address' if is_address else 'DNS'}:{text}")
@@ -132,12 +135,12 @@ def _other_names(content: bytes) -> str:
 
 
 def _constraints(content: bytes) -> str:
-    return f"CA:{'TRUE' if der.values(content)[0].content else 'FALSE'}"
+    return f"CA:{'TRUE' if der.decode_values(content)[0].content else 'FALSE'}"
 
 
 def _key(content: bytes) -> str:
-    held = der.values(content)[0]
-    inner = der.values(held.content)[0] if held.tag == der.SEQUENCE else held
+    held = der.decode_values(content)[0]
+    inner = der.decode_values(held.content)[0] if held.tag == der.SEQUENCE else held
     return colons(inner.content).upper()
 
 

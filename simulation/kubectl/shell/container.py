@@ -24,7 +24,7 @@ from simulation.kubectl.shell.nodes.programs import OF_NODE
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Input, Streams
 from simulation.machines import inside as machines
-from simulation.machines.busybox import CLOSED
+from simulation.machines.busybox import PROGRAMS_BY_IMAGE
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -164,7 +164,9 @@ class Container(Away):
     def _lacks(self, name: str) -> bool:
         """Tell whether a small image has no program for names beside nslookup."""
         image = definition_of(self.run_of_pod, self.own).image.partition(":")[0]
-        return name in lookups.PROGRAMS and name not in CLOSED.get(image, lookups.PROGRAMS)
+        return name in lookups.PROGRAMS and name not in PROGRAMS_BY_IMAGE.get(
+            image, lookups.PROGRAMS
+        )
 
     def _identity(self, words: list[str]) -> Output:
         """Return whom its processes run as: `id`, `id -u`, `whoami`."""

@@ -21,7 +21,7 @@ from simulation.kubectl.shell import forwarded
 from simulation.kubectl.shell.api_requests import answered, balanced
 from simulation.kubectl.shell.curl_options import Options, options_of
 from simulation.kubectl.shell.urls import split_url, urls_of
-from simulation.machines.web_servers import PHRASES, about
+from simulation.machines.web_servers import REASON_PHRASES, error_page
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -163,7 +163,7 @@ def _certificate_lines(certificate: Certificate) -> str:
 def head_of(done: Trace) -> str:
     """Return the status line and the headers that a lab knows."""
     headers = "".join(f"{name}: {value}\n" for name, value in done.headers.items())
-    return f"HTTP/1.1 {done.code} {PHRASES.get(done.code, '')}\n{headers}"
+    return f"HTTP/1.1 {done.code} {REASON_PHRASES.get(done.code, '')}\n{headers}"
 
 
 VARIABLE = re.compile(r"%\{([a-z_]+)\}|%%|\\([nrt])")
@@ -207,7 +207,7 @@ def body_of(done: Trace) -> str:
         return done.body
     if done.code == 200:
         return f"{done.pod.rpartition('/')[2]} answered in {done.duration_ms} ms\n"
-    return about(done.code)
+    return error_page(done.code)
 
 
 def saved_in(name: str, done: Trace) -> dict[str, str | None]:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable
 
-from simulation.kernel.budget import charge, charged
+from simulation.kernel.budget import charge, charge_each
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_whole
 from simulation.kubectl.grammar.parse import not_here
@@ -103,7 +103,7 @@ def _dumped(data: bytes, form: str, place: str, seen: bool = False) -> str:
     room = ROW // size * len(written(0))
     lines: list[str] = []
     before = b""
-    for at in charged(range(0, len(data), ROW), 12):
+    for at in charge_each(range(0, len(data), ROW), 12):
         row = data[at : at + ROW]
         if row == before and len(row) == ROW:
             lines += ["*"] if lines[-1] != "*" else []
@@ -123,7 +123,7 @@ def hexdump(words: list[str], text: str) -> tuple[str, int]:
     if "C" not in options:
         return _dumped(data, "x2", "{:07x}"), 0
     lines = []
-    for at in charged(range(0, len(data), ROW), 12):
+    for at in charge_each(range(0, len(data), ROW), 12):
         row = data[at : at + ROW]
         halves = f"{row[:8].hex(' '):<23}  {row[8:].hex(' '):<23}"
         lines.append(f"{at:08x}  {halves}  |{_seen(row)}|\n")

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec import UNSET
 
-from simulation.kernel.budget import Budget, BudgetExceeded, charge, charge_text, limited
+from simulation.kernel.budget import Budget, BudgetExceeded, charge, charge_text, use_budget
 from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
 from simulation.kernel.units import Duration, Instant
@@ -38,11 +38,11 @@ from simulation.kubectl.shell.running import Env, GivenUp, Leaving, Runner
 from simulation.kubectl.shell.streams import STDOUT, Input, Sink, Streams
 from simulation.kubectl.shell.syntax import parsed
 from simulation.kubectl.shell.tree import Loop, Script, Simple, Statement
-from simulation.machines.busybox import OF_SHELL, is_missing
+from simulation.machines.busybox import SHELL_BUILTINS, is_program_missing
 from simulation.machines.images import parse_reference
 from simulation.machines.inside import NOT_FOUND
 from simulation.machines.limits import LOG_LINES_MAX
-from simulation.machines.logs import Line
+from simulation.machines.logs import LogLine
 from simulation.machines.shell import FOREVER, follows
 
 if TYPE_CHECKING:
@@ -93,7 +93,7 @@ class Process(Container):
         self.heeds_others, self.follows = heeds_others, False
         self.added: deque[tuple[Instant, str, str]] = deque(maxlen=LOG_LINES_MAX)
         self.clock, self.begun, self.until = begun, begun, until
-        self.lines: deque[Line] = deque(maxlen=LOG_LINES_MAX)
+        self.lines: deque[LogLine] = deque(maxlen=LOG_LINES_MAX)
         self.begun_line = ""
         self.is_endless = False
         reference = parse_reference(definition_of(self.run_of_pod, self.own).image)
@@ -133,7 +133,7 @@ class Process(Container):
         charge_text(text, 3 + text.count("\n") + (len(self.begun_line) >> 10))
         whole, newline, self.begun_line = (self.begun_line + text).rpartition("\n")
         if newline:
-            self.lines.extend(Line(self.clock, each) for each in whole.split("\n"))
+            self.lines.extend(LogLine(self.clock, each) for each in whole.split("\n"))
 
     def program(self, words: tuple[str, ...], stdin: Input) -> Output:
         """Run a program if its output follows from the container; raise Unknown if it does not."""
@@ -149,7 +149,7 @@ class Process(Container):
         if name in inside.NETWORK:
             return self.asking(words, stdin)
         if name not in KNOWN:
-            if name not in OF_SHELL and is_missing(self.image, words[0]):
+            if name not in SHELL_BUILTINS and is_program_missing(self.image, words[0]):
                 return Output("", f"sh: {words[0]}: not found\n", NOT_FOUND)
             raise Unknown
         self.look_at(words[1:])
@@ -192,7 +192,7 @@ class Process(Container):
         self.added.append((self.clock, self.whole(path), text))
         return super().write(path, text, adds)
 
-    def added_to(self, path: str) -> list[Line]:
+    def added_to(self, path: str) -> list[LogLine]:
         """Return the lines that other containers of the pod have added to a file by now."""
         self.look_at((path,))
         if self.until - self.clock >= FOREVER or not self.heeds_others:
@@ -205,7 +205,7 @@ class Process(Container):
             played = _followed(process, words) if words else None
             if played is not None and not played.breaks_off:
                 found += [
-                    Line(at, line)
+                    LogLine(at, line)
                     for at, where, text in process.added
                     if where == other
                     for line in text.splitlines()
@@ -262,7 +262,7 @@ def _followed(
     is_script = words[0].rpartition("/")[2] in SHELLS and len(words) > 2 and words[1] in GIVEN_TEXT
     code, ended = 0, None
     try:
-        with limited(budget):
+        with use_budget(budget):
             charge(sum(map(len, words)))
             script = parsed(words[2] if is_script else shlex.join(words))
             code = _run(process, script, words[3:] if is_script else ())
@@ -271,7 +271,7 @@ def _followed(
         pass
     except BudgetExceeded:
         # What the script would do next is unknown, so the container keeps running.
-        process.lines.append(Line(process.clock, message("script-over-budget")))
+        process.lines.append(LogLine(process.clock, message("script-over-budget")))
         return Played(tuple(process.lines), written=process.written)
     except (Unknown, CommandError):
         return Played((), written=process.written, breaks_off=True) if process.written else None

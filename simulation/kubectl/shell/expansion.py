@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import Protocol
 
-from simulation.kernel.budget import charge, charge_characters, charge_text, charged
+from simulation.kernel.budget import charge, charge_characters, charge_each, charge_text
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
@@ -103,7 +103,7 @@ def _fields(shell: Shell, word: Word) -> list[str]:
                 made[-1].append((text, kept, False))
                 is_open = True
                 continue
-            for number, each in enumerate(charged(re.split(r"[ \t\n]+", text), 6)):
+            for number, each in enumerate(charge_each(re.split(r"[ \t\n]+", text), 6)):
                 is_open = is_open and not number
                 if each:
                     made += [] if is_open else [[]]
@@ -224,7 +224,7 @@ def _trimmed(value: str, pattern: str, operator: str) -> str:
     lengths: Iterable[int] = range(len(value) + 1)
     if len(operator) == 2:
         lengths = reversed(range(len(value) + 1))
-    for length in charged(lengths, 1 + len(value) * len(pattern) // 500):
+    for length in charge_each(lengths, 1 + len(value) * len(pattern) // 500):
         cut = value[len(value) - length :] if at_end else value[:length]
         if fnmatchcase(cut, pattern):
             return value[: len(value) - length] if at_end else value[length:]

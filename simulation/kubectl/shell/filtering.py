@@ -8,8 +8,8 @@ from collections.abc import Iterable, Mapping
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import digests, filters, packing
-from simulation.machines.listing import is_folder
-from simulation.machines.place import Place, joined
+from simulation.machines.listing import is_directory
+from simulation.machines.place import ExecContext, resolve_path
 
 ABSENT, IS_FOLDER = "No such file or directory", "Is a directory"
 
@@ -18,7 +18,7 @@ def named_by(words: Iterable[str], folder: str, files: Mapping[str, str]) -> dic
     """Return files by the names that a command can use: those under the directory, and those its words point to."""
     found = _below(folder, "", files)
     for word in words:
-        whole = joined(folder, word).rstrip("/") if "/" in word or word == ".." else ""
+        whole = resolve_path(folder, word).rstrip("/") if "/" in word or word == ".." else ""
         if whole in files:
             found[word] = files[whole]
         elif whole and not word.startswith("./"):
@@ -35,7 +35,7 @@ def _below(folder: str, shown: str, files: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def run(place: Place, words: tuple[str, ...], text: str) -> Output:
+def run(place: ExecContext, words: tuple[str, ...], text: str) -> Output:
     """Run a filter, which may modify the files that it is given.
 
     text: standard input.
@@ -54,7 +54,7 @@ def run(place: Place, words: tuple[str, ...], text: str) -> Output:
         printed, status = filters.apply(list(words), text, texts)
     except CommandError as problem:
         if problem.text.endswith(ABSENT) and any(
-            each in problem.text and is_folder(place, each) for each in rest if each
+            each in problem.text and is_directory(place, each) for each in rest if each
         ):
             said = problem.text.removesuffix(ABSENT) + IS_FOLDER
             raise CommandError(said, problem.exit_code) from None
@@ -62,7 +62,7 @@ def run(place: Place, words: tuple[str, ...], text: str) -> Output:
     return Output(printed, "", status)
 
 
-def _edited(place: Place, words: list[str], texts: Mapping[str, str]) -> Output:
+def _edited(place: ExecContext, words: list[str], texts: Mapping[str, str]) -> Output:
     """Run `sed -i` on each file that it names."""
     plain = [word for word in words if not word.startswith(("-i", "--in-place"))]
     kept = next((word[2:] for word in words if word.startswith("-i")), "")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
-from simulation.kernel.budget import charge, charge_text, charged, limited
+from simulation.kernel.budget import charge, charge_each, charge_text, use_budget
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
@@ -14,7 +14,7 @@ from simulation.kubectl.shell import digests, dumps, operands, packing, texts
 from simulation.kubectl.shell.awk.command import awk
 from simulation.kubectl.shell.jq.command import jq, yq
 from simulation.kubectl.shell.octets import octets
-from simulation.kubectl.shell.patterns import Invalid, Pattern, Unsupported, extended
+from simulation.kubectl.shell.patterns import InvalidPattern, Pattern, UnsupportedPattern, extended
 from simulation.kubectl.shell.sed import sed
 from simulation.kubectl.shell.several import APART, told_apart
 from simulation.kubectl.shell.sorting import in_order, keys_of
@@ -30,7 +30,7 @@ def apply(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[s
 
     files: the files that it can be told to read instead of stdin.
     """
-    with limited():
+    with use_budget():
         printed, status = _apply(words, text, files)
         charge_text(printed)
         return printed, status
@@ -178,7 +178,7 @@ def _grep(words: list[str], lines: list[str]) -> tuple[str, int]:
     asked = _asked(words)
     try:
         return _grepped(asked, _pattern(asked), lines)
-    except Unsupported:
+    except UnsupportedPattern:
         raise CommandError(
             not_simulated(phrase("this-pattern", program="grep"), phrase("simpler-pattern")), 2
         ) from None
@@ -215,7 +215,7 @@ def _shown(asked: _Search, lines: list[str], hits: list[int]) -> list[str]:
         first = max(near[-1] + 1 if near else 0, hit - asked.before)
         near += range(first, min(len(lines), hit + asked.after + 1))
     found, shown = set(hits), []
-    for place, number in enumerate(charged(near)):
+    for place, number in enumerate(charge_each(near)):
         if place and near[place - 1] != number - 1 and (asked.before or asked.after):
             shown.append("--")
         sign = ":" if number in found else "-"
@@ -237,7 +237,7 @@ def _pattern(asked: _Search) -> Pattern:
     whole = "line" if "x" in letters else "word" if "w" in letters else ""
     try:
         return Pattern(pattern, "i" in letters or "y" in letters, whole)
-    except Invalid as problem:
+    except InvalidPattern as problem:
         raise CommandError(f"grep: {problem}", 2) from None
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from simulation.kernel.globs import fnmatchcase
-from simulation.machines.place import joined
+from simulation.machines.place import resolve_path
 
 WILD = re.compile(r"[*?\[]")
 
@@ -17,7 +17,7 @@ def matching(pattern: str, folder: str, names: Iterable[str]) -> list[str]:
     steps = pattern.split("/")
     first = next(number for number, step in enumerate(steps) if WILD.search(step))
     shown, wanted = "".join(f"{step}/" for step in steps[:first]), steps[first:]
-    base = f"{joined(folder, shown or '.').rstrip('/')}/"
+    base = f"{resolve_path(folder, shown or '.').rstrip('/')}/"
     found = []
     for name in names:
         inner = name.removeprefix(base) if name.startswith(base) else ""

@@ -22,8 +22,8 @@ from simulation.kubectl.shell.paths import FOLDER, builds, led_home, named, name
 from simulation.kubectl.shell.spans import span_of
 from simulation.kubectl.shell.streams import STDERR, STDOUT, Input
 from simulation.machines import arranging, inside
-from simulation.machines.listing import everything
-from simulation.machines.place import Folder, Place
+from simulation.machines.listing import all_paths
+from simulation.machines.place import ExecContext, MountPoint
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -144,11 +144,11 @@ class Home:
         """Let programs find a file that lasts no longer than the line."""
         self.given = {**self.given, path: text}
 
-    def place(self) -> Place:
+    def place(self) -> ExecContext:
         """Return this computer as the small programs see it."""
         made = {f"{each}/": "" for each in self.folders()}
         begun = self.world.calendar.date_of(0)
-        return Place(
+        return ExecContext(
             "lab",
             "debian",
             {whole(name): text for name, text in self.texts().items()} | made,
@@ -156,13 +156,13 @@ class Home:
             workdir=self.folder,
             user="learner",
             group="learner",
-            folders=(Folder(FOLDER),),
+            folders=(MountPoint(FOLDER),),
             since=f"{begun:%b %e %H:%M}",
         )
 
     def names(self) -> Collection[str]:
         """Return the whole paths of all files, and of all folders with a slash at their end."""
-        return everything(self.place())
+        return all_paths(self.place())
 
     def folders(self) -> list[str]:
         """Return the whole paths of folders that were made, and may be empty."""
@@ -175,7 +175,7 @@ class Home:
 
     def write(self, path: str, text: str, adds: bool) -> Ran:
         """Write a file."""
-        trouble = arranging.trouble_writing(self.place(), path)
+        trouble = arranging.write_error(self.place(), path)
         if trouble:
             return Ran(((STDERR, f"bash: {path}: {trouble}\n"),), 1)
         before = self.read(path) or "" if adds else ""

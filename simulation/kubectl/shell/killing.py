@@ -9,7 +9,7 @@ from simulation.kube.kubelet.sharing import title_of
 from simulation.kube.kubelet.stages import ContainerRun, PodRun, definition_of
 from simulation.kube.rules.programs import program_of
 from simulation.kubectl.output.forms import Output
-from simulation.machines.runtime import KILLED
+from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
 NAMES = ("kill", "killall", "pkill")
 ENDING = {"1": "HUP", "2": "INT", "3": "QUIT", "9": "KILL", "15": "TERM"}
@@ -57,7 +57,9 @@ def signalled(
             if signal in ("INT", "QUIT", "TERM") and program.stops_after is not None:
                 ended.append(Ended(each.name, 0))
             elif shared and signal in ENDING.values():
-                ended.append(Ended(each.name, KILLED if signal == "KILL" else TERMINATED))
+                ended.append(
+                    Ended(each.name, SIGKILL_EXIT_CODE if signal == "KILL" else TERMINATED)
+                )
     return Output("", stderr, int(is_missed)), tuple(ended)
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import pairwise
 
 from simulation.kubectl.shell.filtering import named_by
-from simulation.machines.place import joined
+from simulation.machines.place import resolve_path
 
 FOLDER = "/home/lab"
 FILE_FLAGS = (
@@ -23,7 +23,7 @@ NEW_FILE_FLAGS = ("-out", "-keyout", "--output-directory")
 
 def whole(name: str, folder: str = FOLDER) -> str:
     """Return a file's absolute path. A directory's path may end with a slash."""
-    return joined(folder, name)
+    return resolve_path(folder, name)
 
 
 def named(path: str, folder: str = FOLDER) -> str:

@@ -15,15 +15,15 @@ from simulation.kernel.patterns import (
     EDGE,
     OTHER,
     WORD,
-    Invalid,
+    CharPredicate,
+    InvalidPattern,
     Node,
     Parser,
-    Test,
-    Unsupported,
+    UnsupportedPattern,
 )
 from simulation.kubectl.limits import PATTERN_STATES_MAX
 
-__all__ = ("Invalid", "Pattern", "Unsupported", "extended")
+__all__ = ("InvalidPattern", "Pattern", "UnsupportedPattern", "extended")
 
 WHOLE = {"": (), "line": ("^", "$"), "word": ("no word before", "no word after")}
 """What must stand around a pattern: anything, or what -x and -w of grep want."""
@@ -56,7 +56,7 @@ class Pattern:
         charge(20 + len(text) * 5)
         self._literal = text if LITERAL.fullmatch(text) and not (ignore_case or whole) else ""
         # State to what it does: a test and where it leads, or an assertion, or several ways.
-        self._tests: list[tuple[Test, int] | None] = []
+        self._tests: list[tuple[CharPredicate, int] | None] = []
         self._ways: list[tuple[int, ...]] = []
         self._asserts: list[str] = []
         self._end = self._state()
@@ -141,11 +141,11 @@ class Pattern:
     # --- building it, from the end
 
     def _state(
-        self, test: Test | None = None, ways: tuple[int, ...] = (), condition: str = ""
+        self, test: CharPredicate | None = None, ways: tuple[int, ...] = (), condition: str = ""
     ) -> int:
         charge(2)
         if len(self._ways) >= PATTERN_STATES_MAX:
-            raise Unsupported
+            raise UnsupportedPattern
         self._tests.append((test, ways[0]) if test is not None else None)
         self._ways.append(ways)
         self._asserts.append(condition)

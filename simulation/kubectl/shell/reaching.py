@@ -21,7 +21,7 @@ from simulation.kubectl.grammar.numbers import is_whole
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.limits import PINGS_MAX
 from simulation.kubectl.output.forms import Output
-from simulation.machines.machines import own_ip
+from simulation.machines.machines import process_pod_ip
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -34,7 +34,7 @@ ANSWERED = (EMPTY, NO_TLS)
 
 def ip_of(world: "World", pod: Pod) -> str:
     """Return a pod's real IP address, as its processes see it."""
-    return own_ip(world.machines[pod.spec.node_name], pod.metadata.uid)
+    return process_pod_ip(world.machines[pod.spec.node_name], pod.metadata.uid)
 
 
 def _tried(world: "World", pod: Pod, host: str, port: int) -> Trace:

@@ -42,7 +42,7 @@ from simulation.kubectl.shell.tree import (
     Simple,
     Statement,
 )
-from simulation.machines.place import joined
+from simulation.machines.place import resolve_path
 
 
 class GivenUp(CommandError):
@@ -199,7 +199,7 @@ class Runner:
 
     def whole(self, path: str) -> str:
         """Return the whole path of what is named from where the shell stands."""
-        return joined(self.host.folder, path)
+        return resolve_path(self.host.folder, path)
 
     def matching(self, pattern: str) -> list[str]:
         """Return the files and folders that a pattern means."""

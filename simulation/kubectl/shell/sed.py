@@ -5,10 +5,10 @@ Like grep's, its patterns are matched in linear time (`simulation.kernel.capture
 
 import re
 
-from simulation.kernel.budget import charge, charge_text, charged
-from simulation.kernel.captures import Marks, charged_search
+from simulation.kernel.budget import charge, charge_each, charge_text
+from simulation.kernel.captures import CaptureOffsets, search_with_budget
 from simulation.kernel.messages import message, not_simulated, phrase
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
@@ -168,7 +168,7 @@ class _Editor:
     def line(self, line: str, number: int, is_last: bool) -> bool:
         """Do to one line what the orders say; tell whether there is more to do."""
         after: list[str] = []
-        for place, order in enumerate(charged(self.orders, 2)):
+        for place, order in enumerate(charge_each(self.orders, 2)):
             if self.means(place, order, line, number, is_last) == order.negated:
                 continue
             if order.verb == "s":
@@ -208,7 +208,9 @@ class _Editor:
             return self.found(address.pattern, line) is not None
         return is_last if address.is_last else number == address.number
 
-    def found(self, pattern: str, text: str, flags: str = "", begin: int = 0) -> Marks | None:
+    def found(
+        self, pattern: str, text: str, flags: str = "", begin: int = 0
+    ) -> CaptureOffsets | None:
         """Return where a pattern and its groups stand; raise CommandError if that takes too long."""
         charge(2 + (len(text) >> 9))
         needed = BEGINNING.match(pattern)
@@ -216,10 +218,10 @@ class _Editor:
         if needed is not None and is_plain and needed[1] not in text[begin:]:
             return None
         try:
-            return charged_search(pattern, text, "i" in flags.lower(), begin)
-        except Invalid as problem:
+            return search_with_budget(pattern, text, "i" in flags.lower(), begin)
+        except InvalidPattern as problem:
             raise CommandError(f"sed: -e expression #1: {problem}", 1) from None
-        except Unsupported:
+        except UnsupportedPattern:
             raise CommandError(
                 not_simulated(phrase("this-pattern", program="sed"), phrase("simpler-pattern")), 1
             ) from None

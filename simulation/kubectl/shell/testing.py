@@ -3,8 +3,8 @@
 import re
 from functools import partial
 
-from simulation.kernel.captures import charged_search
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.captures import search_with_budget
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kubectl.shell import conditions, expansion
 from simulation.kubectl.shell.programs import is_here
 from simulation.kubectl.shell.running import Runner
@@ -48,8 +48,8 @@ def _is_file(shell: Runner, sign: str, path: str) -> bool:
 def _matched(shell: Runner, text: str, pattern: str) -> int:
     """Answer `[[ TEXT =~ PATTERN ]]`, and keep what its groups capture."""
     try:
-        marks = charged_search(pattern, text, False) or ()
-    except (Invalid, Unsupported):
+        marks = search_with_budget(pattern, text, False) or ()
+    except (InvalidPattern, UnsupportedPattern):
         return 2
     for number, (begin, end) in enumerate(zip(marks[:20:2], marks[1:20:2], strict=True)):
         shell.set(f"BASH_REMATCH[{number}]", text[begin:end] if 0 <= begin <= end else "")

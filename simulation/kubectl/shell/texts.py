@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable
 from itertools import zip_longest
 
-from simulation.kernel.budget import charge, charge_characters, charged
+from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
@@ -115,7 +115,7 @@ def cut(words: list[str], text: str) -> tuple[str, int]:
         else:
             lines += [] if "s" in options else [line]
             continue
-        numbered = enumerate(charged(parts, 1 + len(wanted) // 16), 1)
+        numbered = enumerate(charge_each(parts, 1 + len(wanted) // 16), 1)
         kept = [each for n, each in numbered if is_meant(n) != ("v" in options)]
         charge_characters(len(between) * len(kept))
         lines.append(between.join(kept))

@@ -13,7 +13,7 @@ from simulation.kubectl.grammar.numbers import is_whole
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.curl import body_of, saved_in
 from simulation.kubectl.shell.urls import split_url
-from simulation.machines.web_servers import PHRASES
+from simulation.machines.web_servers import REASON_PHRASES
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -119,7 +119,7 @@ def _trouble(done: Trace, request: Request, wait: str) -> str:
 
 def _answered(done: Trace, given: dict[str, str], told: str, path: str) -> Output:
     if done.code != 200:
-        text = f"wget: server returned error: HTTP/1.1 {done.code} {PHRASES.get(done.code, '')}\n"
+        text = f"wget: server returned error: HTTP/1.1 {done.code} {REASON_PHRASES.get(done.code, '')}\n"
         return Output("", told + text, 1)
     is_quiet = "q" in given
     if "spider" in given:

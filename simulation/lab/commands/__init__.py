@@ -28,7 +28,7 @@ from simulation.lab.commands.machines import (
 from simulation.lab.commands.processes import KillProcess, StartProcess
 from simulation.lab.commands.servers import AddVirtual, Fill, RemoveVirtual
 from simulation.lab.commands.terminal import Cancel, Kubectl, from_button
-from simulation.lab.edge import refuse_unwritable
+from simulation.lab.edge import require_serializable
 
 Command = (
     AddControlPlane
@@ -67,7 +67,7 @@ BUTTONS = ("apply", "delete", "delete-pod", "scale")
 
 def parse(given: dict[str, Any]) -> Command:
     """Return the command that a JSON object means; raise Refused if it means none."""
-    refuse_unwritable(given)
+    require_serializable(given)
     content = {key: value for key, value in given.items() if key != "id"}
     if content.get("do") in BUTTONS:
         return from_button(content)

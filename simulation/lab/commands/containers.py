@@ -49,6 +49,6 @@ def _crash(world: "World", called: str) -> None:
         if found is not None and found.runs and machine.is_on:
             subject = f"Container/{host}/{name}"
             world.fault("program-crashed", subject, container=name, node=host)
-            engine.ended(world, machine, found, engine.KILLED)
+            engine.handle_exit(world, machine, found, engine.SIGKILL_EXIT_CODE)
             return
     raise Refused("no-such-container", container=name)

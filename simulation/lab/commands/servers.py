@@ -22,7 +22,7 @@ class AddVirtual(CommandRecord, frozen=True, tag="add-vm"):
         host = world.machine(self.host)
         if host.role != SERVER:
             raise Refused("not-a-server", node=self.host)
-        made = virtual.add(world, host, self.program)
+        made = virtual.create(world, host, self.program)
         world.fault("machine-booting", f"Machine/{made.name}", node=made.name)
         virtual.switch_on(world, made)
 
@@ -49,4 +49,4 @@ class Fill(CommandRecord, frozen=True, tag="fill"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Begin."""
-        filling.begin(world, world.machine(self.node), self.image)
+        filling.start_fill(world, world.machine(self.node), self.image)

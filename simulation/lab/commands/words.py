@@ -35,7 +35,7 @@ from simulation.lab.commands.processes import KillProcess, StartProcess
 from simulation.lab.commands.servers import AddVirtual, Fill, RemoveVirtual
 from simulation.lab.limits import NUMBER_DIGITS_MAX
 from simulation.machines.cables import EVERYTHING, INTERNET
-from simulation.machines.quantities import milli, whole
+from simulation.machines.quantities import int_value, milli_value
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -70,7 +70,7 @@ class Form(Record):
     """Reads the last word, if that is a number."""
 
 
-def understood(words: list[str]) -> Act:
+def parse_action(words: list[str]) -> Act:
     """Parse a line into an action. Raise CommandError if the syntax is wrong."""
     verb, form = words[0], VERBS[words[0]]
     if verb == "load":
@@ -87,7 +87,7 @@ def understood(words: list[str]) -> Act:
     return Act(verb, tuple(names), amount, one_way)
 
 
-def orders(world: "World", act: Act) -> list[CommandRecord]:
+def to_commands(world: "World", act: Act) -> list[CommandRecord]:
     """Convert an action to commands. Each command checks that its targets exist."""
     return VERBS[act.verb].orders(world, act)
 
@@ -129,7 +129,7 @@ def _load(words: list[str]) -> Act:
 
 def _number(text: str) -> int:
     try:
-        return milli(text)
+        return milli_value(text)
     except ValueError:
         raise CommandError(message("invalid-number", text=text, example=90), 2) from None
 
@@ -148,7 +148,7 @@ def _in(unit: str, example: str) -> Callable[[str], int]:
 
 def _bytes(text: str) -> int:
     try:
-        return whole(text)
+        return int_value(text)
     except ValueError:
         raise CommandError(message("invalid-amount", text=text, example="2Gi"), 2) from None
 

@@ -11,14 +11,14 @@ from simulation.kernel.dice import Dice
 from simulation.raft import quorum, replication
 from simulation.raft.log import Log
 from simulation.raft.member import Member
-from simulation.raft.messages import NO_MEMBER, Entry, Kind, Membership, Message
-from simulation.raft.roles import Role, Rules
+from simulation.raft.messages import NO_MEMBER, Entry, Membership, Message, MessageType
+from simulation.raft.roles import RaftConfig, Role
 from tests.simulation.raft.scenario import play
 
 Given = dict[str, Any]
 Answer = dict[str, Any]
 
-PLAIN = Rules(pre_vote=False, check_quorum=False)
+PLAIN = RaftConfig(pre_vote=False, check_quorum=False)
 """The switches that the tables of the paper are written for."""
 
 
@@ -33,7 +33,7 @@ def a_member(
     log_terms: Iterable[int] = (),
     commit: int = 0,
     id: int = 1,
-    rules: Rules = PLAIN,
+    rules: RaftConfig = PLAIN,
     seed: int = 0,
 ) -> Member:
     voters = tuple(str(number) for number in range(1, size + 1))
@@ -79,14 +79,16 @@ def election_votes(given: Given) -> Answer:
     member = a_member(given["cluster_size"], id=given["candidate"])
     member.campaign()
     for voter, granted in given["responses"].items():
-        member.step(Message(Kind.VOTE_REPLY, voter, member.id, member.term, reject=not granted))
+        member.step(
+            Message(MessageType.VOTE_REPLY, voter, member.id, member.term, reject=not granted)
+        )
     return {"state": role_of(member), "term": member.term}
 
 
 def asked_for_a_vote(
     member: Member, sender: Any, term: int, last_index: int, last_term: int
 ) -> Answer:
-    kind = Kind.PRE_VOTE if member.role is Role.PRE_CANDIDATE else Kind.VOTE
+    kind = MessageType.PRE_VOTE if member.role is Role.PRE_CANDIDATE else MessageType.VOTE
     member.step(Message(kind, str(sender), member.id, term, index=last_index, log_term=last_term))
     replies = [message for message in member.outbox if message.to == str(sender)]
     assert len(replies) == 1, f"{len(replies)} answers to one request for a vote"
@@ -140,7 +142,7 @@ def vote_request_contents(given: Given) -> Answer:
 
 def election_timeout_probability(given: Given) -> Answer:
     rounds = 10_000
-    member = a_member(rules=Rules(election_ticks=given["election_ticks"]))
+    member = a_member(rules=RaftConfig(election_ticks=given["election_ticks"]))
     timed_out = 0
     for _ in range(rounds):
         member.draw_timeout()
@@ -161,7 +163,7 @@ def ticks_until_it_stands(member: Member) -> int:
 
 
 def election_timeout_range(given: Given) -> Answer:
-    member = a_member(rules=Rules(given["election_ticks"], pre_vote=False))
+    member = a_member(rules=RaftConfig(given["election_ticks"], pre_vote=False))
     seen = {ticks_until_it_stands(member) for _ in range(given["rounds"])}
     low, high = min(seen), max(seen)
     assert seen == {*range(low, high + 1)}, f"some timeout between {low} and {high} never occurs"
@@ -171,7 +173,7 @@ def election_timeout_range(given: Given) -> Answer:
 def election_timeout_conflicts(given: Given) -> Answer:
     key = "max_fraction_of_rounds_with_two_or_more_timeouts"
     size, allowed = given["cluster_size"], 0.3
-    rules = Rules(given["election_ticks"], pre_vote=False)
+    rules = RaftConfig(given["election_ticks"], pre_vote=False)
     members = [a_member(size, id=index + 1, rules=rules) for index in range(size)]
     conflicts = 0
     for _ in range(given["rounds"]):
@@ -201,11 +203,11 @@ def state_transition(given: Given) -> Answer:
 # --- terms
 
 KINDS = {
-    "vote_request": Kind.VOTE,
-    "vote": Kind.VOTE,
-    "pre_vote_request": Kind.PRE_VOTE,
-    "append": Kind.APPEND,
-    "heartbeat": Kind.HEARTBEAT,
+    "vote_request": MessageType.VOTE,
+    "vote": MessageType.VOTE,
+    "pre_vote_request": MessageType.PRE_VOTE,
+    "append": MessageType.APPEND,
+    "heartbeat": MessageType.HEARTBEAT,
 }
 
 
@@ -318,7 +320,7 @@ def append_check(given: Given) -> Answer:
     )
     member.step(
         Message(
-            Kind.APPEND,
+            MessageType.APPEND,
             "2",
             member.id,
             given["term"],
@@ -338,7 +340,7 @@ def append_entries(given: Given) -> Answer:
     )
     sent = given["message"]
     append = Message(
-        Kind.APPEND,
+        MessageType.APPEND,
         "2",
         member.id,
         sent["term"],
@@ -354,7 +356,7 @@ def append_entries(given: Given) -> Answer:
 
 def heartbeat_commit(given: Given) -> Answer:
     member = a_member(term=2, log_terms=given["log_terms"], commit=given["commit_before"])
-    member.step(Message(Kind.HEARTBEAT, "2", member.id, 2, commit=given["heartbeat_commit"]))
+    member.step(Message(MessageType.HEARTBEAT, "2", member.id, 2, commit=given["heartbeat_commit"]))
     return {"commit": member.log.committed}
 
 
@@ -383,9 +385,11 @@ def answer_all(leader: Member, who: Iterable[str]) -> None:
     while leader.outbox:
         sent, leader.outbox = leader.outbox, []
         for message in sent:
-            if message.to in voters and message.kind is Kind.APPEND:
+            if message.to in voters and message.kind is MessageType.APPEND:
                 last = message.index + len(message.entries)
-                reply = Message(Kind.APPEND_REPLY, message.to, leader.id, leader.term, index=last)
+                reply = Message(
+                    MessageType.APPEND_REPLY, message.to, leader.id, leader.term, index=last
+                )
                 leader.step(reply)
 
 
@@ -395,8 +399,8 @@ def elected(size: int, log_terms: list[int], term: int, id: int = 1) -> Member:
     member.campaign()
     for voter in member.membership.voters:
         if member.role is Role.CANDIDATE:
-            member.step(Message(Kind.VOTE_REPLY, voter, member.id, term))
-    member.outbox = [sent for sent in member.outbox if sent.kind is Kind.APPEND]
+            member.step(Message(MessageType.VOTE_REPLY, voter, member.id, term))
+    member.outbox = [sent for sent in member.outbox if sent.kind is MessageType.APPEND]
     return member
 
 
@@ -420,7 +424,13 @@ def commit_preceding(given: Given) -> Answer:
 def commit_current_term_only(given: Given) -> Answer:
     leader = a_leader(given["cluster_size"], given["leader_term"], given["leader_log_terms"])
     leader.step(
-        Message(Kind.APPEND_REPLY, "2", leader.id, leader.term, index=given["follower_acks_index"])
+        Message(
+            MessageType.APPEND_REPLY,
+            "2",
+            leader.id,
+            leader.term,
+            index=given["follower_acks_index"],
+        )
     )
     return {"commit": leader.log.committed}
 
@@ -448,13 +458,13 @@ def configuration(given: Given) -> Membership:
 
 def quorum_committed(given: Given) -> Answer:
     acknowledged = {who: index or 0 for who, index in given["acked_index"].items()}
-    committed = quorum.committed(configuration(given), acknowledged)
+    committed = quorum.committed_index(configuration(given), acknowledged)
     return {"committed": "infinity" if committed == quorum.INFINITY else committed}
 
 
 def quorum_vote(given: Given) -> Answer:
     votes = {who: vote for who, vote in given["votes"].items() if vote is not None}
-    return {"result": quorum.outcome(configuration(given), votes).value}
+    return {"result": quorum.vote_result(configuration(given), votes).value}
 
 
 ADAPTERS: dict[str, Callable[[Given], Answer]] = {

@@ -8,7 +8,7 @@ from simulation.lab import commands
 from simulation.lab.expressions import Evaluator
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
-from simulation.lab.lines import taken
+from simulation.lab.lines import handle_line
 from simulation.scenarios.catalogue import content_of
 
 PATIENCE: Duration = 60 * SECOND
@@ -31,7 +31,7 @@ class Person:
 
     def types(self, line: str, stdin: str = "") -> str:
         """Return everything that a line prints; what never ends is interrupted after a minute."""
-        said = taken(self.lab, line)
+        said = handle_line(self.lab, line)
         self.status = said["status"]
         for order in said.get("orders", []):
             assert isinstance(self.orders(order), Applied), line

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from simulation.kernel.captures import search
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,8 @@ def test_what_would_take_for_ever_takes_few_steps():
 
 
 @pytest.mark.parametrize(
-    ("pattern", "problem"), [("/a(", Invalid), ("(?=a)", Unsupported), ("a{400}{400}", Unsupported)]
+    ("pattern", "problem"),
+    [("/a(", InvalidPattern), ("(?=a)", UnsupportedPattern), ("a{400}{400}", UnsupportedPattern)],
 )
 def test_what_cannot_be_matched_is_said(pattern, problem):
     with pytest.raises(problem):

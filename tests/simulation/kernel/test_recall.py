@@ -1,13 +1,13 @@
 """Functions that recall what they made of the same values."""
 
 from simulation.kernel.limits import RESULTS_RECALLED_MAX
-from simulation.kernel.recall import recalled
+from simulation.kernel.recall import memoize_by_identity
 
 
 def test_what_was_worked_out_of_the_same_values_is_not_worked_out_again() -> None:
     asked: list[dict[str, int]] = []
 
-    @recalled
+    @memoize_by_identity
     def total(amounts: dict[str, int]) -> int:
         asked.append(amounts)
         return sum(amounts.values())
@@ -20,7 +20,7 @@ def test_what_was_worked_out_of_the_same_values_is_not_worked_out_again() -> Non
 
 def test_only_the_latest_results_are_recalled() -> None:
     asked: list[object] = []
-    count = recalled(lambda value: asked.append(value))
+    count = memoize_by_identity(lambda value: asked.append(value))
     values = [{"n": number} for number in range(RESULTS_RECALLED_MAX + 1)]
 
     for each in (*values, values[0]):

@@ -11,7 +11,7 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
 from simulation.scenarios.catalogue import DEFAULT, content_of
 from simulation.scenarios.examples import with_examples
-from simulation.scenarios.player import BORN_AT
+from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
 
 PATIENCE = 10 * MINUTE
@@ -19,7 +19,7 @@ PATIENCE = 10 * MINUTE
 
 @cache
 def _born() -> tuple[Genesis, bytes]:
-    genesis = Genesis(SEED, DEFAULT, content_of(DEFAULT), BORN_AT)
+    genesis = Genesis(SEED, DEFAULT, content_of(DEFAULT), CREATED_AT)
     return genesis, Lab.create(genesis).freeze()
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kernel.budget import Budget, limited, slicing
+from simulation.kernel.budget import Budget, time_slices, use_budget
 from simulation.kernel.limits import WORK_MAX
 from simulation.kernel.message_catalog import CATALOG
 from simulation.kernel.units import MINUTE, SECOND
@@ -121,9 +121,9 @@ def test_a_line_costs_the_same_whether_or_not_it_is_cached_or_sliced():
     lab, line = a_lab(), f"f() {{ {PODS} | sed -n 's/^ *nodeName: //p' | sort -u; }}; f; unset -f f"
     first, second, slices = Budget(), Budget(), []
 
-    with limited(first):
+    with use_budget(first):
         plain = terminal.read(lab.world, line)
-    with limited(second), slicing(lambda: slices.append(second.left)):
+    with use_budget(second), time_slices(lambda: slices.append(second.left)):
         sliced = terminal.read(lab.world, line)
 
     assert "worker-1\n" in plain.stdout

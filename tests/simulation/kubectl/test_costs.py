@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from simulation.kernel.budget import BudgetExceeded, limited
+from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kernel.limits import WORK_MAX
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
@@ -33,12 +33,12 @@ WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}
     ],
 )
 def test_a_template_that_multiplies_is_refused(template: str):
-    with pytest.raises((CommandError, BudgetExceeded)), limited():
+    with pytest.raises((CommandError, BudgetExceeded)), use_budget():
         jsonpath.render(template, WIDE)
 
 
 def test_nested_ranges_that_print_nothing_still_use_up_the_budget():
-    with pytest.raises(BudgetExceeded), limited():
+    with pytest.raises(BudgetExceeded), use_budget():
         jsonpath.render("{range $..}{range $..}{range $..}{end}{end}{end}", WIDE)
 
 
@@ -86,9 +86,9 @@ def test_a_line_that_asks_for_too_much_is_told_so(argv: list[str], said: str):
 def test_a_pattern_costs_a_few_steps_a_sign_however_it_is_written(pattern: str):
     wanted = Pattern(pattern)
 
-    with limited() as first:
+    with use_budget() as first:
         assert not wanted.matches("a" * 1_000)
-    with limited() as second:
+    with use_budget() as second:
         assert not wanted.matches("a" * 1_000)
 
     # The automaton is remembered, so the second time each character is a single lookup.
@@ -100,7 +100,7 @@ def test_a_pattern_with_endless_states_stops_at_its_bound():
     wanted = Pattern("(a|b)*a(a|b){100}c")
     line = "".join(random.Random(1).choices("ab", k=100_000))
 
-    with pytest.raises(BudgetExceeded), limited():
+    with pytest.raises(BudgetExceeded), use_budget():
         wanted.matches(line)
 
 

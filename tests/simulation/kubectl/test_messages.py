@@ -9,7 +9,7 @@ import pytest
 import simulation
 from simulation.kernel.limits import MESSAGE_CHARACTERS_MAX
 from simulation.kernel.message_catalog import CATALOG
-from simulation.kernel.messages import message, recording
+from simulation.kernel.messages import collect_messages, message
 from simulation.kernel.units import SECOND
 from simulation.kubectl import pipes
 from simulation.lab import commands, queries
@@ -113,7 +113,7 @@ def test_a_thawed_session_lists_the_same_messages() -> None:
 
 
 def test_the_oldest_messages_make_room_for_new_ones() -> None:
-    with recording([]) as recorded:
+    with collect_messages([]) as recorded:
         texts = [message("not-simulated", what=n) for n in range(500)]
 
     assert [each.text for each in recorded] == texts[-len(recorded) :]

@@ -2,7 +2,13 @@
 
 import pytest
 
-from simulation.lab.expressions import TOO_COSTLY, Evaluator, Fault, check, compiled
+from simulation.lab.expressions import (
+    TOO_COSTLY,
+    Evaluator,
+    ExpressionError,
+    check_expression,
+    compile_expression,
+)
 from tests.simulation.kubectl.terminals import a_lab
 
 
@@ -17,7 +23,7 @@ from tests.simulation.kubectl.terminals import a_lab
     ],
 )
 def test_a_sound_condition_passes(expression: str) -> None:
-    assert check(expression) == ()
+    assert check_expression(expression) == ()
 
 
 @pytest.mark.parametrize(
@@ -34,7 +40,7 @@ def test_a_sound_condition_passes(expression: str) -> None:
 def test_what_is_wrong_is_told_with_its_place(
     expression: str, line: int, column: int, text: str
 ) -> None:
-    wrong = check(expression)[0]
+    wrong = check_expression(expression)[0]
 
     assert (wrong.line, wrong.column) == (line, column)
     assert text in wrong.text
@@ -50,9 +56,9 @@ def test_what_is_wrong_is_told_with_its_place(
     ids=("doubling", "loops", "depth"),
 )
 def test_an_expression_that_is_costly_in_any_lab_is_rejected(expression: str, text: str) -> None:
-    assert text in check(expression)[0].text
+    assert text in check_expression(expression)[0].text
     with pytest.raises(ValueError, match=text):
-        compiled(expression)
+        compile_expression(expression)
 
 
 def test_an_expression_that_is_costly_in_this_lab_is_a_fault() -> None:
@@ -63,7 +69,7 @@ def test_an_expression_that_is_costly_in_this_lab_is_a_fault() -> None:
 
     lab.world.outside.files["a"] = "a" * 30_000
 
-    with pytest.raises(Fault, match=TOO_COSTLY):
+    with pytest.raises(ExpressionError, match=TOO_COSTLY):
         evaluator.value(doubling, lab.now)
     assert evaluator.value("file('a').size()", lab.now) == 30_000
 

@@ -119,7 +119,7 @@ def test_what_is_awaited_is_worked_out_once_while_nothing_happens(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     lab, looks = a_lab(), []
-    monkeypatch.setattr(lab_module, "anticipate", lambda world: looks.append(world.now))
+    monkeypatch.setattr(lab_module, "next_countdown", lambda world: looks.append(world.now))
 
     lab.anticipate()
     lab.step_end()

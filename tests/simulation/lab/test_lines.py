@@ -7,7 +7,7 @@ import pytest
 
 from simulation.kubectl.grammar.helping import docker_help
 from simulation.lab import commands, queries
-from simulation.lab.commands.words import VERBS, understood
+from simulation.lab.commands.words import VERBS, parse_action
 from simulation.lab.lab import Applied
 from tests.simulation.kubectl.terminals import a_lab
 
@@ -132,7 +132,7 @@ def test_a_form_says_how_it_is_written():
     for verb, form in VERBS.items():
         assert form.usage.split()[0] == verb
         sample = [each for each in form.usage.replace("[--one-way]", "").split() if "[" not in each]
-        assert understood(sample).verb == verb
+        assert parse_action(sample).verb == verb
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,12 @@ import pytest
 from simulation.kernel.dice import Dice
 from simulation.kube.objects.pod import Container, ContainerPort
 from simulation.kube.rules.programs import program_of
-from simulation.machines.images import behaviour_of, parse_reference, profile_of, reference_trouble
+from simulation.machines.images import (
+    behavior_of,
+    invalid_reference_message,
+    parse_reference,
+    profile_of,
+)
 
 
 @pytest.mark.parametrize(
@@ -44,7 +49,7 @@ def test_what_is_no_name_is_not_parsed(image: str):
 )  # fmt: skip
 def test_a_kubelet_says_what_is_wrong_with_a_name(image: str, said: str):
     assert parse_reference(image) is None
-    assert reference_trouble(image) == said
+    assert invalid_reference_message(image) == said
 
 
 def test_an_unknown_image_has_the_same_size_in_every_run():
@@ -75,7 +80,7 @@ def test_an_unknown_image_has_the_same_size_in_every_run():
 def test_a_command_says_what_a_program_does(
     image: str, command: tuple[str, ...], exits_after: int | None, code: int
 ):
-    behaviour = behaviour_of(image, command, (), Dice(1))
+    behaviour = behavior_of(image, command, (), Dice(1))
 
     assert (behaviour.exits_after, behaviour.exit_code) == (exits_after, code)
 

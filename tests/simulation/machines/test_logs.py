@@ -2,7 +2,7 @@
 
 from simulation.kernel.units import SECOND
 from simulation.machines.limits import LOG_LINES_MAX
-from simulation.machines.logs import Line, printed
+from simulation.machines.logs import LogLine, generate_log
 from simulation.machines.shell import Said
 
 START = 100 * SECOND
@@ -11,20 +11,20 @@ START = 100 * SECOND
 def test_a_log_has_the_lines_of_a_program_in_the_order_of_their_instants() -> None:
     says = (Said(3 * SECOND, "ready"), Said(0, "tick", every=2 * SECOND), Said(9 * SECOND, "late"))
 
-    lines = printed(says, START, START + 4 * SECOND)
+    lines = generate_log(says, START, START + 4 * SECOND)
 
     assert lines == [
-        Line(START, "tick"),
-        Line(START + 2 * SECOND, "tick"),
-        Line(START + 3 * SECOND, "ready"),
-        Line(START + 4 * SECOND, "tick"),
+        LogLine(START, "tick"),
+        LogLine(START + 2 * SECOND, "tick"),
+        LogLine(START + 3 * SECOND, "ready"),
+        LogLine(START + 4 * SECOND, "tick"),
     ]
 
 
 def test_of_a_program_that_never_falls_silent_the_latest_lines_are_left() -> None:
     until = START + 24 * 3_600 * SECOND
 
-    lines = printed((Said(0, "tick", every=SECOND),), START, until)
+    lines = generate_log((Said(0, "tick", every=SECOND),), START, until)
 
     assert len(lines) == LOG_LINES_MAX
     assert (lines[0].at, lines[-1].at) == (until - (LOG_LINES_MAX - 1) * SECOND, until)

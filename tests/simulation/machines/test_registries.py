@@ -6,7 +6,13 @@ from pathlib import Path
 import pytest
 
 from simulation.machines.images import PROFILES, Reference, parse_reference
-from simulation.machines.registries import OFFICIAL, OFFICIAL_NAMES, TAGS, is_available, pull_error
+from simulation.machines.registries import (
+    OFFICIAL_NAMES,
+    OFFICIAL_PREFIX,
+    TAGS,
+    is_available,
+    pull_error,
+)
 from simulation.scenarios.catalogue import FOLDER
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -93,9 +99,11 @@ def test_every_image_of_the_scenarios_and_examples_is_there(image):
 
 
 def test_every_well_known_official_image_is_named_and_has_tags():
-    official = [name for name in PROFILES if name.startswith(OFFICIAL)]
+    official = [name for name in PROFILES if name.startswith(OFFICIAL_PREFIX)]
 
-    assert [name for name in official if name.removeprefix(OFFICIAL) not in OFFICIAL_NAMES] == []
+    assert [
+        name for name in official if name.removeprefix(OFFICIAL_PREFIX) not in OFFICIAL_NAMES
+    ] == []
     assert [name for name in official if name not in TAGS] == []
 
 

@@ -3,19 +3,19 @@
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import MIB, SECOND
 from simulation.machines import machines, runtime
-from simulation.machines.images import Behaviour, behaviour_of
+from simulation.machines.images import Behavior, behavior_of
 from simulation.machines.machines import Machine, is_serving, processes_of
 
 DICE = Dice(1)
 NGINX = "nginx:1.27"
 
 
-def a_container(image: str = NGINX) -> runtime.Container:
-    return runtime.Container("7f3a", "shop", "web", image, "172.17.0.2")
+def a_container(image: str = NGINX) -> runtime.ContainerConfig:
+    return runtime.ContainerConfig("7f3a", "shop", "web", image, "172.17.0.2")
 
 
-def started(machine: Machine, *command: str) -> Behaviour:
-    program = behaviour_of(NGINX, command, (), DICE)
+def started(machine: Machine, *command: str) -> Behavior:
+    program = behavior_of(NGINX, command, (), DICE)
     runtime.start(machine, a_container(), program, 0, DICE)
     return program
 
@@ -47,7 +47,7 @@ def test_a_container_answers_when_its_program_is_ready():
 
     program = started(machine)
 
-    assert runtime.coming(program, 0, 0) == [("serves", program.ready_after)]
+    assert runtime.upcoming_events(program, 0, 0) == [("serves", program.ready_after)]
     assert not is_serving(machine, "7f3a", 0, 80)
     assert is_serving(machine, "7f3a", program.ready_after, 80)
 
@@ -57,10 +57,10 @@ def test_a_program_that_ignores_sigterm_is_killed_when_its_grace_is_over():
     polite = runtime.stop(machine, "7f3a", "web", started(machine), 0, 10 * SECOND)
     deaf = runtime.stop(machine, "7f3a", "web", started(machine, "sleep", "60"), 0, 10 * SECOND)
 
-    runtime.end(machine, "7f3a", "web")
+    runtime.remove_process(machine, "7f3a", "web")
 
     assert (polite.exit_code, polite.after < 10 * SECOND) == (0, True)
-    assert (deaf.exit_code, deaf.after) == (runtime.KILLED, 10 * SECOND)
+    assert (deaf.exit_code, deaf.after) == (runtime.SIGKILL_EXIT_CODE, 10 * SECOND)
     assert processes_of(machine, "7f3a") == []
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kernel.dice import Dice
-from simulation.machines.images import CANNOT_START, behaviour_of
+from simulation.machines.images import START_ERROR_EXIT_CODE, behavior_of
 from simulation.machines.shell import File, Said, read
 
 
@@ -69,13 +69,13 @@ def test_a_script_that_names_a_server_thousands_of_times_is_read_at_once():
     ],
 )
 def test_a_program_that_runs_until_it_is_stopped_does_not_end(command: str, goes_on: bool):
-    found = behaviour_of("busybox", tuple(command.split()), (), Dice(1))
+    found = behavior_of("busybox", tuple(command.split()), (), Dice(1))
 
     assert (found.exits_after is None) == goes_on
 
 
 def test_a_whole_line_is_no_name_of_a_program():
-    found = behaviour_of("busybox", ("sleep 3600",), (), Dice(1))
+    found = behavior_of("busybox", ("sleep 3600",), (), Dice(1))
 
     assert 'exec: "sleep 3600": executable file not found in $PATH' in found.trouble
-    assert found.exit_code == CANNOT_START
+    assert found.exit_code == START_ERROR_EXIT_CODE

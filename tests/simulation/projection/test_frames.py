@@ -9,10 +9,10 @@ from simulation.kernel.units import SECOND
 from simulation.kubectl import pipes
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from simulation.projection.changes import difference
+from simulation.projection.changes import compute_delta
 from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
-from simulation.projection.tiles import FREE
+from simulation.projection.tiles import FREE_SLOT
 from tests.simulation.kube.api.test_quota import lab
 
 WORKERS = ("worker-1", "worker-2", "worker-3", "worker-4")
@@ -72,7 +72,7 @@ def without_places(tables: dict[str, Any]) -> dict[str, Any]:
     """Pods keep the places that they had among those that are gone; the story is told as it happens."""
     pods = {key: {**row, "slot": 0} for key, row in tables.get("pod", {}).items()}
     tiles = {
-        name: {"pods": sorted(row["pods"].replace(FREE, ""))}
+        name: {"pods": sorted(row["pods"].replace(FREE_SLOT, ""))}
         for name, row in tables.get("tile", {}).items()
     }
     return {**tables, "pod": pods, "tile": tiles, "story": {}}
@@ -82,7 +82,7 @@ def differing(whole: dict[str, Any], kept: dict[str, Any]) -> list[Any]:
     """Return (table, key, field, what is so, what is shown) of all that is shown wrongly."""
     return [
         (table, key, field, (old or {}).get(field), (new or {}).get(field))
-        for table, key, old, new in difference(whole, kept)
+        for table, key, old, new in compute_delta(whole, kept)
         for field in {**(old or {}), **(new or {})}
         if old is None or new is None or old[field] != new[field]
     ]

@@ -6,10 +6,10 @@ from typing import Any
 from simulation.kernel.dice import Dice
 from simulation.raft.log import Log
 from simulation.raft.member import Member
-from simulation.raft.messages import NO_MEMBER, Entry, Kind, Membership, Message
-from simulation.raft.roles import Role, Rules
+from simulation.raft.messages import NO_MEMBER, Entry, Membership, Message, MessageType
+from simulation.raft.roles import RaftConfig, Role
 
-PLAIN = Rules(pre_vote=False, check_quorum=False)
+PLAIN = RaftConfig(pre_vote=False, check_quorum=False)
 
 
 def a_member(
@@ -18,7 +18,7 @@ def a_member(
     term: int = 0,
     log_terms: Iterable[int] = (),
     commit: int = 0,
-    rules: Rules = PLAIN,
+    rules: RaftConfig = PLAIN,
     learners: str = "",
 ) -> Member:
     """A follower with a log of these terms that knows no leader."""
@@ -84,7 +84,7 @@ class Net:
         self.settle()
 
 
-def a_net(members: str = "abc", rules: Rules = PLAIN) -> Net:
+def a_net(members: str = "abc", rules: RaftConfig = PLAIN) -> Net:
     return Net(*(a_member(name, members, rules=rules) for name in members))
 
 
@@ -92,6 +92,6 @@ def terms(member: Member) -> list[int]:
     return [entry.term for entry in member.log.entries]
 
 
-def said(member: Member, kind: Kind) -> list[Message]:
+def said(member: Member, kind: MessageType) -> list[Message]:
     """What a member is about to send, of one kind."""
     return [message for message in member.outbox if message.kind is kind]

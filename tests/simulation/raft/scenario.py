@@ -7,30 +7,30 @@ from typing import Any
 from simulation.kernel.dice import Dice
 from simulation.raft.log import Log
 from simulation.raft.member import Member
-from simulation.raft.messages import NO_MEMBER, Entry, Kind, Membership, Message
-from simulation.raft.roles import Rules
+from simulation.raft.messages import NO_MEMBER, Entry, Membership, Message, MessageType
+from simulation.raft.roles import RaftConfig
 
 Given = dict[str, Any]
 
 TYPES = {
-    "append": Kind.APPEND,
-    "append_response": Kind.APPEND_REPLY,
-    "heartbeat": Kind.HEARTBEAT,
-    "heartbeat_response": Kind.HEARTBEAT_REPLY,
-    "vote": Kind.VOTE,
-    "vote_request": Kind.VOTE,
-    "vote_response": Kind.VOTE_REPLY,
-    "pre_vote": Kind.PRE_VOTE,
-    "pre_vote_request": Kind.PRE_VOTE,
-    "pre_vote_response": Kind.PRE_VOTE_REPLY,
-    "snapshot": Kind.SNAPSHOT,
-    "transfer_leader": Kind.TRANSFER,
-    "timeout_now": Kind.TIMEOUT_NOW,
-    "propose": Kind.PROPOSAL,
+    "append": MessageType.APPEND,
+    "append_response": MessageType.APPEND_REPLY,
+    "heartbeat": MessageType.HEARTBEAT,
+    "heartbeat_response": MessageType.HEARTBEAT_REPLY,
+    "vote": MessageType.VOTE,
+    "vote_request": MessageType.VOTE,
+    "vote_response": MessageType.VOTE_REPLY,
+    "pre_vote": MessageType.PRE_VOTE,
+    "pre_vote_request": MessageType.PRE_VOTE,
+    "pre_vote_response": MessageType.PRE_VOTE_REPLY,
+    "snapshot": MessageType.SNAPSHOT,
+    "transfer_leader": MessageType.TRANSFER,
+    "timeout_now": MessageType.TIMEOUT_NOW,
+    "propose": MessageType.PROPOSAL,
 }
 
 
-def kind_of(name: str) -> Kind:
+def kind_of(name: str) -> MessageType:
     """Return the kind that a type of the cases means, however its answer is called."""
     stem = name.removesuffix("_reply").removesuffix("_resp")
     stem = stem if stem == name else f"{stem}_response"
@@ -48,7 +48,7 @@ class Net:
     def __init__(self, given: Given) -> None:
         numbers = range(1, given["nodes"] + 1)
         names = [str(number) for number in numbers]
-        self.rules = Rules(
+        self.rules = RaftConfig(
             given.get("election_ticks", 10),
             pre_vote=given.get("prevote", False),
             check_quorum=given.get("check_quorum", False),
@@ -59,7 +59,7 @@ class Net:
         if only is not None:
             self.mute += [name for name in names if name != str(only)]
         self.cuts: list[tuple[str, str]] = []
-        self.dropped: list[Kind] = []
+        self.dropped: list[MessageType] = []
         for name, ticks in (given.get("randomized_timeout") or {}).items():
             self.members[name].randomized_timeout = ticks
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from simulation.raft.messages import NO_MEMBER, Entry, Kind, Membership, Message
-from simulation.raft.progress import Pace
-from simulation.raft.roles import Role, Rules
+from simulation.raft.messages import NO_MEMBER, Entry, Membership, Message, MessageType
+from simulation.raft.progress import ProgressState
+from simulation.raft.roles import RaftConfig, Role
 from tests.simulation.raft.builders import PLAIN, Net, a_member, a_net, said, terms
 
-ETCD = Rules()
+ETCD = RaftConfig()
 
 
 # --- §5.1, §5.2: terms and elections
@@ -22,25 +22,27 @@ def test_a_member_begins_as_a_follower_of_nobody():
 def test_a_vote_is_cast_once_a_term():
     member = a_member(term=1)
 
-    member.step(Message(Kind.VOTE, "b", "a", 2))
-    member.step(Message(Kind.VOTE, "c", "a", 2))
-    member.step(Message(Kind.VOTE, "b", "a", 2))
+    member.step(Message(MessageType.VOTE, "b", "a", 2))
+    member.step(Message(MessageType.VOTE, "c", "a", 2))
+    member.step(Message(MessageType.VOTE, "b", "a", 2))
 
-    granted = [(vote.to, not vote.reject) for vote in said(member, Kind.VOTE_REPLY)]
+    granted = [(vote.to, not vote.reject) for vote in said(member, MessageType.VOTE_REPLY)]
     assert granted == [("b", True), ("c", False), ("b", True)]
 
 
 def test_who_follows_a_leader_votes_for_nobody_else_in_its_term():
     member = a_member(rules=PLAIN, term=1)
 
-    member.step(Message(Kind.HEARTBEAT, "b", "a", 2))
-    member.step(Message(Kind.VOTE, "c", "a", 2))
+    member.step(Message(MessageType.HEARTBEAT, "b", "a", 2))
+    member.step(Message(MessageType.VOTE, "c", "a", 2))
 
     assert (member.leader, member.vote) == ("b", NO_MEMBER)
-    assert [vote.reject for vote in said(member, Kind.VOTE_REPLY)] == [True]
+    assert [vote.reject for vote in said(member, MessageType.VOTE_REPLY)] == [True]
 
 
-@pytest.mark.parametrize(("kind", "term", "elapsed"), [(Kind.VOTE, 1, 0), (Kind.PRE_VOTE, 2, 3)])
+@pytest.mark.parametrize(
+    ("kind", "term", "elapsed"), [(MessageType.VOTE, 1, 0), (MessageType.PRE_VOTE, 2, 3)]
+)
 def test_who_grants_a_vote_waits_for_its_timeout_anew(kind, term, elapsed):
     member = a_member(term=1)
     for _ in range(3):
@@ -48,7 +50,7 @@ def test_who_grants_a_vote_waits_for_its_timeout_anew(kind, term, elapsed):
 
     member.step(Message(kind, "b", "a", term))
 
-    replies = [*said(member, Kind.VOTE_REPLY), *said(member, Kind.PRE_VOTE_REPLY)]
+    replies = [*said(member, MessageType.VOTE_REPLY), *said(member, MessageType.PRE_VOTE_REPLY)]
     assert [reply.reject for reply in replies] == [False]
     assert member.election_elapsed == elapsed
 
@@ -56,22 +58,22 @@ def test_who_grants_a_vote_waits_for_its_timeout_anew(kind, term, elapsed):
 @pytest.mark.parametrize(("ticks", "hears"), [(-1, False), (0, True)])
 def test_a_candidate_is_heard_once_the_leader_was_silent_for_a_timeout(ticks, hears):
     member = a_member(rules=ETCD, term=1)
-    member.step(Message(Kind.HEARTBEAT, "b", "a", 1))
+    member.step(Message(MessageType.HEARTBEAT, "b", "a", 1))
     member.election_elapsed = ETCD.election_ticks + ticks
 
-    member.step(Message(Kind.VOTE, "c", "a", 2))
+    member.step(Message(MessageType.VOTE, "c", "a", 2))
 
-    assert bool(said(member, Kind.VOTE_REPLY)) is hears
+    assert bool(said(member, MessageType.VOTE_REPLY)) is hears
 
 
 def test_a_vote_survives_a_loss_of_power():
     member = a_member(term=1)
-    member.step(Message(Kind.VOTE, "b", "a", 2))
+    member.step(Message(MessageType.VOTE, "b", "a", 2))
 
     member.restart()
-    member.step(Message(Kind.VOTE, "c", "a", 2))
+    member.step(Message(MessageType.VOTE, "c", "a", 2))
 
-    assert [vote.reject for vote in said(member, Kind.VOTE_REPLY)] == [True]
+    assert [vote.reject for vote in said(member, MessageType.VOTE_REPLY)] == [True]
 
 
 def test_a_second_vote_of_the_same_voter_counts_nothing():
@@ -79,7 +81,7 @@ def test_a_second_vote_of_the_same_voter_counts_nothing():
     member.campaign()
 
     for _ in range(3):
-        member.step(Message(Kind.VOTE_REPLY, "b", "a", 1))
+        member.step(Message(MessageType.VOTE_REPLY, "b", "a", 1))
 
     assert member.role is Role.CANDIDATE
 
@@ -170,17 +172,17 @@ def test_what_a_leader_in_the_minority_appended_is_overwritten():
 def test_an_append_that_does_not_join_on_is_refused_with_a_hint():
     member = a_member(term=3, log_terms=[1, 2, 2])
 
-    member.step(Message(Kind.APPEND, "b", "a", 3, index=3, log_term=3))
+    member.step(Message(MessageType.APPEND, "b", "a", 3, index=3, log_term=3))
 
-    (reply,) = said(member, Kind.APPEND_REPLY)
+    (reply,) = said(member, MessageType.APPEND_REPLY)
     assert (reply.reject, reply.hint, reply.log_term) == (True, 3, 2)
     assert terms(member) == [1, 2, 2]
 
 
 def test_an_append_that_comes_twice_drops_nothing_that_came_after_it():
     member = a_member(term=1, log_terms=[1])
-    first = Message(Kind.APPEND, "b", "a", 1, index=1, log_term=1, entries=(Entry(2, 1),))
-    second = Message(Kind.APPEND, "b", "a", 1, index=2, log_term=1, entries=(Entry(3, 1),))
+    first = Message(MessageType.APPEND, "b", "a", 1, index=1, log_term=1, entries=(Entry(2, 1),))
+    second = Message(MessageType.APPEND, "b", "a", 1, index=2, log_term=1, entries=(Entry(3, 1),))
 
     for append in (first, second, first):
         member.step(append)
@@ -191,9 +193,9 @@ def test_an_append_that_comes_twice_drops_nothing_that_came_after_it():
 def test_an_append_of_an_earlier_term_changes_nothing_and_is_told_the_new_term():
     member = a_member(term=3, log_terms=[1], rules=ETCD)
 
-    member.step(Message(Kind.APPEND, "b", "a", 2, index=0, entries=(Entry(1, 2),), commit=1))
+    member.step(Message(MessageType.APPEND, "b", "a", 2, index=0, entries=(Entry(1, 2),), commit=1))
 
-    (reply,) = said(member, Kind.APPEND_REPLY)
+    (reply,) = said(member, MessageType.APPEND_REPLY)
     assert (reply.term, terms(member), member.log.committed) == (3, [1], 0)
 
 
@@ -204,7 +206,7 @@ def test_back_tracking_skips_a_whole_term_with_each_refusal():
 
     net.elect("a")
 
-    refused = [m for m in net.said if m.kind is Kind.APPEND_REPLY and m.reject]
+    refused = [m for m in net.said if m.kind is MessageType.APPEND_REPLY and m.reject]
     assert terms(follower) == terms(leader)
     assert len(refused) <= 2
 
@@ -212,7 +214,7 @@ def test_back_tracking_skips_a_whole_term_with_each_refusal():
 def test_a_commit_index_reaches_no_further_than_what_the_leader_vouched_for():
     member = a_member(term=2, log_terms=[1, 1, 1])
 
-    member.step(Message(Kind.APPEND, "b", "a", 2, index=1, log_term=1, commit=3))
+    member.step(Message(MessageType.APPEND, "b", "a", 2, index=1, log_term=1, commit=3))
 
     assert member.log.committed == 1
 
@@ -220,9 +222,9 @@ def test_a_commit_index_reaches_no_further_than_what_the_leader_vouched_for():
 def test_an_acknowledgement_covers_only_what_was_compared():
     member = a_member(term=2, log_terms=[1, 1, 1])
 
-    member.step(Message(Kind.APPEND, "b", "a", 2, index=1, log_term=1))
+    member.step(Message(MessageType.APPEND, "b", "a", 2, index=1, log_term=1))
 
-    assert [reply.index for reply in said(member, Kind.APPEND_REPLY)] == [1]
+    assert [reply.index for reply in said(member, MessageType.APPEND_REPLY)] == [1]
 
 
 def test_a_heartbeat_commits_nothing_that_the_follower_may_not_hold():
@@ -235,7 +237,7 @@ def test_a_heartbeat_commits_nothing_that_the_follower_may_not_hold():
     leader.progress["c"].recent_active = True
     leader.beat()
 
-    beats = {beat.to: beat.commit for beat in said(leader, Kind.HEARTBEAT)}
+    beats = {beat.to: beat.commit for beat in said(leader, MessageType.HEARTBEAT)}
     assert beats == {"b": 2, "c": 1}
 
 
@@ -245,18 +247,18 @@ def test_a_heartbeat_commits_nothing_that_the_follower_may_not_hold():
 def test_a_candidate_with_an_older_log_gets_no_vote():
     member = a_member(term=2, log_terms=[1, 2])
 
-    member.step(Message(Kind.VOTE, "b", "a", 3, index=9, log_term=1))
+    member.step(Message(MessageType.VOTE, "b", "a", 3, index=9, log_term=1))
 
-    assert [vote.reject for vote in said(member, Kind.VOTE_REPLY)] == [True]
+    assert [vote.reject for vote in said(member, MessageType.VOTE_REPLY)] == [True]
 
 
 def test_a_longer_log_of_an_earlier_term_is_older_than_a_shorter_of_a_later_one():
     member = a_member(term=3, log_terms=[1, 3])
 
-    member.step(Message(Kind.VOTE, "b", "a", 4, index=5, log_term=2))
-    member.step(Message(Kind.VOTE, "c", "a", 4, index=2, log_term=3))
+    member.step(Message(MessageType.VOTE, "b", "a", 4, index=5, log_term=2))
+    member.step(Message(MessageType.VOTE, "c", "a", 4, index=2, log_term=3))
 
-    assert [(vote.to, vote.reject) for vote in said(member, Kind.VOTE_REPLY)] == [
+    assert [(vote.to, vote.reject) for vote in said(member, MessageType.VOTE_REPLY)] == [
         ("b", True),
         ("c", False),
     ]
@@ -278,19 +280,19 @@ def test_figure_8_an_entry_of_an_earlier_term_is_not_committed_by_counting():
 
     for name in "23":
         net.members[name].step(
-            Message(Kind.APPEND, "1", name, 4, 1, 1, entries=(Entry(2, 2),), commit=1)
+            Message(MessageType.APPEND, "1", name, 4, 1, 1, entries=(Entry(2, 2),), commit=1)
         )
-        s1.step(Message(Kind.APPEND_REPLY, name, "1", 4, index=2))
+        s1.step(Message(MessageType.APPEND_REPLY, name, "1", 4, index=2))
     on_a_majority = [terms(member) for member in (s1, s2, s3)]
 
     assert on_a_majority == [[1, 2]] * 3
     assert s1.log.committed == 1
     # (e) of the figure: with an entry of its own term on a majority all before it is committed.
     s1.log.append([held_back])
-    s1.step(Message(Kind.APPEND_REPLY, "2", "1", 4, index=3))
-    s1.step(Message(Kind.APPEND_REPLY, "3", "1", 4, index=3))
+    s1.step(Message(MessageType.APPEND_REPLY, "2", "1", 4, index=3))
+    s1.step(Message(MessageType.APPEND_REPLY, "3", "1", 4, index=3))
     s1.progress["1"].match = 3
-    s1.step(Message(Kind.APPEND_REPLY, "4", "1", 4, index=3))
+    s1.step(Message(MessageType.APPEND_REPLY, "4", "1", 4, index=3))
     assert s1.log.committed == 3
 
 
@@ -318,7 +320,7 @@ def test_a_member_that_was_away_forces_no_election_when_it_returns():
 
 
 def test_who_heard_its_leader_lately_hears_no_candidate():
-    net = a_net(rules=Rules(pre_vote=False))
+    net = a_net(rules=RaftConfig(pre_vote=False))
     net.elect("a")
 
     net.members["b"].campaign()
@@ -376,7 +378,7 @@ def test_a_follower_that_lags_behind_what_is_kept_gets_a_snapshot():
 
     assert net.members["c"].log.snapshot_index == 11
     assert net.members["c"].log.committed == leader.log.committed
-    assert leader.progress["c"].pace is Pace.REPLICATE
+    assert leader.progress["c"].pace is ProgressState.REPLICATE
 
 
 def test_no_more_appends_are_in_flight_than_the_window_holds(monkeypatch):
@@ -386,7 +388,7 @@ def test_no_more_appends_are_in_flight_than_the_window_holds(monkeypatch):
 
     for number in range(10):
         leader.propose(number)
-    sent = [message for message in said(leader, Kind.APPEND) if message.to == "b"]
+    sent = [message for message in said(leader, MessageType.APPEND) if message.to == "b"]
     net.settle()
 
     assert len(sent) == 3
@@ -435,9 +437,9 @@ def test_in_a_joint_membership_neither_half_decides_alone():
     leader.become_candidate()
     leader.become_leader()
 
-    leader.step(Message(Kind.APPEND_REPLY, "b", "a", 2, index=1))
+    leader.step(Message(MessageType.APPEND_REPLY, "b", "a", 2, index=1))
     by_new_half = leader.log.committed
-    leader.step(Message(Kind.APPEND_REPLY, "d", "a", 2, index=1))
+    leader.step(Message(MessageType.APPEND_REPLY, "d", "a", 2, index=1))
 
     assert (by_new_half, leader.log.committed) == (0, 1)
 
@@ -493,9 +495,13 @@ def test_who_was_removed_tells_the_others_that_the_change_is_committed():
 def test_a_commit_told_by_a_stranger_counts_only_where_the_logs_meet():
     member = a_member(term=3, log_terms=[1, 2], commit=1, rules=ETCD)
 
-    member.step(Message(Kind.VOTE, "b", "a", 3, index=1, log_term=1, commit=2, commit_term=1))
+    member.step(
+        Message(MessageType.VOTE, "b", "a", 3, index=1, log_term=1, commit=2, commit_term=1)
+    )
     unmoved = member.log.committed
-    member.step(Message(Kind.VOTE, "b", "a", 3, index=1, log_term=1, commit=2, commit_term=2))
+    member.step(
+        Message(MessageType.VOTE, "b", "a", 3, index=1, log_term=1, commit=2, commit_term=2)
+    )
 
     assert (unmoved, member.log.committed) == (1, 2)
 

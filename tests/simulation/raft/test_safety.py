@@ -9,7 +9,7 @@ import pytest
 from simulation.kernel.dice import Dice
 from simulation.raft.member import Member
 from simulation.raft.messages import Membership, Message
-from simulation.raft.roles import Role, Rules
+from simulation.raft.roles import RaftConfig, Role
 from tests.simulation.raft.judge import Judge
 
 STEPS = 1_500
@@ -24,7 +24,7 @@ class Storm:
         self.dice = Dice(seed)
         size = self.dice.between(1, 5, "size")
         names = "abcde"[:size]
-        rules = Rules(
+        rules = RaftConfig(
             election_ticks=5,
             pre_vote=self.dice.chance(2, 3, "pre-vote"),
             check_quorum=self.dice.chance(2, 3, "check-quorum"),

@@ -15,7 +15,7 @@ from clusterlab import addresses
 from clusterlab.lessons import content, reading
 from clusterlab.lessons.problems import Mistakes
 from clusterlab.lessons.prove import report
-from simulation.scenarios.encodings import print_in_any_terminal
+from simulation.scenarios.encodings import escape_unencodable_output
 
 STARTER = Path(reading.__file__).parent / "starter"
 PORTS = range(8001, 8100)
@@ -58,7 +58,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Do what is asked for."""
-        print_in_any_terminal()
+        escape_unencodable_output()
         if options["act"] == "prove":
             if report(options["folder"], self._say):
                 sys.exit(1)

@@ -39,6 +39,6 @@ def _quantity(value: Any) -> Any:
     if isinstance(value, bool) or not isinstance(value, str | int | float):
         return value
     try:
-        return quantities.canonical(value)
+        return quantities.canonicalize(value)
     except (ValueError, ArithmeticError):
         return value

@@ -104,8 +104,8 @@ def _target(path: str, target: Json, field: str) -> Found:
         text = "must be either Utilization, Value, or AverageValue"
         found.append(bad(f"{path}.type", sort, text))
     for name in ("value", "averageValue"):
-        if target.get(name) is not None and quantities.parse(target[name]) <= 0:
-            amount = quantities.canonical(target[name])
+        if target.get(name) is not None and quantities.parse_quantity(target[name]) <= 0:
+            amount = quantities.canonicalize(target[name])
             found.append(bad(f"{path}.{name}", amount, "must be positive"))
     share = target.get("averageUtilization")
     if share is not None and share < 1:

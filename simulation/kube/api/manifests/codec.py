@@ -303,12 +303,12 @@ def _resources(content: dict[str, Any], path: str) -> Resources:
     for name, text in content.items():
         try:
             if name == "cpu":
-                amounts["cpu"] = quantities.milli(text)
+                amounts["cpu"] = quantities.milli_value(text)
             elif name in ATTRIBUTES:
-                amounts[ATTRIBUTES[name]] = quantities.whole(text)
+                amounts[ATTRIBUTES[name]] = quantities.int_value(text)
             else:
-                extended[name] = quantities.whole(text)
-            written[name] = quantities.canonical(text)
+                extended[name] = quantities.int_value(text)
+            written[name] = quantities.canonicalize(text)
         except (ValueError, ArithmeticError) as problem:
             raise Malformed(f"{path}.{name}", str(problem)) from None
     usual = _resources_json(Resources(**amounts, extended=extended))
@@ -399,15 +399,15 @@ def _json(attribute: str, value: Any, calendar: Calendar) -> Any:
 def _resources_json(amounts: Resources) -> dict[str, str]:
     printed = {}
     if amounts.cpu is not None:
-        printed["cpu"] = quantities.print_milli(amounts.cpu)
+        printed["cpu"] = quantities.format_milli(amounts.cpu)
     if amounts.ephemeral_storage is not None:
-        printed["ephemeral-storage"] = quantities.print_bytes(amounts.ephemeral_storage)
+        printed["ephemeral-storage"] = quantities.format_binary_si(amounts.ephemeral_storage)
     if amounts.memory is not None:
-        printed["memory"] = quantities.print_bytes(amounts.memory)
+        printed["memory"] = quantities.format_binary_si(amounts.memory)
     if amounts.pods is not None:
-        printed["pods"] = quantities.print_decimal(amounts.pods)
+        printed["pods"] = quantities.format_decimal_si(amounts.pods)
     for name, amount in amounts.extended.items():
-        printed[name] = quantities.print_decimal(amount)
+        printed[name] = quantities.format_decimal_si(amount)
     for name, text in amounts.written.items():
         # What was written counts only as long as the amount is the same.
         if name in printed and _same_amount(name, text, printed[name]):
@@ -417,8 +417,8 @@ def _resources_json(amounts: Resources) -> dict[str, str]:
 
 def _same_amount(name: str, one: str, other: str) -> bool:
     if name == "cpu":
-        return quantities.milli(one) == quantities.milli(other)
-    return quantities.whole(one) == quantities.whole(other)
+        return quantities.milli_value(one) == quantities.milli_value(other)
+    return quantities.int_value(one) == quantities.int_value(other)
 
 
 def amounts_of(texts: dict[str, Any]) -> Resources:

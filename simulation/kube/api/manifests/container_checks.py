@@ -335,11 +335,11 @@ def _amount(path: str, name: str, value: Any) -> Found:
         if name not in STANDARD:
             found.append(bad(path, name, RESOURCE_TEXT))
         found.append(bad(path, name, CONTAINER_TEXT))
-    amount = quantities.parse(value)
+    amount = quantities.parse_quantity(value)
     if amount < 0:
-        found.append(bad(path, quantities.canonical(value), NOT_NEGATIVE))
+        found.append(bad(path, quantities.canonicalize(value), NOT_NEGATIVE))
     elif "/" in name and amount < INT32_MAX and amount % 1:
-        found.append(bad(path, quantities.canonical(value), "must be an integer"))
+        found.append(bad(path, quantities.canonicalize(value), "must be an integer"))
     return found
 
 
@@ -349,10 +349,10 @@ def _within(path: str, name: str, value: Any, limit: Any) -> Found:
     if limit is None:
         text = "Limit must be set for non overcommitable resources"
         return [] if can_be_shared else [required(f"{path}.limits", text)]
-    asked, most = quantities.canonical(value), quantities.canonical(limit)
-    if not can_be_shared and quantities.parse(value) != quantities.parse(limit):
+    asked, most = quantities.canonicalize(value), quantities.canonicalize(limit)
+    if not can_be_shared and quantities.parse_quantity(value) != quantities.parse_quantity(limit):
         return [bad(f"{path}.requests", asked, f"must be equal to {name} limit of {most}")]
-    if quantities.parse(value) > quantities.parse(limit):
+    if quantities.parse_quantity(value) > quantities.parse_quantity(limit):
         text = f"must be less than or equal to {name} limit of {most}"
         return [bad(f"{path}.requests", asked, text)]
     return []

@@ -190,7 +190,7 @@ def _as_go_prints(value: int | float) -> str:
 
 def _quantity(path: str, value: Any) -> Found:
     try:
-        quantities.parse(value if not isinstance(value, bool | list | dict) else "?")
+        quantities.parse_quantity(value if not isinstance(value, bool | list | dict) else "?")
     except (ValueError, ArithmeticError):
         return [
             (

@@ -3,7 +3,7 @@
 import re
 from typing import Any
 
-from simulation.kernel.calendar import is_zone
+from simulation.kernel.calendar import is_time_zone
 from simulation.kube.api.manifests import pod_checks
 from simulation.kube.limits import CRONJOB_NAME_MAX, INDEXED_PARALLELISM_MAX
 from simulation.kube.objects.wording import (
@@ -122,7 +122,7 @@ def zone_trouble(zone: str | None) -> str:
         return (
             "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones"
         )
-    return "" if zone is None or is_zone(zone) else f"unknown time zone {zone}"
+    return "" if zone is None or is_time_zone(zone) else f"unknown time zone {zone}"
 
 
 def schedule_trouble(schedule: str) -> str:

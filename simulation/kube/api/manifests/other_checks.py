@@ -206,7 +206,9 @@ def _contradictions(path: str, name: str, amounts: Json) -> Found:
     for low, high, field, of, text in CONTRADICTIONS:
         if amounts[low] is None or amounts[high] is None:
             continue
-        if quantities.parse(amounts[low]) > quantities.parse(amounts[high]):
-            words = text.format(*(quantities.canonical(amounts[each]) for each in (low, high)))
-            found.append(bad(f"{path}.{field}[{name}]", quantities.canonical(amounts[of]), words))
+        if quantities.parse_quantity(amounts[low]) > quantities.parse_quantity(amounts[high]):
+            words = text.format(*(quantities.canonicalize(amounts[each]) for each in (low, high)))
+            found.append(
+                bad(f"{path}.{field}[{name}]", quantities.canonicalize(amounts[of]), words)
+            )
     return found

@@ -26,10 +26,10 @@ def problems(path: str, spec: Json) -> Found:
                 found.append(bad(where, name, "must be a supported pod-level resource"))
     for name, text in (given.get("requests") or {}).items():
         total = asked(containers, name)
-        if total is not None and quantities.parse(text) < quantities.parse(total):
+        if total is not None and quantities.parse_quantity(text) < quantities.parse_quantity(total):
             words = f"must be greater than or equal to aggregate container requests of {total}"
             where = f"{path}.resources.requests[{name}]"
-            found.append(bad(where, quantities.canonical(text), words))
+            found.append(bad(where, quantities.canonicalize(text), words))
     return found + _beyond(path, containers, given.get("limits") or {})
 
 
@@ -37,24 +37,26 @@ def _beyond(path: str, containers: Sequence[Json], most: Json) -> Found:
     found: Found = []
     for number, each in enumerate(containers):
         for name, text in (each.get("limits") or {}).items():
-            if name in most and quantities.parse(text) > quantities.parse(most[name]):
-                limit = quantities.canonical(most[name])
+            if name in most and quantities.parse_quantity(text) > quantities.parse_quantity(
+                most[name]
+            ):
+                limit = quantities.canonicalize(most[name])
                 where = f"{path}.containers[{number}].resources.limits[{name}]"
                 words = f"must be less than or equal to pod limits of {limit}"
-                found.append(bad(where, quantities.canonical(text), words))
+                found.append(bad(where, quantities.canonicalize(text), words))
     return found
 
 
 def asked(containers: Sequence[Json], name: str) -> str | None:
     """Return what containers ask for of a resource, all together; None if none of them does."""
     texts = [(each.get("requests") or {}).get(name) for each in containers]
-    known = [quantities.parse(text) for text in texts if text is not None]
+    known = [quantities.parse_quantity(text) for text in texts if text is not None]
     if not known:
         return None
     total = sum(known)
     if name == "cpu":
-        return quantities.print_milli(quantities.rounded_up(total * 1000))  # type: ignore[arg-type]
-    return quantities.print_bytes(quantities.rounded_up(total))  # type: ignore[arg-type]
+        return quantities.format_milli(quantities.round_up(total * 1000))  # type: ignore[arg-type]
+    return quantities.format_binary_si(quantities.round_up(total))  # type: ignore[arg-type]
 
 
 def filled(given: Json, containers: Sequence[Json]) -> Json:

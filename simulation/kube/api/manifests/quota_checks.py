@@ -72,15 +72,15 @@ def quota(content: Json) -> Found:
 
 def _amount(name: str, value: str) -> Found:
     found: Found = []
-    path, amount = f"spec.hard[{name}]", quantities.parse(value)
+    path, amount = f"spec.hard[{name}]", quantities.parse_quantity(value)
     if "/" not in name and name not in NAMES and "hugepages-" not in name:
         if name != "storage":
             found.append(bad(path, name, RESOURCE_TEXT))
         found.append(bad(path, name, "must be a standard resource for quota"))
     if amount < 0:
-        found.append(bad(path, quantities.canonical(value), NOT_NEGATIVE))
+        found.append(bad(path, quantities.canonicalize(value), NOT_NEGATIVE))
     if (name in OBJECTS or name.startswith("count/")) and amount % 1:
-        found.append(bad(path, quantities.canonical(value), "must be an integer"))
+        found.append(bad(path, quantities.canonicalize(value), "must be an integer"))
     return found
 
 

@@ -36,8 +36,8 @@ def claim_spec(path: str, spec: Json) -> Found:
     where = f"{path}.resources[storage]"
     if asked is None:
         found.append(required(where))
-    elif quantities.parse(asked) <= 0:
-        found.append(bad(where, quantities.canonical(asked), "must be greater than zero"))
+    elif quantities.parse_quantity(asked) <= 0:
+        found.append(bad(where, quantities.canonicalize(asked), "must be greater than zero"))
     if spec.get("storageClassName"):
         found += subdomain(f"{path}.storageClassName", spec["storageClassName"])
     if spec.get("volumeMode") is not None:

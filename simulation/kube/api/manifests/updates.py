@@ -214,7 +214,7 @@ def _claim(old: Json, new: Json) -> Found:
 
 def _storage_of(spec: Json) -> Any:
     asked = (spec.get("resources") or {}).get("requests") or {}
-    return quantities.parse(asked.get("storage") or 0)
+    return quantities.parse_quantity(asked.get("storage") or 0)
 
 
 def _volume(old: Json, new: Json) -> Found:

@@ -64,7 +64,7 @@ def _source(where: str, volume: Json) -> Found:
 
 def _empty_dir(path: str, given: Json) -> Found:
     size = given.get("sizeLimit")
-    if size is None or quantities.parse(size) >= 0:
+    if size is None or quantities.parse_quantity(size) >= 0:
         return []
     return [forbidden(f"{path}.sizeLimit", "SizeLimit field must be a valid resource quantity")]
 

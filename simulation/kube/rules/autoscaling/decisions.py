@@ -334,5 +334,5 @@ def _rules(content: Json, usual: Rules) -> Rules:
 def tolerance_of(content: Json | None, usual: float) -> Tolerance:
     """Return how far a ratio may be from 1, upwards and downwards."""
     given = [((content or {}).get(way) or {}).get("tolerance") for way in ("scaleUp", "scaleDown")]
-    up, down = (usual if each is None else float(quantities.parse(each)) for each in given)
+    up, down = (usual if each is None else float(quantities.parse_quantity(each)) for each in given)
     return Tolerance(up, down)

@@ -40,7 +40,7 @@ def _request(pod: Pod, resource: str, container: str) -> Milli:
     if of_pod and not container:
         known = [amount_of(each.resources.requests, resource) for each in running]
         if resource in of_pod:
-            return quantities.milli(of_pod[resource])
+            return quantities.milli_value(of_pod[resource])
         if not any(known):
             raise NotMeasured(
                 f"missing pod-level request for {resource} in Pod {pod.metadata.name}"

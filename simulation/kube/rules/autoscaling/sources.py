@@ -151,7 +151,7 @@ def _of_resource(
 
     def yardstick() -> Yardstick:
         if amount is not None:
-            return Amount(quantities.milli(amount))
+            return Amount(quantities.milli_value(amount))
         requested = requests(scene.pods, resource, container)
         return Share(requested, target["averageUtilization"])
 
@@ -177,7 +177,7 @@ def _of_resource(
 def _pods(metric: Json, scene: Scene, metrics: Metrics) -> Found:
     source = metric["pods"]
     wanted = source["metric"]
-    name, target = wanted["name"], quantities.milli(source["target"]["averageValue"])
+    name, target = wanted["name"], quantities.milli_value(source["target"]["averageValue"])
     try:
         try:
             samples = metrics.of_pods(
@@ -253,17 +253,17 @@ def _external(metric: Json, scene: Scene, metrics: Metrics) -> Found:
 def _against(target: Json, scene: Scene, value: Callable[[], Milli]) -> tuple[Recommendation, Json]:
     """Compare one number with its target: as a whole, or divided among the pods."""
     if target.get("averageValue") is not None:
-        shared = quantities.milli(target["averageValue"])
+        shared = quantities.milli_value(target["averageValue"])
         recommendation = by_average(scene.reported, value(), shared, scene.tolerance)
         return recommendation, {"averageValue": _text(recommendation.current)}
-    wanted = quantities.milli(target["value"])
+    wanted = quantities.milli_value(target["value"])
     recommendation = by_value(scene.replicas, scene.candidates, value(), wanted, scene.tolerance)
     return recommendation, {"value": _text(recommendation.current)}
 
 
 def _text(value: Milli) -> str:
     """Return thousandths as the API prints them."""
-    return quantities.print_milli(value)
+    return quantities.format_milli(value)
 
 
 def _labelled(metric: Json) -> str:

@@ -66,4 +66,4 @@ def told(decision: Decision, autoscaler: str, target: str) -> Reason:
 
 
 def _amount(each: Sum, amount: Milli) -> str:
-    return f"{amount}%" if is_share(each.metric) else quantities.print_milli(amount)
+    return f"{amount}%" if is_share(each.metric) else quantities.format_milli(amount)

@@ -5,7 +5,7 @@ annotation that the lab ignores needs a warning, because a real controller would
 """
 
 from simulation.kernel.messages import message
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kube.objects.service import Ingress
 from simulation.kube.rules.ingress.given import FALSE, PREFIX, TRUE, WHOLE
 from simulation.kube.rules.ingress.patterns import path_pattern
@@ -136,8 +136,8 @@ def _patterns(ingress: Ingress, given: dict[str, str]) -> list[str]:
     for path in paths:
         try:
             path_pattern(path)
-        except Invalid as problem:
+        except InvalidPattern as problem:
             said.append(message("note-path-invalid", path=path, problem=problem))
-        except Unsupported:
+        except UnsupportedPattern:
             said.append(message("note-path-unsupported", path=path))
     return said

@@ -13,7 +13,7 @@ from functools import lru_cache
 from simulation.kernel.messages import Text
 from simulation.kernel.records import Record
 from simulation.kube.limits import CERTIFICATE_CHARACTERS_MAX
-from simulation.machines.der import INTEGER, SEQUENCE, UTC_TIME, values
+from simulation.machines.der import INTEGER, SEQUENCE, UTC_TIME, decode_values
 
 PEM = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----", re.DOTALL)
 ATTRIBUTES = {
@@ -110,7 +110,7 @@ Part = tuple[int, bytes]
 
 def _parts(content: bytes) -> list[Part]:
     """Return the values that follow one another; raise IndexError if they are cut off."""
-    return [(each.tag, each.content) for each in values(content)]
+    return [(each.tag, each.content) for each in decode_values(content)]
 
 
 def _certificate(der: bytes, secret: str) -> tuple[Certificate, bytes]:

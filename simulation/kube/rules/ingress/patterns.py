@@ -2,22 +2,22 @@
 
 import re
 
-from simulation.kernel.captures import Program, program_of, search
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.captures import Program, compile_pattern, search
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 
 PLACEHOLDER = re.compile(r"\$(?:\{(\w+)\}|([0-9])|([a-z_]+))")
 
 
 def path_pattern(path: str) -> Program:
     """Return a path as nginx matches it; raise Invalid or Unsupported."""
-    return program_of(f"^{path}", ignore_case=True)
+    return compile_pattern(f"^{path}", ignore_case=True)
 
 
 def is_met(path: str, request: str) -> bool:
     """Return whether a request path matches a regular expression. An invalid expression matches nothing."""
     try:
         return search(f"^{path}", request, ignore_case=True).groups is not None
-    except (Invalid, Unsupported):
+    except (InvalidPattern, UnsupportedPattern):
         return False
 
 
@@ -25,7 +25,7 @@ def rewritten(path: str, target: str, request: str, variables: dict[str, str]) -
     """Return the path that is sent to the endpoint, like nginx's `rewrite "(?i)PATH" TARGET break`."""
     try:
         groups = search(path, request, ignore_case=True).groups
-    except (Invalid, Unsupported):
+    except (InvalidPattern, UnsupportedPattern):
         return request
     if groups is None:
         return request

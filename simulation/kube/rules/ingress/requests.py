@@ -14,7 +14,7 @@ import msgspec
 
 from simulation.kernel.captures import search
 from simulation.kernel.messages import Text, phrase
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kernel.records import Record
 from simulation.kube.rules.ingress.cors import headers_for
 from simulation.kube.rules.ingress.given import is_within
@@ -291,7 +291,7 @@ def _told_by_header(canary: Canary, asked: Asked) -> bool | None:
     if canary.header_pattern:
         try:
             found = search(canary.header_pattern, value).groups
-        except (Invalid, Unsupported):
+        except (InvalidPattern, UnsupportedPattern):
             return False
         return True if found else None
     return {"always": True, "never": False}.get(value)

@@ -12,7 +12,7 @@ from simulation.kubectl.grammar.errors import CommandError, required, usage_of
 from simulation.kubectl.grammar.numbers import is_whole, whole_number
 from simulation.kubectl.grammar.parse import Call
 from simulation.machines import quantities
-from simulation.machines.quantities import parse
+from simulation.machines.quantities import parse_quantity
 
 Content = dict[str, Any]
 
@@ -85,7 +85,7 @@ def quota(call: Call) -> Content:
                 f"error: Invalid argument syntax {each}, expected <resource>=<value>"
             )
         try:
-            parse(value)
+            parse_quantity(value)
         except ValueError as problem:
             # kubectl itself reads the amount, and does not say which one it could not.
             words = str(problem).rpartition('": ')[2]
@@ -176,7 +176,7 @@ def _amount(name: str, text: str) -> str:
     bare = re.fullmatch(r"[0-9]+(\.[0-9]+)?", text)
     unit = ("m" if name == "cpu" else "Mi") if bare else ""
     try:
-        return quantities.canonical(text + unit)
+        return quantities.canonicalize(text + unit)
     except ValueError:
         raise CommandError(f"error: invalid resource {name} value: {text}") from None
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
-from simulation.kernel.budget import charge, charge_text, charge_value, charged
+from simulation.kernel.budget import charge, charge_each, charge_text, charge_value
 from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.api.manifests.reading import Unreadable, values_in
@@ -184,13 +184,13 @@ class _Build:
         before = [called(each) for each in found]
         self.rename(found, renamed)
         replace(list(zip(found, before, strict=True)), self.said.get("replacements"), self.beside)
-        for each in charged(found, 50):
+        for each in charge_each(found, 50):
             refer(each, renamed)
         return found
 
     def refuse_twins(self, found: list[Json], added: list[Json], name: str) -> None:
         """Raise CommandError if a resource is there already."""
-        known = {_id_of(each) for each in charged(found, 2)}
+        known = {_id_of(each) for each in charge_each(found, 2)}
         twin = next((_id_of(each) for each in added if _id_of(each) in known), None)
         if twin is None:
             return

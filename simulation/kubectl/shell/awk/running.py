@@ -14,7 +14,7 @@ from simulation.kubectl.limits import (
     RENDER_CHARACTERS_MAX,
 )
 from simulation.kubectl.shell.awk.reading import Node
-from simulation.kubectl.shell.patterns import Invalid, Pattern, Unsupported
+from simulation.kubectl.shell.patterns import InvalidPattern, Pattern, UnsupportedPattern
 
 Value = str | float
 NUMERIC = re.compile(r"\s*[-+]?[0-9]+(?:\.[0-9]*)?(?:[eE][-+]?[0-9]{1,2})?\s*")
@@ -99,9 +99,9 @@ class Awk:
         if text not in self.patterns:
             try:
                 self.patterns[text] = Pattern(text)
-            except Invalid as problem:
+            except InvalidPattern as problem:
                 raise CommandError(f"awk: {problem} in regular expression {text}", 2) from None
-            except Unsupported:
+            except UnsupportedPattern:
                 raise CommandError(
                     not_simulated(phrase("this-pattern", program="awk"), phrase("simpler-pattern")),
                     2,
@@ -112,7 +112,7 @@ class Awk:
         """Tell whether a pattern is found in a text."""
         try:
             return self.pattern(pattern).matches(text)
-        except Unsupported:
+        except UnsupportedPattern:
             raise CommandError(
                 not_simulated(phrase("this-pattern", program="awk"), phrase("simpler-pattern")), 2
             ) from None

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 from urllib.parse import quote
 
-from simulation.kernel.budget import charge, charge_characters, charged
+from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.messages import message
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell.jq.matching import match, places, replaced, scan, split
@@ -126,12 +126,12 @@ def _number(value: Any) -> Any:
 
 
 def _entries(value: Any) -> list[dict[str, Any]]:
-    return [{"key": key, "value": each} for key, each in charged(inner(value), 6)]
+    return [{"key": key, "value": each} for key, each in charge_each(inner(value), 6)]
 
 
 def _from_entries(value: Any) -> dict[str, Any]:
     result = {}
-    for _, each in charged(inner(value), 3):
+    for _, each in charge_each(inner(value), 3):
         key = next(
             (
                 each[name]
@@ -337,7 +337,7 @@ def _cells(value: Any, sign: str) -> str:
             f"{kind_of(value)} ({compact(value)}) cannot be {'csv' if sign == ',' else 'tsv'}-formatted, only an array can be"
         )
     cells = []
-    for each in charged(value, 2):
+    for each in charge_each(value, 2):
         if isinstance(each, dict | list):
             raise Wrong(f"{kind_of(each)} ({compact(each)}) is not valid in a csv row")
         text = "" if each is None else text_of(each)
@@ -394,7 +394,7 @@ FUNCTIONS: dict[str, Call] = {
     "@text": _plain(text_of),
     "@tsv": _plain(lambda value: _cells(value, "\t")),
     "@uri": _plain(
-        lambda value: "".join(quote(each, safe="~") for each in charged(text_of(value)))
+        lambda value: "".join(quote(each, safe="~") for each in charge_each(text_of(value)))
     ),
     "add/0": _plain(_sum),
     "all/0": _any(False),

@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from simulation.kernel.budget import charge
-from simulation.kernel.captures import Marks, charged_search
+from simulation.kernel.captures import CaptureOffsets, search_with_budget
 from simulation.kernel.messages import not_simulated, phrase
-from simulation.kernel.patterns import Invalid, Unsupported
+from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kubectl.shell.jq.reading import Node
 from simulation.kubectl.shell.jq.running import (
     Env,
@@ -19,24 +19,26 @@ from simulation.kubectl.shell.jq.running import (
 )
 
 
-def places(text: Any, pattern: Any, flags: Any = "") -> list[Marks]:
+def places(text: Any, pattern: Any, flags: Any = "") -> list[CaptureOffsets]:
     """Return the first match of a pattern, or all matches with the g flag."""
     if isinstance(pattern, list):
         pattern, flags = pattern[0], pattern[1] if len(pattern) > 1 else ""
-    spans: list[Marks] = []
+    spans: list[CaptureOffsets] = []
     begin, whole = 0, string_of(text, "match")
     try:
         while begin <= len(whole):
-            marks = charged_search(string_of(pattern, "match"), whole, "i" in (flags or ""), begin)
+            marks = search_with_budget(
+                string_of(pattern, "match"), whole, "i" in (flags or ""), begin
+            )
             if marks is None:
                 break
             spans.append(marks)
             begin = max(marks[1], begin + 1 if marks[0] == marks[1] else 0)
             if "g" not in (flags or ""):
                 break
-    except Invalid as problem:
+    except InvalidPattern as problem:
         raise Wrong(f"{pattern} (at offset 0) is not a valid regex: {problem}") from None
-    except Unsupported:
+    except UnsupportedPattern:
         raise Stopped(
             not_simulated(phrase("this-pattern", program="jq"), phrase("simpler-pattern")), 5
         ) from None

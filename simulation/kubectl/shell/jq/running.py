@@ -10,7 +10,13 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from simulation.kernel.budget import charge, charge_characters, charge_text, charge_value, charged
+from simulation.kernel.budget import (
+    charge,
+    charge_characters,
+    charge_each,
+    charge_text,
+    charge_value,
+)
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
@@ -379,7 +385,7 @@ RUN: dict[str, Callable[[Machine, Node, Pair, Env], Iterator[Pair]]] = {
 
 def at(value: Any, path: Path) -> Any:
     """Return the value at a path."""
-    for key in charged(path or ()):
+    for key in charge_each(path or ()):
         value = item(value, key)
     return value
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from hashlib import sha256
 from typing import TYPE_CHECKING
 
-from simulation.docker.texts import age, size
+from simulation.docker.texts import human_duration, human_size
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.logs import kept_logs
@@ -116,7 +116,7 @@ def _ps(world: "World", machine: Machine, line: Asked) -> Output:
         [
             each.number[:ID],
             _number(definition_of(each.run, each.own).image)[:ID],
-            f"{age(world.now - each.started)} ago",
+            f"{human_duration(world.now - each.started)} ago",
             each.state,
             each.own.name,
             str(each.attempt),
@@ -141,7 +141,7 @@ def _pods(world: "World", machine: Machine, line: Asked) -> Output:
         is_meant = is_meant and line.options.get("namespace", "") in meta.namespace
         if run.sandboxes and is_meant:
             state = "NotReady" if run.stage in ("stopped", "removing") else "Ready"
-            made = f"{age(world.now - run.admitted)} ago"
+            made = f"{human_duration(world.now - run.admitted)} ago"
             attempt, number = str(run.sandboxes - 1), _pod_number(run)[:ID]
             rows.append([number, made, state, meta.name, meta.namespace, attempt, "(default)"])
     if line.on("quiet"):
@@ -153,7 +153,7 @@ def _images(world: "World", machine: Machine, line: Asked) -> Output:
     rows = [["IMAGE", "TAG", "IMAGE ID", "SIZE"]]
     for name in sorted(machine.images):
         path, _, tag = name.rpartition(":")
-        rows.append([path, tag, _number(name)[:ID], size(machine.images[name])])
+        rows.append([path, tag, _number(name)[:ID], human_size(machine.images[name])])
     return Output(_columns(rows))
 
 

@@ -23,8 +23,8 @@ from simulation.kubectl.shell.nodes.programs import OF_NODE
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Input, Streams
 from simulation.machines import inside as machines
-from simulation.machines.machines import CONTROL_PLANE, OFF, Machine, usage
-from simulation.machines.place import Place
+from simulation.machines.machines import CONTROL_PLANE, OFF, Machine, resource_usage
+from simulation.machines.place import ExecContext
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -194,14 +194,14 @@ ON_NODE = {**OWN, "sudo": _sudo}
 """What a shell on a node does by itself."""
 
 
-def _place(world: "World", machine: Machine, own: Mapping[str, str]) -> Place:
+def _place(world: "World", machine: Machine, own: Mapping[str, str]) -> ExecContext:
     known = {
         **files.system_files(world, machine.name),
         **own,
         **machine.written,
     }
     started = world.calendar.date_of(machine.since)
-    return Place(
+    return ExecContext(
         hostname=machine.name,
         system="debian",
         files=known,
@@ -211,7 +211,7 @@ def _place(world: "World", machine: Machine, own: Mapping[str, str]) -> Place:
         ip=machine.address,
         cpu=machine.cpu,
         memory=machine.memory,
-        used=usage(machine, {}).memory,
+        used=resource_usage(machine, {}).memory,
         since=f"{started:%b %e %H:%M}",
         date=world.calendar.date_of(world.now).strftime("%a %b %e %H:%M:%S UTC %Y"),
     )

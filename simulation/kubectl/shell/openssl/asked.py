@@ -10,8 +10,8 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.output.forms import Output
 from simulation.machines import keys, x509
-from simulation.machines.keys import Key
-from simulation.machines.x509 import Paper
+from simulation.machines.keys import PrivateKey
+from simulation.machines.x509 import Certificate
 
 PEM = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\s]*)-----END \1-----")
 
@@ -51,18 +51,18 @@ def bytes_of(asked: Asked, name: str, sort: str, ending: str) -> bytes:
     raise CommandError(f"{text}\nUnable to load {sort}", 1)
 
 
-def private_key(asked: Asked, name: str) -> Key:
+def private_key(asked: Asked, name: str) -> PrivateKey:
     """Return the private key in a file."""
-    found = keys.private_of(bytes_of(asked, name, "private key", "PRIVATE KEY"))
-    if found is None or found.modulus.bit_length() > max(keys.SIZES):
+    found = keys.decode_private_key(bytes_of(asked, name, "private key", "PRIVATE KEY"))
+    if found is None or found.modulus.bit_length() > max(keys.KEY_SIZES):
         # To sign with a longer one takes seconds.
         raise not_here(phrase("unsupported-key"), "openssl genrsa")
     return found
 
 
-def certificate(asked: Asked, name: str) -> Paper:
+def certificate(asked: Asked, name: str) -> Certificate:
     """Return the certificate in a file."""
-    return x509.certificate_of(bytes_of(asked, name, "certificate", "CERTIFICATE"))
+    return x509.parse_certificate(bytes_of(asked, name, "certificate", "CERTIFICATE"))
 
 
 def done(asked: Asked, text: str, said: str = "", more: Mapping[str, str] = {}) -> Output:

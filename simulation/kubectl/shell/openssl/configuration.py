@@ -37,15 +37,15 @@ def extensions(
         is_critical = "critical" in words
         words = [each for each in words if each != "critical"]
         if name == "subjectAltName":
-            found.append(x509.other_names(_hosts(words, config)))
+            found.append(x509.subject_alt_names(_hosts(words, config)))
         elif name == "basicConstraints":
             found.append(
-                x509.constraints("CA:TRUE" in [each.upper() for each in words], is_critical)
+                x509.basic_constraints("CA:TRUE" in [each.upper() for each in words], is_critical)
             )
         elif name == "keyUsage":
-            found.append(x509.usage(words, is_critical))
+            found.append(x509.key_usage(words, is_critical))
         elif name == "extendedKeyUsage":
-            found.append(x509.purposes(words))
+            found.append(x509.extended_key_usage(words))
         elif name not in ("authorityKeyIdentifier", "subjectKeyIdentifier"):
             raise not_here(
                 phrase("certificate-extension", name=name),

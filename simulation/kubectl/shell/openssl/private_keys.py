@@ -7,7 +7,7 @@ from simulation.kubectl.grammar.parse import not_here
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.openssl.asked import Asked, done, private_key
 from simulation.machines import keys
-from simulation.machines.keys import Key
+from simulation.machines.keys import PrivateKey
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -20,15 +20,15 @@ def genrsa(world: "World", asked: Asked, number: int) -> Output:
     size = asked.words[-1] if asked.words else str(SIZE)
     if not size.isdecimal():
         return Output("", f'genrsa: Can\'t parse "{size}" as a number\n', 1)
-    return done(asked, keys.private_text(new_key(world, asked, size, number)))
+    return done(asked, keys.encode_private_key(new_key(world, asked, size, number)))
 
 
-def new_key(world: "World", asked: Asked, size: str, number: int) -> Key:
+def new_key(world: "World", asked: Asked, size: str, number: int) -> PrivateKey:
     """Draw a private key of the given size."""
-    if int(size) not in keys.SIZES:
-        raise not_here(phrase("rsa-key-size", bits=size), ", ".join(map(str, keys.SIZES)))
+    if int(size) not in keys.KEY_SIZES:
+        raise not_here(phrase("rsa-key-size", bits=size), ", ".join(map(str, keys.KEY_SIZES)))
     names = (asked.flags.get(each, "") for each in ("out", "keyout"))
-    return keys.key_of(int(size), world.dice.roll("rsa key", world.now, number, *names))
+    return keys.derive_key(int(size), world.dice.roll("rsa key", world.now, number, *names))
 
 
 def rsa(world: "World", asked: Asked, number: int) -> Output:
@@ -39,5 +39,9 @@ def rsa(world: "World", asked: Asked, number: int) -> Output:
     if "noout" in asked.flags:
         return Output(text)
     if "pubout" in asked.flags:
-        return done(asked, text + keys.pem("PUBLIC KEY", keys.public(key)), "writing RSA key\n")
-    return done(asked, text + keys.private_text(key), "writing RSA key\n")
+        return done(
+            asked,
+            text + keys.encode_pem("PUBLIC KEY", keys.encode_public_key(key)),
+            "writing RSA key\n",
+        )
+    return done(asked, text + keys.encode_private_key(key), "writing RSA key\n")

@@ -33,7 +33,7 @@ def request(world: "World", asked: Asked, number: int) -> Output:
     if "newkey" in flags or "key" not in flags:
         size = flags.get("newkey", "").removeprefix("rsa:") or str(SIZE)
         key = new_key(world, asked, size, number)
-        more[flags.get("keyout", "privkey.pem")] = keys.private_text(key)
+        more[flags.get("keyout", "privkey.pem")] = keys.encode_private_key(key)
         said = PROGRESS * 2 + "-----\n"
     else:
         key = private_key(asked, flags["key"])
@@ -43,16 +43,16 @@ def request(world: "World", asked: Asked, number: int) -> Output:
     section = flags.get(wanted) or usual or ""
     added = extensions({**config.get(section, {}), **given}, config)
     if "x509" not in flags:
-        asking = keys.pem("CERTIFICATE REQUEST", x509.request(subject, key, added))
+        asking = keys.encode_pem("CERTIFICATE REQUEST", x509.create_csr(subject, key, added))
         return done(asked, asking, said, more)
-    public = keys.public(key)
+    public = keys.encode_public_key(key)
     if not any(each.id == x509.CONSTRAINTS for each in added):
-        added = (x509.constraints(True), *added)
-    added = (x509.subject_key(public), x509.authority_key(public), *added)
+        added = (x509.basic_constraints(True), *added)
+    added = (x509.subject_key_identifier(public), x509.authority_key_identifier(public), *added)
     serial = int.from_bytes(random_bytes(world, 20, number), "big") >> 1
     begins, ends = _dates(world, flags)
-    made = x509.certificate(subject, public, subject, key, serial, begins, ends, added)
-    return done(asked, keys.pem("CERTIFICATE", made), said, more)
+    made = x509.create_certificate(subject, public, subject, key, serial, begins, ends, added)
+    return done(asked, keys.encode_pem("CERTIFICATE", made), said, more)
 
 
 def certify(world: "World", asked: Asked, number: int) -> Output:
@@ -63,7 +63,7 @@ def certify(world: "World", asked: Asked, number: int) -> Output:
 def _signed(world: "World", asked: Asked, number: int) -> Output:
     flags, more = asked.flags, dict[str, str]()
     content = bytes_of(asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST")
-    wanted = x509.request_of(content)
+    wanted = x509.parse_csr(content)
     if not wanted.is_signed_by(wanted.modulus):
         return Output("", "Certificate request self-signature did not match the contents\n", 1)
     said = f"Certificate request self-signature ok\nsubject={certificates.name(wanted.subject)}\n"
@@ -75,17 +75,23 @@ def _signed(world: "World", asked: Asked, number: int) -> Output:
         issuer, public = authority.subject, authority.public
     else:
         key = private_key(asked, flags["signkey"])
-        issuer, public = wanted.subject, keys.public(key)
+        issuer, public = wanted.subject, keys.encode_public_key(key)
     config = sections(asked.files.get(flags["extfile"], "")) if "extfile" in flags else {}
     added = extensions(config.get(flags.get("extensions", ""), {}), config)
     if added:
-        added = (*added, x509.subject_key(wanted.public), x509.authority_key(public))
+        added = (
+            *added,
+            x509.subject_key_identifier(wanted.public),
+            x509.authority_key_identifier(public),
+        )
     serial = int.from_bytes(random_bytes(world, 20, number), "big") >> 1
     if "CAcreateserial" in flags:
         more[f"{flags.get('CA', '').rpartition('.')[0] or 'ca'}.srl"] = f"{serial:040X}\n"
     begins, ends = _dates(world, flags)
-    made = x509.certificate(wanted.subject, wanted.public, issuer, key, serial, begins, ends, added)
-    return done(asked, keys.pem("CERTIFICATE", made), said, more)
+    made = x509.create_certificate(
+        wanted.subject, wanted.public, issuer, key, serial, begins, ends, added
+    )
+    return done(asked, keys.encode_pem("CERTIFICATE", made), said, more)
 
 
 def _dates(world: "World", flags: Mapping[str, str]) -> tuple[str, str]:

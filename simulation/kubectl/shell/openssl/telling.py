@@ -8,7 +8,7 @@ from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import certificates
 from simulation.kubectl.shell.openssl.asked import Asked, bytes_of, certificate, done
 from simulation.machines import keys, x509
-from simulation.machines.x509 import Paper
+from simulation.machines.x509 import Certificate
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -18,13 +18,13 @@ def told_request(asked: Asked) -> Output:
     """Print the selected fields of a CSR."""
     flags = asked.flags
     content = bytes_of(asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST")
-    paper, said = x509.request_of(content), ""
+    paper, said = x509.parse_csr(content), ""
     if "verify" in flags:
         is_right = paper.is_signed_by(paper.modulus)
         said = f"Certificate request self-signature verify {'OK' if is_right else 'failure'}\n"
     text = certificates.request(paper) if "text" in flags else ""
     text += f"subject={certificates.name(paper.subject)}\n" if "subject" in flags else ""
-    text += "" if "noout" in flags else keys.pem("CERTIFICATE REQUEST", content)
+    text += "" if "noout" in flags else keys.encode_pem("CERTIFICATE REQUEST", content)
     return done(asked, text, said)
 
 
@@ -32,7 +32,7 @@ def told_certificate(world: "World", asked: Asked) -> Output:
     """Print the selected fields of a certificate."""
     flags = asked.flags
     content = bytes_of(asked, flags.get("in", ""), "certificate", "CERTIFICATE")
-    paper = x509.certificate_of(content)
+    paper = x509.parse_certificate(content)
     text = "".join(TELLS[flag](paper, content, flags) for flag in flags if flag in TELLS)
     status = 0
     if "checkend" in flags:
@@ -40,16 +40,16 @@ def told_certificate(world: "World", asked: Asked) -> Output:
         status = int(due >= paper.ends)
         text += f"Certificate will {'' if status else 'not '}expire\n"
     if "noout" not in flags:
-        text += keys.pem("CERTIFICATE", content)
+        text += keys.encode_pem("CERTIFICATE", content)
     return Output(text, "", status) if "out" not in flags else done(asked, text)
 
 
-def _fingerprint(paper: Paper, content: bytes, flags: Mapping[str, str]) -> str:
+def _fingerprint(paper: Certificate, content: bytes, flags: Mapping[str, str]) -> str:
     sort, digest = ("sha256", sha256) if "sha256" in flags else ("SHA1", sha1)
     return f"{sort} Fingerprint={certificates.colons(digest(content).digest()).upper()}\n"
 
 
-def _named_extensions(paper: Paper, content: bytes, flags: Mapping[str, str]) -> str:
+def _named_extensions(paper: Certificate, content: bytes, flags: Mapping[str, str]) -> str:
     ids = {"subjectAltName": x509.OTHER_NAMES, "keyUsage": x509.USAGE, "extendedKeyUsage": x509.PURPOSES,
            "basicConstraints": x509.CONSTRAINTS}  # fmt: skip
     wanted = [ids.get(each) for each in flags["ext"].split(",")]
@@ -57,7 +57,7 @@ def _named_extensions(paper: Paper, content: bytes, flags: Mapping[str, str]) ->
     return certificates.extensions(found, 0) or "No extensions matching the criteria found\n"
 
 
-TELLS: dict[str, Callable[[Paper, bytes, Mapping[str, str]], str]] = {
+TELLS: dict[str, Callable[[Certificate, bytes, Mapping[str, str]], str]] = {
     "dates": lambda paper, content, flags: (
         f"notBefore={certificates.date(paper.begins)}\nnotAfter={certificates.date(paper.ends)}\n"
     ),

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from simulation.kernel.budget import Budget, BudgetExceeded, limited
+from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.admission import commit
 from simulation.kube.api.manifests import rules, schemas
@@ -99,7 +99,7 @@ def test_the_rules_of_one_object_share_a_budget_and_report_it_once():
 def test_a_cached_rule_is_charged_like_a_new_one():
     budgets = Budget(), Budget()
     for budget in budgets:
-        with limited(budget):
+        with use_budget(budget):
             errors("self.matches('^only-in-this-test$')", "a")
 
     assert budgets[0].left == budgets[1].left < Budget().left
@@ -172,7 +172,7 @@ EXPLOSIONS = {
 
 @pytest.mark.parametrize("name", EXPLOSIONS)
 def test_work_that_multiplies_is_charged(name: str):
-    with pytest.raises(BudgetExceeded), limited(Budget(100_000)):
+    with pytest.raises(BudgetExceeded), use_budget(Budget(100_000)):
         EXPLOSIONS[name]()
 
 

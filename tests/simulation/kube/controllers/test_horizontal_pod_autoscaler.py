@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.lab import commands
-from simulation.lab.anticipation import anticipate
+from simulation.lab.anticipation import next_countdown
 from simulation.lab.conditions import Observer, Watch
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
@@ -56,7 +56,7 @@ def test_it_grows_with_the_load_and_shrinks_five_minutes_after():
     assert conditions(lab)["AbleToScale"] == ("True", "ScaleDownStabilized")
     row = FrameFolder(lab).snapshot()["autoscaler"]["default/web"]
     assert lab.now < row["held_until"] < lab.now + 2 * MINUTE
-    awaited = anticipate(lab.world)
+    awaited = next_countdown(lab.world)
     assert awaited is not None
     assert awaited.reason.key == "waiting-for-scale-down"
     lab.advance(awaited.due - SECOND)

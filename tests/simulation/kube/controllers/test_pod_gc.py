@@ -11,7 +11,7 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import PodStatus
 from simulation.kube.settings import Settings
-from simulation.lab.notable import level_of
+from simulation.lab.notable import severity_of
 from tests.simulation.kube.controllers.builders import a_node, a_pod, summary, visit
 
 BEGAN = {"began": (0,)}
@@ -40,7 +40,7 @@ def test_the_story_tells_a_removal_once() -> None:
         PodGarbageCollector(), "orphans", a_pod(on="worker-9"), now=60 * SECOND, notes=notes
     )
 
-    told = [level_of(write.because.key) for batch in outcome.batches for write in batch]
+    told = [severity_of(write.because.key) for batch in outcome.batches for write in batch]
     assert len([level for level in told if level]) == 1
 
 

@@ -8,7 +8,7 @@ from simulation.kube.kubelet.adoption import adopt
 from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.scheduler.state import SchedulerState
 from simulation.kube.settings import Settings
-from simulation.machines.machines import Machine, is_serving, switch_off, switch_on, usage
+from simulation.machines.machines import Machine, is_serving, resource_usage, switch_off, switch_on
 from tests.simulation.kube.kubelet.small_world import SmallWorld, a_pod
 
 
@@ -51,11 +51,11 @@ def test_a_machine_that_is_off_uses_nothing_and_boots_for_about_twenty_seconds()
     world.advance(10)
     machine = world.machines["worker-1"]
     load = {world.pod("web").metadata.uid: 300}
-    assert usage(machine, load).cpu == 341
+    assert resource_usage(machine, load).cpu == 341
 
     ended = switch_off(machine, world.now)
     due = switch_on(machine, world.now, Settings().boot_duration, world.dice)
 
     assert [each.container for each in ended] == ["main"]
-    assert usage(machine, load).cpu == 0
+    assert resource_usage(machine, load).cpu == 0
     assert 17_000 <= due - world.now <= 23_000

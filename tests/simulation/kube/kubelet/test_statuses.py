@@ -6,7 +6,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.kubelet.status import status_of
 from simulation.lab import commands
 from simulation.scenarios.player import Player
-from simulation.scenarios.script import read
+from simulation.scenarios.script import parse_script
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 SIDECAR = """
@@ -26,7 +26,7 @@ spec:
 def shown(text: str) -> list[str]:
     """Return what a script prints that has one file beside it."""
     said: list[str] = []
-    Player(read(text), lambda name: {name: SIDECAR}, said.append).play()
+    Player(parse_script(text), lambda name: {name: SIDECAR}, said.append).play()
     return said
 
 

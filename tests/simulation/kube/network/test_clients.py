@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from simulation.machines.images import behaviour_of
+from simulation.machines.images import behavior_of
 from simulation.machines.shell import Asking
 from simulation.projection.frame import FrameFolder
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -36,7 +36,7 @@ def clients(lab: Lab) -> dict[str, dict]:
     ],
 )  # fmt: skip
 def test_a_loop_says_what_it_asks_for(script, asks):
-    assert behaviour_of("busybox", ("sh", "-c", script), (), Dice(1)).asks == asks
+    assert behavior_of("busybox", ("sh", "-c", script), (), Dice(1)).asks == asks
 
 
 def test_a_generator_asks_no_faster_than_it_is_answered():

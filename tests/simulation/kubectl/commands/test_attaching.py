@@ -7,7 +7,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl import pipes
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from simulation.lab.lines import taken
+from simulation.lab.lines import handle_line
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 LOAD = (
@@ -77,7 +77,7 @@ def test_lines_are_typed_into_a_shell_until_it_is_left(line: str):
     lab.advance(lab.now + 30 * SECOND)
 
     inside = told(lab, session)["enters"]["argv"]
-    said = taken(lab, "hostname; echo $((1 + 2))", inside=tuple(inside))
+    said = handle_line(lab, "hostname; echo $((1 + 2))", inside=tuple(inside))
     assert said["stdout"] == "a\n3\n"
 
     lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
@@ -92,15 +92,16 @@ def test_lines_are_typed_into_a_shell_until_it_is_left(line: str):
 def test_a_shell_in_a_container_remembers_its_folder_and_variables():
     lab = a_lab()
     typed(lab, "kubectl run a --image=nginx; sleep 30")
-    inside = tuple(taken(lab, "kubectl exec -it a -- bash")["enters"]["argv"])
+    inside = tuple(handle_line(lab, "kubectl exec -it a -- bash")["enters"]["argv"])
 
     for line in ("cd /etc", "COLOUR=blue"):
-        entered = taken(lab, line, inside=inside)["enters"]
+        entered = handle_line(lab, line, inside=inside)["enters"]
         inside = tuple(entered["argv"])
 
     assert entered["prompt"] == "/etc # "
     assert (
-        taken(lab, "pwd; echo $COLOUR; ls hosts", inside=inside)["stdout"] == "/etc\nblue\nhosts\n"
+        handle_line(lab, "pwd; echo $COLOUR; ls hosts", inside=inside)["stdout"]
+        == "/etc\nblue\nhosts\n"
     )
 
 

@@ -8,7 +8,7 @@ from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from simulation.lab.lines import taken
+from simulation.lab.lines import handle_line
 from tests.simulation.kubectl.commands.test_attaching import begun, told
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -38,11 +38,11 @@ def test_a_shell_opens_in_a_container_that_shares_the_pods_network_and_a_targets
     lab.advance(lab.now + 10 * SECOND)
     inside = tuple(told(lab, session)["enters"]["argv"])
 
-    assert taken(lab, "hostname", inside=inside)["stdout"] == "web\n"
-    assert "Welcome to nginx!" in taken(lab, "wget -qO- localhost", inside=inside)["stdout"]
-    assert "nginx: master process" in taken(lab, "ps", inside=inside)["stdout"]
-    assert taken(lab, "cat /proc/1/root/tmp/note", inside=inside)["stdout"] == "hello\n"
-    assert taken(lab, "ls /tmp", inside=inside)["stdout"] == ""
+    assert handle_line(lab, "hostname", inside=inside)["stdout"] == "web\n"
+    assert "Welcome to nginx!" in handle_line(lab, "wget -qO- localhost", inside=inside)["stdout"]
+    assert "nginx: master process" in handle_line(lab, "ps", inside=inside)["stdout"]
+    assert handle_line(lab, "cat /proc/1/root/tmp/note", inside=inside)["stdout"] == "hello\n"
+    assert handle_line(lab, "ls /tmp", inside=inside)["stdout"] == ""
     assert state_of(lab, "tools")["state"].keys() == {"running"}
 
     leave(lab, session)
@@ -267,11 +267,11 @@ def test_a_pod_beside_a_node_has_its_network_its_processes_and_its_files():
     lab = a_lab()
     inside = inside_node(lab, "worker-1")
 
-    assert taken(lab, "hostname -i", inside=inside)["stdout"] == "10.0.0.21\n"
-    assert "/usr/bin/kubelet" in taken(lab, "ps", inside=inside)["stdout"]
-    assert taken(lab, "cat /host/etc/hostname", inside=inside)["stdout"] == "worker-1\n"
-    assert "NAME=" in taken(lab, "cat /host/etc/os-release", inside=inside)["stdout"]
-    assert taken(lab, "ls /host/etc/kubernetes/manifests", inside=inside)["stdout"] == ""
+    assert handle_line(lab, "hostname -i", inside=inside)["stdout"] == "10.0.0.21\n"
+    assert "/usr/bin/kubelet" in handle_line(lab, "ps", inside=inside)["stdout"]
+    assert handle_line(lab, "cat /host/etc/hostname", inside=inside)["stdout"] == "worker-1\n"
+    assert "NAME=" in handle_line(lab, "cat /host/etc/os-release", inside=inside)["stdout"]
+    assert handle_line(lab, "ls /host/etc/kubernetes/manifests", inside=inside)["stdout"] == ""
 
 
 def test_the_logs_of_a_nodes_pods_lie_on_it():
@@ -282,7 +282,7 @@ def test_the_logs_of_a_nodes_pods_lie_on_it():
     node = lab.world.store.get(Pod, "default/talker").spec.node_name
     inside = inside_node(lab, node)
 
-    said = taken(lab, "cat /host/var/log/pods/default_talker_*/talker/0.log", inside=inside)
+    said = handle_line(lab, "cat /host/var/log/pods/default_talker_*/talker/0.log", inside=inside)
 
     assert said["stdout"].endswith("Z stdout F good morning\n")
 
@@ -292,17 +292,17 @@ def test_a_node_is_entered_by_chroot(command: str):
     lab = a_lab()
     inside = inside_node(lab, "cp-1", command)
     if not command:
-        inside = tuple(taken(lab, "chroot /host", inside=inside)["enters"]["argv"])
+        inside = tuple(handle_line(lab, "chroot /host", inside=inside)["enters"]["argv"])
 
-    there = taken(lab, "cd /etc/kubernetes/manifests", inside=inside)["enters"]
+    there = handle_line(lab, "cd /etc/kubernetes/manifests", inside=inside)["enters"]
     assert there["prompt"] == "/etc/kubernetes/manifests # "
-    listed = taken(lab, "ls", inside=tuple(there["argv"]))["stdout"]
+    listed = handle_line(lab, "ls", inside=tuple(there["argv"]))["stdout"]
     assert listed.split() == [
         *("etcd.yaml", "kube-apiserver.yaml", "kube-controller-manager.yaml", "kube-scheduler.yaml")
     ]
-    refused = taken(lab, "echo a > /var/lib/kubelet/config.yaml", inside=tuple(there["argv"]))
+    refused = handle_line(lab, "echo a > /var/lib/kubelet/config.yaml", inside=tuple(there["argv"]))
     assert "read-only in ClusterLab" in refused["stderr"]
-    assert taken(lab, "systemctl is-active kubelet", inside=inside)["stdout"] == "active\n"
+    assert handle_line(lab, "systemctl is-active kubelet", inside=inside)["stdout"] == "active\n"
 
 
 def test_what_is_written_in_a_nodes_folder_stays_on_that_node():

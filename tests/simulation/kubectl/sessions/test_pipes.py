@@ -75,7 +75,14 @@ def test_a_script_feeds_what_stands_between_to_cat():
     text = "cat <<END | kubectl apply -f -\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: c2}\nEND\n"
 
     assert "configmap/c2 created" in played(text)
-    assert script.read(text).statements[0].words == ("cat", "|", "kubectl", "apply", "-f", "-")
+    assert script.parse_script(text).statements[0].words == (
+        "cat",
+        "|",
+        "kubectl",
+        "apply",
+        "-f",
+        "-",
+    )
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.calendar import Calendar
 from simulation.kube.api.manifests.codec import from_json, to_json
-from simulation.machines.quantities import canonical
+from simulation.machines.quantities import canonicalize
 
 CALENDAR = Calendar(1_750_000_000)
 
@@ -40,7 +40,7 @@ CALENDAR = Calendar(1_750_000_000)
     ],
 )
 def test_a_quantity_is_given_back_as_the_api_server_does(written: object, given_back: str) -> None:
-    assert canonical(written) == given_back  # type: ignore[arg-type]
+    assert canonicalize(written) == given_back  # type: ignore[arg-type]
 
 
 def pod(resources: dict) -> dict:
