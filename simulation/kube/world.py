@@ -53,7 +53,7 @@ from simulation.kube.scheduler.state import SchedulerState
 from simulation.kube.settings import Settings
 from simulation.kube.store.events import EventLog, EventLogState
 from simulation.kube.store.ledger import Ledger
-from simulation.kube.store.store import Change, Store, StoreState, without_results
+from simulation.kube.store.store import Change, Store, StoreState, compact_for_checkpoint
 from simulation.kube.store.writes import Refused
 from simulation.machines import engine, filling, virtual
 from simulation.machines.cables import Links, LinksState
@@ -115,7 +115,7 @@ class World(FaultsCluster):
         self.links = Links(dice, state.links)
         self.outside = state.outside
         self.store = Store(state.store)
-        self.kinds = definitions.defined_in(self.store)
+        self.kinds = definitions.custom_kinds(self.store)
         """Those that its CustomResourceDefinitions bring."""
         self.api = Api(state.api)
         self.server_health = ServerHealth(state.server_health)
@@ -200,7 +200,7 @@ class World(FaultsCluster):
         given = self.given()
         return msgspec.structs.replace(
             given,
-            store=without_results(given.store),
+            store=compact_for_checkpoint(given.store),
             kubelets=without_pods(given.kubelets, self.store),
             traffic=msgspec.structs.replace(given.traffic, frozen={}),
             remembered=together(given.traffic.frozen),
@@ -219,7 +219,7 @@ class World(FaultsCluster):
         can_change = kind in (ROLE, BINDING, "ConfigMap", "GatewayClass", "ServiceCIDR") or (
             kind == "Lease" and verb == "delete"
         )
-        return reads.at(self, kind, key) if can_change else None
+        return reads.lookup_by_key(self, kind, key) if can_change else None
 
     def silent_leases(self) -> list[AnyObject]:
         return leases.silent_leases(self)
@@ -253,14 +253,14 @@ class World(FaultsCluster):
             self.heartbeats.add(self, change.key, self.now)
         if change.kind == "Node" and change.new is None:
             self.heartbeats.remove(change.key)
-        if change.kind == definitions.DEFINITION:
+        if change.kind == definitions.CRD_KIND:
             self.kinds.clear()
-            self.kinds.update(definitions.defined_in(self.store))
+            self.kinds.update(definitions.custom_kinds(self.store))
         if change.kind == "PersistentVolume":
             files.reclaimed(self.machines, self.outside.written, change)
         if change.kind in ("Deployment", "Node"):
             aftermath.review(self)
-        kubernetes_service.heard(self, change)
+        kubernetes_service.on_change(self, change)
         lanes.heard(self, change)
 
     def reality_changed(self, cause: int = 0, before_ticks: bool = False) -> None:
@@ -375,7 +375,7 @@ class World(FaultsCluster):
             self.scheduler.heard(self, changes)
         else:
             kubelet.heard(self, watch.name, changes)
-            are_routed = [each.kind in watches.ROUTED for each in changes]
+            are_routed = [each.kind in watches.ROUTING_KINDS for each in changes]
             if False in are_routed:
                 self.marks.add(watch.name)
             if True in are_routed:

@@ -4,7 +4,11 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.kube.api.authorization import ACCOUNT, question, refusal
+from simulation.kube.api.authorization import (
+    SERVICE_ACCOUNT_PREFIX,
+    check_access,
+    request_attributes,
+)
 from simulation.kube.rules.rbac import Question
 from simulation.kube.store.writes import Requester, Write
 from simulation.kubectl.grammar.errors import CommandError, refusal_text
@@ -35,15 +39,15 @@ def requester(call: Call) -> Requester | None:
         return None
     if name == ANONYMOUS:
         return Requester(name, groups or ("system:unauthenticated",))
-    if name.startswith(ACCOUNT) and not groups:
-        return service_account(*name.removeprefix(ACCOUNT).partition(":")[::2])
+    if name.startswith(SERVICE_ACCOUNT_PREFIX) and not groups:
+        return service_account(*name.removeprefix(SERVICE_ACCOUNT_PREFIX).partition(":")[::2])
     return Requester(name, tuple(dict.fromkeys((*groups, AUTHENTICATED))))
 
 
 def service_account(namespace: str, name: str) -> Requester:
     """Return the user name and groups that a ServiceAccount authenticates as."""
     groups = ("system:serviceaccounts", f"system:serviceaccounts:{namespace}", AUTHENTICATED)
-    return Requester(f"{ACCOUNT}{namespace}:{name}", groups)
+    return Requester(f"{SERVICE_ACCOUNT_PREFIX}{namespace}:{name}", groups)
 
 
 def check(
@@ -62,7 +66,7 @@ def check(
     """
     who = requester(call)
     if who is not None:
-        _raise(world, who, question(verb, resource.kind, namespace, name, part), context)
+        _raise(world, who, request_attributes(verb, resource.kind, namespace, name, part), context)
 
 
 def check_url(world: "World", call: Call, url: str) -> None:
@@ -73,7 +77,7 @@ def check_url(world: "World", call: Call, url: str) -> None:
 
 
 def _raise(world: "World", who: Requester, asked: Question, context: str) -> None:
-    refused = refusal(world, who, asked)
+    refused = check_access(world, who, asked)
     if refused is not None:
         raise Denied(refusal_text(refused, context))
 

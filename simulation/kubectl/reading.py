@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kernel.units import SECOND
-from simulation.kube.api.reads import every, get
-from simulation.kube.api.warnings import DEPRECATED
+from simulation.kube.api.reads import list_kind, lookup_object
+from simulation.kube.api.warnings import DEPRECATION_WARNINGS
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.ages import human_duration
 from simulation.kubectl.access import Denied, check
@@ -68,7 +68,7 @@ def missing(world: "World", resource: Resource, namespace: str, name: str) -> Co
 
     If the namespace doesn't exist, kubectl reports that instead (Info.Get in cli-runtime's visitor.go).
     """
-    if resource.namespaced and get(world, "Namespace", "", namespace) is None:
+    if resource.namespaced and lookup_object(world, "Namespace", "", namespace) is None:
         return absent(world, RESOURCES["Namespace"], "", namespace)
     return absent(world, resource, namespace, name)
 
@@ -84,7 +84,9 @@ def absent(world: "World", resource: Resource, namespace: str, name: str) -> Com
 def warnings_about(asked_for: Iterable[Resource]) -> str:
     """Return the API server's warnings for any deprecated kinds among the requested resources."""
     kinds = dict.fromkeys(each.kind for each in asked_for)
-    return "".join(f"Warning: {DEPRECATED[kind]}\n" for kind in kinds if kind in DEPRECATED)
+    return "".join(
+        f"Warning: {DEPRECATION_WARNINGS[kind]}\n" for kind in kinds if kind in DEPRECATION_WARNINGS
+    )
 
 
 def one(world: "World", call: Call, target: Target) -> AnyObject:
@@ -103,14 +105,14 @@ def fetched(world: "World", call: Call, resource: Resource, name: str) -> AnyObj
     namespace = namespace_of(resource, call)
     if call.verb != "delete":
         check(world, call, "get", resource, namespace, name)
-    return get(world, resource.kind, namespace, name)
+    return lookup_object(world, resource.kind, namespace, name)
 
 
 def chosen(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
     """Return the objects of a resource that match the call's namespace and selectors."""
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
     check(world, call, "list", resource, namespace)
-    objects = every(world, resource.kind)
+    objects = list_kind(world, resource.kind)
     charge(20 + len(objects) * 2)
     if resource.namespaced and not call.on("all-namespaces"):
         objects = [each for each in objects if each.metadata.namespace == call.namespace]

@@ -16,7 +16,7 @@ from simulation.kernel.units import MINUTE, Instant
 from simulation.kube.api.admission import commit
 from simulation.kube.api.manifests.defaults import with_defaults
 from simulation.kube.api.servers import Server
-from simulation.kube.api.updating import received
+from simulation.kube.api.updating import decode_manifest
 from simulation.kube.controllers import history
 from simulation.kube.faults.inventory import addresses_of_worker, plug_in
 from simulation.kube.kubelet.adoption import adopt
@@ -161,7 +161,7 @@ def _objects_of(world: World, text: str) -> list[AnyObject]:
         meta = content["metadata"]
         if KINDS[content["kind"]].namespaced:
             meta = {"namespace": "default", **meta}
-        obj = received(world, content["kind"], {**content, "metadata": meta})
+        obj = decode_manifest(world, content["kind"], {**content, "metadata": meta})
         assert not isinstance(obj, Refused), f"{meta['name']}: {obj}"
         found.append(obj)
     return found

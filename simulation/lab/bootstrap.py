@@ -6,8 +6,8 @@ with kind and csi-driver-nfs.
 
 from collections.abc import Sequence
 
-from simulation.kube.api.kubernetes_service import endpoints
-from simulation.kube.api.mutating import SYSTEM_CLASSES
+from simulation.kube.api.kubernetes_service import build_endpoint_slice
+from simulation.kube.api.mutating import SYSTEM_PRIORITY_CLASSES
 from simulation.kube.objects.kinds import AnyObject, Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules.volumes import DEFAULT_CLASS
@@ -28,7 +28,7 @@ def system_objects(addresses: Sequence[str]) -> list[AnyObject]:
             ObjectMeta(name=name),
             "scheduling.k8s.io/v1",
             {
-                "value": SYSTEM_CLASSES[name],
+                "value": SYSTEM_PRIORITY_CLASSES[name],
                 "description": DESCRIPTIONS[name],
                 "preemptionPolicy": "PreemptLowerPriority",
             },
@@ -36,7 +36,7 @@ def system_objects(addresses: Sequence[str]) -> list[AnyObject]:
         )
         for name in sorted(DESCRIPTIONS)
     ]
-    found.append(endpoints(list(addresses)))
+    found.append(build_endpoint_slice(list(addresses)))
     return found
 
 

@@ -17,7 +17,7 @@ from simulation.kernel.limits import EVENTS_PER_INSTANT_MAX
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
-from simulation.kube.api.structured import give_structs
+from simulation.kube.api.structured import migrate_objects
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.world import World, WorldState
 from simulation.kubectl.commands.session import SessionsState
@@ -146,7 +146,7 @@ class Lab:
             genesis = msgspec.structs.replace(genesis, state=STATE)
         state = _DECODER.decode(content)
         calendar = Calendar(genesis.born_at)
-        give_structs(state.world.store.objects, calendar)
+        migrate_objects(state.world.store.objects, calendar)
         world = World(Dice(genesis.seed), calendar, state.world)
         return cls(genesis, world, state.sessions, state.refusals, state.actors)
 

@@ -6,7 +6,7 @@ from typing import Any
 from simulation.kernel.messages import collect_messages, messages_in_output
 from simulation.kernel.reasons import Refused
 from simulation.kube.api.manifests.codec import to_json, to_yaml
-from simulation.kube.api.reads import get
+from simulation.kube.api.reads import lookup_object
 from simulation.kube.network.policies import isolating
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
@@ -39,7 +39,7 @@ def _found(lab: Lab, question: dict[str, Any]) -> AnyObject:
     """Return the object that a question is about, as kubectl would find it."""
     kind, key = str(question["kind"]), str(question["key"])
     namespace, _, name = key.rpartition("/")
-    found = get(lab.world, kind, namespace, name)
+    found = lookup_object(lab.world, kind, namespace, name)
     if found is None:
         lab.world.refuse_missing(kind, key)
     return found

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from simulation.kube.api.manifests.known_fields import inner, structures
+from simulation.kube.api.manifests.known_fields import element_type, struct_fields
 from tests.fuzz.lines import VALUES, texts
 
 NUMBERS = (0, 1, 2, 3, 5, 10, 30, 80, 8080, 65535, 100_000, 2**31 - 1, 2**53, 2**63 - 1, -1)
@@ -76,7 +76,7 @@ class Spot(NamedTuple):
 def documents() -> tuple[dict[str, Any], ...]:
     """Return every object of the documentation's examples."""
     found = [each for text in texts() for each in yaml.safe_load_all(text)]
-    return tuple(each for each in found if each and each.get("kind") in structures())
+    return tuple(each for each in found if each and each.get("kind") in struct_fields())
 
 
 @cache
@@ -94,17 +94,17 @@ def spots(value: Any, type: str) -> list[Spot]:
     """Return every place of a manifest whose type is known."""
     found: list[Spot] = []
     if isinstance(value, dict) and not type.startswith("{"):
-        for name, its_type in structures().get(type, {}).items():
+        for name, its_type in struct_fields().get(type, {}).items():
             if name in value:
                 found.append(Spot(value, name, type, its_type))
                 found += spots(value[name], its_type)
     elif isinstance(value, dict):
         for name in value:
-            found += spots(value[name], inner(type))
+            found += spots(value[name], element_type(type))
     elif isinstance(value, list) and type.startswith("*"):
         for place, each in enumerate(value):
-            found.append(Spot(value, place, type, inner(type)))
-            found += spots(each, inner(type))
+            found.append(Spot(value, place, type, element_type(type)))
+            found += spots(each, element_type(type))
     return found
 
 
@@ -123,7 +123,7 @@ def change(random: Random, manifest: dict[str, Any], times: int) -> None:
 
 def _change_one(random: Random, spot: Spot) -> None:
     chance, value = random.random(), spot.holder[spot.key]
-    fields = structures().get(spot.type, {})
+    fields = struct_fields().get(spot.type, {})
     if isinstance(value, dict) and fields and chance < 0.7:
         name = random.choice(sorted(fields))
         value[name] = some(random, spot.type, name, fields[name])
@@ -149,16 +149,16 @@ def some(random: Random, structure: str, name: str, type: str, depth: int = 0) -
 
 def _typed(random: Random, type: str, depth: int) -> Any:
     if type.startswith("*"):
-        return [_typed(random, inner(type), depth + 1) for _ in range(random.randint(0, 2))]
+        return [_typed(random, element_type(type), depth + 1) for _ in range(random.randint(0, 2))]
     if type.startswith("{"):
-        return {random.choice(TEXTS): _typed(random, inner(type), depth + 1)}
+        return {random.choice(TEXTS): _typed(random, element_type(type), depth + 1)}
     if type in ("i", "x") and (type == "i" or random.random() < 0.5):
         return random.choice(NUMBERS)
     if type == "q":
         return random.choice(QUANTITIES)
     if type == "b":
         return random.random() < 0.5
-    fields = structures().get(type, {})
+    fields = struct_fields().get(type, {})
     if not fields or depth > 3:
         return random.choice(TEXTS)
     names = random.sample(sorted(fields), min(len(fields), random.randint(1, 3)))

@@ -5,22 +5,24 @@ result is either a change to the store or an error with Kubernetes' own message.
 """
 
 from simulation.kube.api import authorization
-from simulation.kube.api.changing import change
-from simulation.kube.api.creating import create
-from simulation.kube.api.deleting import delete, evict
+from simulation.kube.api.changing import update_object
+from simulation.kube.api.creating import create_object
+from simulation.kube.api.deleting import delete_object, evict_pod
 from simulation.kube.cluster import Cluster
 from simulation.kube.store.writes import Result, Write
 
 VERBS = {
-    "create": create,
-    "update": change,
-    "patch": change,
-    "delete": delete,
-    "evict": evict,
+    "create": create_object,
+    "update": update_object,
+    "patch": update_object,
+    "delete": delete_object,
+    "evict": evict_pod,
 }
 
 
 def commit(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check a write against the current store and apply it."""
-    refused = authorization.refused_write(cluster, write) if write.requester is not None else None
+    refused = (
+        authorization.check_write_access(cluster, write) if write.requester is not None else None
+    )
     return refused or VERBS[write.verb](cluster, write, by, causes)

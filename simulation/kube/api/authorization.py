@@ -11,7 +11,7 @@ from typing import Any
 
 import msgspec
 
-from simulation.kube.api.built_in_roles import BINDING, RBAC, ROLE, built_in
+from simulation.kube.api.built_in_roles import BINDING, RBAC_GROUP, ROLE, bootstrap_objects
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
@@ -22,18 +22,18 @@ from simulation.kube.store.writes import Refused, Requester, Write
 
 replace = msgspec.structs.replace
 MASTERS = "system:masters"
-ACCOUNT = "system:serviceaccount:"
+SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:"
 ROLES = ("ClusterRole", "Role")
 BINDINGS = ("ClusterRoleBinding", "RoleBinding")
 
 
-def objects(cluster: Cluster, kind: str) -> dict[str, AnyObject]:
+def list_cluster_rbac(cluster: Cluster, kind: str) -> dict[str, AnyObject]:
     """Return the ClusterRoles or ClusterRoleBindings by name, including the built-in ones.
 
     Aggregated roles include the rules that they aggregate (clusterroleaggregation).
     """
     stored = {each.metadata.name: each for each in cluster.store.list(kind)}
-    found: dict[str, AnyObject] = {**built_in(cluster, kind), **stored}
+    found: dict[str, AnyObject] = {**bootstrap_objects(cluster, kind), **stored}
     return {name: _gathered(found[name], found) for name in sorted(found)}
 
 
@@ -62,11 +62,11 @@ def _selector(given: dict[str, Any]) -> LabelSelector:
     return LabelSelector(given.get("matchLabels") or {}, tuple(expressions))
 
 
-def rules_of(cluster: Cluster, who: Requester, namespace: str) -> tuple[list[Rule], list[str]]:
+def rules_for(cluster: Cluster, who: Requester, namespace: str) -> tuple[list[Rule], list[str]]:
     """Return a user's rules in a namespace, and an error for each bound role that doesn't exist."""
     rules: list[Rule] = []
     missing: list[str] = []
-    roles = objects(cluster, ROLE)
+    roles = list_cluster_rbac(cluster, ROLE)
     for binding in _bindings(cluster, who, namespace):
         wanted = binding.rest.get("roleRef") or {}
         kind, name = str(wanted.get("kind")), str(wanted.get("name"))
@@ -74,7 +74,7 @@ def rules_of(cluster: Cluster, who: Requester, namespace: str) -> tuple[list[Rul
         if kind == "Role":
             role = cluster.store.get(kind, f"{binding.metadata.namespace}/{name}")
         if role is None:
-            missing.append(f'{kind.lower()}.{RBAC} "{name}" not found')
+            missing.append(f'{kind.lower()}.{RBAC_GROUP} "{name}" not found')
         else:
             rules += role.rest.get("rules") or ()
     return rules, missing
@@ -82,7 +82,7 @@ def rules_of(cluster: Cluster, who: Requester, namespace: str) -> tuple[list[Rul
 
 def _bindings(cluster: Cluster, who: Requester, namespace: str) -> Iterator[AnyObject]:
     """Yield the bindings that name somebody: those of the whole cluster, then the namespace's."""
-    every = [*objects(cluster, BINDING).values()]
+    every = [*list_cluster_rbac(cluster, BINDING).values()]
     every += [
         each
         for each in cluster.store.list("RoleBinding")
@@ -101,24 +101,24 @@ def _means(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
     if subject.get("kind") == "Group":
         return name in who.groups
     if subject.get("kind") == "ServiceAccount":
-        return who.name == f"{ACCOUNT}{subject.get('namespace') or namespace}:{name}"
+        return who.name == f"{SERVICE_ACCOUNT_PREFIX}{subject.get('namespace') or namespace}:{name}"
     return name == who.name
 
 
-def verdict(cluster: Cluster, who: Requester, asked: Question) -> tuple[bool, str]:
+def authorize(cluster: Cluster, who: Requester, asked: Question) -> tuple[bool, str]:
     """Return whether a request is allowed, and the reason that the API server adds if it isn't."""
     if MASTERS in who.groups:
         return True, ""
-    rules, missing = rules_of(cluster, who, asked.namespace)
+    rules, missing = rules_for(cluster, who, asked.namespace)
     if any(allows(each, asked) for each in rules):
         return True, ""
     listed = missing[0] if len(missing) == 1 else f"[{', '.join(missing)}]"
     return False, f"RBAC: {listed}" if missing else ""
 
 
-def refusal(cluster: Cluster, who: Requester, asked: Question) -> Refused | None:
+def check_access(cluster: Cluster, who: Requester, asked: Question) -> Refused | None:
     """Return the Forbidden error for a request, or None if it is allowed."""
-    is_allowed, reason = verdict(cluster, who, asked)
+    is_allowed, reason = authorize(cluster, who, asked)
     if is_allowed:
         return None
     if asked.url:
@@ -138,7 +138,9 @@ def refusal(cluster: Cluster, who: Requester, asked: Question) -> Refused | None
     return Refused(403, "Forbidden", f"{text}: {reason}" if reason else text)
 
 
-def question(verb: str, kind: str, namespace: str = "", name: str = "", part: str = "") -> Question:
+def request_attributes(
+    verb: str, kind: str, namespace: str = "", name: str = "", part: str = ""
+) -> Question:
     """Return the authorization attributes for a verb on objects of a kind."""
     info = KINDS[kind]
     resource = f"{info.plural}/{part}" if part else info.plural
@@ -146,7 +148,7 @@ def question(verb: str, kind: str, namespace: str = "", name: str = "", part: st
     return Question(verb, info.group, resource, name if kind == "Namespace" else namespace, name)
 
 
-def refused_write(cluster: Cluster, write: Write) -> Refused | None:
+def check_write_access(cluster: Cluster, write: Write) -> Refused | None:
     """Return the error if a write's requester may not make it, or None."""
     who, obj = write.requester, write.object
     if who is None or MASTERS in who.groups:
@@ -155,7 +157,7 @@ def refused_write(cluster: Cluster, write: Write) -> Refused | None:
     part = write.part or (write.patch.subresource if write.patch is not None else "")
     verb, part = ("create", "eviction") if write.verb == "evict" else (write.verb, part)
     name = "" if write.verb == "create" else meta.name
-    refused = refusal(cluster, who, question(verb, kind, meta.namespace, name, part))
+    refused = check_access(cluster, who, request_attributes(verb, kind, meta.namespace, name, part))
     if refused is not None or write.verb not in ("create", "patch", "update"):
         return refused
     return _escalation(cluster, who, obj) if kind in (*ROLES, *BINDINGS) else None
@@ -164,17 +166,19 @@ def refused_write(cluster: Cluster, write: Write) -> Refused | None:
 def _escalation(cluster: Cluster, who: Requester, obj: AnyObject) -> Refused | None:
     """Return why somebody may not give rights that they do not have (rbac/escalation_check.go)."""
     kind, meta = kind_of(obj), obj.metadata
-    wanted, asked = obj, question("escalate", kind, meta.namespace, meta.name)
+    wanted, asked = obj, request_attributes("escalate", kind, meta.namespace, meta.name)
     if kind in BINDINGS:
         given = obj.rest.get("roleRef") or {}
         name, of = str(given.get("name")), str(given.get("kind"))
         key = name if of == ROLE else f"{meta.namespace}/{name}"
-        found = objects(cluster, ROLE).get(name) if of == ROLE else cluster.store.get(of, key)
+        found = (
+            list_cluster_rbac(cluster, ROLE).get(name) if of == ROLE else cluster.store.get(of, key)
+        )
         wanted = found or Unsimulated(actual_kind=of)
-        asked = question("bind", of if of in ROLES else ROLE, meta.namespace, name)
-    if verdict(cluster, who, asked)[0]:
+        asked = request_attributes("bind", of if of in ROLES else ROLE, meta.namespace, name)
+    if authorize(cluster, who, asked)[0]:
         return None
-    held, _ = rules_of(cluster, who, meta.namespace)
+    held, _ = rules_for(cluster, who, meta.namespace)
     missing = beyond(held, wanted.rest.get("rules") or ())
     if not missing:
         return None

@@ -11,12 +11,12 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
 from simulation.kube.rules.rbac import Rule
 
-RBAC = "rbac.authorization.k8s.io"
-VERSION = f"{RBAC}/v1"
+RBAC_GROUP = "rbac.authorization.k8s.io"
+VERSION = f"{RBAC_GROUP}/v1"
 ROLE, BINDING = "ClusterRole", "ClusterRoleBinding"
 BOOTSTRAPPED = {"kubernetes.io/bootstrapping": "rbac-defaults"}
 RECONCILED = {"rbac.authorization.kubernetes.io/autoupdate": "true"}
-AGGREGATES = f"{RBAC}/aggregate-to-"
+AGGREGATES = f"{RBAC_GROUP}/aggregate-to-"
 
 READ = "get list watch"
 WRITE = "create delete deletecollection patch update"
@@ -138,7 +138,7 @@ BINDINGS = {
 """Role to those who have it in the whole cluster, by a binding of the same name."""
 
 
-def built_in(cluster: Cluster, kind: str) -> dict[str, Unsimulated]:
+def bootstrap_objects(cluster: Cluster, kind: str) -> dict[str, Unsimulated]:
     """Return the built-in objects of a kind, by name."""
     if kind == BINDING:
         return {name: _made(cluster, kind, name, _binding(name), {}) for name in BINDINGS}
@@ -173,5 +173,5 @@ def _role(name: str) -> dict[str, object]:
 
 
 def _binding(name: str) -> dict[str, object]:
-    subjects = [{"apiGroup": RBAC, "kind": kind, "name": who} for kind, who in BINDINGS[name]]
-    return {"roleRef": {"apiGroup": RBAC, "kind": ROLE, "name": name}, "subjects": subjects}
+    subjects = [{"apiGroup": RBAC_GROUP, "kind": kind, "name": who} for kind, who in BINDINGS[name]]
+    return {"roleRef": {"apiGroup": RBAC_GROUP, "kind": ROLE, "name": name}, "subjects": subjects}

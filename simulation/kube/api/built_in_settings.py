@@ -133,7 +133,7 @@ SETTINGS: dict[str, dict[str, str]] = {
 LABELS = {"kube-system/kube-proxy": {"app": "kube-proxy"}}
 
 
-def built_in(cluster: Cluster) -> dict[str, ConfigMap]:
+def built_in_config_maps(cluster: Cluster) -> dict[str, ConfigMap]:
     """Return the built-in ConfigMaps that haven't been deleted, by "namespace/name"."""
     return {key: _made(cluster, key) for key in SETTINGS if _is_there(cluster, key)}
 

@@ -5,15 +5,20 @@ from functools import lru_cache
 import msgspec
 
 from simulation.kube.api import definitions, quota, resource_quotas, validating
-from simulation.kube.api.commits import charge, put, remove, resource_of
-from simulation.kube.api.creating import unallocatable, with_own_notes
-from simulation.kube.api.managed_fields import conflicting, noted
+from simulation.kube.api.commits import (
+    put_object,
+    qualified_resource,
+    remove_object,
+    store_quota_usage,
+)
+from simulation.kube.api.creating import check_service_allocation, with_server_fields
+from simulation.kube.api.managed_fields import check_conflicts, update_managers
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.mutating import fill_in
-from simulation.kube.api.subresources import patched_part
-from simulation.kube.api.updating import patched, updated
-from simulation.kube.api.warnings import warnings
-from simulation.kube.api.write_budget import within_budget
+from simulation.kube.api.mutating import mutate_object
+from simulation.kube.api.subresources import patch_subresource
+from simulation.kube.api.updating import patch_object, replace_object
+from simulation.kube.api.warnings import collect_warnings
+from simulation.kube.api.write_budget import run_within_budget
 from simulation.kube.cluster import Cluster
 from simulation.kube.limits import WRITTEN_FIELDS_MAX
 from simulation.kube.objects.config import Namespace
@@ -42,28 +47,28 @@ BOUND_TO = "spec.node_name"
 """What a binding sets, beside what a pod asks for (registry/core/pod/storage/storage.go)."""
 
 
-def guard(cluster: Cluster, write: Write) -> tuple[AnyObject | None, Refused | None]:
+def check_preconditions(cluster: Cluster, write: Write) -> tuple[AnyObject | None, Refused | None]:
     """Return the object that a write targets, or the error if it is missing or a precondition fails."""
     obj = write.object
     kind, key = kind_of(obj), key_of(obj)
     current = cluster.store.get(kind, key) or cluster.unstored(kind, key, write.verb)
     name = obj.metadata.name
     if current is None:
-        return None, not_found(resource_of(obj), name)
+        return None, not_found(qualified_resource(obj), name)
     if write.require_uid and current.metadata.uid != write.require_uid:
-        return None, conflict(resource_of(obj), name)
+        return None, conflict(qualified_resource(obj), name)
     version = write.require_version
     if version is not None and current.metadata.resource_version != version:
-        return None, conflict(resource_of(obj), name)
+        return None, conflict(qualified_resource(obj), name)
     for path, wanted in sorted(write.require.items()) if write.require else ():
         if str(get_path(current, path) or "") != wanted:
-            return None, conflict(resource_of(obj), name)
+            return None, conflict(qualified_resource(obj), name)
     return current, None
 
 
-def change(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def update_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check and apply an update or a patch. A no-op keeps the resourceVersion."""
-    outcome = within_budget(lambda: changed(cluster, write))
+    outcome = run_within_budget(lambda: dry_run_update(cluster, write))
     if isinstance(outcome, Refused):
         return outcome
     current, new = outcome
@@ -75,36 +80,36 @@ def change(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
     done = new.metadata.deletion_timestamp is not None and not _lingers(new)
     kind, key = kind_of(new), key_of(new)
     # Only clients are warned, and what their changes ask for is charged.
-    told = () if write.fields else warnings(new, cluster.store, cluster.calendar, current)
-    grows = kind in resource_quotas.GROWING and not write.fields
+    told = () if write.fields else collect_warnings(new, cluster.store, cluster.calendar, current)
+    grows = kind in resource_quotas.KINDS_CHARGED_ON_UPDATE and not write.fields
     store, now = cluster.store, cluster.now
-    charged = resource_quotas.charged(new, store, now, current) if grows else []
+    charged = resource_quotas.charge_quotas(new, store, now, current) if grows else []
     if done:
-        change = remove(cluster, current, by, write.because, causes)
+        change = remove_object(cluster, current, by, write.because, causes)
     else:
-        change = put(cluster, key, kind, new, by, write.because, causes)
+        change = put_object(cluster, key, kind, new, by, write.because, causes)
     if charged:
-        charge(cluster, charged, new, by, change)
+        store_quota_usage(cluster, charged, new, by, change)
     return Committed(change.version, change.new or new, change.id, told)
 
 
-def changed(
+def dry_run_update(
     cluster: Cluster, write: Write
 ) -> tuple[AnyObject, AnyObject | Refused] | tuple[None, Refused]:
     """Return the current object and what an update or a patch would store, without storing it.
 
     If nothing would change, both are the same object.
     """
-    current, refused = guard(cluster, write)
+    current, refused = check_preconditions(cluster, write)
     if current is None or refused is not None:
         assert refused is not None
         return None, refused
     if write.patch is not None and write.patch.subresource:
-        new = patched_part(cluster, current, write.patch)
+        new = patch_subresource(cluster, current, write.patch)
     elif write.patch is not None:
-        new = patched(cluster, current, write.patch)
+        new = patch_object(cluster, current, write.patch)
     elif write.verb == "update":
-        new = updated(cluster, current, to_json(write.object, cluster.calendar))
+        new = replace_object(cluster, current, to_json(write.object, cluster.calendar))
     else:
         new = current
         for path in write.fields:
@@ -126,8 +131,8 @@ def _managed(
     if isinstance(new, Refused):
         return new
     is_apply = write.patch is not None and write.patch.type == "apply"
-    refused = conflicting(current, new, write.patch, cluster.calendar) if is_apply else None
-    return refused or noted(new, current, write, cluster.calendar, cluster.now)
+    refused = check_conflicts(current, new, write.patch, cluster.calendar) if is_apply else None
+    return refused or update_managers(new, current, write, cluster.calendar, cluster.now)
 
 
 def _prepared(
@@ -137,23 +142,23 @@ def _prepared(
     # All that a pod lacked was filled in when it was created.
     is_bound = isinstance(new, Pod) and BOUND_TO in write.fields
     if not is_bound and getattr(new, "spec", None) != getattr(current, "spec", None):
-        refused = unallocatable(cluster, new, key_of(current))
+        refused = check_service_allocation(cluster, new, key_of(current))
         if refused is not None:
             return refused
-        new = fill_in(new, cluster.store, cluster.settings, cluster.dice)
+        new = mutate_object(new, cluster.store, cluster.settings, cluster.dice)
         if isinstance(new, ResourceQuota):
-            new = resource_quotas.counted(new, cluster.store, cluster.now)
+            new = resource_quotas.recalculate_usage(new, cluster.store, cluster.now)
     if not isinstance(new, Pod):
-        new = with_own_notes(cluster, new, current)
-    if _asks_anew(current, new, write):
+        new = with_server_fields(cluster, new, current)
+    if _increments_generation(current, new, write):
         meta = replace(new.metadata, generation=current.metadata.generation + 1)
         new = replace(new, metadata=meta)
     if isinstance(new, Unsimulated):
-        new = definitions.with_stored_versions(definitions.counted(new, current))
-    refused = None if write.fields else validating.refusal(cluster, new, current)
+        new = definitions.with_stored_versions(definitions.with_next_generation(new, current))
+    refused = None if write.fields else validating.validate_admission(cluster, new, current)
     if refused is not None:
         return refused
-    return new if _are_small(write.fields) else quota.too_large(new) or new
+    return new if _are_small(write.fields) else quota.check_object_size(new) or new
 
 
 @lru_cache(maxsize=WRITTEN_FIELDS_MAX)
@@ -161,7 +166,7 @@ def _are_small(fields: tuple[str, ...]) -> bool:
     return bool(fields) and all(path.startswith(SMALL_FIELDS) for path in fields)
 
 
-def _asks_anew(current: AnyObject, new: AnyObject, write: Write) -> bool:
+def _increments_generation(current: AnyObject, new: AnyObject, write: Write) -> bool:
     """Tell whether a change counts in the generation (PrepareForUpdate of each kind's strategy)."""
     if isinstance(new, EndpointSlice):
         return replace(new, metadata=current.metadata) != current

@@ -11,7 +11,7 @@ CLIENT = "kubectl"
 """Who writes for a person."""
 
 
-def resource_of(obj: AnyObject) -> str:
+def qualified_resource(obj: AnyObject) -> str:
     """Return the plural that error messages name, with its group: "deployments.apps"."""
     info = KINDS.get(kind_of(obj))
     if info is None:
@@ -19,7 +19,7 @@ def resource_of(obj: AnyObject) -> str:
     return f"{info.plural}.{info.group}" if info.group else info.plural
 
 
-def put(
+def put_object(
     cluster: Cluster,
     key: str,
     kind: str,
@@ -35,19 +35,19 @@ def put(
     return change
 
 
-def remove(
+def remove_object(
     cluster: Cluster, obj: AnyObject, by: str, because: Reason, causes: tuple[int, ...]
 ) -> Change:
     """Remove an object. For a CustomResourceDefinition, remove its custom resources first."""
-    for each in (*definitions.brought_by(cluster.store, obj), obj):
-        change = put(cluster, key_of(each), kind_of(each), None, by, because, causes)
+    for each in (*definitions.custom_resources_of(cluster.store, obj), obj):
+        change = put_object(cluster, key_of(each), kind_of(each), None, by, because, causes)
     return change
 
 
-def charge(
+def store_quota_usage(
     cluster: Cluster, quotas: list[ResourceQuota], obj: AnyObject, by: str, change: Change
 ) -> None:
     """Store the quotas whose usage an object increased."""
     for each in quotas:
         because = Reason("quota-charged", {"quota": each.metadata.name, "name": obj.metadata.name})
-        put(cluster, key_of(each), "ResourceQuota", each, by, because, (change.id,))
+        put_object(cluster, key_of(each), "ResourceQuota", each, by, because, (change.id,))

@@ -12,24 +12,24 @@ from simulation.kube.api import (
     storage,
     validating,
 )
-from simulation.kube.api.commits import CLIENT, charge, put, resource_of
-from simulation.kube.api.managed_fields import noted
+from simulation.kube.api.commits import CLIENT, put_object, qualified_resource, store_quota_usage
+from simulation.kube.api.managed_fields import update_managers
 from simulation.kube.api.mutating import (
-    fill_in,
-    foreign_priority,
-    foreign_selector,
-    second_default,
-    unknown_account,
-    unknown_class,
-    with_account,
-    with_class,
-    with_selector,
-    with_template_counted,
+    check_job_selector,
+    check_pod_priority,
+    check_priority_class,
+    check_service_account,
+    check_single_default_priority,
+    mutate_object,
+    with_default_ingress_class,
+    with_generated_selector,
+    with_service_account,
+    with_template_generation,
 )
-from simulation.kube.api.namespaces import refused_by_namespace
-from simulation.kube.api.structured import structured
-from simulation.kube.api.warnings import warnings
-from simulation.kube.api.write_budget import within_budget
+from simulation.kube.api.namespaces import check_namespace
+from simulation.kube.api.structured import migrate_object
+from simulation.kube.api.warnings import collect_warnings
+from simulation.kube.api.write_budget import run_within_budget
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta
@@ -43,7 +43,7 @@ from simulation.kube.store.writes import Committed, Refused, Result, Write, alre
 
 replace = msgspec.structs.replace
 
-RULES = ("LimitRange", "Namespace", "PriorityClass", "RuntimeClass", "ServiceAccount")
+POD_ADMISSION_KINDS = ("LimitRange", "Namespace", "PriorityClass", "RuntimeClass", "ServiceAccount")
 """Kinds that affect how a pod template is admitted. Quotas are separate, because they count every pod."""
 
 GATED = Condition(
@@ -55,14 +55,14 @@ GATED = Condition(
 """What the API server notes on a new pod that must not be scheduled yet."""
 
 
-def create(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def create_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check and store a new object, generating a name if it has none."""
     obj = write.object
     kind = kind_of(obj)
     meta = obj.metadata
     name = meta.name
     if not name:
-        refused = refused_by_namespace(cluster, obj)
+        refused = check_namespace(cluster, obj)
         if refused is not None:
             return refused
         parent = next((o.uid for o in meta.owner_references if o.controller), "")
@@ -70,24 +70,26 @@ def create(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
         count = cluster.store.next_child(parent)
         name = meta.generate_name + names.suffix(cluster.dice, parent, count)
         obj = replace(obj, metadata=replace(meta, name=name))
-    made = _next_of_template(cluster, obj) or tried(cluster, obj)
+    made = _next_of_template(cluster, obj) or dry_run_create(cluster, obj)
     if isinstance(made, Refused):
         return made
     if by == CLIENT:
         # What the API server itself fills in belongs to nobody.
-        managed = within_budget(lambda: noted(obj, None, write, cluster.calendar, cluster.now))
+        managed = run_within_budget(
+            lambda: update_managers(obj, None, write, cluster.calendar, cluster.now)
+        )
         if isinstance(managed, Refused):
             return managed
         made = replace(made, metadata=replace(made.metadata, managers=managed.metadata.managers))
     # Controllers make most of all objects, and none of them reads a warning.
-    told = warnings(made, cluster.store, cluster.calendar) if by == CLIENT else ()
-    charged = resource_quotas.charged(made, cluster.store, cluster.now)
-    change = put(cluster, key_of(made), kind, made, by, write.because, causes)
+    told = collect_warnings(made, cluster.store, cluster.calendar) if by == CLIENT else ()
+    charged = resource_quotas.charge_quotas(made, cluster.store, cluster.now)
+    change = put_object(cluster, key_of(made), kind, made, by, write.because, causes)
     assert change.new is not None
     if isinstance(obj, Pod) and isinstance(change.new, Pod):
         cluster.store.siblings.made(obj, change.new)
     if charged:
-        charge(cluster, charged, made, by, change)
+        store_quota_usage(cluster, charged, made, by, change)
     return Committed(change.version, change.new, change.id, told)
 
 
@@ -102,9 +104,9 @@ def _next_of_template(cluster: Cluster, obj: AnyObject) -> Pod | None:
     if before is None or before.spec.scheduling_gates or store.state.objects.get("ResourceQuota"):
         return None
     version, key = before.metadata.resource_version, key_of(obj)
-    if store.get(Pod, key) or any(store.changed_at(kind) > version for kind in RULES):
+    if store.get(Pod, key) or any(store.changed_at(kind) > version for kind in POD_ADMISSION_KINDS):
         return None
-    if quota.refusal(cluster, obj, "Pod") is not None:
+    if quota.check_object_count(cluster, obj, "Pod") is not None:
         return None
     annotations = before.metadata.annotations
     meta = replace(_born(cluster, "Pod", obj.metadata), annotations=annotations)
@@ -123,63 +125,67 @@ def _born(cluster: Cluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
     )
 
 
-def tried(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
+def dry_run_create(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
     """Return what creating a named object would store, or the error, without storing it."""
     # A request may have been on its way when the release changed.
-    obj = structured(obj, cluster.calendar)
-    refused = refused_by_namespace(cluster, obj)
+    obj = migrate_object(obj, cluster.calendar)
+    refused = check_namespace(cluster, obj)
     if refused is not None:
         return refused
     kind, name, key = kind_of(obj), obj.metadata.name, key_of(obj)
     # Addresses are allocated before the name is looked for: a second Service is told of its address.
-    refused = unallocatable(cluster, obj)
+    refused = check_service_allocation(cluster, obj)
     if refused is not None:
         return refused
     if cluster.store.get(kind, key) or cluster.unstored(kind, key, "create"):
-        return already_exists(resource_of(obj), name)
-    refused = quota.refusal(cluster, obj, kind)
+        return already_exists(qualified_resource(obj), name)
+    refused = quota.check_object_count(cluster, obj, kind)
     if refused is not None:
         return refused
     forbidden = (
-        unknown_account(obj, cluster.store)
-        or unknown_class(obj, cluster.store)
-        or foreign_priority(obj, cluster.store)
-        or second_default(obj, cluster.store)
-        or runtime_classes.objection(obj, cluster.store)
+        check_service_account(obj, cluster.store)
+        or check_priority_class(obj, cluster.store)
+        or check_pod_priority(obj, cluster.store)
+        or check_single_default_priority(obj, cluster.store)
+        or runtime_classes.check_runtime_class(obj, cluster.store)
     )
     if forbidden:
         return Refused(403, "Forbidden", forbidden)
     obj = replace(obj, metadata=_born(cluster, kind, obj.metadata))
-    obj = fill_in(obj, cluster.store, cluster.settings, cluster.dice)
-    obj = definitions.accepted(cluster, storage.admitted(obj, cluster.store))
-    obj = with_own_notes(cluster, obj, None)
+    obj = mutate_object(obj, cluster.store, cluster.settings, cluster.dice)
+    obj = definitions.with_accepted_names(cluster, storage.admit_storage_object(obj, cluster.store))
+    obj = with_server_fields(cluster, obj, None)
     if isinstance(obj, Ingress):
-        obj = with_class(obj, cluster.store)
+        obj = with_default_ingress_class(obj, cluster.store)
     if isinstance(obj, Job):
-        wrong = foreign_selector(obj)
+        wrong = check_job_selector(obj)
         if wrong:
             return invalid(kind, name, wrong)
-        obj = with_selector(obj)
+        obj = with_generated_selector(obj)
     if isinstance(obj, Pod):
         obj = _new_pod(cluster, obj)
     if isinstance(obj, ResourceQuota):
-        obj = resource_quotas.counted(obj, cluster.store, cluster.now)
-    return validating.refusal(cluster, obj) or quota.too_large(obj) or obj
+        obj = resource_quotas.recalculate_usage(obj, cluster.store, cluster.now)
+    return validating.validate_admission(cluster, obj) or quota.check_object_size(obj) or obj
 
 
-def with_own_notes(cluster: Cluster, new: AnyObject, current: AnyObject | None) -> AnyObject:
+def with_server_fields(cluster: Cluster, new: AnyObject, current: AnyObject | None) -> AnyObject:
     """Return an object with the fields that the API server maintains on every write."""
     if isinstance(new, DaemonSet):
-        return with_template_counted(new, current if isinstance(current, DaemonSet) else None)
+        return with_template_generation(new, current if isinstance(current, DaemonSet) else None)
     if kind_of(new) == "PersistentVolume":
-        return storage.with_phase_noted(new, current, cluster.calendar.rfc3339(cluster.now))
+        return storage.with_phase_transition_time(
+            new, current, cluster.calendar.rfc3339(cluster.now)
+        )
     return new
 
 
 def _new_pod(cluster: Cluster, pod: Pod) -> Pod:
     """Return a pod with what its class and namespace give it, and how it begins."""
-    pod = runtime_classes.with_runtime(pod, cluster.store)
-    pod = limit_ranges.with_defaults(with_account(pod, cluster.store), cluster.store)
+    pod = runtime_classes.with_runtime_class(pod, cluster.store)
+    pod = limit_ranges.with_default_resources(
+        with_service_account(pod, cluster.store), cluster.store
+    )
     # podStrategy.PrepareForCreate, pkg/registry/core/pod/strategy.go.
     status = replace(pod.status, qos_class=qos_class(pod))
     if pod.spec.scheduling_gates:
@@ -188,12 +194,12 @@ def _new_pod(cluster: Cluster, pod: Pod) -> Pod:
     return replace(pod, status=status)
 
 
-def unallocatable(cluster: Cluster, obj: AnyObject, key: str = "") -> Refused | None:
+def check_service_allocation(cluster: Cluster, obj: AnyObject, key: str = "") -> Refused | None:
     """Return the error if a Service's IP addresses or ports can't be allocated, or None."""
     if not isinstance(obj, Service):
         return None
-    problems = service_addresses.unavailable_families(obj)
+    problems = service_addresses.validate_ip_families(obj)
     if not problems:
-        problem = service_addresses.objection(obj, cluster.store, key)
+        problem = service_addresses.check_allocation(obj, cluster.store, key)
         problems = [problem] if problem else []
     return invalid(kind_of(obj), obj.metadata.name, *problems) if problems else None

@@ -11,28 +11,28 @@ from typing import Any
 import msgspec
 
 from simulation.kube.api.manifests import rules, schemas
-from simulation.kube.api.manifests.decoding import strict
-from simulation.kube.api.manifests.definition_checks import definition
+from simulation.kube.api.manifests.decoding import strict_errors
+from simulation.kube.api.manifests.definition_checks import validate_crd
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
-from simulation.kube.objects.wording import Found
+from simulation.kube.objects.wording import ErrorList
 from simulation.kube.store.store import Store
 
 Json = dict[str, Any]
 
 replace = msgspec.structs.replace
 
-DEFINITION = "CustomResourceDefinition"
+CRD_KIND = "CustomResourceDefinition"
 RESERVED = ("List", "Scale", "Status", "Table")
 """What the API itself answers with."""
 
 
-def defined_in(store: Store) -> dict[str, KindInfo]:
+def custom_kinds(store: Store) -> dict[str, KindInfo]:
     """Return the kinds that a lab's CRDs define, by name."""
     found: dict[str, KindInfo] = {}
-    for obj in store.list(DEFINITION):
+    for obj in store.list(CRD_KIND):
         info = _kind_of(obj)
         if info is not None and info.kind not in KINDS.own and info.kind not in found:
             found[info.kind] = info
@@ -42,7 +42,7 @@ def defined_in(store: Store) -> dict[str, KindInfo]:
 def _kind_of(obj: AnyObject) -> KindInfo | None:
     assert isinstance(obj, Unsimulated), "definitions are kept as they were written"
     content = {"metadata": {"name": obj.metadata.name}, **obj.rest}
-    if strict(DEFINITION, content) or definition(content, is_stored=True):
+    if strict_errors(CRD_KIND, content) or validate_crd(content, is_stored=True):
         # Releases that brought no kinds took any text for a definition.
         return None
     spec = obj.rest["spec"]
@@ -68,7 +68,7 @@ def _kind_of(obj: AnyObject) -> KindInfo | None:
         Unsimulated,
         simulated=False,
         check=_checking(schema),
-        changed=lambda before, after: rules.broken(schema, _seen(after), _seen(before)),
+        changed=lambda before, after: rules.validate_rules(schema, _seen(after), _seen(before)),
         definition=stored,
         other_versions=tuple(
             f"{spec.get('group')}/{each['name']}" for each in served if each is not stored
@@ -76,15 +76,15 @@ def _kind_of(obj: AnyObject) -> KindInfo | None:
     )
 
 
-def _checking(schema: Json) -> Callable[[Json], Found]:
+def _checking(schema: Json) -> Callable[[Json], ErrorList]:
     """Return what holds an object against a schema and its rules."""
-    has_rules = rules.has_any(schema)
+    has_rules = rules.has_rules(schema)
 
-    def check(content: Json) -> Found:
-        found = schemas.problems(schema, content)
+    def check(content: Json) -> ErrorList:
+        found = schemas.validate_value(schema, content)
         if has_rules and any(BLOCKING.search(text) for _, text in found):
             return [*found, ("", UNCHECKED)]
-        return found + (rules.broken(schema, _seen(content)) if has_rules else [])
+        return found + (rules.validate_rules(schema, _seen(content)) if has_rules else [])
 
     return check
 
@@ -105,9 +105,9 @@ UNCHECKED = (
 )
 
 
-def accepted(cluster: Cluster, obj: AnyObject) -> AnyObject:
+def with_accepted_names(cluster: Cluster, obj: AnyObject) -> AnyObject:
     """Return a new CRD with its initial status, which reports whether its names are accepted."""
-    if not isinstance(obj, Unsimulated) or kind_of(obj) != DEFINITION:
+    if not isinstance(obj, Unsimulated) or kind_of(obj) != CRD_KIND:
         return obj
     spec = dict(obj.rest["spec"])
     kind = spec["names"]["kind"]
@@ -146,7 +146,7 @@ def _told(kind: str, taken: bool, now: str) -> Iterator[Json]:
 
 def with_stored_versions(new: AnyObject) -> AnyObject:
     """Return a CRD with its storedVersions updated. Versions are never removed from that list."""
-    if not isinstance(new, Unsimulated) or kind_of(new) != DEFINITION:
+    if not isinstance(new, Unsimulated) or kind_of(new) != CRD_KIND:
         return new
     status = new.rest.get("status") or {}
     known = status.get("storedVersions") or []
@@ -157,7 +157,7 @@ def with_stored_versions(new: AnyObject) -> AnyObject:
     return replace(new, rest={**new.rest, "status": {**status, "storedVersions": [*known, *more]}})
 
 
-def counted(new: AnyObject, current: AnyObject) -> AnyObject:
+def with_next_generation(new: AnyObject, current: AnyObject) -> AnyObject:
     """Return a custom resource with its generation incremented if its desired state changed."""
     if not (isinstance(new, Unsimulated) and isinstance(current, Unsimulated)):
         return new
@@ -168,7 +168,7 @@ def counted(new: AnyObject, current: AnyObject) -> AnyObject:
     return replace(new, metadata=replace(new.metadata, generation=generation))
 
 
-def brought_by(store: Store, obj: AnyObject) -> list[AnyObject]:
+def custom_resources_of(store: Store, obj: AnyObject) -> list[AnyObject]:
     """Return the custom resources of a CRD, which are deleted along with it."""
-    info = _kind_of(obj) if kind_of(obj) == DEFINITION else None
+    info = _kind_of(obj) if kind_of(obj) == CRD_KIND else None
     return store.list(info.kind) if info is not None and info.kind not in KINDS.own else []

@@ -7,10 +7,10 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
-from simulation.kube.api.changing import guard
-from simulation.kube.api.commits import put, remove, resource_of
-from simulation.kube.api.disruption import governs, judge_eviction
-from simulation.kube.api.mutating import SYSTEM_CLASSES
+from simulation.kube.api.changing import check_preconditions
+from simulation.kube.api.commits import put_object, qualified_resource, remove_object
+from simulation.kube.api.disruption import check_eviction, covers_pod
+from simulation.kube.api.mutating import SYSTEM_PRIORITY_CLASSES
 from simulation.kube.cluster import Cluster
 from simulation.kube.limits import SECONDS_MAX
 from simulation.kube.objects.config import Namespace, NamespaceStatus
@@ -30,16 +30,16 @@ EVICTED = ("EvictionByEvictionAPI", "Eviction API: evicting")
 """Reason and message of the condition that tells a pod's eviction from a mere deletion."""
 
 
-def delete(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def delete_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Remove an object, or mark it for deletion until its finalizers and grace period are done."""
-    current, refused = guard(cluster, write)
+    current, refused = check_preconditions(cluster, write)
     if current is None or refused is not None:
         assert refused is not None
         return refused
     kind, key = kind_of(current), key_of(current)
     grace = _grace(current, write) if isinstance(current, Pod) else 0
     finalizers = current.metadata.finalizers
-    refused = undeletable(current)
+    refused = check_deletable(current)
     if refused is not None:
         return refused
     # The garbage collector takes its marks away, and it looks after those that can own something.
@@ -51,8 +51,8 @@ def delete(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
     if grace == 0 and not finalizers and kind != "Namespace":
         if cluster.store.get(kind, key) is None:
             # What is there by itself comes back as another one.
-            put(cluster, key, kind, current, by, write.because, causes)
-        change = remove(cluster, current, by, write.because, causes)
+            put_object(cluster, key, kind, current, by, write.because, causes)
+        change = remove_object(cluster, current, by, write.because, causes)
         return Committed(change.version, current, change.id)
     if current.metadata.deletion_timestamp is not None:
         earlier = current.metadata.deletion_grace_period_seconds or 0
@@ -73,18 +73,18 @@ def delete(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> 
         meta = replace(meta, deletion_grace_period_seconds=None)
         status = NamespaceStatus("Terminating")
         leaving = replace(leaving, metadata=meta, spec=spec, status=status)
-    change = put(cluster, key, kind, leaving, by, write.because, causes)
+    change = put_object(cluster, key, kind, leaving, by, write.because, causes)
     assert change.new is not None
     return Committed(change.version, change.new, change.id)
 
 
-def undeletable(obj: AnyObject) -> Refused | None:
+def check_deletable(obj: AnyObject) -> Refused | None:
     """Return the error if an object may not be deleted, or None."""
     name, kind = obj.metadata.name, kind_of(obj)
     if kind == "Namespace" and name in IMMORTAL:
         message = f'namespaces "{name}" is forbidden: this namespace may not be deleted'
         return Refused(403, "Forbidden", message)
-    if kind == "PriorityClass" and name in SYSTEM_CLASSES:
+    if kind == "PriorityClass" and name in SYSTEM_PRIORITY_CLASSES:
         reason = "this is a system priority class and cannot be deleted"
         message = f'priorityclasses.scheduling.k8s.io "{name}" is forbidden: {reason}'
         return Refused(403, "Forbidden", message)
@@ -101,23 +101,23 @@ def _grace(pod: Pod, write: Write) -> int:
     return 30 if grace is None else int(grace)
 
 
-def evict(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def evict_pod(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check an eviction against the pod's disruption budgets, then delete the pod."""
-    current, refused = guard(cluster, write)
+    current, refused = check_preconditions(cluster, write)
     if not isinstance(current, Pod) or refused is not None:
-        return refused or not_found(resource_of(write.object), write.object.metadata.name)
+        return refused or not_found(qualified_resource(write.object), write.object.metadata.name)
     every = cluster.store.list(PodDisruptionBudget)
-    verdict = judge_eviction(
-        [each for each in every if governs(each, current)], current, cluster.now
+    verdict = check_eviction(
+        [each for each in every if covers_pod(each, current)], current, cluster.now
     )
     if isinstance(verdict, Refused):
         return verdict
     if verdict is not None:
         spent = Reason("budget-spent", {"budget": verdict.metadata.name, "pod": key_of(current)})
-        put(cluster, key_of(verdict), "PodDisruptionBudget", verdict, by, spent, causes)
+        put_object(cluster, key_of(verdict), "PodDisruptionBudget", verdict, by, spent, causes)
     if current.metadata.deletion_timestamp is None:
         target = Condition("DisruptionTarget", "True", *EVICTED)
         conditions = set_condition(current.status.conditions, target, cluster.now)
         marked = replace(current, status=replace(current.status, conditions=conditions))
-        put(cluster, key_of(current), "Pod", marked, by, write.because, causes)
-    return delete(cluster, replace(write, require_version=None), by, causes)
+        put_object(cluster, key_of(current), "Pod", marked, by, write.because, causes)
+    return delete_object(cluster, replace(write, require_version=None), by, causes)

@@ -13,7 +13,7 @@ VERBS = ["create", "delete", "deletecollection", "get", "list", "patch", "update
 OTHER_PATHS = ("/healthz", "/livez", "/metrics", "/readyz", "/version")
 
 
-def discovered(path: str, address: str) -> Json | None:
+def discovery_document(path: str, address: str) -> Json | None:
     """Return the discovery document at a path, or None if there is none.
 
     address: the address at which clients reach the server.

@@ -28,7 +28,7 @@ TOO_FEW = "InsufficientPods"
 SYNC_FAILED = "SyncFailed"
 DELETION_TIMEOUT: Duration = 2 * MINUTE
 """A pod whose eviction was granted is counted again if it was not deleted by then."""
-VIOLATED = "Cannot evict pod as it would violate the pod's disruption budget."
+BUDGET_VIOLATED_MESSAGE = "Cannot evict pod as it would violate the pod's disruption budget."
 
 
 class Lookup(Protocol):
@@ -39,7 +39,7 @@ class Lookup(Protocol):
         ...
 
 
-class Expected(Record):
+class ExpectedPodCount(Record):
     """The number of pods that a budget expects, and how many must stay healthy."""
 
     pods: int
@@ -50,19 +50,21 @@ class Expected(Record):
     """Why the numbers cannot be worked out."""
 
 
-def governs(budget: PodDisruptionBudget, pod: Pod) -> bool:
+def covers_pod(budget: PodDisruptionBudget, pod: Pod) -> bool:
     """Return whether a budget applies to a pod."""
     same = budget.metadata.namespace == pod.metadata.namespace
     return same and matches(budget.spec.selector, pod.metadata.labels)
 
 
-def expected(budget: PodDisruptionBudget, pods: list[Pod], objects: Lookup) -> Expected:
+def expected_pod_count(
+    budget: PodDisruptionBudget, pods: list[Pod], objects: Lookup
+) -> ExpectedPodCount:
     """Return the expected and desired healthy counts for a budget's pods."""
     spec = budget.spec
     if spec.max_unavailable is None and isinstance(spec.min_available, int):
-        return Expected(len(pods), spec.min_available)
+        return ExpectedPodCount(len(pods), spec.min_available)
     if spec.max_unavailable is None and spec.min_available is None:
-        return Expected(0, 0)
+        return ExpectedPodCount(0, 0)
     scales: dict[str, int] = {}
     unmanaged: list[str] = []
     for pod in pods:
@@ -73,15 +75,15 @@ def expected(budget: PodDisruptionBudget, pods: list[Pod], objects: Lookup) -> E
         found = _scale_of(owner, pod.metadata.namespace, objects)
         if found is None:
             trouble = f'found no controllers for pod "{pod.metadata.name}"'
-            return Expected(0, 0, tuple(unmanaged), trouble)
+            return ExpectedPodCount(0, 0, tuple(unmanaged), trouble)
         scales[found[0]] = found[1]
     count = sum(scales.values())
     if spec.max_unavailable is not None:
         missing = scaled_value(spec.max_unavailable, count, round_up=True)
-        return Expected(count, max(0, count - missing), tuple(unmanaged))
+        return ExpectedPodCount(count, max(0, count - missing), tuple(unmanaged))
     assert spec.min_available is not None, f"{budget.metadata.name} asks for nothing"
     healthy = scaled_value(spec.min_available, count, round_up=True)
-    return Expected(count, healthy, tuple(unmanaged))
+    return ExpectedPodCount(count, healthy, tuple(unmanaged))
 
 
 def _scale_of(owner: OwnerReference, namespace: str, objects: Lookup) -> tuple[str, int] | None:
@@ -116,8 +118,8 @@ def still_disrupted(
     }
 
 
-def status_of(
-    budget: PodDisruptionBudget, pods: list[Pod], wanted: Expected, now: Instant
+def calculate_budget_status(
+    budget: PodDisruptionBudget, pods: list[Pod], wanted: ExpectedPodCount, now: Instant
 ) -> PodDisruptionBudgetStatus:
     """Return a budget's status, computed from its pods."""
     if wanted.trouble:
@@ -148,7 +150,7 @@ def _with_condition(
     return replace(status, conditions=set_condition(status.conditions, new, now))
 
 
-def judge_eviction(
+def check_eviction(
     budgets: list[PodDisruptionBudget], pod: Pod, now: Instant
 ) -> Refused | PodDisruptionBudget | None:
     """Return the error, the budget with the eviction subtracted, or None if no budget needs updating.
@@ -172,7 +174,7 @@ def judge_eviction(
             return None
     cause = _refusal(budget)
     if cause:
-        return Refused(429, "TooManyRequests", f"{VIOLATED} {cause}")
+        return Refused(429, "TooManyRequests", f"{BUDGET_VIOLATED_MESSAGE} {cause}")
     left = status.disruptions_allowed - 1
     disrupted = {**status.disrupted_pods, pod.metadata.name: now}
     spent = replace(status, disruptions_allowed=left, disrupted_pods=disrupted)

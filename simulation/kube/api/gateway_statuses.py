@@ -18,7 +18,7 @@ replace = msgspec.structs.replace
 VERSION = "gateway.networking.k8s.io/v1"
 
 
-def classes(cluster: Cluster) -> list[AnyObject]:
+def list_gateway_classes(cluster: Cluster) -> list[AnyObject]:
     """Return the lab's built-in GatewayClass and those that users created."""
     if not cluster.control_plane():
         return []
@@ -44,7 +44,7 @@ def _accepted(cluster: Cluster, each: Unsimulated) -> AnyObject:
     return _with(each, {"conditions": [_condition(cluster, each, "Accepted")]})
 
 
-def gateways(cluster: Cluster) -> list[AnyObject]:
+def list_gateways(cluster: Cluster) -> list[AnyObject]:
     """Return the Gateways, with an address for each one that is served."""
     known = cluster.store.list("GatewayClass")
     routes = _listed(cluster, "HTTPRoute")
@@ -81,7 +81,7 @@ def _key(route: Unsimulated, reference: dict[str, Any]) -> str:
     return f"{text(reference, 'namespace', route.metadata.namespace)}/{text(reference, 'name')}"
 
 
-def routes(cluster: Cluster) -> list[AnyObject]:
+def list_http_routes(cluster: Cluster) -> list[AnyObject]:
     """Return the HTTPRoutes, with the Gateways that accepted them."""
     served = {
         key_of(each)

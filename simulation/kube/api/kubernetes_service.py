@@ -27,7 +27,7 @@ from simulation.kube.objects.service import (
     ServicePort,
     ServiceSpec,
 )
-from simulation.kube.store.indexes import SERVICE_NAME
+from simulation.kube.store.indexes import SERVICE_NAME_LABEL
 from simulation.kube.store.store import Change
 from simulation.kube.store.writes import Write
 
@@ -56,9 +56,9 @@ def service() -> Service:
     return made
 
 
-def endpoints(addresses: list[str]) -> EndpointSlice:
+def build_endpoint_slice(addresses: list[str]) -> EndpointSlice:
     """Return the Service's EndpointSlice, with an API server at each address."""
-    labels = {SERVICE_NAME: "kubernetes"}
+    labels = {SERVICE_NAME_LABEL: "kubernetes"}
     meta = ObjectMeta(name="kubernetes", namespace="default", labels=labels)
     ready = EndpointConditions(ready=True)
     every = tuple(Endpoint((address,), ready) for address in addresses)
@@ -66,7 +66,7 @@ def endpoints(addresses: list[str]) -> EndpointSlice:
     return EndpointSlice(meta, "discovery.k8s.io/v1", endpoints=every, ports=ports)
 
 
-def heard(cluster: "ApiCluster", change: Change) -> None:
+def on_change(cluster: "ApiCluster", change: Change) -> None:
     """Schedule a reconciliation if a committed change affects the Service."""
     is_lost = change.new is None and change.key == KEY and change.kind in OURS
     if is_lost or _adds_or_removes_a_server(cluster, change):
@@ -88,7 +88,7 @@ def _look_later(cluster: "ApiCluster") -> None:
     cluster.timeline.at(due, PURPOSE, KEY, (), Phase.API)
 
 
-def look(cluster: "ApiCluster", event: Event) -> None:
+def reconcile(cluster: "ApiCluster", event: Event) -> None:
     """Restore the Service and its endpoints, retrying until they are correct."""
     writes = _wanted(cluster)
     if not writes:
@@ -105,7 +105,7 @@ def _wanted(cluster: "ApiCluster") -> tuple[Write, ...]:
     if cluster.store.get(Service, KEY) is None:
         writes.append(Write("create", service(), RESTORED))
     addresses = [cluster.machines[name].address for name in cluster.control_plane()]
-    wanted, there = endpoints(addresses), cluster.store.get(EndpointSlice, KEY)
+    wanted, there = build_endpoint_slice(addresses), cluster.store.get(EndpointSlice, KEY)
     if there is None:
         writes.append(Write("create", wanted, RESTORED))
     elif there.endpoints != wanted.endpoints:
@@ -114,4 +114,4 @@ def _wanted(cluster: "ApiCluster") -> tuple[Write, ...]:
     return tuple(writes)
 
 
-HANDLERS = {PURPOSE: look}
+HANDLERS = {PURPOSE: reconcile}

@@ -9,7 +9,7 @@ from simulation.kube.etcd import views as views
 from simulation.kube.etcd.cluster import EtcdCluster
 
 
-class Late(Record):
+class LateWrite(Record):
     """A request whose client timed out."""
 
     client: str
@@ -19,13 +19,13 @@ class Late(Record):
     """Ledger number of the happening that told of it."""
 
 
-def applied(cluster: EtcdCluster, late: Late, index: int) -> None:
+def report_applied(cluster: EtcdCluster, late: LateWrite, index: int) -> None:
     """Report a write that was applied after its client timed out."""
     params: dict[str, str | int] = {"client": late.client, "index": index}
     cluster.story("late-write-applied", f"Entry/{index}", (late.cause,), **params)
 
 
-def judge(cluster: EtcdCluster, waiting: dict[int, Late]) -> None:
+def report_lost(cluster: EtcdCluster, waiting: dict[int, LateWrite]) -> None:
     """Report and forget the writes that can never be applied."""
     state = cluster.consensus.state
     for request in list(waiting):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from simulation.kube.api.manifests.codec import amounts_of, printed_amounts
+from simulation.kube.api.manifests.codec import format_resources, parse_resources
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, Pod
@@ -22,7 +22,7 @@ Json = dict[str, Any]
 ANNOTATION = "kubernetes.io/limit-ranger"
 
 
-def with_defaults(pod: Pod, store: "Store") -> Pod:
+def with_default_resources(pod: Pod, store: "Store") -> Pod:
     """Return a pod with its namespace's default requests and limits where its containers set none."""
     for items in _ranges(pod, store):
         requests: Json = {}
@@ -54,16 +54,16 @@ def _filled(
 ) -> Container:
     resources = container.resources
     for field, default in (("requests", requests), ("limits", limits)):
-        has = printed_amounts(getattr(resources, field))
+        has = format_resources(getattr(resources, field))
         new = sorted(name for name in default if name not in has)
         if new:
             told.append(f"{', '.join(new)} {field[:-1]} for {what} {container.name}")
-            filled = amounts_of({**{name: default[name] for name in new}, **has})
+            filled = parse_resources({**{name: default[name] for name in new}, **has})
             resources = replace(resources, **{field: filled})
     return replace(container, resources=resources)
 
 
-def impossible(pod: Pod) -> list[str]:
+def validate_defaulted_limits(pod: Pod) -> list[str]:
     """Return an error for each request that exceeds its limit after defaults are applied."""
     found: list[str] = []
     for field in ("containers", "init_containers"):
@@ -80,7 +80,7 @@ def impossible(pod: Pod) -> list[str]:
     return found
 
 
-def objection(obj: AnyObject, store: "Store") -> str:
+def check_limit_ranges(obj: AnyObject, store: "Store") -> str:
     """Return the error message if a pod or a claim violates a LimitRange, or an empty string."""
     if not isinstance(obj, Pod | PersistentVolumeClaim):
         return ""

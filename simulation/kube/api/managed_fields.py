@@ -13,14 +13,14 @@ from msgspec import UNSET
 from simulation.kernel.units import SECOND
 from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.patches.field_sets import (
-    INNER,
-    Path,
-    fields,
-    named,
-    nested,
-    paths,
-    printed,
-    without,
+    NON_LEAF,
+    FieldPath,
+    field_values,
+    format_field_path,
+    from_fields_v1,
+    remove_fields,
+    specified_fields,
+    to_fields_v1,
 )
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.objects.meta import Manager
@@ -61,7 +61,7 @@ def managers_of(obj: AnyObject | None) -> Managers:
     return () if found is UNSET else found
 
 
-def noted(
+def update_managers(
     new: AnyObject,
     old: AnyObject | None,
     write: Write,
@@ -81,43 +81,43 @@ def noted(
     lost = set(touched) | gone
     left = {_who(each): _losing(each, lost) for each in before}
     mine = next((each for each in before if _who(each) == _who(me)), me)
-    had = set(paths(mine.fields))
+    had = set(from_fields_v1(mine.fields))
     if patch is not None and is_apply:
-        wanted = named(kind_of(new), patch.body)
+        wanted = specified_fields(kind_of(new), patch.body)
     else:
         wanted = (had | {path for path, value in touched.items() if _is_set(path, value)}) - gone
-    left[_who(me)] = mine if wanted == had else replace(me, fields=nested(wanted))
+    left[_who(me)] = mine if wanted == had else replace(me, fields=to_fields_v1(wanted))
     found = tuple(each for each in left.values() if each.fields)
     return replace(new, metadata=replace(new.metadata, managers=found or UNSET))
 
 
 def _changes(
     old: AnyObject | None, new: AnyObject, calendar: "Calendar"
-) -> tuple[dict[Path, Any], set[Path]]:
+) -> tuple[dict[FieldPath, Any], set[FieldPath]]:
     """Return the fields that are new or other ones, and those that are gone."""
     kind = kind_of(new)
-    before = {} if old is None else fields(kind, to_json(old, calendar))
-    after = fields(kind, to_json(new, calendar))
+    before = {} if old is None else field_values(kind, to_json(old, calendar))
+    after = field_values(kind, to_json(new, calendar))
     touched = {
         path: value for path, value in after.items() if path not in before or before[path] != value
     }
     return touched, before.keys() - after.keys()
 
 
-def _is_set(path: Path, value: Any) -> bool:
+def _is_set(path: FieldPath, value: Any) -> bool:
     name = path[-1].removeprefix("f:")
     if (name, value) == ("serviceAccountName", "default"):
         return False
-    return name not in ALLOCATED and (value is not INNER or name not in ALWAYS_THERE)
+    return name not in ALLOCATED and (value is not NON_LEAF or name not in ALWAYS_THERE)
 
 
 def _who(each: Manager) -> tuple[str, str, str]:
     return each.name, each.operation, each.subresource
 
 
-def _losing(each: Manager, lost: set[Path]) -> Manager:
-    had = set(paths(each.fields))
-    return replace(each, fields=nested(had - lost)) if had & lost else each
+def _losing(each: Manager, lost: set[FieldPath]) -> Manager:
+    had = set(from_fields_v1(each.fields))
+    return replace(each, fields=to_fields_v1(had - lost)) if had & lost else each
 
 
 def _taken_over(managers: Managers, name: str) -> Managers:
@@ -127,42 +127,52 @@ def _taken_over(managers: Managers, name: str) -> Managers:
         return managers
     others = [each for each in managers if each is not earlier]
     mine = next((each for each in others if _who(each) == (name, APPLY, "")), None)
-    had = set(paths(earlier.fields)) | set(paths(mine.fields) if mine is not None else ())
-    note = replace(earlier, name=NOTE, operation=APPLY, fields=nested({LAST_APPLIED}))
-    taken = replace(earlier, name=name, operation=APPLY, fields=nested(had - {LAST_APPLIED}))
+    had = set(from_fields_v1(earlier.fields)) | set(
+        from_fields_v1(mine.fields) if mine is not None else ()
+    )
+    note = replace(earlier, name=NOTE, operation=APPLY, fields=to_fields_v1({LAST_APPLIED}))
+    taken = replace(earlier, name=name, operation=APPLY, fields=to_fields_v1(had - {LAST_APPLIED}))
     return (*(each for each in others if each is not mine), note, taken)
 
 
-def kept(live: AnyObject, content: Json, patch: Patch) -> Json:
+def prune_unapplied(live: AnyObject, content: Json, patch: Patch) -> Json:
     """Return the content without the fields that this manager no longer applies and no other manager owns."""
     managers, kind = _taken_over(managers_of(live), patch.manager), kind_of(live)
-    mine = {path for each in managers if each.name == patch.manager for path in paths(each.fields)}
-    theirs = {
-        path for each in managers if each.name != patch.manager for path in paths(each.fields)
+    mine = {
+        path
+        for each in managers
+        if each.name == patch.manager
+        for path in from_fields_v1(each.fields)
     }
-    gone = mine - named(kind, patch.body) - theirs
+    theirs = {
+        path
+        for each in managers
+        if each.name != patch.manager
+        for path in from_fields_v1(each.fields)
+    }
+    gone = mine - specified_fields(kind, patch.body) - theirs
     # What is around a field that stays has to stay, too.
-    around: set[Path] = set()
-    for path in theirs | named(kind, patch.body):
+    around: set[FieldPath] = set()
+    for path in theirs | specified_fields(kind, patch.body):
         while path and (path := path[:-1]) not in around:
             around.add(path)
-    return without(kind, content, gone - around) if gone else content
+    return remove_fields(kind, content, gone - around) if gone else content
 
 
-def conflicting(
+def check_conflicts(
     old: AnyObject, new: AnyObject, patch: Patch | None, calendar: "Calendar"
 ) -> Refused | None:
     """Return the conflict error if an apply would change another manager's fields, or None."""
     if patch is None or patch.force or not patch.manager:
         return None
-    touched = _changes(old, new, calendar)[0].keys() & named(kind_of(new), patch.body)
+    touched = _changes(old, new, calendar)[0].keys() & specified_fields(kind_of(new), patch.body)
     found = []
     had = managers_of(old)
     # Only an apply of the whole object takes over from kubectl's earlier ones.
     had = had if patch.subresource else _taken_over(had, patch.manager)
     for each in sorted(had, key=_who):
         if _who(each) != (patch.manager, APPLY, patch.subresource):
-            both = sorted(map(printed, touched & set(paths(each.fields))))
+            both = sorted(map(format_field_path, touched & set(from_fields_v1(each.fields))))
             found += [(_told(each), both)] if both else []
     count = sum(len(both) for _, both in found)
     if not count:
@@ -186,7 +196,7 @@ def _age(each: Manager) -> tuple[str, int, str]:
     return each.operation, each.at // SECOND, each.name
 
 
-def shown(obj: AnyObject, calendar: "Calendar") -> AnyObject:
+def expose_managed_fields(obj: AnyObject, calendar: "Calendar") -> AnyObject:
     """Return an object whose JSON includes metadata.managedFields."""
     listed = [
         {

@@ -12,7 +12,7 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.kube.api import service_addresses
 from simulation.kube.api.manifests import pod_defaults
-from simulation.kube.api.manifests.job_checks import JOB_UID
+from simulation.kube.api.manifests.job_checks import CONTROLLER_UID_LABEL
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import LabelSelector
 from simulation.kube.objects.pod import Pod, Toleration
@@ -31,9 +31,12 @@ NOT_READY = "node.kubernetes.io/not-ready"
 UNREACHABLE = "node.kubernetes.io/unreachable"
 PREEMPTS = "PreemptLowerPriority"
 CLASS = "PriorityClass"
-UID_LABEL, NAME_LABEL = JOB_UID, "batch.kubernetes.io/job-name"
+UID_LABEL, NAME_LABEL = CONTROLLER_UID_LABEL, "batch.kubernetes.io/job-name"
 """Labels of a Job's pods."""
-SYSTEM_CLASSES = {"system-cluster-critical": 2_000_000_000, "system-node-critical": 2_000_001_000}
+SYSTEM_PRIORITY_CLASSES = {
+    "system-cluster-critical": 2_000_000_000,
+    "system-node-critical": 2_000_001_000,
+}
 """Classes that every cluster has."""
 
 
@@ -41,16 +44,16 @@ TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
 """Which of its templates a DaemonSet has, counted from 1: an annotation since apps/v1."""
 
 
-def fill_in(obj: "AnyObject", store: "Store", settings: Settings, dice: Dice) -> "AnyObject":
+def mutate_object(obj: "AnyObject", store: "Store", settings: Settings, dice: Dice) -> "AnyObject":
     """Return the object as the API server stores it."""
     if isinstance(obj, Pod):
         return _pod(obj, store, settings)
     if isinstance(obj, Service):
-        return service_addresses.filled(obj, store, dice)
+        return service_addresses.allocate(obj, store, dice)
     return obj
 
 
-def with_template_counted(new: DaemonSet, current: DaemonSet | None) -> DaemonSet:
+def with_template_generation(new: DaemonSet, current: DaemonSet | None) -> DaemonSet:
     """Record a DaemonSet's template generation (registry/apps/daemonset/strategy.go)."""
     number = 1
     if current is not None:
@@ -60,7 +63,7 @@ def with_template_counted(new: DaemonSet, current: DaemonSet | None) -> DaemonSe
     return replace(new, metadata=replace(new.metadata, annotations=annotations))
 
 
-def with_class(ingress: Ingress, store: "Store") -> Ingress:
+def with_default_ingress_class(ingress: Ingress, store: "Store") -> Ingress:
     """Give a new Ingress the default class, or the newest of several defaults (DefaultIngressClass)."""
     is_told = CLASS_ANNOTATION in ingress.metadata.annotations
     if ingress.spec.ingress_class_name is not None or is_told:
@@ -78,7 +81,7 @@ def with_class(ingress: Ingress, store: "Store") -> Ingress:
     return replace(ingress, spec=spec)
 
 
-def with_selector(job: Job) -> Job:
+def with_generated_selector(job: Job) -> Job:
     """Make a new Job select the pods that carry its own uid (registry/batch/job/strategy.go)."""
     spec, template = job.spec, job.spec.template
     if spec.manual_selector:
@@ -102,7 +105,7 @@ def with_selector(job: Job) -> Job:
     )
 
 
-def foreign_selector(obj: "AnyObject") -> str:
+def check_job_selector(obj: "AnyObject") -> str:
     """Return the error message if a new Job was copied along with another Job's selector."""
     if not isinstance(obj, Job) or obj.spec.manual_selector:
         return ""
@@ -113,17 +116,17 @@ def foreign_selector(obj: "AnyObject") -> str:
     return f"{path}: Invalid value: \"{given}\": must be '{obj.metadata.uid}'"
 
 
-def unknown_class(obj: "AnyObject", store: "Store") -> str:
+def check_priority_class(obj: "AnyObject", store: "Store") -> str:
     """Return the error message if a pod's PriorityClass doesn't exist."""
     name = obj.spec.priority_class_name if isinstance(obj, Pod) else ""
-    if not name or name in SYSTEM_CLASSES or store.get("PriorityClass", name) is not None:
+    if not name or name in SYSTEM_PRIORITY_CLASSES or store.get("PriorityClass", name) is not None:
         return ""
     # The plugin runs before a name is generated, so it can only tell the beginning.
     pod = obj.metadata.generate_name or obj.metadata.name
     return f'pods "{pod}" is forbidden: no PriorityClass with name {name} was found'
 
 
-def foreign_priority(obj: "AnyObject", store: "Store") -> str:
+def check_pod_priority(obj: "AnyObject", store: "Store") -> str:
     """Return the error message if a pod sets a priority that differs from its class."""
     if not isinstance(obj, Pod) or obj.spec.priority is None:
         return ""
@@ -138,7 +141,7 @@ def foreign_priority(obj: "AnyObject", store: "Store") -> str:
     )
 
 
-def second_default(obj: "AnyObject", store: "Store") -> str:
+def check_single_default_priority(obj: "AnyObject", store: "Store") -> str:
     """Return the error message if a PriorityClass would be a second global default."""
     if not isinstance(obj, Unsimulated) or obj.actual_kind != "PriorityClass":
         return ""
@@ -151,7 +154,7 @@ def second_default(obj: "AnyObject", store: "Store") -> str:
     )
 
 
-def with_account(pod: Pod, store: "Store") -> Pod:
+def with_service_account(pod: Pod, store: "Store") -> Pod:
     """Apply a ServiceAccount's settings where a new pod omits them (serviceaccount/admission.go)."""
     account = store.get(
         "ServiceAccount", f"{pod.metadata.namespace}/{pod.spec.service_account_name or 'default'}"
@@ -165,7 +168,7 @@ def with_account(pod: Pod, store: "Store") -> Pod:
     return pod if rest == pod.spec.rest else replace(pod, spec=replace(pod.spec, rest=rest))
 
 
-def unknown_account(obj: "AnyObject", store: "Store") -> str:
+def check_service_account(obj: "AnyObject", store: "Store") -> str:
     """Return the error message if a pod's ServiceAccount doesn't exist.
 
     The "default" account is assumed to exist, because a controller creates it with each namespace.
@@ -182,7 +185,7 @@ def unknown_account(obj: "AnyObject", store: "Store") -> str:
 
 
 def _pod(pod: Pod, store: "Store", settings: Settings) -> Pod:
-    pod = _with_priority(pod_defaults.pod(pod), store)
+    pod = _with_priority(pod_defaults.default_pod(pod), store)
     tolerations = list(pod.spec.tolerations)
     for key in (NOT_READY, UNREACHABLE):
         if not any(_tolerates(each, key) for each in tolerations):
@@ -202,8 +205,8 @@ def _with_priority(pod: Pod, store: "Store") -> Pod:
     if pod.spec.priority is not None:
         return pod
     name, value, policy = pod.spec.priority_class_name, 0, PREEMPTS
-    if name in SYSTEM_CLASSES:
-        value = SYSTEM_CLASSES[name]
+    if name in SYSTEM_PRIORITY_CLASSES:
+        value = SYSTEM_PRIORITY_CLASSES[name]
     else:
         for each in store.list("PriorityClass"):
             if each.metadata.name == name or (not name and each.rest.get("globalDefault")):

@@ -8,7 +8,7 @@ from simulation.kube.store.writes import Refused, Result, not_found
 ENDING = "because it is being terminated"
 
 
-def refused_by_namespace(cluster: Cluster, obj: AnyObject) -> Refused | None:
+def check_namespace(cluster: Cluster, obj: AnyObject) -> Refused | None:
     """Return the error if an object's namespace is missing or terminating. Runs before validation."""
     info, meta = KINDS.get(kind_of(obj)), obj.metadata
     if info is None or not info.namespaced:
@@ -26,6 +26,6 @@ def refused_by_namespace(cluster: Cluster, obj: AnyObject) -> Refused | None:
     )
 
 
-def comes_too_late(result: Result) -> bool:
+def is_namespace_terminating(result: Result) -> bool:
     """Return whether a write failed because its namespace is terminating. Controllers don't retry or report that."""
     return isinstance(result, Refused) and result.message.endswith(ENDING)

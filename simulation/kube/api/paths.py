@@ -12,10 +12,10 @@ import msgspec
 
 from simulation.kernel.budget import charge_value
 from simulation.kernel.records import Record
-from simulation.kube.api.discovery import discovered
+from simulation.kube.api.discovery import discovery_document
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.manifests.versions import TRANSLATED, in_version
-from simulation.kube.api.reads import MADE_ON_REQUEST, every, get
+from simulation.kube.api.manifests.versions import READABLE_VERSIONS, convert_to_version
+from simulation.kube.api.reads import VIRTUAL_KINDS, list_kind, lookup_object
 from simulation.kube.objects.kind import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.store.view import View
@@ -66,7 +66,7 @@ LATER_CHECKS = (
 VERSION = '{\n  "major": "1",\n  "minor": "36",\n  "gitVersion": "v1.36.2"\n}'
 
 
-class Place(Record):
+class RequestInfo(Record):
     """The kind, namespace and name in a URL path."""
 
     kind: KindInfo
@@ -76,7 +76,7 @@ class Place(Record):
     """Empty for a list."""
 
 
-def place_of(path: str) -> Place | None:
+def parse_request_path(path: str) -> RequestInfo | None:
     """Parse a path such as /api/v1/namespaces/default/pods/web or /apis/apps/v1/deployments."""
     root, *words = path.strip("/").split("/")
     group = ""
@@ -91,16 +91,18 @@ def place_of(path: str) -> Place | None:
     for info in KINDS.values():
         if (info.group, info.plural) == (group, words[0]) and _has(info, version):
             shown = info if version == info.version else replace(info, version=version)
-            return Place(shown, namespace, words[1] if len(words) == 2 else "")
+            return RequestInfo(shown, namespace, words[1] if len(words) == 2 else "")
     return None
 
 
 def _has(info: KindInfo, version: str) -> bool:
     """Tell whether objects of a kind are shown in a version."""
-    return version == info.version or f"{info.group}/{version}" in TRANSLATED.get(info.kind, ())
+    return version == info.version or f"{info.group}/{version}" in READABLE_VERSIONS.get(
+        info.kind, ()
+    )
 
 
-def answer(cluster: "ApiCluster", server: str, url: str) -> str | Refused | None:
+def handle_get(cluster: "ApiCluster", server: str, url: str) -> str | Refused | None:
     """Return a server's response, or None if the request needs an etcd quorum and there is none."""
     path, _, query = url.partition("?")
     asked = parse_qs(query, keep_blank_values=True)
@@ -109,9 +111,9 @@ def answer(cluster: "ApiCluster", server: str, url: str) -> str | Refused | None
         return _health(path, "verbose" in asked) if has_quorum else _unhealthy(path)
     if path == "/version":
         return VERSION
-    place = place_of(path)
+    place = parse_request_path(path)
     if place is None:
-        found = cluster.aggregated(path) or discovered(
+        found = cluster.aggregated(path) or discovery_document(
             path, f"{cluster.machines[server].address}:6443"
         )
         if found is None:
@@ -144,20 +146,20 @@ def _unhealthy(path: str) -> Refused:
     return Refused(500, "InternalError", text)
 
 
-def _text(cluster: "ApiCluster", place: Place, view: View) -> str | Refused:
+def _text(cluster: "ApiCluster", place: RequestInfo, view: View) -> str | Refused:
     """Return the JSON of what is there, on one line as the API server writes it."""
     info = place.kind
     if place.name:
         found = _one(cluster, place, view)
         if found is None:
             return not_found(info.full, place.name)
-        return line_of(cluster, found, info.api_version)
-    made = info.kind in MADE_ON_REQUEST
-    objects = every(cluster, info.kind) if made else view.list(info.kind)
+        return to_json_line(cluster, found, info.api_version)
+    made = info.kind in VIRTUAL_KINDS
+    objects = list_kind(cluster, info.kind) if made else view.list(info.kind)
     items: list[Any] = []
     for each in objects:
         if place.namespace in ("", each.metadata.namespace):
-            content = in_version(to_json(each, cluster.calendar), info.api_version)
+            content = convert_to_version(to_json(each, cluster.calendar), info.api_version)
             charge_value(content)
             items.append(
                 {key: content[key] for key in content if key not in ("apiVersion", "kind")}
@@ -172,16 +174,16 @@ def _text(cluster: "ApiCluster", place: Place, view: View) -> str | Refused:
     )
 
 
-def _one(cluster: "ApiCluster", place: Place, view: View) -> AnyObject | None:
-    if place.kind.kind in MADE_ON_REQUEST:
-        return get(cluster, place.kind.kind, place.namespace, place.name)
+def _one(cluster: "ApiCluster", place: RequestInfo, view: View) -> AnyObject | None:
+    if place.kind.kind in VIRTUAL_KINDS:
+        return lookup_object(cluster, place.kind.kind, place.namespace, place.name)
     key = f"{place.namespace}/{place.name}" if place.namespace else place.name
     return view.get(place.kind.kind, key)
 
 
-def line_of(cluster: "ApiCluster", obj: AnyObject, api_version: str) -> str:
+def to_json_line(cluster: "ApiCluster", obj: AnyObject, api_version: str) -> str:
     """Return an object as one line of JSON, as the API server writes it."""
-    content = in_version(to_json(obj, cluster.calendar), api_version)
+    content = convert_to_version(to_json(obj, cluster.calendar), api_version)
     return _line({"kind": content["kind"], **content})
 
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod, PodTemplateSpec
-from simulation.kube.objects.wording import bad
+from simulation.kube.objects.wording import invalid_value
 from simulation.kube.objects.workload import CronJob
 from simulation.kube.rules.pod_security import (
     LATEST,
@@ -31,7 +31,7 @@ VERSION = re.compile(r"v1\.([0-9]|[1-9][0-9]{1,8})")
 SEVERAL = 2
 
 
-def objection(obj: AnyObject, store: "Store") -> str:
+def check_pod_security(obj: AnyObject, store: "Store") -> str:
     """Return the error message if a pod's namespace doesn't allow it, or an empty string."""
     if not isinstance(obj, Pod):
         return ""
@@ -40,7 +40,9 @@ def objection(obj: AnyObject, store: "Store") -> str:
     return f"violates PodSecurity {why}" if why else ""
 
 
-def warnings(obj: AnyObject, store: "Store", before: AnyObject | None = None) -> tuple[str, ...]:
+def security_warnings(
+    obj: AnyObject, store: "Store", before: AnyObject | None = None
+) -> tuple[str, ...]:
     """Return the warnings for writing an object. before: the object that it replaces."""
     if isinstance(obj, Namespace):
         return _about_pods(obj, before, store) if isinstance(before, Namespace) else ()
@@ -54,7 +56,7 @@ def warnings(obj: AnyObject, store: "Store", before: AnyObject | None = None) ->
     return (f"would violate PodSecurity {why}",) if why else ()
 
 
-def wrong_labels(obj: AnyObject, before: AnyObject | None = None) -> list[str]:
+def validate_namespace_labels(obj: AnyObject, before: AnyObject | None = None) -> list[str]:
     """Validate a namespace's pod security labels. Invalid labels that it already had are allowed."""
     found = _wrong(obj)
     return found if found != _wrong(before) else []
@@ -67,11 +69,11 @@ def _wrong(obj: AnyObject | None) -> list[str]:
         key, value = f"{PREFIX}{mode}", labels.get(f"{PREFIX}{mode}")
         if value is not None and value not in LEVELS:
             text = f"must be one of {', '.join(LEVELS)}"
-            found.append(bad(f"metadata.labels[{key}]", value, text)[1])
+            found.append(invalid_value(f"metadata.labels[{key}]", value, text)[1])
         key, value = f"{key}-version", labels.get(f"{key}-version")
         if value is not None and value != "latest" and not VERSION.fullmatch(value):
             text = 'must be "latest" or "v1.x"'
-            found.append(bad(f"metadata.labels[{key}]", value, text)[1])
+            found.append(invalid_value(f"metadata.labels[{key}]", value, text)[1])
     return found
 
 

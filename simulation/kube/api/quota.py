@@ -31,12 +31,12 @@ from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.rules.pods import MIRROR
 from simulation.kube.store.writes import Refused, invalid
 
-NAMESPACE = "namespace"
+QUOTA_NAME = "namespace"
 """The name of each namespace's quota."""
 WHOLE_LAB = "*"
 """The scenario's key for all namespaces together."""
 
-MOST_OF_A_KIND = {
+MAX_OBJECTS_BY_KIND = {
     "ConfigMap": CONFIGS_MAX,
     "DaemonSet": DAEMON_SETS_MAX,
     "HorizontalPodAutoscaler": AUTOSCALERS_MAX,
@@ -52,21 +52,21 @@ OBJECTS_PER_NODE = 10
 """Its Node, its Lease, and its own pods."""
 
 
-def pods_of(cluster: Cluster, namespace: str) -> tuple[int, int]:
+def pod_usage(cluster: Cluster, namespace: str) -> tuple[int, int]:
     """Return a namespace's pod count and its limit."""
     used = cluster.store.indexes.count("pod/namespace", namespace)
     return used, cluster.quota.get(namespace, PODS_PER_NAMESPACE_MAX)
 
 
-def shown(cluster: Cluster) -> list[ResourceQuota]:
+def list_quotas(cluster: Cluster) -> list[ResourceQuota]:
     """Return every namespace's quota as an object. They aren't stored, so no client can raise them."""
     found = []
     for each in cluster.store.list(Namespace):
         name = each.metadata.name
-        used, limit = pods_of(cluster, name)
+        used, limit = pod_usage(cluster, name)
         hard = {"pods": str(limit)}
         meta = ObjectMeta(
-            name=NAMESPACE, namespace=name, creation_timestamp=each.metadata.creation_timestamp
+            name=QUOTA_NAME, namespace=name, creation_timestamp=each.metadata.creation_timestamp
         )
         found.append(
             ResourceQuota(
@@ -76,25 +76,25 @@ def shown(cluster: Cluster) -> list[ResourceQuota]:
     return found
 
 
-def refusal(cluster: Cluster, obj: AnyObject, kind: str) -> Refused | None:
+def check_object_count(cluster: Cluster, obj: AnyObject, kind: str) -> Refused | None:
     """Return the error if one more object would exceed the quota, or None."""
     room = max(OBJECTS_MAX, 4 * _pods_max(cluster)) + OBJECTS_PER_NODE * len(cluster.machines)
     if _held(cluster) >= room:
         message = "etcdserver: mvcc: database space exceeded"
         return Refused(500, "InternalError", message)
-    if kind in MOST_OF_A_KIND:
-        used, limit = len(cluster.store.state.objects.get(kind, {})), MOST_OF_A_KIND[kind]
+    if kind in MAX_OBJECTS_BY_KIND:
+        used, limit = len(cluster.store.state.objects.get(kind, {})), MAX_OBJECTS_BY_KIND[kind]
         return _exceeded(obj, "lab", used, limit) if used >= limit else None
     if kind != "Pod" or _of_a_node(obj):
         return None
-    used, limit = pods_of(cluster, obj.metadata.namespace)
+    used, limit = pod_usage(cluster, obj.metadata.namespace)
     if used >= limit:
-        return _exceeded(obj, NAMESPACE, used, limit)
+        return _exceeded(obj, QUOTA_NAME, used, limit)
     used, limit = len(cluster.store.state.objects.get("Pod", {})), _pods_max(cluster)
     return _exceeded(obj, "lab", used, limit) if used >= limit else None
 
 
-def too_large(obj: AnyObject) -> Refused | None:
+def check_object_size(obj: AnyObject) -> Refused | None:
     """Return the error if an object is too large for the API, or None."""
     size = sum(len(f"{key}{value}".encode()) for key, value in obj.metadata.annotations.items())
     if size > ANNOTATIONS_BYTES_MAX:

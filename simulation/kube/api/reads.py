@@ -11,14 +11,14 @@ from zlib import crc32
 from simulation.kernel.units import SECOND
 from simulation.kube.api import authorization, gateway_statuses, quota, service_ranges
 from simulation.kube.api.built_in_roles import BINDING, ROLE
-from simulation.kube.api.built_in_settings import built_in
+from simulation.kube.api.built_in_settings import built_in_config_maps
 from simulation.kube.objects.config import Event, Lease, Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import EndpointPort, EndpointSlice, ObjectReference, Service
 from simulation.kube.store.events import EventRow
-from simulation.kube.store.indexes import SERVICE_NAME
+from simulation.kube.store.indexes import SERVICE_NAME_LABEL
 from simulation.machines.cables import INTERNET
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 HEADLESS_LABEL = "service.kubernetes.io/headless"
 ENDPOINTS_MANAGER = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
-MADE_ON_REQUEST = (
+VIRTUAL_KINDS = (
     *("ClusterRole", "ClusterRoleBinding", "ComponentStatus", "ConfigMap", "Endpoints", "Event"),
     *("Gateway", "GatewayClass", "HTTPRoute", "IPAddress", "Lease", "ResourceQuota"),
     "ServiceCIDR",
@@ -38,20 +38,20 @@ HEALTH_PORTS = {"controller-manager": 10257, "scheduler": 10259}
 """Where an API server asks the processes beside it how they are (pkg/controlplane/instance.go)."""
 
 
-def every(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
+def list_kind(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
     """Return all objects of a kind, sorted by namespace and name."""
     if kind == "Event":
         rows = cluster.events.rows(cluster.now)
         names = _names_of(rows, cluster.calendar.unix_of(0))
-        said = [event_object(*each) for each in zip(rows, names, strict=True)]
+        said = [build_event(*each) for each in zip(rows, names, strict=True)]
         return [*said, *cluster.store.list(Event)]
     if kind in _MADE:
         return _MADE[kind](cluster)
     if kind in (ROLE, BINDING):
-        return list(authorization.objects(cluster, kind).values())
+        return list(authorization.list_cluster_rbac(cluster, kind).values())
     if kind == "ResourceQuota":
         stored = {key_of(each): each for each in cluster.store.list(ResourceQuota)}
-        made = {key_of(each): each for each in quota.shown(cluster)}
+        made = {key_of(each): each for each in quota.list_quotas(cluster)}
         return [(made | stored)[key] for key in sorted(made | stored)]
     if kind == "Lease":
         return sorted(
@@ -61,20 +61,20 @@ def every(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
     return cluster.store.list(kind)
 
 
-def get(cluster: "ApiCluster", kind: str, namespace: str, name: str) -> AnyObject | None:
+def lookup_object(cluster: "ApiCluster", kind: str, namespace: str, name: str) -> AnyObject | None:
     """Return one object, or None. The namespace is empty for cluster-scoped kinds."""
-    if kind in MADE_ON_REQUEST:
-        for each in every(cluster, kind):
+    if kind in VIRTUAL_KINDS:
+        for each in list_kind(cluster, kind):
             if (each.metadata.namespace, each.metadata.name) == (namespace, name):
                 return each
         return None
     return cluster.store.get(kind, f"{namespace}/{name}" if namespace else name)
 
 
-def at(cluster: "ApiCluster", kind: str, key: str) -> AnyObject | None:
+def lookup_by_key(cluster: "ApiCluster", kind: str, key: str) -> AnyObject | None:
     """Return the object with a key ("namespace/name", or only a name), or None."""
     namespace, _, name = key.rpartition("/")
-    return get(cluster, kind, namespace, name)
+    return lookup_object(cluster, kind, namespace, name)
 
 
 def _names_of(rows: list[EventRow], born: int) -> list[str]:
@@ -96,7 +96,7 @@ def _names_of(rows: list[EventRow], born: int) -> list[str]:
     return found
 
 
-def event_object(row: EventRow, name: str = "") -> Event:
+def build_event(row: EventRow, name: str = "") -> Event:
     """Return an entry of the event log as the API shows it."""
     namespace = row.namespace or "default"
     return Event(
@@ -123,7 +123,7 @@ def _endpoints(cluster: "ApiCluster") -> list[AnyObject]:
     subsets: dict[str, dict[str, Any]] = {}
     for each in cluster.store.list(EndpointSlice):
         assert isinstance(each, EndpointSlice)
-        name = each.metadata.labels.get(SERVICE_NAME, "")
+        name = each.metadata.labels.get(SERVICE_NAME_LABEL, "")
         _add_slice(subsets.setdefault(f"{each.metadata.namespace}/{name}", {}), each)
     for service in cluster.store.list(Service):
         key = key_of(service)
@@ -151,7 +151,7 @@ def _endpoints(cluster: "ApiCluster") -> list[AnyObject]:
 
 def _config_maps(cluster: "ApiCluster") -> list[AnyObject]:
     stored = {key_of(each): each for each in cluster.store.list("ConfigMap")}
-    found: dict[str, AnyObject] = {**built_in(cluster), **stored}
+    found: dict[str, AnyObject] = {**built_in_config_maps(cluster), **stored}
     return [found[key] for key in sorted(found)]
 
 
@@ -218,9 +218,9 @@ _MADE: dict[str, Callable[["ApiCluster"], list[AnyObject]]] = {
     "ComponentStatus": _component_statuses,
     "ConfigMap": _config_maps,
     "Endpoints": _endpoints,
-    "Gateway": gateway_statuses.gateways,
-    "GatewayClass": gateway_statuses.classes,
-    "HTTPRoute": gateway_statuses.routes,
-    "IPAddress": service_ranges.addresses,
-    "ServiceCIDR": service_ranges.ranges,
+    "Gateway": gateway_statuses.list_gateways,
+    "GatewayClass": gateway_statuses.list_gateway_classes,
+    "HTTPRoute": gateway_statuses.list_http_routes,
+    "IPAddress": service_ranges.list_ip_addresses,
+    "ServiceCIDR": service_ranges.list_service_cidrs,
 }

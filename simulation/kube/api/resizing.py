@@ -10,14 +10,14 @@ from typing import Any
 import msgspec
 from msgspec import UNSET
 
-from simulation.kube.api.manifests.codec import printed_amounts, to_json
-from simulation.kube.api.manifests.validation import without_unknown
+from simulation.kube.api.manifests.codec import format_resources, to_json
+from simulation.kube.api.manifests.validation import prune_unknown_fields
 from simulation.kube.api.patches import merging
-from simulation.kube.api.updating import received
+from simulation.kube.api.updating import decode_manifest
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, ResourceRequirements
-from simulation.kube.objects.wording import Found, bad, forbidden
+from simulation.kube.objects.wording import ErrorList, forbidden, invalid_value
 from simulation.kube.rules.pod_resources import RESIZABLE
 from simulation.kube.rules.pods import MIRROR, qos_class
 from simulation.kube.store.writes import Patch, Refused, invalid
@@ -30,15 +30,15 @@ ONLY = "only cpu and memory resources are mutable"
 OF_POD = "pods with pod-level resources cannot be resized"
 
 
-def resized(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
+def resize_pod(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     """Return a pod with the resources from a patch, or the error."""
     name, before = pod.metadata.name, to_json(pod, cluster.calendar)
     if MIRROR in pod.metadata.annotations:
         return _refusal(name, [forbidden("[]", "static pods cannot be resized")])
-    content = merging.merged("Pod", before, patch)
+    content = merging.apply_patch("Pod", before, patch)
     if isinstance(content, Refused):
         return content
-    spec = without_unknown("Pod", content).get("spec") or {}
+    spec = prune_unknown_fields("Pod", content).get("spec") or {}
     moved = [
         each
         for field in ("containers", "initContainers")
@@ -51,7 +51,7 @@ def resized(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
         for field in ("containers", "initContainers")
         if (listed := before["spec"].get(field))
     }
-    wanted = received(cluster, "Pod", {**before, "spec": {**before["spec"], **asked}}, pod)
+    wanted = decode_manifest(cluster, "Pod", {**before, "spec": {**before["spec"], **asked}}, pod)
     if not isinstance(wanted, Pod):
         return wanted
     found = _refused(pod, wanted)
@@ -62,11 +62,11 @@ def resized(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     return pod if new == pod else replace(new, status=_status(pod, new))
 
 
-def _refusal(name: str, found: Found) -> Refused:
+def _refusal(name: str, found: ErrorList) -> Refused:
     return replace(invalid("Pod", name, *(text for _, text in found)), causes=tuple(found))
 
 
-def _moved(field: str, old: list[Json], new: list[Json]) -> Found:
+def _moved(field: str, old: list[Json], new: list[Json]) -> ErrorList:
     """Return which containers are not where they were."""
     if len(old) != len(new):
         return [forbidden(f"spec.{field}", f"{field} may not be added or removed on resize")]
@@ -83,11 +83,11 @@ def _asked(old: Json, new: Json) -> Json:
     return {**kept, **{key: new[key] for key in CHANGED if key in new}}
 
 
-def _refused(old: Pod, new: Pod) -> Found:
-    found: Found = []
+def _refused(old: Pod, new: Pod) -> ErrorList:
+    found: ErrorList = []
     if qos_class(old) != qos_class(new):
         text = "Pod QOS Class may not change as a result of resizing"
-        found.append(bad("spec", qos_class(old), text))
+        found.append(invalid_value("spec", qos_class(old), text))
     if old.spec.rest.get("resources"):
         return [*found, forbidden("[]", OF_POD)]
     both = (
@@ -105,15 +105,15 @@ def _refused(old: Pod, new: Pod) -> Found:
     return found
 
 
-def _removed(path: str, old: ResourceRequirements, new: ResourceRequirements) -> Found:
+def _removed(path: str, old: ResourceRequirements, new: ResourceRequirements) -> ErrorList:
     return [
         forbidden(f"{path}.{field}", f"resource {field} cannot be removed")
         for field in ("requests", "limits")
-        if set(printed_amounts(getattr(old, field))) - set(printed_amounts(getattr(new, field)))
+        if set(format_resources(getattr(old, field))) - set(format_resources(getattr(new, field)))
     ]
 
 
-def _fixed(field: str, old: Container, new: Container) -> Found:
+def _fixed(field: str, old: Container, new: Container) -> ErrorList:
     """Return what is changed of a container beside its CPU and memory."""
     if field == "initContainers" and old.restart_policy != "Always":
         text = "resources for non-sidecar init containers are immutable"
@@ -130,7 +130,7 @@ def _rest_of(container: Container) -> tuple[Container, list[Json]]:
     others = [
         {
             name: text
-            for name, text in printed_amounts(getattr(container.resources, field)).items()
+            for name, text in format_resources(getattr(container.resources, field)).items()
             if name not in RESIZABLE
         }
         for field in ("requests", "limits")

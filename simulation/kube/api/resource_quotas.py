@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from simulation.kube.store.store import Store
 
 replace = msgspec.structs.replace
-GROWING = ("PersistentVolumeClaim", "Service")
+KINDS_CHARGED_ON_UPDATE = ("PersistentVolumeClaim", "Service")
 """Kinds whose usage can increase in an update."""
 
 
@@ -32,7 +32,9 @@ class Reader(Protocol):
         """Return all objects of a kind."""
 
 
-def objection(obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None) -> str:
+def check_quotas(
+    obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None
+) -> str:
     """Return the error message if an object would exceed a quota, or an empty string."""
     for quota in _quotas(obj, store):
         hard = read(quota.status.get("hard"))
@@ -53,7 +55,7 @@ def objection(obj: AnyObject, store: "Store", now: Instant, before: AnyObject | 
     return ""
 
 
-def charged(
+def charge_quotas(
     obj: AnyObject, store: "Store", now: Instant, before: AnyObject | None = None
 ) -> list[ResourceQuota]:
     """Return the quotas that an object counts against, with its usage added."""
@@ -66,7 +68,7 @@ def charged(
     return found
 
 
-def counted(quota: ResourceQuota, reader: Reader, now: Instant) -> ResourceQuota:
+def recalculate_usage(quota: ResourceQuota, reader: Reader, now: Instant) -> ResourceQuota:
     """Return a quota with its namespace's current usage."""
     hard = read(quota.spec.get("hard"))
     namespace, name = quota.metadata.namespace, quota.metadata.name

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 replace = msgspec.structs.replace
 
 
-def objection(obj: "AnyObject", store: "Store") -> str:
+def check_runtime_class(obj: "AnyObject", store: "Store") -> str:
     """Return the error message if a pod conflicts with its RuntimeClass, or an empty string."""
     why = _objection(obj, store) if isinstance(obj, Pod) else ""
     # The plugin runs before a name is generated, so it can only tell the beginning.
@@ -52,7 +52,7 @@ def _conflict(pod: Pod, found: RuntimeClass) -> str:
     return ""
 
 
-def with_runtime(pod: Pod, store: "Store") -> Pod:
+def with_runtime_class(pod: Pod, store: "Store") -> Pod:
     """Return a pod with what its RuntimeClass adds."""
     found, spec = _class(pod, store), pod.spec
     if found is None:

@@ -32,12 +32,14 @@ def scale_of(obj: AnyObject) -> Scale | None:
     return Scale(whole.spec.replicas, whole.status.replicas, as_selector(whole.spec.selector))
 
 
-def size_of(replicas: int) -> Patch:
+def replicas_patch(replicas: int) -> Patch:
     """Return a patch that sets only the replica count."""
     return Patch("merge", {"spec": {"replicas": replicas}})
 
 
-def scaled(obj: AnyObject, replicas: int, because: Reason) -> Write:
+def scale_write(obj: AnyObject, replicas: int, because: Reason) -> Write:
     """Return the write that an autoscaler sends to change the replica count."""
     assert scale_of(obj) is not None, f"a {kind_of(obj)} has no number of pods"
-    return Write("patch", obj, because, require_uid=obj.metadata.uid, patch=size_of(replicas))
+    return Write(
+        "patch", obj, because, require_uid=obj.metadata.uid, patch=replicas_patch(replicas)
+    )

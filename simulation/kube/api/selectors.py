@@ -10,7 +10,7 @@ from typing import Any
 from simulation.kube.api.manifests.codec import fields_of
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
-from simulation.kube.objects.wording import label_key, label_value
+from simulation.kube.objects.wording import validate_label_key, validate_label_value
 from simulation.kube.rules.pods import matches
 from simulation.kube.store.writes import Refused
 
@@ -25,7 +25,7 @@ FIELD = re.compile(r"([^=!]+)(!=|==?)\s*(.*)")
 OF_ALL_KINDS = ("metadata.name", "metadata.namespace")
 
 
-class BadSelector(ValueError):
+class SelectorError(ValueError):
     """A selector is invalid. The message is the API server's response."""
 
     def __init__(self, message: str) -> None:
@@ -33,7 +33,7 @@ class BadSelector(ValueError):
         self.refused = Refused(400, "BadRequest", message)
 
 
-def label_selector(text: str) -> LabelSelector:
+def parse_label_selector(text: str) -> LabelSelector:
     """Parse a label selector. Raise SelectorError if it is invalid."""
     return LabelSelector(match_expressions=tuple(_Parser(text).expressions()))
 
@@ -56,17 +56,17 @@ class _Parser:
         token = self.tokens[self.at]
         while token:
             if token in SIGNS - {"!"}:
-                raise BadSelector(f"found '{token}', expected: !, identifier, or 'end of string'")
+                raise SelectorError(f"found '{token}', expected: !, identifier, or 'end of string'")
             try:
                 yield self.expression()
-            except BadSelector as bad:
-                raise BadSelector(f"unable to parse requirement: {bad}") from None
+            except SelectorError as bad:
+                raise SelectorError(f"unable to parse requirement: {bad}") from None
             end = self.next()
             token = self.tokens[self.at]
             if end not in ("", ","):
-                raise BadSelector(f"found '{end}', expected: ',' or 'end of string'")
+                raise SelectorError(f"found '{end}', expected: ',' or 'end of string'")
             if end and (not token or token in SIGNS - {"!"}):
-                raise BadSelector(f"found '{token}', expected: identifier after ','")
+                raise SelectorError(f"found '{token}', expected: identifier after ','")
 
     def expression(self) -> SelectorExpression:
         """Return one thing that is asked for; raise BadSelector."""
@@ -74,18 +74,18 @@ class _Parser:
         is_missing = key == "!"
         key = self.next() if is_missing else key
         if not key or key in SIGNS:
-            raise BadSelector(f"found '{key}', expected: identifier")
-        for _, text in label_key("<nil>", key):
-            raise BadSelector(text)
+            raise SelectorError(f"found '{key}', expected: identifier")
+        for _, text in validate_label_key("<nil>", key):
+            raise SelectorError(text)
         if is_missing or self.tokens[self.at] in ("", ","):
             return SelectorExpression(key, "DoesNotExist" if is_missing else "Exists", ())
         operator = self.next()
         if operator not in OPERATORS:
-            raise BadSelector(f"found '{operator}', expected: {BINARY}")
+            raise SelectorError(f"found '{operator}', expected: {BINARY}")
         values = self.listed() if operator in ("in", "notin") else (self.exact(),)
         for number, value in enumerate(values):
-            for _, text in label_value(f"values[{number}][{key}]", value):
-                raise BadSelector(text)
+            for _, text in validate_label_value(f"values[{number}][{key}]", value):
+                raise SelectorError(text)
         return SelectorExpression(key, OPERATORS[operator], values)
 
     def exact(self) -> str:
@@ -94,27 +94,27 @@ class _Parser:
             return ""
         value = self.next()
         if value in SIGNS:
-            raise BadSelector(f"found '{value}', expected: identifier")
+            raise SelectorError(f"found '{value}', expected: identifier")
         return value
 
     def listed(self) -> tuple[str, ...]:
         """Return the values in brackets; raise BadSelector."""
         token = self.next()
         if token != "(":
-            raise BadSelector(f"found '{token}' expected: '('")
+            raise SelectorError(f"found '{token}' expected: '('")
         values, value = [], ""
         while (token := self.next()) != ")":
             if token == ",":
                 values.append(value)
                 value = ""
             elif not token or token in SIGNS or value:
-                raise BadSelector(f"found '{token}', expected: ',' or ')'")
+                raise SelectorError(f"found '{token}', expected: ',' or ')'")
             else:
                 value = token
         return tuple(sorted({*values, value}))
 
 
-def select(
+def select_objects(
     objects: list[AnyObject], kind: str, labels: str = "", fields: str = ""
 ) -> list[AnyObject]:
     """Return the objects that match both selectors. Raise SelectorError."""
@@ -125,20 +125,20 @@ def select(
     )
     if labels:
         try:
-            selector = label_selector(labels)
-        except BadSelector as bad:
-            raise BadSelector(f"{asked}{bad}") from None
+            selector = parse_label_selector(labels)
+        except SelectorError as bad:
+            raise SelectorError(f"{asked}{bad}") from None
         objects = [each for each in objects if matches(selector, each.metadata.labels)]
     for part in filter(None, fields.split(",")):
         found = FIELD.fullmatch(part)
         if found is None:
-            raise BadSelector(f"invalid field selector {part!r}; can't understand it")
+            raise SelectorError(f"invalid field selector {part!r}; can't understand it")
         name, operator, wanted = found[1].strip(), found[2], found[3]
         if name not in (*OF_ALL_KINDS, *info.selectable):
             text = f"field label not supported: {name}"
             if not info.selectable:
                 text = f'"{name}" is not a known field selector: only "metadata.name", "metadata.namespace"'
-            raise BadSelector(f"{asked}{text}")
+            raise SelectorError(f"{asked}{text}")
         is_meant = operator != "!="
         objects = [each for each in objects if (_text_at(each, name) == wanted) == is_meant]
     return objects

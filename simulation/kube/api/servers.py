@@ -13,7 +13,7 @@ from simulation.kernel.timeline import Datum, Event, Phase
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.api import late_writes
 from simulation.kube.api.admission import commit
-from simulation.kube.api.late_writes import Late
+from simulation.kube.api.late_writes import LateWrite
 from simulation.kube.etcd.batches import Batch, Item, applied_item
 from simulation.kube.etcd.cluster import EtcdCluster
 from simulation.kube.limits import BATCHES_KEPT_MAX, LATE_WRITES_MAX, REQUESTS_PENDING_MAX
@@ -80,7 +80,7 @@ class ApiState(State):
     """Index to resourceVersion, as far back as a running member can hand out what it holds."""
     held: list[tuple[str, int]] = []
     """What waits on held cables, in order: (purpose of its event, number of the request)."""
-    late: dict[int, Late] = {}
+    late: dict[int, LateWrite] = {}
     """Requests whose clients gave up, until it is certain what became of them."""
     untimed: int = 0
     """From this request on none has an event for the end of its time; 0 while a look at them is not due."""
@@ -252,8 +252,8 @@ class Api:
 
     def _is_late(self, cluster: ServersCluster, request: Request, told: int) -> None:
         late = self.state.late
-        late[request.id] = Late(request.client, request.batch, told)
-        late_writes.judge(cluster, late)
+        late[request.id] = LateWrite(request.client, request.batch, told)
+        late_writes.report_lost(cluster, late)
         if len(late) > LATE_WRITES_MAX:
             del late[next(iter(late))]
 
@@ -271,7 +271,7 @@ class Api:
             state.version_at[index] = cluster.store.version
             self._forget_indexes(cluster)
         if state.late:
-            late_writes.judge(cluster, state.late)
+            late_writes.report_lost(cluster, state.late)
         server = state.servers.get(member)
         if server is None:
             return
@@ -290,7 +290,7 @@ class Api:
             request.results = list(results)
         late = self.state.late.pop(item.request, None)
         if late is not None:
-            late_writes.applied(cluster, late, index)
+            late_writes.report_applied(cluster, late, index)
         return applied_item(item, results, unanswered)
 
     def _answer(self, cluster: ServersCluster, batch: Batch) -> None:

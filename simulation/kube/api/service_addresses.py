@@ -11,7 +11,12 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from simulation.kernel.dice import Dice
-from simulation.kube.objects.service import WITH_NODE_PORTS, Service, ServicePort, ServiceSpec
+from simulation.kube.objects.service import (
+    NODE_PORT_SERVICE_TYPES,
+    Service,
+    ServicePort,
+    ServiceSpec,
+)
 from simulation.kube.rules.loose import part, texts
 from simulation.kube.store.indexes import EXPOSED, SERVICES_BY_ADDRESS, SERVICES_BY_EXPOSURE
 
@@ -20,7 +25,7 @@ if TYPE_CHECKING:
 
 replace = msgspec.structs.replace
 
-ADDRESSES = IPv4Network("10.96.0.0/12")
+SERVICE_CIDR = IPv4Network("10.96.0.0/12")
 """The range that kubeadm gives an API server."""
 NODE_PORTS = range(30086, 32768)
 """The dynamic band of 30000-32767; the first 86 are kept for static choices."""
@@ -28,7 +33,7 @@ HEADLESS = "None"
 FAMILY, SINGLE, DUAL = "IPv4", "SingleStack", "RequireDualStack"
 
 
-def unavailable_families(service: Service) -> list[str]:
+def validate_ip_families(service: Service) -> list[str]:
     """Return errors for IP families that the cluster lacks. It only has IPv4."""
     spec, rest = service.spec, service.spec.rest
     if spec.type == "ExternalName":
@@ -58,7 +63,7 @@ def unavailable_families(service: Service) -> list[str]:
     ]
 
 
-def objection(service: Service, store: "Store", key: str = "") -> str:
+def check_allocation(service: Service, store: "Store", key: str = "") -> str:
     """Return the error message if a Service can't have the IP address or port that it requests.
 
     key: the Service's key if it already exists, so that it can keep its allocations.
@@ -87,7 +92,7 @@ def objection(service: Service, store: "Store", key: str = "") -> str:
 
 def _needs_node_ports(spec: ServiceSpec) -> bool:
     """Tell whether ports are chosen for those that ask for none (alloc.go, shouldAllocateNodePorts)."""
-    if spec.type not in WITH_NODE_PORTS:
+    if spec.type not in NODE_PORT_SERVICE_TYPES:
         return False
     return (
         spec.type != "LoadBalancer" or spec.rest.get("allocateLoadBalancerNodePorts") is not False
@@ -105,13 +110,13 @@ def _out_of_range(text: str, store: "Store") -> str:
         address = IPv4Address(text)
     except AddressValueError:
         return "the provided network does not match the current range"
-    if address not in ADDRESSES:
+    if address not in SERVICE_CIDR:
         is_added = any(address in each for each in _added(store))
         return "" if is_added else "the provided network does not match the current range"
-    if address in (ADDRESSES.network_address, ADDRESSES.broadcast_address):
+    if address in (SERVICE_CIDR.network_address, SERVICE_CIDR.broadcast_address):
         return (
             f"the provided IP ({address}) is not in the valid range. The range of valid IPs is "
-            f"{ADDRESSES}"
+            f"{SERVICE_CIDR}"
         )
     return ""
 
@@ -136,7 +141,7 @@ def _ports_held(store: "Store", key: str = "") -> set[int]:
     return {port.node_port for port in ports if port.node_port}
 
 
-def filled(service: Service, store: "Store", dice: Dice) -> Service:
+def allocate(service: Service, store: "Store", dice: Dice) -> Service:
     """Return a Service with a cluster IP and node ports allocated where it requested none."""
     spec = service.spec
     if spec.type != "ExternalName" and not spec.cluster_ip:
@@ -165,14 +170,14 @@ def _free_address(store: "Store", dice: Dice, key: str) -> str:
     attempt = 0
     while True:
         number = 256 + dice.below((1 << 16) - 512, "cluster address", key, attempt)
-        address = str(ADDRESSES.network_address + number)
+        address = str(SERVICE_CIDR.network_address + number)
         if not _is_held(address, store):
             return address
         attempt += 1
 
 
 def _with_node_ports(service: Service, store: "Store", dice: Dice) -> tuple[ServicePort, ...]:
-    """Give each port that has none one of the free ones; `objection` has seen to it that there are."""
+    """Give each port that has none one of the free ones; `check_allocation` has seen to it that there are."""
     free = _free_ports(service, _ports_held(store))
     ports = []
     for number, port in enumerate(service.spec.ports):

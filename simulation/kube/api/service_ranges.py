@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from simulation.kube.api.service_addresses import ADDRESSES, FAMILY, HEADLESS
+from simulation.kube.api.service_addresses import FAMILY, HEADLESS, SERVICE_CIDR
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject
@@ -26,11 +26,11 @@ LABELS = {
 }
 
 
-def ranges(cluster: Cluster) -> list[AnyObject]:
+def list_service_cidrs(cluster: Cluster) -> list[AnyObject]:
     """Return the cluster's default ServiceCIDR and those that users added."""
     if not cluster.control_plane():
         return []
-    spec = {"spec": {"cidrs": [str(ADDRESSES)]}}
+    spec = {"spec": {"cidrs": [str(SERVICE_CIDR)]}}
     own: AnyObject = _made(cluster, "ServiceCIDR", OWN, spec, ObjectMeta(creation_timestamp=0))
     found = {OWN: own} | {each.metadata.name: each for each in cluster.store.list("ServiceCIDR")}
     return [_ready(cluster, found[name]) for name in sorted(found)]
@@ -50,7 +50,7 @@ def _ready(cluster: Cluster, each: AnyObject) -> AnyObject:
     return replace(each, metadata=meta, rest={**each.rest, "status": {"conditions": [condition]}})
 
 
-def addresses(cluster: Cluster) -> list[AnyObject]:
+def list_ip_addresses(cluster: Cluster) -> list[AnyObject]:
     """Return an IPAddress for each allocated Service IP."""
     found = {
         service.spec.cluster_ip: service.metadata

@@ -6,7 +6,7 @@ from simulation.kube.rules.rbac import Question
 from simulation.kube.store.writes import Refused
 
 
-def status_of(refused: Refused, asked: Question) -> str:
+def render_status(refused: Refused, asked: Question) -> str:
     """Return an error as an indented metav1.Status."""
     details = {
         "name": asked.name,

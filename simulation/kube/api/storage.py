@@ -19,7 +19,7 @@ PHASE_SINCE = "lastPhaseTransitionTime"
 FINALIZERS = {"PersistentVolume": VOLUME_IN_USE, "PersistentVolumeClaim": CLAIM_IN_USE}
 
 
-def admitted(obj: AnyObject, store: Store) -> AnyObject:
+def admit_storage_object(obj: AnyObject, store: Store) -> AnyObject:
     """Return a new object with the storage plugins' changes applied."""
     finalizer = FINALIZERS.get(kind_of(obj))
     if finalizer is None:
@@ -35,7 +35,7 @@ def admitted(obj: AnyObject, store: Store) -> AnyObject:
     return replace(obj, spec={**obj.spec, "storageClassName": default}) if default else obj
 
 
-def with_phase_noted(new: AnyObject, current: AnyObject | None, now: str) -> AnyObject:
+def with_phase_transition_time(new: AnyObject, current: AnyObject | None, now: str) -> AnyObject:
     """Record when a volume entered its phase (registry/core/persistentvolume/strategy.go)."""
     if not isinstance(new, Unsimulated):
         return new
@@ -45,7 +45,7 @@ def with_phase_noted(new: AnyObject, current: AnyObject | None, now: str) -> Any
     return replace(new, rest={**new.rest, "status": {**status, PHASE_SINCE: since}})
 
 
-def unresizable(live: AnyObject, new: AnyObject, store: Store) -> str:
+def check_claim_resize(live: AnyObject, new: AnyObject, store: Store) -> str:
     """Return the error message if a claim requests more storage but can't be expanded."""
     if not isinstance(live, PersistentVolumeClaim) or not isinstance(new, PersistentVolumeClaim):
         return ""

@@ -3,14 +3,14 @@
 from typing import Any
 
 from simulation.kernel.calendar import Calendar
-from simulation.kube.api.manifests.codec import Malformed, from_json, to_json
+from simulation.kube.api.manifests.codec import DecodeError, from_json, to_json
 from simulation.kube.api.manifests.defaults import with_defaults
 from simulation.kube.limits import WRONG_VALUES_MAX
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject
 
 
-def structured(obj: AnyObject, calendar: Calendar) -> AnyObject:
+def migrate_object(obj: AnyObject, calendar: Calendar) -> AnyObject:
     """Decode an Unsimulated object into its kind's struct, if the kind now has one."""
     if not isinstance(obj, Unsimulated) or obj.actual_kind not in KINDS:
         return obj
@@ -19,12 +19,12 @@ def structured(obj: AnyObject, calendar: Calendar) -> AnyObject:
     return with_defaults(_read(to_json(obj, calendar), calendar))
 
 
-def give_structs(objects: dict[str, dict[str, AnyObject]], calendar: Calendar) -> None:
+def migrate_objects(objects: dict[str, dict[str, AnyObject]], calendar: Calendar) -> None:
     """Migrate every object in a store."""
     for kind, held in objects.items():
         if kind in KINDS and KINDS[kind].struct is not Unsimulated:
             for key in [key for key, obj in held.items() if isinstance(obj, Unsimulated)]:
-                held[key] = structured(held[key], calendar)
+                held[key] = migrate_object(held[key], calendar)
 
 
 def _read(content: dict[str, Any], calendar: Calendar) -> AnyObject:
@@ -33,7 +33,7 @@ def _read(content: dict[str, Any], calendar: Calendar) -> AnyObject:
     for _ in range(WRONG_VALUES_MAX):
         try:
             return from_json(content, calendar)
-        except Malformed as problem:
+        except DecodeError as problem:
             content = _without(content, problem.path) or bare
     return from_json(bare, calendar)
 

@@ -12,14 +12,17 @@ import msgspec
 from msgspec import UNSET
 
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.manifests.ephemeral_checks import ON_STATIC, refused_changes
-from simulation.kube.api.manifests.validation import without_unknown
+from simulation.kube.api.manifests.ephemeral_checks import (
+    STATIC_POD_ERROR,
+    validate_ephemeral_update,
+)
+from simulation.kube.api.manifests.validation import prune_unknown_fields
 from simulation.kube.api.patches import merging
-from simulation.kube.api.patches.json_patches import json_merge, json_patch
-from simulation.kube.api.printing.common import bare_selector
-from simulation.kube.api.resizing import resized
+from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
+from simulation.kube.api.printing.common import selector_to_string
+from simulation.kube.api.resizing import resize_pod
 from simulation.kube.api.scaling import scale_of
-from simulation.kube.api.updating import received
+from simulation.kube.api.updating import decode_manifest
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
@@ -38,7 +41,7 @@ NO_SUCH_PART = Refused(404, "NotFound", "the server could not find the requested
 REJECTED = "The request is invalid: the server rejected our request due to an error in our request"
 
 
-def part_of(obj: AnyObject, name: str) -> AnyObject | Refused:
+def subresource_view(obj: AnyObject, name: str) -> AnyObject | Refused:
     """Return a subresource of an object."""
     if name == STATUS and _has_status(obj):
         return obj
@@ -49,7 +52,7 @@ def part_of(obj: AnyObject, name: str) -> AnyObject | Refused:
         return NO_SUCH_PART
     status: Json = {"replicas": scale.current}
     if scale.selector is not None:
-        status["selector"] = bare_selector(scale.selector)
+        status["selector"] = selector_to_string(scale.selector)
     meta = obj.metadata
     kept = replace(
         meta, labels={}, annotations={}, owner_references=(), finalizers=(), generation=0
@@ -67,9 +70,9 @@ def _has_status(obj: AnyObject) -> bool:
     return hasattr(obj, "status")
 
 
-def patched_part(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
+def patch_subresource(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
     """Return an object with a patch applied to one of its subresources, or the error."""
-    shown = part_of(live, patch.subresource)
+    shown = subresource_view(live, patch.subresource)
     if isinstance(shown, Refused):
         return shown
     if patch.subresource == SCALE:
@@ -77,33 +80,35 @@ def patched_part(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject |
     if isinstance(live, Pod) and patch.subresource == EPHEMERAL:
         return _joined(cluster, live, patch)
     if isinstance(live, Pod) and patch.subresource == RESIZE:
-        return resized(cluster, live, patch)
+        return resize_pod(cluster, live, patch)
     return _reported(cluster, live, patch)
 
 
 def _joined(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     """Return a pod with the ephemeral containers that a patch adds; the rest of it is passed over."""
     if MIRROR in pod.metadata.annotations:
-        return invalid("Pod", pod.metadata.name, ON_STATIC)
+        return invalid("Pod", pod.metadata.name, STATIC_POD_ERROR)
     before = to_json(pod, cluster.calendar)
-    content = merging.merged("Pod", before, patch)
+    content = merging.apply_patch("Pod", before, patch)
     if isinstance(content, Refused):
         return content
-    listed = (without_unknown("Pod", content).get("spec") or {}).get("ephemeralContainers") or []
-    wanted = received(
+    listed = (prune_unknown_fields("Pod", content).get("spec") or {}).get(
+        "ephemeralContainers"
+    ) or []
+    wanted = decode_manifest(
         cluster, "Pod", {**before, "spec": {**before["spec"], "ephemeralContainers": listed}}, pod
     )
     if not isinstance(wanted, Pod):
         return wanted
     new = replace(pod, spec=replace(pod.spec, ephemeral_containers=wanted.spec.ephemeral or UNSET))
-    found = refused_changes(before, to_json(new, cluster.calendar))
+    found = validate_ephemeral_update(before, to_json(new, cluster.calendar))
     return invalid("Pod", pod.metadata.name, *(text for _, text in found)) if found else new
 
 
 def _rescaled(cluster: Cluster, live: AnyObject, scale: Json, patch: Patch) -> AnyObject | Refused:
     try:
         # A Scale has no lists, so a strategic merge and a plain one are the same.
-        merge = json_patch if patch.type == "json" else json_merge
+        merge = apply_json_patch if patch.type == "json" else apply_merge_patch
         wanted = (merge(scale, patch.body).get("spec") or {}).get("replicas") or 0
     except (AttributeError, TypeError, ValueError) as problem:
         return Refused(422, "Invalid", f"{REJECTED}: {problem}")
@@ -124,11 +129,11 @@ def _rescaled(cluster: Cluster, live: AnyObject, scale: Json, patch: Patch) -> A
 def _reported(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
     """Return an object with another status: what a patch says of the rest of it is passed over."""
     kind, before = kind_of(live), to_json(live, cluster.calendar)
-    content = merging.merged(kind, before, patch)
+    content = merging.apply_patch(kind, before, patch)
     if isinstance(content, Refused):
         return content
-    status = without_unknown(kind, content).get("status") or {}
-    wanted: Any = received(cluster, kind, {**before, "status": status}, live)
+    status = prune_unknown_fields(kind, content).get("status") or {}
+    wanted: Any = decode_manifest(cluster, kind, {**before, "status": status}, live)
     if isinstance(wanted, Refused):
         return wanted
     whole: Any = live
@@ -143,7 +148,7 @@ def _reported(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Re
             return invalid(kind, live.metadata.name, *(text for _, text in found))
         return replace(live, rest={**live.rest, "status": status})
     # JSON has whole seconds only: what was not changed stays as precise as it is.
-    again: Any = received(cluster, kind, before, live)
+    again: Any = decode_manifest(cluster, kind, before, live)
     if isinstance(again, Refused):
         return again
     names = whole.status.__struct_fields__ if hasattr(whole.status, "__struct_fields__") else ()

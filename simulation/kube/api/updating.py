@@ -9,24 +9,33 @@ from typing import Any
 import msgspec
 
 from simulation.kube.api import managed_fields
-from simulation.kube.api.manifests.codec import Malformed, from_json, to_json
+from simulation.kube.api.manifests.codec import DecodeError, from_json, to_json
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.api.manifests.ephemeral_checks import brought_along
-from simulation.kube.api.manifests.sizes import charge_for
-from simulation.kube.api.manifests.updates import changed_selector, prepared, refused_changes
-from simulation.kube.api.manifests.validation import Found, invalid, strict, without_unknown
-from simulation.kube.api.manifests.versions import converted, is_served
-from simulation.kube.api.manifests.write_only import stored
-from simulation.kube.api.mutating import fill_in
-from simulation.kube.api.namespaces import refused_by_namespace
+from simulation.kube.api.manifests.ephemeral_checks import forbid_ephemeral_on_create
+from simulation.kube.api.manifests.sizes import charge_for_size
+from simulation.kube.api.manifests.updates import (
+    prepare_for_update,
+    validate_selector_update,
+    validate_update,
+)
+from simulation.kube.api.manifests.validation import (
+    ErrorList,
+    prune_unknown_fields,
+    strict_errors,
+    validate_object,
+)
+from simulation.kube.api.manifests.versions import is_served, to_storage_version
+from simulation.kube.api.manifests.write_only import merge_string_data
+from simulation.kube.api.mutating import mutate_object
+from simulation.kube.api.namespaces import check_namespace
 from simulation.kube.api.patches import merging
-from simulation.kube.api.storage import unresizable
+from simulation.kube.api.storage import check_claim_resize
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node, Taint
-from simulation.kube.objects.wording import bad
+from simulation.kube.objects.wording import invalid_value
 from simulation.kube.store import writes
 from simulation.kube.store.writes import Patch, Refused
 
@@ -37,18 +46,18 @@ CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 """What a client may change of an object's metadata."""
 
 
-def received(
+def decode_manifest(
     cluster: Cluster, kind: str, content: Json, live: AnyObject | None = None
 ) -> AnyObject | Refused:
     """Return a manifest's object with defaults applied, or the error.
 
     live: the object that it replaces.
     """
-    charge_for(content, per_value=10, bytes_per_unit=10)
+    charge_for_size(content, per_value=10, bytes_per_unit=10)
     version = str(content.get("apiVersion") or KINDS[kind].version).rpartition("/")[2]
-    content = converted(content)
+    content = to_storage_version(content)
     handled = f'{kind} in version "{version}" cannot be handled as a {kind}: '
-    wrong = strict(kind, content)
+    wrong = strict_errors(kind, content)
     unknown = [each for each in wrong if each[1].startswith("unknown field")]
     typed = [each for each in wrong if not each[1].startswith("unknown field")]
     if typed:
@@ -56,45 +65,47 @@ def received(
     if unknown:
         listed = ", ".join(text for _, text in unknown)
         return _bad_request(f"{handled}strict decoding error: {listed}", wrong)
-    content = stored(kind, content)
+    content = merge_string_data(kind, content)
     if KINDS[kind].definition:
         # Its schema may have defaults.
-        content = without_unknown(kind, content)
+        content = prune_unknown_fields(kind, content)
     if live is not None:
-        content = prepared(kind, to_json(live, cluster.calendar), content)
-    bad = invalid(kind, content) + (brought_along(kind, content) if live is None else [])
+        content = prepare_for_update(kind, to_json(live, cluster.calendar), content)
+    bad = validate_object(kind, content) + (
+        forbid_ephemeral_on_create(kind, content) if live is None else []
+    )
     if bad and live is not None:
         # Both are told, as there: that it does not match the template, and that it cannot be changed.
-        bad += changed_selector(kind, to_json(live, cluster.calendar), content)
+        bad += validate_selector_update(kind, to_json(live, cluster.calendar), content)
     if bad:
         return _without_namespace(cluster, kind, content) or _invalid(kind, content, bad)
     try:
         return with_defaults(from_json(content, cluster.calendar))
-    except Malformed as malformed:
+    except DecodeError as malformed:
         text = f"{malformed.path}: {malformed.text}"
         return _bad_request(handled + text, [(malformed.path, malformed.text)])
 
 
-def patched(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
+def patch_object(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
     """Return an object with a patch applied, or the error."""
     kind, before = kind_of(live), to_json(live, cluster.calendar)
-    content = merging.merged(kind, before, patch)
+    content = merging.apply_patch(kind, before, patch)
     if isinstance(content, Refused):
         return content
     if not patch.strict:
-        content = without_unknown(kind, content)
+        content = prune_unknown_fields(kind, content)
     if patch.type == "apply" and patch.manager:
-        content = managed_fields.kept(live, content, patch)
-    return updated(cluster, live, content)
+        content = managed_fields.prune_unapplied(live, content, patch)
+    return replace_object(cluster, live, content)
 
 
-def updated(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Refused:
+def replace_object(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Refused:
     """Return an object with its content replaced, or the error.
 
     Server-managed fields are kept: the status, the UID and the metadata timestamps.
     """
     kind, before = kind_of(live), to_json(live, cluster.calendar)
-    content = converted(content)
+    content = to_storage_version(content)
     refused = _another(live, content)
     if refused is not None:
         return refused
@@ -102,18 +113,18 @@ def updated(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Ref
         content = {key: value for key, value in content.items() if key != "status"}
         if "status" in before:
             content["status"] = before["status"]
-    wanted = received(cluster, kind, content, live)
+    wanted = decode_manifest(cluster, kind, content, live)
     if isinstance(wanted, Refused):
         return wanted
     new = _carried_over(live, wanted)
     if new == live:
         return live
     # As there, admission runs first: a pod without tolerations has the usual two before it is compared.
-    new = fill_in(new, cluster.store, cluster.settings, cluster.dice)
-    fixed = refused_changes(kind, before, to_json(new, cluster.calendar))
+    new = mutate_object(new, cluster.store, cluster.settings, cluster.dice)
+    fixed = validate_update(kind, before, to_json(new, cluster.calendar))
     if fixed:
         return _invalid(kind, content, fixed)
-    forbidden = unresizable(live, new, cluster.store)
+    forbidden = check_claim_resize(live, new, cluster.store)
     return Refused(403, "Forbidden", forbidden) if forbidden else new
 
 
@@ -161,18 +172,20 @@ def _another(live: AnyObject, content: Json) -> Refused | None:
         )
         return _bad_request(text, [("metadata.namespace", text)])
     if given.get("uid") and given["uid"] != meta.uid:
-        return _invalid(kind, content, [bad("metadata.uid", given["uid"], "field is immutable")])
+        return _invalid(
+            kind, content, [invalid_value("metadata.uid", given["uid"], "field is immutable")]
+        )
     version = given.get("resourceVersion")
     if version and str(version) != str(meta.resource_version):
         return writes.conflict(KINDS[kind_of(live)].full, meta.name)
     return None
 
 
-def _bad_request(message: str, causes: Found) -> Refused:
+def _bad_request(message: str, causes: ErrorList) -> Refused:
     return Refused(400, "BadRequest", message, tuple(causes))
 
 
-def _invalid(kind: str, content: Json, found: Found) -> Refused:
+def _invalid(kind: str, content: Json, found: ErrorList) -> Refused:
     name = str((content.get("metadata") or {}).get("name") or "")
     refused = writes.invalid(kind, name, *(text for _, text in found))
     return replace(refused, causes=tuple(found))
@@ -185,4 +198,4 @@ def _without_namespace(cluster: Cluster, kind: str, content: Json) -> Refused | 
     """
     meta = content.get("metadata") or {}
     named = ObjectMeta(name=str(meta.get("name") or ""), namespace=str(meta.get("namespace") or ""))
-    return refused_by_namespace(cluster, Unsimulated(named, actual_kind=kind))
+    return check_namespace(cluster, Unsimulated(named, actual_kind=kind))

@@ -9,7 +9,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress
-from simulation.kube.objects.wording import bad
+from simulation.kube.objects.wording import invalid_value
 from simulation.kube.rules import signing
 from simulation.kube.rules.routing import CLASS_ANNOTATION
 from simulation.kube.store.writes import Refused, invalid
@@ -17,27 +17,29 @@ from simulation.kube.store.writes import Refused, invalid
 CLIENT_SIGNER, MASTERS = "kubernetes.io/kube-apiserver-client", "system:masters"
 
 
-def refusal(cluster: Cluster, obj: AnyObject, before: AnyObject | None = None) -> Refused | None:
+def validate_admission(
+    cluster: Cluster, obj: AnyObject, before: AnyObject | None = None
+) -> Refused | None:
     """Return the error if a plugin rejects an object, or None.
 
     before: the object that it replaces.
     """
     store, name = cluster.store, obj.metadata.name
-    wrong = pod_security.wrong_labels(obj, before)
+    wrong = pod_security.validate_namespace_labels(obj, before)
     if isinstance(obj, Ingress) and before is None:
         wrong += _two_classes(obj)
     if isinstance(obj, Pod) and before is None:
-        wrong += limit_ranges.impossible(obj)
+        wrong += limit_ranges.validate_defaulted_limits(obj)
     if wrong:
         return invalid(kind_of(obj), name, *wrong)
     why = _asks_for_everything(obj) if before is None else ""
     is_other = before is None or _has_other_containers(obj, before)
     if is_other and not why:
-        why = limit_ranges.objection(obj, store)
+        why = limit_ranges.check_limit_ranges(obj, store)
     if is_other or _was_added_to(obj, before):
-        why = why or pod_security.objection(obj, store)
-    if before is None or kind_of(obj) in resource_quotas.GROWING:
-        why = why or resource_quotas.objection(obj, store, cluster.now, before)
+        why = why or pod_security.check_pod_security(obj, store)
+    if before is None or kind_of(obj) in resource_quotas.KINDS_CHARGED_ON_UPDATE:
+        why = why or resource_quotas.check_quotas(obj, store, cluster.now, before)
     text = f'{KINDS[kind_of(obj)].full} "{name}" is forbidden: {why}'
     return Refused(403, "Forbidden", text) if why else None
 
@@ -62,7 +64,7 @@ def _two_classes(ingress: Ingress) -> list[str]:
     if told is None or named is None or told == named:
         return []
     text = "must match `ingressClassName` when both are specified"
-    return [bad(f"annotations.{CLASS_ANNOTATION}", told, text)[1]]
+    return [invalid_value(f"annotations.{CLASS_ANNOTATION}", told, text)[1]]
 
 
 def _has_other_containers(obj: AnyObject, before: AnyObject) -> bool:

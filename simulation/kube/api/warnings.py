@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.api import pod_security
 from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.objects.kinds import AnyObject, kind_of
-from simulation.kube.objects.wording import dns_label
+from simulation.kube.objects.wording import validate_dns_label
 from simulation.machines import quantities
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 Json = dict[str, Any]
 Texts = Iterator[str]
 
-DEPRECATED = {
+DEPRECATION_WARNINGS = {
     "ComponentStatus": "v1 ComponentStatus is deprecated in v1.19+",
     "Endpoints": "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice",
 }
@@ -49,15 +49,15 @@ WORKLOADS = ("CronJob", "Deployment", "Job", "ReplicaSet", "ReplicationControlle
 """Kinds whose names begin the names of pods, which may have a dot that a hostname may not have."""
 
 
-def warnings(
+def collect_warnings(
     obj: AnyObject, store: "Store", calendar: "Calendar", before: AnyObject | None = None
 ) -> tuple[str, ...]:
     """Return the warnings for writing an object. before: the object that it replaces."""
     kind = kind_of(obj)
-    found = [DEPRECATED[kind]] if kind in DEPRECATED else []
+    found = [DEPRECATION_WARNINGS[kind]] if kind in DEPRECATION_WARNINGS else []
     if before is None or _counts(obj, before):
         found += _of(kind, to_json(obj, calendar), before is None)
-    return (*dict.fromkeys(found), *pod_security.warnings(obj, store, before))
+    return (*dict.fromkeys(found), *pod_security.security_warnings(obj, store, before))
 
 
 def _counts(obj: AnyObject, before: AnyObject) -> bool:
@@ -89,7 +89,7 @@ def _of(kind: str, content: Json, is_new: bool) -> Texts:
 
 def _name(meta: Json, used_in: str) -> Texts:
     name = str(meta.get("name"))
-    wrong = ", ".join(text.partition(f'"{name}": ')[2] for _, text in dns_label("", name))
+    wrong = ", ".join(text.partition(f'"{name}": ')[2] for _, text in validate_dns_label("", name))
     if wrong:
         yield (
             f"metadata.name: this is used in {used_in}, which can result in surprising behavior; a DNS "

@@ -19,7 +19,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 
-ROUTED = ("EndpointSlice", "Gateway", "HTTPRoute", "Ingress", "IngressClass", "Service")
+ROUTING_KINDS = ("EndpointSlice", "Gateway", "HTTPRoute", "Ingress", "IngressClass", "Service")
 """Kinds that every machine's proxies watch, and so do ingress controllers."""
 
 REFERENCED = ("ConfigMap", "PersistentVolumeClaim", "Secret")
@@ -91,7 +91,7 @@ class News:
         for change in changes or ():
             if change.kind == "Node":
                 self.own.setdefault(change.key, []).append(change)
-            elif change.kind in ROUTED or change.kind in REFERENCED:
+            elif change.kind in ROUTING_KINDS or change.kind in REFERENCED:
                 self.common.append(change)
                 self.is_for_all = self.is_for_all or change.kind in REFERENCED
             elif change.kind == "Pod":

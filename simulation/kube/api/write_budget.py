@@ -20,7 +20,7 @@ TOO_COSTLY = Refused(
 )
 
 
-def within_budget(step: Callable[[], T]) -> T | Refused:
+def run_within_budget(step: Callable[[], T]) -> T | Refused:
     """Return the result of a step, or a refusal if it costs too much. It must not change the store."""
     try:
         with use_budget(Budget()):

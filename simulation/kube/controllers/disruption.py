@@ -112,9 +112,9 @@ def _sync(
     waits: list[Duration],
 ) -> None:
     namespace = view.by(PODS_BY_NAMESPACE, budget.metadata.namespace)
-    pods = [pod for pod in namespace if disruption.governs(budget, pod)]
-    wanted = disruption.expected(budget, pods, view)
-    status = disruption.status_of(budget, pods, wanted, now)
+    pods = [pod for pod in namespace if disruption.covers_pod(budget, pod)]
+    wanted = disruption.expected_pod_count(budget, pods, view)
+    status = disruption.calculate_budget_status(budget, pods, wanted, now)
     if is_asked or status != budget.status:
         # News of pods that a budget does not mean are none for it.
         _tell(budget, pods, wanted, tools)
@@ -135,7 +135,7 @@ def _sync(
 
 
 def _tell(
-    budget: PodDisruptionBudget, pods: list[Pod], wanted: disruption.Expected, tools: Tools
+    budget: PodDisruptionBudget, pods: list[Pod], wanted: disruption.ExpectedPodCount, tools: Tools
 ) -> None:
     """Say what is odd about the pods of a budget."""
     if not pods:

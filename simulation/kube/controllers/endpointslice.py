@@ -32,8 +32,8 @@ from simulation.kube.rules.pods import is_finished, is_ready, is_terminating
 from simulation.kube.rules.slicing import Packing, Ports, Wanted, pod_of, repacked
 from simulation.kube.store.indexes import (
     PODS_BY_NAMESPACE,
-    SERVICE_NAME,
-    SLICE_MANAGER,
+    SERVICE_NAME_LABEL,
+    SLICE_MANAGED_BY_LABEL,
     SLICES_BY_SERVICE,
     service_of_slice,
 )
@@ -45,7 +45,7 @@ replace = msgspec.structs.replace
 
 MANAGED_BY = "endpointslice-controller.k8s.io"
 HEADLESS_LABEL = "service.kubernetes.io/headless"
-RESERVED = (SERVICE_NAME, SLICE_MANAGER, HEADLESS_LABEL)
+RESERVED = (SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL, HEADLESS_LABEL)
 """Labels that a slice has of the controller, whatever its Service says."""
 NEAR = ("PreferClose", "PreferSameZone", "PreferSameNode")
 """Values of trafficDistribution that keep requests close."""
@@ -79,7 +79,7 @@ def _of_slice(change: Change) -> Iterable[str]:
     if change.by == EndpointSliceController.name:
         return ()
     labels = change.either.metadata.labels
-    is_ours = labels.get(SLICE_MANAGER) == MANAGED_BY
+    is_ours = labels.get(SLICE_MANAGED_BY_LABEL) == MANAGED_BY
     return (service_of_slice(change.either),) if is_ours else ()
 
 
@@ -210,7 +210,7 @@ def _labels(service: Service) -> dict[str, str]:
     meta = service.metadata
     given = {name: value for name, value in meta.labels.items() if name not in RESERVED}
     headless = {HEADLESS_LABEL: ""} if service.spec.cluster_ip in ("", "None") else {}
-    return {**given, **headless, SERVICE_NAME: meta.name, SLICE_MANAGER: MANAGED_BY}
+    return {**given, **headless, SERVICE_NAME_LABEL: meta.name, SLICE_MANAGED_BY_LABEL: MANAGED_BY}
 
 
 def _because(service: Service, before: tuple[Endpoint, ...], after: tuple[Endpoint, ...]) -> Reason:

@@ -24,8 +24,8 @@ from simulation.kube.objects.service import (
     Service,
 )
 from simulation.kube.store.indexes import (
-    SERVICE_NAME,
-    SLICE_MANAGER,
+    SERVICE_NAME_LABEL,
+    SLICE_MANAGED_BY_LABEL,
     SLICES_BY_SERVICE,
     service_of_slice,
 )
@@ -45,7 +45,7 @@ UNCOPIED = (
 
 
 def _of_slice(change: Change) -> Iterable[str]:
-    is_ours = change.either.metadata.labels.get(SLICE_MANAGER) == MANAGED_BY
+    is_ours = change.either.metadata.labels.get(SLICE_MANAGED_BY_LABEL) == MANAGED_BY
     is_news = change.by != EndpointSliceMirroringController.name
     return (service_of_slice(change.either),) if is_ours and is_news else ()
 
@@ -66,7 +66,7 @@ class EndpointSliceMirroringController:
         ours = [
             each
             for each in view.by(SLICES_BY_SERVICE, key)
-            if each.metadata.labels.get(SLICE_MANAGER) == MANAGED_BY
+            if each.metadata.labels.get(SLICE_MANAGED_BY_LABEL) == MANAGED_BY
         ]
         wanted: list[EndpointSlice] = []
         is_by_hand = service is not None and service.spec.selector is None
@@ -99,7 +99,7 @@ def _mirrored(endpoints: Unsimulated) -> list[EndpointSlice]:
     born = ObjectMeta(
         generate_name=f"{meta.name}-",
         namespace=meta.namespace,
-        labels={**meta.labels, SERVICE_NAME: meta.name, SLICE_MANAGER: MANAGED_BY},
+        labels={**meta.labels, SERVICE_NAME_LABEL: meta.name, SLICE_MANAGED_BY_LABEL: MANAGED_BY},
         annotations={key: text for key, text in meta.annotations.items() if key not in UNCOPIED},
         owner_references=(owner,),
     )

@@ -12,7 +12,7 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api import scaling
-from simulation.kube.api.printing.common import bare_selector
+from simulation.kube.api.printing.common import selector_to_string
 from simulation.kube.controllers.manager import Outcome, Tools
 from simulation.kube.objects.autoscaling import (
     CrossVersionObjectReference,
@@ -89,7 +89,7 @@ def _look(
         text = f"New size: {decision.wanted}; reason: {decision.reason}"
         tools.event(autoscaler, "Normal", "SuccessfulRescale", text)
         because = told(decision, meta.name, target.metadata.name)
-        batches.append((scaling.scaled(target, decision.wanted, because),))
+        batches.append((scaling.scale_write(target, decision.wanted, because),))
     batches.append(_reported(autoscaler, status_after(decision, autoscaler.status)))
     return Outcome(tuple(batches), follows=True, decisions={key: _kept(decision)})
 
@@ -136,7 +136,7 @@ def scale_of(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject)
         if matches(now.selector, pod.metadata.labels)
     )
     rivals = _rivals(view, namespace, pods)
-    return Scale(now.wanted, now.current, bare_selector(now.selector), pods, rivals)
+    return Scale(now.wanted, now.current, selector_to_string(now.selector), pods, rivals)
 
 
 def _rivals(view: View, namespace: str, pods: tuple[Pod, ...]) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.api.mutating import with_selector
+from simulation.kube.api.mutating import with_generated_selector
 from simulation.kube.controllers import owners
 from simulation.kube.controllers.manager import Outcome, Tools
 from simulation.kube.controllers.replicas import BURST, ranked
@@ -65,7 +65,7 @@ class JobController:
         if job.spec.selector is None and not job.spec.manual_selector:
             # Kept by a release that made no pods of Jobs, and so gave them no selector.
             because = Reason("job-prepared", {"job": job.metadata.name})
-            return Outcome(((Write("patch", with_selector(job), because, ("spec",)),),))
+            return Outcome(((Write("patch", with_generated_selector(job), because, ("spec",)),),))
         if not _is_sound(job):
             return Outcome()
         pods, patches = owners.claimed(job, view, PODS_BY_OWNER)

@@ -16,7 +16,7 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
 from simulation.kernel.timeline import Datum, Event, Phase
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.api.namespaces import comes_too_late
+from simulation.kube.api.namespaces import is_namespace_terminating
 from simulation.kube.api.servers import Reply
 from simulation.kube.controllers import pod_control
 from simulation.kube.controllers.hearing import Hearing
@@ -27,7 +27,7 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.autoscaling.decisions import Decision
 from simulation.kube.rules.autoscaling.sources import Metrics
 from simulation.kube.settings import Settings
-from simulation.kube.store.events import Rhythm
+from simulation.kube.store.events import Recurrence
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Refused, Result, Write
@@ -414,7 +414,7 @@ def _tools(
             message,
         ):
             about = (source, holder, regarding, type, reason, message)
-            cluster.events.begin(name, Rhythm(cluster.now, RESYNC), cluster.now, *about)
+            cluster.events.begin(name, Recurrence(cluster.now, RESYNC), cluster.now, *about)
 
     heartbeats = cluster.heartbeats if controller == CONTROLLER else None
     return Tools(
@@ -437,7 +437,7 @@ def _tools(
 def _settled(result: Result) -> bool:
     """Tell whether a refusal leaves nothing to be done: what should be gone is gone."""
     is_so = isinstance(result, Refused) and result.reason in {"NotFound", "AlreadyExists"}
-    return is_so or comes_too_late(result)
+    return is_so or is_namespace_terminating(result)
 
 
 HANDLERS = {

@@ -18,7 +18,7 @@ from simulation.kube.objects.meta import OwnerReference, as_selector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import ReplicaSet
 from simulation.kube.rules.pods import matches
-from simulation.kube.store.indexes import Index, label_values, orphans_of, owner_uid
+from simulation.kube.store.indexes import Index, orphans_key, owner_uid, selector_keys
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
@@ -72,7 +72,7 @@ def wanted_by(key: str, view: View, dependent: type[D], index: Index[C]) -> tupl
     if orphan is None or owner_uid(orphan):
         return ()
     labels = orphan.metadata.labels
-    found = [each for value in label_values(orphan) for each in view.by(index, value)]
+    found = [each for value in selector_keys(orphan) for each in view.by(index, value)]
     return tuple(key_of(each) for each in found if matches(as_selector(each.spec.selector), labels))
 
 
@@ -84,7 +84,7 @@ def claimed(
     Only dependents that pass `may` are released or adopted. The others keep their current owner.
     """
     owned = view.by(index, owner.metadata.uid)
-    orphans = view.by(index, orphans_of(owner.metadata.namespace))
+    orphans = view.by(index, orphans_key(owner.metadata.namespace))
     selector = as_selector(owner.spec.selector)
     kept: list[D] = []
     lost: list[D] = []

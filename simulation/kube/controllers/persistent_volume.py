@@ -21,7 +21,7 @@ from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
-from simulation.kube.store.volume_writes import noted, patch
+from simulation.kube.store.volume_writes import conditional_patch, with_annotations
 from simulation.kube.store.writes import Write
 
 replace = msgspec.structs.replace
@@ -113,7 +113,7 @@ def _unbound_claim(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Ou
         if default:
             spec = {**claim.spec, "storageClassName": default}
             because = _because("claim-gets-class", claim, {"class": default})
-            return Outcome(((patch(replace(claim, spec=spec), because, "spec"),),))
+            return Outcome(((conditional_patch(replace(claim, spec=spec), because, "spec"),),))
     if is_late and volumes.SELECTED_NODE not in claim.metadata.annotations:
         _say(tools, claim, "Normal", *_whom_it_waits_for(claim, view))
         return Outcome()
@@ -176,9 +176,9 @@ def _ask_for_a_new_one(
     notes = {volumes.PROVISIONER: provisioner, volumes.OLD_PROVISIONER: provisioner}
     if notes.items() <= claim.metadata.annotations.items():
         return Outcome()
-    asked = noted(claim, notes)
+    asked = with_annotations(claim, notes)
     because = _because("claim-asks", claim, {"provisioner": provisioner})
-    return Outcome(((patch(asked, because, "metadata.annotations"),),))
+    return Outcome(((conditional_patch(asked, because, "metadata.annotations"),),))
 
 
 def _bound_claim(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Outcome:
@@ -202,7 +202,7 @@ def _bound_claim(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Outc
         text = "Two claims are bound to the same volume, this one is bound incorrectly"
     tools.event(claim, "Warning", reason, text)
     lost = replace(claim, status={"phase": "Lost"})
-    return Outcome(((patch(lost, _because("claim-lost", claim), "status"),),))
+    return Outcome(((conditional_patch(lost, _because("claim-lost", claim), "status"),),))
 
 
 # --- together
@@ -215,18 +215,24 @@ def _together(claim: PersistentVolumeClaim, volume: AnyObject) -> Outcome:
     taken = volume
     if not (spec.get("claimRef") or {}).get("uid"):
         by_whom = {} if spec.get("claimRef") else {volumes.BOUND_BY_CONTROLLER: "yes"}
-        taken = noted(volume, by_whom)
+        taken = with_annotations(volume, by_whom)
         spec = {**spec, "claimRef": volumes.reference_to(claim)}
     taken = replace(taken, rest=_with(taken, {"phase": "Bound"}, spec))
     by_whom = {} if volumes.volume_of(claim) else {volumes.BOUND_BY_CONTROLLER: "yes"}
-    has = noted(claim, {**by_whom, volumes.BIND_COMPLETED: "yes"})
+    has = with_annotations(claim, {**by_whom, volumes.BIND_COMPLETED: "yes"})
     status = {**claim.status, "phase": "Bound", "accessModes": spec.get("accessModes") or []}
     if claim.status.get("phase") != "Bound":
         status["capacity"] = spec.get("capacity") or {}
     has = replace(has, spec={**claim.spec, "volumeName": volume.metadata.name}, status=status)
-    first = (patch(taken, because, "rest", "metadata.annotations"),) if taken != volume else ()
+    first = (
+        (conditional_patch(taken, because, "rest", "metadata.annotations"),)
+        if taken != volume
+        else ()
+    )
     second = (
-        (patch(has, because, "spec", "status", "metadata.annotations"),) if has != claim else ()
+        (conditional_patch(has, because, "spec", "status", "metadata.annotations"),)
+        if has != claim
+        else ()
     )
     return Outcome((first, second))
 
@@ -293,7 +299,7 @@ def _freed(volume: AnyObject) -> Outcome:
     free = replace(volume, rest=_with(volume, {"phase": "Available"}, spec))
     free = replace(free, metadata=replace(meta, annotations=notes))
     because = Reason("volume-free", {"volume": meta.name})
-    return Outcome(((patch(free, because, "rest", "metadata.annotations"),),))
+    return Outcome(((conditional_patch(free, because, "rest", "metadata.annotations"),),))
 
 
 def _phase(volume: AnyObject, phase: str, why: str, message: str = "") -> Outcome:
@@ -302,7 +308,7 @@ def _phase(volume: AnyObject, phase: str, why: str, message: str = "") -> Outcom
     status = {"phase": phase, **({"message": message} if message else {})}
     told = replace(volume, rest=_with(volume, status, volumes.spec_of(volume)))
     because = Reason(why, {"volume": volume.metadata.name})
-    return Outcome(((patch(told, because, "rest"),),))
+    return Outcome(((conditional_patch(told, because, "rest"),),))
 
 
 # --- writes and words

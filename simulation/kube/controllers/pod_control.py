@@ -5,7 +5,7 @@ pkg/controller/controller_utils.go. The ReplicaSet and DaemonSet controllers use
 don't. The CronJob controller reports on its Jobs in the same way.
 """
 
-from simulation.kube.api.namespaces import comes_too_late
+from simulation.kube.api.namespaces import is_namespace_terminating
 from simulation.kube.cluster import Cluster
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.writes import Committed, Refused, Result, Write
@@ -47,7 +47,7 @@ def answered(cluster: Cluster, by: str, write: Write, result: Result) -> str:
             told = told or text + result.object.metadata.name
             cluster.events.add(cluster.now, source, "", owner, "Normal", reason, told)
         return ""
-    if not isinstance(result, Refused) or result.reason == GONE or comes_too_late(result):
+    if not isinstance(result, Refused) or result.reason == GONE or is_namespace_terminating(result):
         return ""
     if owner is not None:
         reason, text = FAILED[what]

@@ -35,7 +35,7 @@ from simulation.kube.store.indexes import (
     BY_SELECTOR,
     PODS_BY_OWNER,
     REPLICA_SETS_BY_OWNER,
-    orphans_of,
+    orphans_key,
 )
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -179,7 +179,7 @@ def _census(owner: Replicated, view: View) -> dict[str, int] | None:
     None if pods matter one by one: to be adopted or released, or ready for too short a time.
     """
     selector, meta = as_selector(owner.spec.selector), owner.metadata
-    orphans = view.by(PODS_BY_OWNER, orphans_of(meta.namespace))
+    orphans = view.by(PODS_BY_OWNER, orphans_key(meta.namespace))
     if owner.spec.min_ready_seconds or any(matches(selector, e.metadata.labels) for e in orphans):
         return None
     labels = owner.spec.template.metadata.labels.items()

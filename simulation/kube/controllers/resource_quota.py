@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.api.resource_quotas import GROWING, counted
+from simulation.kube.api.resource_quotas import KINDS_CHARGED_ON_UPDATE, recalculate_usage
 from simulation.kube.controllers.hearing import of_fate
 from simulation.kube.controllers.manager import Outcome, Tools
 from simulation.kube.objects.kinds import KINDS
@@ -25,7 +25,7 @@ def _where_room_came(change: Change) -> Iterable[str]:
     """Return the namespace of an object that is gone, that has run to its end, or that shrank."""
     new = change.new
     ended = isinstance(new, Pod) and is_finished(new)
-    if new is None or ended or (change.kind in GROWING and change.old is not None):
+    if new is None or ended or (change.kind in KINDS_CHARGED_ON_UPDATE and change.old is not None):
         yield change.either.metadata.namespace
 
 
@@ -43,7 +43,7 @@ class ResourceQuotaController:
         for quota in view.list(ResourceQuota):
             if quota.metadata.namespace != key:
                 continue
-            new = counted(quota, view, now)
+            new = recalculate_usage(quota, view, now)
             if new.status != quota.status:
                 because = Reason("quota-recounted", {"quota": quota.metadata.name})
                 # Don't overwrite usage that admission has charged since this read.

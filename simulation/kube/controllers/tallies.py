@@ -14,7 +14,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import DaemonSet, DaemonSetStatus
 from simulation.kube.rules.pods import is_active, is_ready, is_terminating
-from simulation.kube.store.indexes import PODS_BY_OWNER, orphans_of
+from simulation.kube.store.indexes import PODS_BY_OWNER, orphans_key
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 
@@ -56,7 +56,7 @@ def _of_change(change: Change, owner: DaemonSet, is_same: IsSame) -> int | None:
     """Return how many more pods are ready by a change, None if it changes more than that."""
     old, new = change.old, change.new
     if change.kind == "Pod":
-        uid, orphans = owner.metadata.uid, orphans_of(owner.metadata.namespace)
+        uid, orphans = owner.metadata.uid, orphans_key(owner.metadata.namespace)
         of = {PODS_BY_OWNER.value_of(each) for each in (old, new) if isinstance(each, Pod)}
         if not of & {uid, orphans}:
             return 0

@@ -43,7 +43,7 @@ from simulation.kube.kubelet.steps import notice, roll, timer
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import FINISHED
 from simulation.kube.rules.programs import program_of
-from simulation.kube.store.events import Rhythm
+from simulation.kube.store.events import Recurrence
 from simulation.machines import runtime
 from simulation.machines.images import START_ERROR_EXIT_CODE, Behavior
 from simulation.machines.machines import process_key
@@ -243,7 +243,7 @@ def probe_failed(
     if said:
         # The answers of this program are not known beforehand: all its failures are told now.
         period, before = probe.period_seconds * SECOND, probe.failure_threshold - 1
-        rhythm = Rhythm(max(each.started, cluster.now - before * period), period)
+        rhythm = Recurrence(max(each.started, cluster.now - before * period), period)
         repeated(cluster, run, each.name, kind, rhythm, "Unhealthy", said)
     text = f"Container {each.name} failed {kind.lower()} probe, will be restarted"
     event(cluster, run, "Normal", "Killing", text)

@@ -10,7 +10,7 @@ from simulation.kube.kubelet import node_folders, references, users
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.reports import quiet, repeated
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, fails, spec_of
-from simulation.kube.store.events import Rhythm
+from simulation.kube.store.events import Recurrence
 
 MOUNT_FIRST = 500 * MILLISECOND
 MOUNT_LIMIT = 122 * SECOND
@@ -87,10 +87,10 @@ def _environment_trouble(
     return references.missing_in_environment(view, run.pod, container)
 
 
-def _mounts(since: Instant) -> Rhythm:
-    return Rhythm(since, MOUNT_FIRST, MOUNT_LIMIT)
+def _mounts(since: Instant) -> Recurrence:
+    return Recurrence(since, MOUNT_FIRST, MOUNT_LIMIT)
 
 
-def _starts(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> Rhythm:
+def _starts(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> Recurrence:
     period = cluster.dice.between(*START_AGAIN, "configured again", run.uid, each.name)
-    return Rhythm(each.held_since, period)
+    return Recurrence(each.held_since, period)

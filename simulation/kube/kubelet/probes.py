@@ -12,7 +12,7 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.objects.pod import Container, Probe
 from simulation.kube.rules.programs import lacks
-from simulation.kube.store.events import FOR_EVER, Rhythm
+from simulation.kube.store.events import FOREVER, Recurrence
 from simulation.machines.busybox import SHELL_BUILTINS
 from simulation.machines.images import Behavior
 from simulation.machines.shell import File
@@ -20,7 +20,7 @@ from simulation.machines.shell import File
 PROBE_TIME: Duration = 15
 """From sending a probe to having its answer."""
 
-NEVER = FOR_EVER
+NEVER = FOREVER
 
 LOOKS_FOR = re.compile(r"^(cat|ls|test -[ef]|\[ -[ef])\s+(/\S+)")
 """A command that fails unless a file is there."""
@@ -77,14 +77,14 @@ def gives_up_at(
 
 def failures(
     probe: Probe, started: Instant, begins: Instant, answers: Answers
-) -> tuple[Rhythm | None, Rhythm | None]:
+) -> tuple[Recurrence | None, Recurrence | None]:
     """Return the series of failures before and after a probe's success window. Either can be None."""
     period = max(probe.period_seconds, 1) * SECOND
     first, ends = noticed_at(probe, started, begins, 1), answers.since + PROBE_TIME
-    before = Rhythm(first, period, until=ends) if first < ends else None
+    before = Recurrence(first, period, until=ends) if first < ends else None
     if answers.until >= NEVER:
         return before, None
-    return before, Rhythm(noticed_at(probe, started, max(begins, answers.until), 1), period)
+    return before, Recurrence(noticed_at(probe, started, max(begins, answers.until), 1), period)
 
 
 def answers_of(

@@ -14,7 +14,7 @@ from simulation.kube.kubelet.stages import KubeletState, PodRun
 from simulation.kube.kubelet.status import facts, last_known, status_of
 from simulation.kube.limits import REPORTS_REMEMBERED_MAX
 from simulation.kube.objects.pod import Pod, PodStatus
-from simulation.kube.store.events import Rhythm
+from simulation.kube.store.events import Recurrence
 from simulation.kube.store.writes import Write
 
 
@@ -38,7 +38,7 @@ def repeated(
     run: PodRun,
     container: str,
     what: str,
-    rhythm: Rhythm,
+    rhythm: Recurrence,
     reason: str,
     message: str,
 ) -> None:

@@ -14,7 +14,7 @@ from msgspec import UNSET
 
 from simulation.kernel.timeline import Event
 from simulation.kernel.units import MILLISECOND, MINUTE, SECOND, Duration, MilliCpu
-from simulation.kube.api.manifests.codec import printed_amounts
+from simulation.kube.api.manifests.codec import format_resources
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.reports import event, report
 from simulation.kube.kubelet.resize_state import Amounts, Resize
@@ -259,7 +259,7 @@ def _summary(pod: Pod, generation: int, error: str = "") -> str:
 
 def _told(container: Container) -> Json:
     amounts = {
-        field: printed_amounts(getattr(container.resources, field))
+        field: format_resources(getattr(container.resources, field))
         for field in ("limits", "requests")
     }
     return {"name": container.name, "resources": {key: e for key, e in amounts.items() if e}}

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.kernel.records import Record
-from simulation.kube.objects.wording import Found
+from simulation.kube.objects.wording import ErrorList
 
 GATEWAY_GROUP = "gateway.networking.k8s.io"
 
@@ -38,9 +38,9 @@ class KindInfo(Record):
     """Its structures, a line each as in `api/manifests/known_fields.py`: any other field is refused."""
     defaults: Callable[[Any], Any] | None = None
     """Returns an object with what its manifest left out."""
-    check: Callable[[dict[str, Any]], Found] | None = None
+    check: Callable[[dict[str, Any]], ErrorList] | None = None
     """Returns what is wrong with a manifest whose fields and types are right."""
-    changed: Callable[[dict[str, Any], dict[str, Any]], Found] | None = None
+    changed: Callable[[dict[str, Any], dict[str, Any]], ErrorList] | None = None
     """Returns what is wrong with a manifest in the place of another: before, after."""
     fixed: tuple[str, ...] = ()
     """Fields that cannot be changed: "spec.selector"."""
@@ -91,7 +91,7 @@ class KindInfo(Record):
         return bool(self.definition) and "status" not in (self.definition.get("subresources") or ())
 
 
-def kind(
+def define_kind(
     struct: type,
     group: str,
     plural: str,

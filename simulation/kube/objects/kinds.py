@@ -16,7 +16,7 @@ from simulation.kube.objects.config import (
     ServiceAccount,
     Unsimulated,
 )
-from simulation.kube.objects.kind import KindInfo, kind
+from simulation.kube.objects.kind import KindInfo, define_kind
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget, ResourceQuota
@@ -191,12 +191,14 @@ class Kinds(Mapping[str, KindInfo]):
 _OWN: dict[str, KindInfo] = {
     info.kind: info
     for info in (
-        kind(ConfigMap, "", "configmaps", "cm"),
-        kind(Event, "", "events", "ev", selectable=OF_EVENTS),
-        kind(Namespace, "", "namespaces", "ns", namespaced=False, selectable=("status.phase",)),
-        kind(Node, "", "nodes", "no", namespaced=False, selectable=("spec.unschedulable",)),
-        kind(PersistentVolumeClaim, "", "persistentvolumeclaims", "pvc"),
-        kind(
+        define_kind(ConfigMap, "", "configmaps", "cm"),
+        define_kind(Event, "", "events", "ev", selectable=OF_EVENTS),
+        define_kind(
+            Namespace, "", "namespaces", "ns", namespaced=False, selectable=("status.phase",)
+        ),
+        define_kind(Node, "", "nodes", "no", namespaced=False, selectable=("spec.unschedulable",)),
+        define_kind(PersistentVolumeClaim, "", "persistentvolumeclaims", "pvc"),
+        define_kind(
             Pod,
             "",
             "pods",
@@ -205,10 +207,10 @@ _OWN: dict[str, KindInfo] = {
             owns=("PersistentVolumeClaim",),
             selectable=OF_PODS,
         ),
-        kind(ResourceQuota, "", "resourcequotas", "quota"),
-        kind(Secret, "", "secrets", selectable=("type",)),
-        kind(ServiceAccount, "", "serviceaccounts", "sa"),
-        kind(
+        define_kind(ResourceQuota, "", "resourcequotas", "quota"),
+        define_kind(Secret, "", "secrets", selectable=("type",)),
+        define_kind(ServiceAccount, "", "serviceaccounts", "sa"),
+        define_kind(
             Service,
             "",
             "services",
@@ -218,7 +220,7 @@ _OWN: dict[str, KindInfo] = {
             selectable=("spec.clusterIP", "spec.type"),
         ),
         replication_controller.KIND,
-        kind(
+        define_kind(
             DaemonSet,
             "apps",
             "daemonsets",
@@ -227,7 +229,7 @@ _OWN: dict[str, KindInfo] = {
             templated=True,
             owns=("ControllerRevision", "Pod"),
         ),
-        kind(
+        define_kind(
             Deployment,
             "apps",
             "deployments",
@@ -237,7 +239,7 @@ _OWN: dict[str, KindInfo] = {
             templated=True,
             owns=("ReplicaSet",),
         ),
-        kind(
+        define_kind(
             ReplicaSet,
             "apps",
             "replicasets",
@@ -248,7 +250,7 @@ _OWN: dict[str, KindInfo] = {
             owns=("Pod",),
             selectable=("status.replicas",),
         ),
-        kind(
+        define_kind(
             StatefulSet,
             "apps",
             "statefulsets",
@@ -258,7 +260,7 @@ _OWN: dict[str, KindInfo] = {
             templated=True,
             owns=("ControllerRevision", "PersistentVolumeClaim", "Pod"),
         ),
-        kind(
+        define_kind(
             HorizontalPodAutoscaler,
             "autoscaling",
             "horizontalpodautoscalers",
@@ -266,8 +268,8 @@ _OWN: dict[str, KindInfo] = {
             "v2",
             in_all=True,
         ),
-        kind(CronJob, "batch", "cronjobs", "cj", in_all=True, owns=("Job",)),
-        kind(
+        define_kind(CronJob, "batch", "cronjobs", "cj", in_all=True, owns=("Job",)),
+        define_kind(
             Job,
             "batch",
             "jobs",
@@ -276,12 +278,12 @@ _OWN: dict[str, KindInfo] = {
             owns=("Pod",),
             selectable=("status.successful",),
         ),
-        kind(Lease, "coordination.k8s.io", "leases"),
-        kind(EndpointSlice, "discovery.k8s.io", "endpointslices"),
+        define_kind(Lease, "coordination.k8s.io", "leases"),
+        define_kind(EndpointSlice, "discovery.k8s.io", "endpointslices"),
         runtime_class.KIND,
-        kind(IngressClass, "networking.k8s.io", "ingressclasses", namespaced=False),
-        kind(Ingress, "networking.k8s.io", "ingresses", "ing"),
-        kind(PodDisruptionBudget, "policy", "poddisruptionbudgets", "pdb"),
+        define_kind(IngressClass, "networking.k8s.io", "ingressclasses", namespaced=False),
+        define_kind(Ingress, "networking.k8s.io", "ingresses", "ing"),
+        define_kind(PodDisruptionBudget, "policy", "poddisruptionbudgets", "pdb"),
         *map(_stored, STORED.split()),
     )
 }

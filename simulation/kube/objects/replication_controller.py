@@ -9,10 +9,10 @@ from typing import Any, ClassVar
 import msgspec
 
 from simulation.kernel.records import Record
-from simulation.kube.objects.kind import kind
+from simulation.kube.objects.kind import define_kind
 from simulation.kube.objects.meta import Condition, KubeObject, Labels
 from simulation.kube.objects.pod import PodTemplateSpec
-from simulation.kube.objects.wording import Found, bad, required
+from simulation.kube.objects.wording import ErrorList, invalid_value, required
 
 replace = msgspec.structs.replace
 
@@ -56,7 +56,7 @@ def _defaults(obj: ReplicationController) -> ReplicationController:
     return replace(obj, metadata=replace(meta, labels=meta.labels or labels), spec=spec)
 
 
-def _check(content: dict[str, Any]) -> Found:
+def _check(content: dict[str, Any]) -> ErrorList:
     spec = content.get("spec") or {}
     template = spec.get("template")
     labels = ((template or {}).get("metadata") or {}).get("labels")
@@ -66,7 +66,7 @@ def _check(content: dict[str, Any]) -> Found:
     if template is None or selector.items() <= (labels or {}).items():
         return []
     text = "`selector` does not match template `labels`"
-    return [bad("spec.template.metadata.labels", labels, text)]
+    return [invalid_value("spec.template.metadata.labels", labels, text)]
 
 
 def _cells(obj: ReplicationController) -> list[Any]:
@@ -80,7 +80,7 @@ ReplicationControllerSpec: replicas=i minReadySeconds=i selector={s} template=Po
 ReplicationControllerStatus: *
 """
 
-KIND = kind(
+KIND = define_kind(
     ReplicationController,
     "",
     "replicationcontrollers",

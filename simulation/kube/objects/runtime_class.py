@@ -6,17 +6,17 @@ Follows pkg/apis/node/validation. Its admission plugin is in `api/runtime_classe
 from typing import Any
 
 from simulation.kernel.records import Record
-from simulation.kube.objects.kind import kind
+from simulation.kube.objects.kind import define_kind
 from simulation.kube.objects.meta import KubeObject, Labels, Resources
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.objects.wording import (
-    NOT_NEGATIVE,
-    Found,
-    bad,
-    dns_label,
-    labels,
+    NON_NEGATIVE_MESSAGE,
+    ErrorList,
+    invalid_value,
     required,
-    toleration,
+    validate_dns_label,
+    validate_labels,
+    validate_toleration,
 )
 from simulation.machines import quantities
 
@@ -42,18 +42,20 @@ class RuntimeClass(KubeObject, frozen=True, gc=False, tag="RuntimeClass"):
     scheduling: Scheduling | None = None
 
 
-def _check(content: dict[str, Any]) -> Found:
+def _check(content: dict[str, Any]) -> ErrorList:
     handler = content.get("handler")
-    found = dns_label("handler", handler) if handler else [required("handler")]
+    found = validate_dns_label("handler", handler) if handler else [required("handler")]
     for name, amount in ((content.get("overhead") or {}).get("podFixed") or {}).items():
         if quantities.parse_quantity(amount) < 0:
             # The API server checks them as limits, and says so.
             where = f"overhead.limits[{name}]"
-            found.append(bad(where, quantities.canonicalize(amount), NOT_NEGATIVE))
+            found.append(
+                invalid_value(where, quantities.canonicalize(amount), NON_NEGATIVE_MESSAGE)
+            )
     scheduling = content.get("scheduling") or {}
-    found += labels("scheduling.nodeSelector", scheduling.get("nodeSelector") or {})
+    found += validate_labels("scheduling.nodeSelector", scheduling.get("nodeSelector") or {})
     for number, each in enumerate(scheduling.get("tolerations") or ()):
-        found += toleration(f"scheduling.tolerations[{number}]", each)
+        found += validate_toleration(f"scheduling.tolerations[{number}]", each)
     return found
 
 
@@ -68,7 +70,7 @@ Overhead: podFixed={q}
 Scheduling: nodeSelector={s} tolerations=*Toleration
 """
 
-KIND = kind(
+KIND = define_kind(
     RuntimeClass,
     "node.k8s.io",
     "runtimeclasses",

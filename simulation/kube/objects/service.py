@@ -5,7 +5,7 @@ from typing import Any
 from simulation.kernel.records import Record
 from simulation.kube.objects.meta import IntOrString, KubeObject
 
-WITH_NODE_PORTS = ("LoadBalancer", "NodePort")
+NODE_PORT_SERVICE_TYPES = ("LoadBalancer", "NodePort")
 """Types of Services that may hold ports of the nodes."""
 
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from simulation.machines.quantities import parse_percent
 
-Found = list[tuple[str, str]]
+ErrorList = list[tuple[str, str]]
 """Path and text of each thing that is wrong."""
 
 LABEL_MAX, SUBDOMAIN_MAX, PORT_MAX, PORT_NAME_MAX = 63, 253, 65_535, 15
@@ -52,7 +52,7 @@ PERCENT_TEXT = (
     "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or "
     "'93%', regex used for validation is '[0-9]+%')"
 )
-CONFIG_KEY_TEXT = (
+CONFIG_KEY_MESSAGE = (
     "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  "
     "or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')"
 )
@@ -66,43 +66,43 @@ HEADER_TEXT = (
     "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex "
     "used for validation is '[-A-Za-z0-9]+')"
 )
-ADDRESS_TEXT = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
+IP_ADDRESS_MESSAGE = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
-RESOURCE_TEXT = "must be a standard resource type or fully qualified"
-NOT_NEGATIVE = "must be greater than or equal to 0"
+RESOURCE_NAME_MESSAGE = "must be a standard resource type or fully qualified"
+NON_NEGATIVE_MESSAGE = "must be greater than or equal to 0"
 
 
-class Structure(dict[str, Any]):
+class GoStruct(dict[str, Any]):
     """The fields of a Go struct. They print in declaration order, whereas map keys are sorted."""
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Format a value for an error message: strings in quotes, structs as JSON."""
     if isinstance(value, dict):
-        pairs = value.items() if isinstance(value, Structure) else sorted(value.items())
-        return f"{{{','.join(f'{shown(key)}:{shown(each)}' for key, each in pairs)}}}"
+        pairs = value.items() if isinstance(value, GoStruct) else sorted(value.items())
+        return f"{{{','.join(f'{format_value(key)}:{format_value(each)}' for key, each in pairs)}}}"
     if isinstance(value, list | tuple):
-        return f"[{','.join(map(shown, value))}]"
+        return f"[{','.join(map(format_value, value))}]"
     return json.dumps(value, ensure_ascii=False)
 
 
-def shown_selector(given: dict[str, Any]) -> Structure:
+def selector_as_struct(given: dict[str, Any]) -> GoStruct:
     """Return a label selector in the form that error messages print."""
     expressions = [
-        Structure(
+        GoStruct(
             key=each.get("key") or "",
             operator=each.get("operator") or "",
             **({"values": each["values"]} if each.get("values") else {}),
         )
         for each in given.get("matchExpressions") or ()
     ]
-    found = Structure(matchLabels=given.get("matchLabels"), matchExpressions=expressions)
-    return Structure({name: value for name, value in found.items() if value})
+    found = GoStruct(matchLabels=given.get("matchLabels"), matchExpressions=expressions)
+    return GoStruct({name: value for name, value in found.items() if value})
 
 
-def bad(path: str, value: Any, text: str) -> tuple[str, str]:
+def invalid_value(path: str, value: Any, text: str) -> tuple[str, str]:
     """Return "path: Invalid value: …"."""
-    return path, f"{path}: Invalid value: {shown(value)}: {text}"
+    return path, f"{path}: Invalid value: {format_value(value)}: {text}"
 
 
 def required(path: str, text: str = "") -> tuple[str, str]:
@@ -117,33 +117,33 @@ def forbidden(path: str, text: str) -> tuple[str, str]:
 
 def duplicate(path: str, value: Any) -> tuple[str, str]:
     """Return "path: Duplicate value: …"."""
-    return path, f"{path}: Duplicate value: {shown(value)}"
+    return path, f"{path}: Duplicate value: {format_value(value)}"
 
 
 def not_found(path: str, value: Any) -> tuple[str, str]:
     """Return "path: Not found: …"."""
-    return path, f"{path}: Not found: {shown(value)}"
+    return path, f"{path}: Not found: {format_value(value)}"
 
 
-def too_many(path: str, count: int, most: int) -> Found:
+def validate_max_items(path: str, count: int, most: int) -> ErrorList:
     """Return an error if a list has too many items."""
     text = f"{path}: Too many: {count}: must have at most {most} items"
     return [(path, text)] if count > most else []
 
 
-def one_of(path: str, value: Any, allowed: Iterable[str]) -> Found:
+def validate_enum(path: str, value: Any, allowed: Iterable[str]) -> ErrorList:
     """Return an error if a value isn't one of the allowed values."""
     allowed = tuple(allowed)
     if value in allowed:
         return []
     listed = ", ".join(f'"{each}"' for each in allowed)
-    return [(path, f"{path}: Unsupported value: {shown(value)}: supported values: {listed}")]
+    return [(path, f"{path}: Unsupported value: {format_value(value)}: supported values: {listed}")]
 
 
-def not_negative(path: str, owner: dict[str, Any], *names: str) -> Found:
+def validate_non_negative(path: str, owner: dict[str, Any], *names: str) -> ErrorList:
     """Return an error for each of the named fields that is negative."""
     return [
-        bad(f"{path}.{name}", owner[name], NOT_NEGATIVE)
+        invalid_value(f"{path}.{name}", owner[name], NON_NEGATIVE_MESSAGE)
         for name in names
         if _is_number(owner.get(name)) and owner[name] < 0
     ]
@@ -153,77 +153,81 @@ def _is_number(value: Any) -> bool:
     return isinstance(value, int) and not isinstance(value, bool)
 
 
-def port(path: str, value: Any) -> Found:
+def validate_port_number(path: str, value: Any) -> ErrorList:
     """Return what is wrong with the number of a port."""
     if isinstance(value, int) and not 1 <= value <= PORT_MAX:
-        return [bad(path, value, "must be between 1 and 65535, inclusive")]
+        return [invalid_value(path, value, "must be between 1 and 65535, inclusive")]
     return []
 
 
-def port_name(path: str, name: str) -> Found:
+def validate_port_name(path: str, name: str) -> ErrorList:
     """Return what is wrong with the name of a port."""
-    found: Found = []
+    found: ErrorList = []
     if len(name) > PORT_NAME_MAX:
-        found.append(bad(path, name, f"must be no more than {PORT_NAME_MAX} bytes"))
+        found.append(invalid_value(path, name, f"must be no more than {PORT_NAME_MAX} bytes"))
     if not re.fullmatch(r"[-a-z0-9]+", name):
         text = "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)"
-        found.append(bad(path, name, text))
+        found.append(invalid_value(path, name, text))
     if not re.search(r"[a-z]", name):
-        found.append(bad(path, name, "must contain at least one letter (a-z)"))
+        found.append(invalid_value(path, name, "must contain at least one letter (a-z)"))
     if "--" in name:
-        found.append(bad(path, name, "must not contain consecutive hyphens"))
+        found.append(invalid_value(path, name, "must not contain consecutive hyphens"))
     if name[:1] == "-" or name[-1:] == "-":
-        found.append(bad(path, name, "must not begin or end with a hyphen"))
+        found.append(invalid_value(path, name, "must not begin or end with a hyphen"))
     return found
 
 
-def port_or_name(path: str, value: Any) -> Found:
+def validate_port_number_or_name(path: str, value: Any) -> ErrorList:
     """Validate a port that is given by number or by name."""
-    return port_name(path, value) if isinstance(value, str) else port(path, value)
+    return (
+        validate_port_name(path, value)
+        if isinstance(value, str)
+        else validate_port_number(path, value)
+    )
 
 
-def _formed(path: str, name: str, most: int, form: re.Pattern[str], text: str) -> Found:
+def _formed(path: str, name: str, most: int, form: re.Pattern[str], text: str) -> ErrorList:
     """Return what is wrong with a name that has to have a form, and may be only so long."""
-    found: Found = []
+    found: ErrorList = []
     if len(name) > most:
-        found.append(bad(path, name, f"must be no more than {most} bytes"))
+        found.append(invalid_value(path, name, f"must be no more than {most} bytes"))
     if not form.fullmatch(name):
-        found.append(bad(path, name, text))
+        found.append(invalid_value(path, name, text))
     return found
 
 
-def dns_label(path: str, name: str) -> Found:
+def validate_dns_label(path: str, name: str) -> ErrorList:
     """Return what is wrong with a name that has to be a DNS label."""
     text = "must not contain dots" if SUBDOMAIN.fullmatch(name) else DNS_LABEL_TEXT
     return _formed(path, name, LABEL_MAX, DNS_LABEL, text)
 
 
-def dns_1035(path: str, name: str) -> Found:
+def validate_dns_1035_label(path: str, name: str) -> ErrorList:
     """Return what is wrong with the name of a Service."""
     return _formed(path, name, LABEL_MAX, DNS_1035, DNS_1035_TEXT)
 
 
-def subdomain(path: str, name: str) -> Found:
+def validate_dns_subdomain(path: str, name: str) -> ErrorList:
     """Return what is wrong with a name that has to be a DNS subdomain."""
     return _formed(path, name, SUBDOMAIN_MAX, SUBDOMAIN, SUBDOMAIN_TEXT)
 
 
-def config_key(path: str, key: str) -> Found:
+def validate_config_key(path: str, key: str) -> ErrorList:
     """Return what is wrong with a key of a ConfigMap or a Secret."""
-    found = _formed(path, key, SUBDOMAIN_MAX, CONFIG_KEY, CONFIG_KEY_TEXT)
+    found = _formed(path, key, SUBDOMAIN_MAX, CONFIG_KEY, CONFIG_KEY_MESSAGE)
     if key in (".", ".."):
-        found.append(bad(path, key, f"must not be '{key}'"))
+        found.append(invalid_value(path, key, f"must not be '{key}'"))
     elif key.startswith(".."):
-        found.append(bad(path, key, "must not start with '..'"))
+        found.append(invalid_value(path, key, "must not start with '..'"))
     return found
 
 
-def http_header(path: str, name: str) -> Found:
+def validate_header_name(path: str, name: str) -> ErrorList:
     """Return what is wrong with the name of an HTTP header."""
-    return [] if re.fullmatch(r"[-A-Za-z0-9]+", name) else [bad(path, name, HEADER_TEXT)]
+    return [] if re.fullmatch(r"[-A-Za-z0-9]+", name) else [invalid_value(path, name, HEADER_TEXT)]
 
 
-def is_address(text: str) -> bool:
+def is_ip_address(text: str) -> bool:
     """Return whether Go parses a string as an IP address. It rejects zones, as in fe80::1%eth0."""
     try:
         ipaddress.ip_address(text)
@@ -232,20 +236,20 @@ def is_address(text: str) -> bool:
     return "%" not in text
 
 
-def address(path: str, text: str) -> Found:
+def validate_ip_address(path: str, text: str) -> ErrorList:
     """Return what is wrong with an IP address."""
-    return [] if is_address(text) else [bad(path, text, ADDRESS_TEXT)]
+    return [] if is_ip_address(text) else [invalid_value(path, text, IP_ADDRESS_MESSAGE)]
 
 
-def underscored(path: str, name: str) -> Found:
+def validate_subdomain_with_underscore(path: str, name: str) -> ErrorList:
     """Return what is wrong with a DNS subdomain that may have underscores."""
     return _formed(path, name, SUBDOMAIN_MAX, UNDERSCORED, UNDERSCORED_TEXT)
 
 
-def label_key(path: str, key: str) -> Found:
+def validate_label_key(path: str, key: str) -> ErrorList:
     """Return what is wrong with the key of a label or an annotation."""
     prefix, slash, name = key.rpartition("/")
-    found: Found = []
+    found: ErrorList = []
     if "/" in prefix:
         text = (
             "a qualified name must consist of alphanumeric characters, '-', '_' or '.', and must "
@@ -253,44 +257,46 @@ def label_key(path: str, key: str) -> Found:
             "'123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]') "
             "with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"
         )
-        return [bad(path, key, text)]
+        return [invalid_value(path, key, text)]
     if slash and not prefix:
-        found.append(bad(path, key, "prefix part must be non-empty"))
+        found.append(invalid_value(path, key, "prefix part must be non-empty"))
     elif slash and not SUBDOMAIN.fullmatch(prefix):
-        found.append(bad(path, key, f"prefix part {SUBDOMAIN_TEXT}"))
+        found.append(invalid_value(path, key, f"prefix part {SUBDOMAIN_TEXT}"))
     elif len(prefix) > SUBDOMAIN_MAX:
-        found.append(bad(path, key, f"prefix part must be no more than {SUBDOMAIN_MAX} bytes"))
+        found.append(
+            invalid_value(path, key, f"prefix part must be no more than {SUBDOMAIN_MAX} bytes")
+        )
     if not name:
-        found.append(bad(path, key, "name part must be non-empty"))
+        found.append(invalid_value(path, key, "name part must be non-empty"))
     elif len(name) > LABEL_MAX:
-        found.append(bad(path, key, f"name part must be no more than {LABEL_MAX} bytes"))
+        found.append(invalid_value(path, key, f"name part must be no more than {LABEL_MAX} bytes"))
     if not (name and LABEL.fullmatch(name)):
-        found.append(bad(path, key, LABEL_KEY_TEXT))
+        found.append(invalid_value(path, key, LABEL_KEY_TEXT))
     return found
 
 
-def label_value(path: str, value: str) -> Found:
+def validate_label_value(path: str, value: str) -> ErrorList:
     """Return what is wrong with the value of a label."""
-    found: Found = []
+    found: ErrorList = []
     if len(value) > LABEL_MAX:
-        found.append(bad(path, value, f"must be no more than {LABEL_MAX} bytes"))
+        found.append(invalid_value(path, value, f"must be no more than {LABEL_MAX} bytes"))
     if not LABEL.fullmatch(value):
-        found.append(bad(path, value, LABEL_TEXT))
+        found.append(invalid_value(path, value, LABEL_TEXT))
     return found
 
 
-def labels(path: str, given: dict[str, Any]) -> Found:
+def validate_labels(path: str, given: dict[str, Any]) -> ErrorList:
     """Return what is wrong with labels."""
-    found: Found = []
+    found: ErrorList = []
     for key, value in given.items():
-        found += label_key(path, key)
-        found += label_value(path, str(value if value is not None else ""))
+        found += validate_label_key(path, key)
+        found += validate_label_value(path, str(value if value is not None else ""))
     return found
 
 
-def selector(path: str, given: dict[str, Any]) -> Found:
+def validate_label_selector(path: str, given: dict[str, Any]) -> ErrorList:
     """Return what is wrong with a label selector."""
-    found = labels(f"{path}.matchLabels", given.get("matchLabels") or {})
+    found = validate_labels(f"{path}.matchLabels", given.get("matchLabels") or {})
     for number, each in enumerate(given.get("matchExpressions") or ()):
         where = f"{path}.matchExpressions[{number}]"
         operator, values = each.get("operator"), each.get("values")
@@ -304,14 +310,14 @@ def selector(path: str, given: dict[str, Any]) -> Found:
                 found.append(forbidden(f"{where}.values", text))
         else:
             text = "not a valid selector operator"
-            found.append(bad(f"{where}.operator", operator or "", text))
-        found += label_key(f"{where}.key", str(each.get("key") or ""))
+            found.append(invalid_value(f"{where}.operator", operator or "", text))
+        found += validate_label_key(f"{where}.key", str(each.get("key") or ""))
         for place, value in enumerate(values or ()):
-            found += label_value(f"{where}.values[{place}]", str(value or ""))
+            found += validate_label_value(f"{where}.values[{place}]", str(value or ""))
     return found
 
 
-def selects(given: dict[str, Any], of: dict[str, Any]) -> bool:
+def selector_matches(given: dict[str, Any], of: dict[str, Any]) -> bool:
     """Return whether a label selector matches a set of labels."""
     for key, value in (given.get("matchLabels") or {}).items():
         if str(of.get(key)) != str(value) or key not in of:
@@ -330,38 +336,38 @@ def selects(given: dict[str, Any], of: dict[str, Any]) -> bool:
     return True
 
 
-def toleration(path: str, each: dict[str, Any]) -> Found:
+def validate_toleration(path: str, each: dict[str, Any]) -> ErrorList:
     """Return what is wrong with a toleration."""
     key, value = each.get("key") or "", each.get("value") or ""
     operator, effect = each.get("operator") or "Equal", each.get("effect") or ""
-    found = label_key(f"{path}.key", key) if key else []
+    found = validate_label_key(f"{path}.key", key) if key else []
     if not key and operator != "Exists":
         text = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
-        found.append(bad(f"{path}.operator", each.get("operator") or "", text))
+        found.append(invalid_value(f"{path}.operator", each.get("operator") or "", text))
     if each.get("tolerationSeconds") is not None and effect != "NoExecute":
         text = "effect must be 'NoExecute' when `tolerationSeconds` is set"
-        found.append(bad(f"{path}.effect", effect, text))
+        found.append(invalid_value(f"{path}.effect", effect, text))
     if operator == "Equal":
-        found += label_value(f"{path}.operator", value)
+        found += validate_label_value(f"{path}.operator", value)
     elif operator == "Exists" and value:
         text = "value must be empty when `operator` is 'Exists'"
-        found.append(bad(f"{path}.operator", value, text))
+        found.append(invalid_value(f"{path}.operator", value, text))
     elif operator != "Exists":
-        found += one_of(f"{path}.operator", operator, ("Equal", "Exists"))
-    return found + (one_of(f"{path}.effect", effect, EFFECTS) if effect else [])
+        found += validate_enum(f"{path}.operator", operator, ("Equal", "Exists"))
+    return found + (validate_enum(f"{path}.effect", effect, EFFECTS) if effect else [])
 
 
-def amount_or_percent(path: str, value: Any) -> Found:
+def validate_int_or_percent(path: str, value: Any) -> ErrorList:
     """Validate an integer or a percentage such as 25%."""
     if isinstance(value, str) and not PERCENT.fullmatch(value):
-        return [bad(path, value, PERCENT_TEXT)]
+        return [invalid_value(path, value, PERCENT_TEXT)]
     if isinstance(value, int) and value < 0:
-        return [bad(path, value, NOT_NEGATIVE)]
+        return [invalid_value(path, value, NON_NEGATIVE_MESSAGE)]
     return []
 
 
-def at_most_all(path: str, value: Any) -> Found:
+def validate_max_100_percent(path: str, value: Any) -> ErrorList:
     """Return an error if a percentage exceeds 100%."""
     if isinstance(value, str) and PERCENT.fullmatch(value) and parse_percent(value) > 100:
-        return [bad(path, value, "must not be greater than 100%")]
+        return [invalid_value(path, value, "must not be greater than 100%")]
     return []

@@ -10,7 +10,7 @@ from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
-from simulation.kube.objects.service import WITH_NODE_PORTS, Service
+from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service
 from simulation.kube.rules.amounts import Amounts, of, of_pod, of_whole, read
 from simulation.kube.rules.pods import is_finished, qos_class
 
@@ -60,7 +60,7 @@ def _of_pod(pod: Pod) -> Amounts:
 
 def _of_service(service: Service) -> Amounts:
     spec = service.spec
-    ports = Decimal(len(spec.ports)) if spec.type in WITH_NODE_PORTS else Decimal(0)
+    ports = Decimal(len(spec.ports)) if spec.type in NODE_PORT_SERVICE_TYPES else Decimal(0)
     if spec.rest.get("allocateLoadBalancerNodePorts") is False:
         ports = Decimal(sum(bool(each.node_port) for each in spec.ports))
     balanced = ONE if spec.type == "LoadBalancer" else Decimal(0)

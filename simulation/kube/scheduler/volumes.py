@@ -18,7 +18,7 @@ from simulation.kube.rules.volumes import Where
 from simulation.kube.scheduler.infos import ClaimNeeds, PodInfo
 from simulation.kube.scheduler.plugins.volume_binding import chosen
 from simulation.kube.store.view import View
-from simulation.kube.store.volume_writes import noted, patch
+from simulation.kube.store.volume_writes import conditional_patch, with_annotations
 from simulation.kube.store.writes import Write
 
 replace = msgspec.structs.replace
@@ -127,13 +127,17 @@ def choice(pod: PodInfo, node: Where, view: View) -> Choice:
         params: dict[str, str | int] = {"claim": key, "pod": pod.key, "node": node.name}
         if volume is None:
             if claim.metadata.annotations.get(volumes.SELECTED_NODE) != node.name:
-                told = noted(claim, {volumes.SELECTED_NODE: node.name})
-                writes.append(patch(told, Reason("claim-placed", params), "metadata.annotations"))
+                told = with_annotations(claim, {volumes.SELECTED_NODE: node.name})
+                writes.append(
+                    conditional_patch(told, Reason("claim-placed", params), "metadata.annotations")
+                )
             continue
         spec = {**volumes.spec_of(volume), "claimRef": volumes.reference_to(claim)}
         kept = replace(volume, rest={**volume.rest, "spec": spec})
-        kept = noted(kept, {volumes.BOUND_BY_CONTROLLER: "yes"})
-        writes.append(patch(kept, Reason("claim-placed", params), "rest", "metadata.annotations"))
+        kept = with_annotations(kept, {volumes.BOUND_BY_CONTROLLER: "yes"})
+        writes.append(
+            conditional_patch(kept, Reason("claim-placed", params), "rest", "metadata.annotations")
+        )
     return Choice(tuple(writes), tuple(sorted(picked)))
 
 

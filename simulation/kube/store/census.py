@@ -9,10 +9,10 @@ from collections.abc import Iterable
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_active, is_finished, is_ready, is_terminating
-from simulation.kube.store.indexes import owner_or_orphans
+from simulation.kube.store.indexes import owner_key
 
 Labels = tuple[tuple[str, str], ...]
-Sort = tuple[Labels, bool, bool, bool]
+PodCategory = tuple[Labels, bool, bool, bool]
 """Labels, and whether a pod is active, ready, and being deleted."""
 
 
@@ -21,7 +21,7 @@ def labels_of(pod: Pod) -> Labels:
     return tuple(sorted(pod.metadata.labels.items()))
 
 
-def sort_of(pod: Pod) -> Sort:
+def pod_category(pod: Pod) -> PodCategory:
     """Return the category that a pod is counted under."""
     return labels_of(pod), is_active(pod), is_ready(pod), is_terminating(pod)
 
@@ -38,21 +38,21 @@ def _count_alike(old: Pod, new: Pod) -> bool:
     )
 
 
-class Census:
+class PodCounts:
     """The number of pods in each category, per controller."""
 
     __slots__ = ("_counts",)
 
     def __init__(self) -> None:
-        self._counts: dict[str, dict[Sort, int]] = {}
+        self._counts: dict[str, dict[PodCategory, int]] = {}
         """By the uid of the owner, or by what its namespace's orphans are filed under."""
 
     def update(self, old: AnyObject | None, new: AnyObject | None) -> None:
         """Follow one change of one pod."""
         if isinstance(old, Pod) and isinstance(new, Pod) and _count_alike(old, new):
             return
-        before = (owner_or_orphans(old), sort_of(old)) if isinstance(old, Pod) else None
-        after = (owner_or_orphans(new), sort_of(new)) if isinstance(new, Pod) else None
+        before = (owner_key(old), pod_category(old)) if isinstance(old, Pod) else None
+        after = (owner_key(new), pod_category(new)) if isinstance(new, Pod) else None
         if before == after:
             return
         if before is not None:
@@ -60,7 +60,7 @@ class Census:
         if after is not None:
             self._add(*after, 1)
 
-    def _add(self, owner: str, sort: Sort, number: int) -> None:
+    def _add(self, owner: str, sort: PodCategory, number: int) -> None:
         counts = self._counts.setdefault(owner, {})
         counts[sort] = counts.get(sort, 0) + number
         if not counts[sort]:
@@ -70,7 +70,7 @@ class Census:
 
     def of(
         self, owner: str, instead: Iterable[tuple[AnyObject | None, AnyObject | None]] = ()
-    ) -> dict[Sort, int]:
+    ) -> dict[PodCategory, int]:
         """Return how many pods of each sort an owner has.
 
         instead: pairs of a pod as it is and as it shall be counted.
@@ -78,11 +78,11 @@ class Census:
         counts = dict(self._counts.get(owner, ()))
         for counted, known in instead:
             for pod, number in ((counted, -1), (known, 1)):
-                if isinstance(pod, Pod) and owner_or_orphans(pod) == owner:
-                    sort = sort_of(pod)
+                if isinstance(pod, Pod) and owner_key(pod) == owner:
+                    sort = pod_category(pod)
                     counts[sort] = counts.get(sort, 0) + number
         return {sort: count for sort, count in counts.items() if count}
 
-    def as_plain(self) -> dict[str, dict[Sort, int]]:
+    def as_plain(self) -> dict[str, dict[PodCategory, int]]:
         """Return the contents in a comparable form, for the law that they equal a rebuild."""
         return self._counts

@@ -8,7 +8,7 @@ from simulation.kernel.records import State
 from simulation.kernel.units import MINUTE, Duration, Instant
 from simulation.kube.limits import SIMILAR_EVENTS_MAX, SUBJECTS_HEARD_MAX
 
-COMBINED = "(combined from similar events): "
+COMBINED_PREFIX = "(combined from similar events): "
 SIMILAR_FOR: Duration = 10 * MINUTE
 """After this long without an event about an object, aggregation starts over."""
 BURST = 25
@@ -17,11 +17,11 @@ REFILL: Duration = 5 * MINUTE
 """The time after which it may send one more (defaultSpamQPS)."""
 FEW = 5
 """Events that are no beginning of a flood."""
-FREE = frozenset({"default-scheduler"})
+UNFILTERED_SOURCES = frozenset({"default-scheduler"})
 """Components that use events.k8s.io, which sends every event."""
 
 
-class Heard(State):
+class CorrelationEntry(State):
     """One component's recent events of one type about one object."""
 
     at: Instant
@@ -33,18 +33,18 @@ class Heard(State):
     """How often something was said that was not sent, by reason and message."""
 
 
-def correlated(
-    known: dict[str, Heard], subject: str, now: Instant, reason: str, message: str
+def correlate(
+    known: dict[str, CorrelationEntry], subject: str, now: Instant, reason: str, message: str
 ) -> tuple[str, int]:
     """Return the message to send and its count since the last send. The count is 0 if it is dropped."""
     heard = known.pop(subject, None)
-    if heard is None or is_over(heard, now):
-        heard = Heard(now)
+    if heard is None or is_expired(heard, now):
+        heard = CorrelationEntry(now)
     known[subject] = heard
     if len(known) > SUBJECTS_HEARD_MAX:
         del known[next(iter(known))]
     is_one_of_many = _is_one_of_many(heard, now, reason, message)
-    said = COMBINED if is_one_of_many else message
+    said = COMBINED_PREFIX if is_one_of_many else message
     count = heard.held.pop(f"{reason} {said}", 0) + 1 if heard.held else 1
     heard.credit = min(heard.credit + now - heard.at, BURST * REFILL)
     heard.at = now
@@ -52,10 +52,10 @@ def correlated(
         heard.held[f"{reason} {said}"] = count
         return message, 0
     heard.credit -= REFILL
-    return (COMBINED + message if is_one_of_many else message), count
+    return (COMBINED_PREFIX + message if is_one_of_many else message), count
 
 
-def is_over(heard: Heard, now: Instant) -> bool:
+def is_expired(heard: CorrelationEntry, now: Instant) -> bool:
     """Return whether an entry can be dropped.
 
     Upstream only evicts entries when its cache is full. Here, entries with few events expire early, because
@@ -67,7 +67,7 @@ def is_over(heard: Heard, now: Instant) -> bool:
     return silence > SIMILAR_FOR and credit > BURST * REFILL // 2
 
 
-def _is_one_of_many(heard: Heard, now: Instant, reason: str, message: str) -> bool:
+def _is_one_of_many(heard: CorrelationEntry, now: Instant, reason: str, message: str) -> bool:
     if now - heard.at > SIMILAR_FOR:
         heard.messages.clear()
     messages = heard.messages.setdefault(reason, [])

@@ -13,9 +13,15 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import HOUR, Duration, Instant
 from simulation.kube.limits import EVENTS_KEPT_MAX
 from simulation.kube.objects.kinds import AnyObject, kind_of
-from simulation.kube.store.correlation import COMBINED, FREE, Heard, correlated, is_over
+from simulation.kube.store.correlation import (
+    COMBINED_PREFIX,
+    UNFILTERED_SOURCES,
+    CorrelationEntry,
+    correlate,
+    is_expired,
+)
 
-FOR_EVER: Instant = 10**12
+FOREVER: Instant = 10**12
 """Later than any lab lives."""
 
 
@@ -36,14 +42,14 @@ class EventRow(State):
     last: Instant
 
 
-class Rhythm(Record):
+class Recurrence(Record):
     """A repeat schedule: a first instant, then an interval that may double up to a limit."""
 
     first: Instant
     every: Duration
     limit: Duration = 0
     """The longest wait; 0 if the wait stays the same."""
-    until: Instant = FOR_EVER
+    until: Instant = FOREVER
     """The instant at which it stops repeating."""
 
     def by(self, now: Instant) -> tuple[int, Instant]:
@@ -70,7 +76,7 @@ class Series(State):
     """One Event that is said again and again."""
 
     row: EventRow
-    rhythm: Rhythm
+    rhythm: Recurrence
 
 
 Rows = OrderedDict[tuple[str, ...], EventRow]
@@ -84,7 +90,7 @@ class EventLogState(State):
     """Oldest first."""
     series: dict[str, Series] = {}
     """By the name that its component gave it."""
-    heard: dict[str, Heard] = {}
+    heard: dict[str, CorrelationEntry] = {}
     """What components have said lately, by component and object."""
 
 
@@ -99,7 +105,7 @@ class EventLog:
         """Return the state for a checkpoint, brought up to date."""
         self.state.rows = list(self._rows.values())
         heard = self.state.heard
-        for subject in [name for name, each in heard.items() if is_over(each, now)]:
+        for subject in [name for name, each in heard.items() if is_expired(each, now)]:
             del heard[subject]
         return self.state
 
@@ -115,16 +121,16 @@ class EventLog:
     ) -> None:
         """Note an event; the same one again only raises its count."""
         count = 1
-        if source not in FREE:
+        if source not in UNFILTERED_SOURCES:
             subject = f"{source} {host} {regarding.metadata.uid} {type}"
-            message, count = correlated(self.state.heard, subject, now, reason, message)
+            message, count = correlate(self.state.heard, subject, now, reason, message)
         if count:
             self._add(_row(now, source, host, regarding, type, reason, message, count), now)
 
     def begin(
         self,
         name: str,
-        rhythm: Rhythm,
+        rhythm: Recurrence,
         now: Instant,
         source: str,
         host: str,
@@ -207,7 +213,7 @@ def _so_far(series: Series, now: Instant) -> EventRow | None:
 def _key(row: EventRow) -> tuple[str, ...]:
     """Return what makes two events the same one."""
     subject = (row.kind, row.namespace, row.name, row.uid)
-    message = COMBINED if row.message.startswith(COMBINED) else row.message
+    message = COMBINED_PREFIX if row.message.startswith(COMBINED_PREFIX) else row.message
     return (*subject, row.reason, message, row.source)
 
 

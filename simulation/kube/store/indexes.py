@@ -24,14 +24,14 @@ def owner_uid(obj: AnyObject) -> str:
     return ""
 
 
-def orphans_of(namespace: str) -> str:
+def orphans_key(namespace: str) -> str:
     """Return the index key for a namespace's objects that have no controller."""
     return f"orphans/{namespace}"
 
 
-def owner_or_orphans(obj: AnyObject) -> str:
+def owner_key(obj: AnyObject) -> str:
     """Return the controlling owner's UID, or the namespace's orphans key."""
-    return owner_uid(obj) or orphans_of(obj.metadata.namespace)
+    return owner_uid(obj) or orphans_key(obj.metadata.namespace)
 
 
 def selector_value(obj: Any) -> str:
@@ -41,7 +41,7 @@ def selector_value(obj: Any) -> str:
     return _label_value(obj, label)
 
 
-def label_values(obj: AnyObject) -> list[str]:
+def selector_keys(obj: AnyObject) -> list[str]:
     """Return the index keys of the selectors that might match an object."""
     labels = [("", ""), *sorted(obj.metadata.labels.items())]
     return [_label_value(obj, label) for label in labels]
@@ -51,15 +51,15 @@ def _label_value(obj: AnyObject, label: tuple[str, str]) -> str:
     return f"{obj.metadata.namespace} {label[0]}={label[1]}"
 
 
-SERVICE_NAME = "kubernetes.io/service-name"
+SERVICE_NAME_LABEL = "kubernetes.io/service-name"
 """The label that says whose an EndpointSlice is."""
-SLICE_MANAGER = "endpointslice.kubernetes.io/managed-by"
+SLICE_MANAGED_BY_LABEL = "endpointslice.kubernetes.io/managed-by"
 """The label that says which controller looks after it."""
 
 
 def service_of_slice(obj: AnyObject) -> str:
     """Return "namespace/service" of an EndpointSlice."""
-    name = obj.metadata.labels.get(SERVICE_NAME, "")
+    name = obj.metadata.labels.get(SERVICE_NAME_LABEL, "")
     return f"{obj.metadata.namespace}/{name}"
 
 
@@ -83,9 +83,9 @@ class Index(Generic[K]):
 
 
 PODS_BY_NODE = Index("pod/node", Pod, lambda pod: pod.spec.node_name or "")
-PODS_BY_OWNER = Index("pod/owner", Pod, owner_or_orphans)
+PODS_BY_OWNER = Index("pod/owner", Pod, owner_key)
 PODS_BY_NAMESPACE = Index("pod/namespace", Pod, lambda pod: pod.metadata.namespace)
-REPLICA_SETS_BY_OWNER = Index("replicaset/owner", ReplicaSet, owner_or_orphans)
+REPLICA_SETS_BY_OWNER = Index("replicaset/owner", ReplicaSet, owner_key)
 BY_SELECTOR: dict[str, Index[Any]] = {
     info.kind: Index(f"{info.kind.lower()}/selector", info.struct, selector_value)
     for info in KINDS.values()

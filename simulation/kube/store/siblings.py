@@ -14,7 +14,7 @@ from simulation.kube.store.indexes import owner_uid
 replace = msgspec.structs.replace
 
 
-class Siblings:
+class PodInterner:
     """The latest pod of each owner."""
 
     __slots__ = ("_latest", "_made")

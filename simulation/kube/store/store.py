@@ -17,9 +17,9 @@ from simulation.kernel.units import Instant
 from simulation.kube.limits import CHANGES_KEPT_MAX, TOMBSTONES_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.census import Census
+from simulation.kube.store.census import PodCounts
 from simulation.kube.store.indexes import INDEXES, Index, Indexes, K
-from simulation.kube.store.siblings import Siblings
+from simulation.kube.store.siblings import PodInterner
 
 Objects = list[AnyObject]
 Keys = list[str]
@@ -51,7 +51,7 @@ class Change(Record):
         return found
 
 
-def name_of(kind: Any) -> str:
+def kind_name(kind: Any) -> str:
     """Return the name of a kind that is given by its class or by its name."""
     return kind if kind.__class__ is str else kind.__name__
 
@@ -79,7 +79,7 @@ class StoreState(State):
     """In a checkpoint: changes lack what came of them, for the next one begins with it, or it is there."""
 
 
-def without_results(state: StoreState) -> StoreState:
+def compact_for_checkpoint(state: StoreState) -> StoreState:
     """Return the state for a checkpoint, which holds each version of an object once."""
     changes = [msgspec.structs.replace(each, new=None) for each in state.changes]
     return msgspec.structs.replace(state, changes=changes, is_linked=True)
@@ -103,8 +103,8 @@ class Store:
     def __init__(self, state: StoreState | None = None) -> None:
         self.state = state or StoreState()
         self.indexes = Indexes()
-        self.census = Census()
-        self.siblings = Siblings()
+        self.census = PodCounts()
+        self.siblings = PodInterner()
         for kind in sorted(self.state.objects):
             objects = self.state.objects[kind]
             for key in sorted(objects):
@@ -138,12 +138,12 @@ class Store:
     def list(self, kind: str) -> Objects: ...
     def list(self, kind: Any) -> Any:
         """Return all objects of a kind, sorted by key."""
-        objects = self.state.objects.get(name_of(kind), {})
+        objects = self.state.objects.get(kind_name(kind), {})
         return [objects[key] for key in sorted(objects)]
 
     def keys(self, kind: type[AnyObject] | str) -> Keys:
         """Return the keys of a kind, sorted."""
-        return sorted(self.state.objects.get(name_of(kind), {}))
+        return sorted(self.state.objects.get(kind_name(kind), {}))
 
     @overload
     def by(self, index: Index[K], value: str) -> Pairs[K]: ...

@@ -9,9 +9,9 @@ from typing import Any, overload
 
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.census import Sort
+from simulation.kube.store.census import PodCategory
 from simulation.kube.store.indexes import INDEXES, Index, K
-from simulation.kube.store.store import Changes, Items, Listed, Objects, Pairs, Store, name_of
+from simulation.kube.store.store import Changes, Items, Listed, Objects, Pairs, Store, kind_name
 
 
 class View:
@@ -45,7 +45,7 @@ class View:
         newest = self._store.get(kind, key)
         if newest is not None and newest.metadata.resource_version <= self.version:
             return newest
-        return self._overlay(name_of(kind)).get(key, newest)
+        return self._overlay(kind_name(kind)).get(key, newest)
 
     @overload
     def list(self, kind: type[K]) -> Listed[K]: ...
@@ -61,7 +61,7 @@ class View:
     def items(self, kind: str) -> Items: ...
     def items(self, kind: Any) -> Any:
         """Return (key, object) of a kind, sorted by key."""
-        overlay = self._overlay(name_of(kind))
+        overlay = self._overlay(kind_name(kind))
         keys = sorted({*self._store.keys(kind), *overlay}) if overlay else self._store.keys(kind)
         found = ((key, self.get(kind, key)) for key in keys)
         return [(key, obj) for key, obj in found if obj is not None]
@@ -91,7 +91,7 @@ class View:
         changes = self._store.changes_since(version) if version <= self.version else None
         return None if changes is None else [e for e in changes if e.version <= self.version]
 
-    def count_pods(self, owner: str) -> dict[Sort, int]:
+    def count_pods(self, owner: str) -> dict[PodCategory, int]:
         """Return how many pods of each sort a controller has, by its uid."""
         overlay = self._overlay("Pod").items()
         return self._store.census.of(

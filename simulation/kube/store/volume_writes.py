@@ -9,13 +9,13 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Write
 
 
-def noted(obj: Any, notes: dict[str, str]) -> Any:
+def with_annotations(obj: Any, notes: dict[str, str]) -> Any:
     """Return an object with more annotations."""
     meta = obj.metadata
     return replace(obj, metadata=replace(meta, annotations={**meta.annotations, **notes}))
 
 
-def patch(obj: AnyObject, because: Reason, *fields: str) -> Write:
+def conditional_patch(obj: AnyObject, because: Reason, *fields: str) -> Write:
     """Return a patch for a claim or a volume that applies only if the object is unchanged."""
     meta = obj.metadata
     # Scheduler and controller may choose the same volume at the same time.

@@ -4,11 +4,11 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from simulation.kube.api.changing import changed
+from simulation.kube.api.changing import dry_run_update
 from simulation.kube.api.manifests.codec import from_json, to_json
 from simulation.kube.api.manifests.reading import Document
-from simulation.kube.api.patches.merging import merged
-from simulation.kube.api.reads import at
+from simulation.kube.api.patches.merging import apply_patch
+from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.access import check
@@ -139,7 +139,7 @@ def _saved(call: Call, document: Document) -> Document:
 
 def _replace_one(world: "World", session: Session, call: Call, given: Given) -> None:
     context = f'error when replacing "{given.document.file}"'
-    live = at(world, given.resource.kind, given.key)
+    live = lookup_by_key(world, given.resource.kind, given.key)
     if subresource(call):
         live = live or named(world, call, given.resource, given.name)
         patch = part_replaced(call, given.document)
@@ -147,7 +147,7 @@ def _replace_one(world: "World", session: Session, call: Call, given: Given) -> 
         return
     obj = admitted(world, given.resource, _saved(call, given.document), context, live)
     if live is not None:
-        _, new = changed(world, Write("update", obj, ASKED))
+        _, new = dry_run_update(world, Write("update", obj, ASKED))
         if isinstance(new, Refused):
             raise rejected_by(new, context, given.document)
     perform(world, session, call, "update", given.resource, obj, "replaced", context)
@@ -158,7 +158,7 @@ def _delete_first(world: "World", session: Session, call: Call) -> None:
     grace = whole_number(call.flag("grace-period", "-1"), "--grace-period")
     orphans = call.flag("cascade", "background") in ("orphan", "false")
     for given in manifests(session, call):
-        live = at(world, given.resource.kind, given.key)
+        live = lookup_by_key(world, given.resource.kind, given.key)
         if live is not None:
             said = f'{given.resource.typed} "{given.name}" deleted'
             said += f" from {given.namespace} namespace" if given.namespace else ""
@@ -236,7 +236,7 @@ def _planned(
         if write.verb == "create":
             live = write.object
         elif write.patch is not None and live is not None:
-            content = merged(given.resource.kind, to_json(live, world.calendar), write.patch)
+            content = apply_patch(given.resource.kind, to_json(live, world.calendar), write.patch)
             live = live if isinstance(content, Refused) else from_json(content, world.calendar)
     return live
 
@@ -262,7 +262,7 @@ def _there(world: "World", call: Call, given: Given) -> AnyObject | None:
         given.name,
         context=f"error when retrieving current configuration of:\n{_looked_for(given)}",
     )
-    return at(world, resource.kind, given.key)
+    return lookup_by_key(world, resource.kind, given.key)
 
 
 def _looked_for(given: Given) -> str:
@@ -295,7 +295,7 @@ def refuse_nameless(given: Given) -> None:
 def _apply_on_the_server(world: "World", session: Session, call: Call, given: Given) -> None:
     """Plan a merge by the API server, which knows who has set what."""
     refuse_nameless(given)
-    live = at(world, given.resource.kind, given.key)
+    live = lookup_by_key(world, given.resource.kind, given.key)
     word, context = "serverside-applied", f'error when applying patch to "{given.document.file}"'
     if subresource(call):
         live = live or named(world, call, given.resource, given.name)

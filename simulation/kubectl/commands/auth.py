@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.kube.api.authorization import question, rules_of, verdict
+from simulation.kube.api.authorization import authorize, request_attributes, rules_for
 from simulation.kube.rules.rbac import Question
 from simulation.kubectl.access import LEARNER, requester
 from simulation.kubectl.describe.roles import rows
@@ -30,7 +30,7 @@ def can_i(world: "World", call: Call) -> Output:
             "See 'kubectl auth can-i -h' for help and examples."
         )
     warning, asked = _asked(call, *call.args)
-    is_allowed, reason = verdict(world, requester(call) or LEARNER, asked)
+    is_allowed, reason = authorize(world, requester(call) or LEARNER, asked)
     said = "yes\n" if is_allowed else f"no - {reason}\n" if reason else "no\n"
     return Output("" if call.on("quiet") else said, warning, 0 if is_allowed else 1)
 
@@ -64,7 +64,7 @@ def _asked(call: Call, verb: str, what: str) -> tuple[str, Question]:
     if not resource.namespaced and namespace:
         group = f" in group '{resource.group}'" if resource.group else ""
         warning += _warning(f"resource '{resource.plural}' is not namespace scoped{group}")
-    asked = question(verb, resource.kind, namespace, name, part)
+    asked = request_attributes(verb, resource.kind, namespace, name, part)
     return warning, Question(verb, asked.group, asked.resource, namespace, name)
 
 
@@ -88,7 +88,7 @@ def _listed(world: "World", call: Call) -> Output:
             "subresource options"
         )
     who = requester(call) or LEARNER
-    rules, _ = rules_of(world, who, call.namespace)
+    rules, _ = rules_for(world, who, call.namespace)
     listed = [] if call.on("no-headers") else [HEAD]
     return Output("".join(f"{line}\n" for line in layout([*listed, *rows(rules)])))
 

@@ -5,12 +5,12 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from simulation.kube.api.scaling import scale_of, size_of
+from simulation.kube.api.scaling import replicas_patch, scale_of
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod, PodSpec, PodTemplateSpec
-from simulation.kube.objects.wording import label_key, label_value, shown
+from simulation.kube.objects.wording import format_value, validate_label_key, validate_label_value
 from simulation.kube.store.writes import Patch
 from simulation.kubectl.commands.create.failing import status_text
 from simulation.kubectl.commands.requests import CHANGE_CAUSE, amend, difference, try_amend
@@ -56,7 +56,7 @@ def scale(world: "World", session: Session, call: Call) -> None:
                 world.now, f"error: Expected replicas to be {wanted}, was {scale.wanted}"
             )
             continue
-        try_amend(world, session, call, obj, size_of(replicas), "scaled")
+        try_amend(world, session, call, obj, replicas_patch(replicas), "scaled")
 
 
 def _to_scale(world: "World", session: Session, call: Call) -> Found:
@@ -115,8 +115,8 @@ def annotate(world: "World", session: Session, call: Call) -> None:
 def _check_values(labels: dict[str, str]) -> None:
     """Raise CommandError about the first value that no label can have."""
     for key, value in labels.items():
-        for _, text in label_value("", value):
-            why = text.partition(f"{shown(value)}: ")[2]
+        for _, text in validate_label_value("", value):
+            why = text.partition(f"{format_value(value)}: ")[2]
             raise CommandError(f'error: invalid label value: "{key}={value}": {why}')
 
 
@@ -251,7 +251,7 @@ def _taint(word: str) -> tuple[Taint, bool]:
         raise usage_of(f"invalid taint effect: {effect}, unsupported taint effect", "taint")
     if not effect and not remove:
         problems = "; ".join(
-            text.partition(f"{shown(word)}: ")[2] for _, text in label_key("", word)
+            text.partition(f"{format_value(word)}: ")[2] for _, text in validate_label_key("", word)
         )
         raise usage_of(f"invalid taint spec: {word}, {problems}", "taint")
     return Taint(found["key"], effect, found["value"] or ""), remove

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.manifests.reading import Unreadable, value_of
-from simulation.kube.api.patches.strategic import strategic
+from simulation.kube.api.manifests.reading import LoadError, load_value
+from simulation.kube.api.patches.strategic import apply_strategic_patch
 from simulation.kube.api.subresources import EPHEMERAL
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
@@ -98,8 +98,8 @@ def _custom(session: Session, call: Call) -> Content:
             f"error: must pass a container spec json file for custom profile: {text}"
         )
     try:
-        content = value_of(path, session.files[home.named(path)])
-    except Unreadable as problem:
+        content = load_value(path, session.files[home.named(path)])
+    except LoadError as problem:
         content = str(problem)
     if not isinstance(content, dict):
         raise CommandError(f"error: {path} does not contain a valid container spec: {content}")
@@ -182,7 +182,7 @@ def _within(world: "World", session: Session, call: Call, pod: Pod, custom: Cont
     if call.given("target"):
         container["targetContainerName"] = call.flag("target")
     apply_to_container(call, container)
-    container = strategic("Container", container, custom)
+    container = apply_strategic_patch("Container", container, custom)
     refuse_shell_within(session, call, container)
     order = [{"name": each.name} for each in pod.spec.ephemeral if each.name != name]
     added = {
@@ -208,7 +208,7 @@ def _beside(world: "World", session: Session, call: Call, node: Node, custom: Co
         "tolerations": [{"operator": "Exists"}],
     }
     apply_to_node_pod(call, spec)
-    spec["containers"] = [strategic("Container", spec["containers"][0], custom)]
+    spec["containers"] = [apply_strategic_patch("Container", spec["containers"][0], custom)]
     refuse_shell_within(session, call, spec["containers"][0])
     _create(world, session, {"name": name, "namespace": call.namespace, "labels": LABELS}, spec)
     return inside
@@ -240,7 +240,7 @@ def _copy(world: "World", session: Session, call: Call, pod: Pod, custom: Conten
         changed |= _asked(call)
         apply_to_copy(call, meta, spec, changed)
         spec["containers"] = [
-            strategic("Container", each, custom) if each["name"] == name else each
+            apply_strategic_patch("Container", each, custom) if each["name"] == name else each
             for each in spec["containers"]
         ]
         refuse_shell_within(session, call, changed)

@@ -7,8 +7,18 @@ CreateThreeWayMergePatch in apimachinery/pkg/util/strategicpatch. The API server
 
 from typing import Any
 
-from simulation.kube.api.patches.strategic import DIRECTIVE, ORDER, REMOVED, RETAIN
-from simulation.kube.api.patches.strategy import REPLACED, RETAINED, merge_key, type_below
+from simulation.kube.api.patches.strategic import (
+    DELETE_FROM_LIST_PREFIX,
+    PATCH_DIRECTIVE,
+    RETAIN_KEYS_DIRECTIVE,
+    SET_ORDER_PREFIX,
+)
+from simulation.kube.api.patches.strategy import (
+    REPLACE_FIELDS,
+    RETAIN_KEYS_FIELDS,
+    field_type,
+    merge_key,
+)
 
 Json = dict[str, Any]
 
@@ -44,13 +54,17 @@ def _as(wanted: type, value: Any) -> Any:
 
 
 def _add_structure(patch: Json, of: str, key: str, last: Json, new: Json, live: Json) -> None:
-    if (of, key) in REPLACED:
+    if (of, key) in REPLACE_FIELDS:
         if new != live:
             patch[key] = new
         return
-    inner = three_way(type_below(of, key), last, new, live)
+    inner = three_way(field_type(of, key), last, new, live)
     if inner:
-        patch[key] = {RETAIN: sorted(new), **inner} if (of, key) in RETAINED else inner
+        patch[key] = (
+            {RETAIN_KEYS_DIRECTIVE: sorted(new), **inner}
+            if (of, key) in RETAIN_KEYS_FIELDS
+            else inner
+        )
 
 
 def _add_list(patch: Json, of: str, field: str, last: list[Any], new: list[Any], live: Any) -> None:
@@ -61,13 +75,13 @@ def _add_list(patch: Json, of: str, field: str, last: list[Any], new: list[Any],
     if key == "":
         added = [each for each in new if each not in live]
         gone = [each for each in last if each not in new and each in live]
-        parts = {field: added, f"{REMOVED}{field}": gone}
+        parts = {field: added, f"{DELETE_FROM_LIST_PREFIX}{field}": gone}
         patch.update({name: items for name, items in parts.items() if items})
     elif key is None:
         patch[field] = new
     elif not _are_told_apart(key, new, live):
         # Port 53 over TCP and over UDP: such a list can only be sent as a whole.
-        patch[field] = [*new, {DIRECTIVE: "replace"}]
+        patch[field] = [*new, {PATCH_DIRECTIVE: "replace"}]
     else:
         _add_items(patch, of, field, key, last, new, live)
 
@@ -84,16 +98,20 @@ def _add_items(
             items.append(each)
             continue
         old = before.get(each[key], {})
-        inner = three_way(type_below(of, field), old, each, held[each[key]])
+        inner = three_way(field_type(of, field), old, each, held[each[key]])
         if inner:
-            retained = {RETAIN: sorted(each)} if (of, field) in RETAINED else {}
+            retained = (
+                {RETAIN_KEYS_DIRECTIVE: sorted(each)} if (of, field) in RETAIN_KEYS_FIELDS else {}
+            )
             items.append({key: each[key], **retained, **inner})
     items += [
-        {DIRECTIVE: "delete", key: name} for name in before if name in held and name not in wanted
+        {PATCH_DIRECTIVE: "delete", key: name}
+        for name in before
+        if name in held and name not in wanted
     ]
     order = [each[key] for each in live if each[key] in wanted]
     if items or order != [each[key] for each in new if each[key] in held]:
-        patch[f"{ORDER}{field}"] = [{key: each[key]} for each in new]
+        patch[f"{SET_ORDER_PREFIX}{field}"] = [{key: each[key]} for each in new]
     if items:
         patch[field] = items
 

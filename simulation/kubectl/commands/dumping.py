@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.reads import every
+from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.access import check
 from simulation.kubectl.commands import logs
@@ -31,7 +31,7 @@ KINDS = {
 def dumped(world: "World", call: Call) -> dict[str, str]:
     """Return texts by the names of their files."""
     chosen = call.every("namespaces") or (
-        [each.metadata.name for each in every(world, "Namespace")]
+        [each.metadata.name for each in list_kind(world, "Namespace")]
         if call.on("all-namespaces")
         else ["kube-system", call.namespace]
     )
@@ -39,7 +39,7 @@ def dumped(world: "World", call: Call) -> dict[str, str]:
     for namespace in chosen:
         for kind, name in KINDS.items():
             found[f"{namespace}/{name}.json"] = _listed(world, call, kind, namespace)
-        for pod in every(world, "Pod"):
+        for pod in list_kind(world, "Pod"):
             if isinstance(pod, Pod) and pod.metadata.namespace == namespace:
                 found[f"{namespace}/{pod.metadata.name}/logs.txt"] = _log(world, pod)
     return found
@@ -49,7 +49,7 @@ def _listed(world: "World", call: Call, kind: str, namespace: str) -> str:
     check(world, call, "list", RESOURCES[kind], namespace)
     items = [
         to_json(each, world.calendar)
-        for each in every(world, kind)
+        for each in list_kind(world, kind)
         if each.metadata.namespace == namespace
     ]
     content = {"apiVersion": "v1", "items": items, "kind": f"{kind}List", "metadata": {}}

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.manifests.reading import Document, Unreadable, documents
+from simulation.kube.api.manifests.reading import Document, LoadError, load_documents
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.commands.parts import part_replaced, subresource
 from simulation.kubectl.commands.remembering import LAST_APPLIED, named
@@ -45,8 +45,8 @@ def written(session: Session) -> list[Document]:
         )
     texts = [session.files[name] for name in sorted(session.files)]
     try:
-        return [each for text in texts for each in documents("edit", text)]
-    except Unreadable as unreadable:
+        return [each for text in texts for each in load_documents("edit", text)]
+    except LoadError as unreadable:
         session.problems.append(unreadable.problem)
         raise CommandError(f"error: {unreadable.problem.text}") from None
 

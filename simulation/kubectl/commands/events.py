@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.kube.api.reads import every
+from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Event
 from simulation.kube.rules.ages import age
 from simulation.kubectl.access import check
@@ -20,7 +20,7 @@ def chosen(world: "World", call: Call) -> list[Event]:
     """Return the events that match the namespace, --for and --types."""
     namespace = "" if call.on("all-namespaces") else call.namespace
     check(world, call, "list", RESOURCES["Event"], namespace)
-    found = [each for each in every(world, "Event") if isinstance(each, Event)]
+    found = [each for each in list_kind(world, "Event") if isinstance(each, Event)]
     if not call.on("all-namespaces"):
         found = [each for each in found if each.metadata.namespace == call.namespace]
     if call.given("for"):

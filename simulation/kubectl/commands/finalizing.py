@@ -11,7 +11,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.manifests.reading import Unreadable, documents
+from simulation.kube.api.manifests.reading import LoadError, load_documents
 from simulation.kube.objects.config import Namespace
 from simulation.kube.store.writes import Write
 from simulation.kubectl.commands.session import Act, Session
@@ -43,8 +43,8 @@ def finalize(world: "World", session: Session, call: Call) -> None:
     if len(texts) != 1:
         raise CommandError("error: --raw can only use a single local file or stdin")
     try:
-        given = documents(*texts[0])
-    except Unreadable as unreadable:
+        given = load_documents(*texts[0])
+    except LoadError as unreadable:
         raise CommandError(f"error: {unreadable.problem.text}") from None
     spec = (given[0].content.get("spec") if given else None) or {}
     kept = tuple(str(each) for each in spec.get("finalizers") or ())

@@ -2,7 +2,7 @@
 
 from simulation.kernel.messages import Text, phrase
 from simulation.kube.api.manifests.reading import Document
-from simulation.kube.api.subresources import SCALE, STATUS, part_of
+from simulation.kube.api.subresources import SCALE, STATUS, subresource_view
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind import KindInfo
 from simulation.kube.objects.kinds import AnyObject
@@ -41,7 +41,7 @@ def part(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyO
     name = subresource(call)
     if not name:
         return resource, obj
-    found = part_of(obj, name)
+    found = subresource_view(obj, name)
     if isinstance(found, Refused):
         raise CommandError(refusal_text(found))
     return (OF_SCALES if name == SCALE else resource), found

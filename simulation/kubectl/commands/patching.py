@@ -3,9 +3,9 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.manifests.json_text import json_error
-from simulation.kube.api.manifests.reading import Unreadable, value_of
-from simulation.kube.api.patches.merging import merged
+from simulation.kube.api.manifests.json_text import find_json_error
+from simulation.kube.api.manifests.reading import LoadError, load_value
+from simulation.kube.api.patches.merging import apply_patch
 from simulation.kube.store.writes import Patch, Refused
 from simulation.kubectl.commands.parts import subresource
 from simulation.kubectl.commands.requests import try_amend
@@ -38,8 +38,8 @@ def patch(world: "World", session: Session, call: Call) -> None:
         found_by(world, session, call, NO_RESOURCES)
         raise CommandError(wrong)
     try:
-        body = value_of("patch", text)
-    except Unreadable as unreadable:
+        body = load_value("patch", text)
+    except LoadError as unreadable:
         session.problems.append(unreadable.problem)
         raise CommandError(
             f'error: unable to parse "{text[:200]}": {unreadable.problem.text}'
@@ -51,7 +51,7 @@ def patch(world: "World", session: Session, call: Call) -> None:
                 world, session, call, live, wanted, "patched", unchanged="patched (no change)"
             )
             continue
-        content = merged(resource.kind, to_json(live, world.calendar), wanted)
+        content = apply_patch(resource.kind, to_json(live, world.calendar), wanted)
         if not isinstance(content, Refused):
             tolerated(session, world.now, resource.kind, content, True)
         same = "patched (no change)"
@@ -60,7 +60,7 @@ def patch(world: "World", session: Session, call: Call) -> None:
 
 def _no_json(text: str, sort: str) -> str:
     """Return what the API server says of a patch that begins as JSON does and is none: it is sent as it is."""
-    wrong = json_error(text)
+    wrong = find_json_error(text)
     if wrong is None:
         return ""
     why = wrong[0].replace("unexpected EOF", "unexpected end of JSON input")

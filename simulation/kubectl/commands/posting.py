@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.kube.api.manifests.reading import Document, Unreadable, documents
-from simulation.kube.api.paths import Place, place_of
+from simulation.kube.api.manifests.reading import Document, LoadError, load_documents
+from simulation.kube.api.paths import RequestInfo, parse_request_path
 from simulation.kubectl.access import check
 from simulation.kubectl.commands.session import Session
 from simulation.kubectl.commands.sources import admitted, sources
@@ -39,7 +39,7 @@ def post(world: "World", session: Session, call: Call) -> None:
         raise CommandError(f"error: --raw must be a valid URL path: {problem}")
     if len(call.every("filename")) != 1:
         raise CommandError(ONE_FILE)
-    place = place_of(url.partition("?")[0])
+    place = parse_request_path(url.partition("?")[0])
     if place is None:
         is_real = UNSTORED.search(url) is not None
         raise not_here(f"kubectl create --raw {url}", APPLY) if is_real else CommandError(NO_PATH)
@@ -51,7 +51,7 @@ def post(world: "World", session: Session, call: Call) -> None:
     session.act("create", admitted(world, resource, document, ""), "")
 
 
-def _sent(session: Session, call: Call, place: Place) -> Document:
+def _sent(session: Session, call: Call, place: RequestInfo) -> Document:
     """Return the object of the file, in the namespace of the path; raise CommandError."""
     name = call.flag("filename")
     if name != "-" and named(name) not in session.files:
@@ -60,8 +60,8 @@ def _sent(session: Session, call: Call, place: Place) -> Document:
     if len(texts) != 1:
         raise CommandError(ONE_FILE)
     try:
-        found = documents(*texts[0])
-    except Unreadable as unreadable:
+        found = load_documents(*texts[0])
+    except LoadError as unreadable:
         raise CommandError(f"error: {unreadable.problem.text}") from None
     kind, version = place.kind.kind, place.kind.api_version
     # What a file does not say is clear from the path.

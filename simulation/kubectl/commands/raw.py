@@ -7,8 +7,8 @@ import json
 from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import not_simulated
-from simulation.kube.api.manifests.reading import value_of
-from simulation.kube.api.paths import answer, place_of
+from simulation.kube.api.manifests.reading import load_value
+from simulation.kube.api.paths import handle_get, parse_request_path
 from simulation.kube.network.hops import Request
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.access import LEARNER, check, check_url, requester
@@ -54,7 +54,7 @@ def _beyond(world: "World", call: Call, url: str) -> Output:
     )
     if done.code == 200:
         return Output(body_of(done))
-    told = value_of("answer", done.body) if done.body and done.body[:1] == "{" else {}
+    told = load_value("answer", done.body) if done.body and done.body[:1] == "{" else {}
     if isinstance(told, dict) and told.get("reason"):
         raise CommandError(f"Error from server ({told['reason']}): {told['message']}")
     if done.code == 404:
@@ -75,13 +75,13 @@ def raw(world: "World", call: Call, server: str) -> Output | None:
     path = url.partition("?")[0]
     if BEHIND.fullmatch(path):
         return _beyond(world, call, url)
-    place = place_of(path)
+    place = parse_request_path(path)
     if place is None:
         check_url(world, call, path)
     else:
         resource, verb = RESOURCES[place.kind.kind], "get" if place.name else "list"
         check(world, call, verb, resource, place.namespace, place.name)
-    answered = answer(world, server, url)
+    answered = handle_get(world, server, url)
     if not isinstance(answered, Refused):
         return None if answered is None else Output(answered)
     if answered.code == 404 and place is not None:

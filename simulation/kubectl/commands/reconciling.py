@@ -6,7 +6,7 @@ Follows pkg/registry/rbac/reconciliation and kubectl's auth/reconcile.go.
 from typing import TYPE_CHECKING, Any
 
 from simulation.kube.api.manifests.codec import from_json, to_json
-from simulation.kube.api.reads import at
+from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import Namespace
 from simulation.kube.rules.rbac import allows, single
 from simulation.kubectl.commands.requests import amend, difference, perform
@@ -41,7 +41,7 @@ def reconcile(world: "World", session: Session, call: Call) -> None:
 def _one(world: "World", session: Session, call: Call, given: Given) -> None:
     resource = given.resource
     wanted = admitted(world, resource, given.document, "")
-    live = at(world, resource.kind, given.key)
+    live = lookup_by_key(world, resource.kind, given.key)
     field = "rules" if resource.kind in ROLES else "subjects"
     expected = to_json(wanted, world.calendar)
     if live is None:
@@ -81,7 +81,12 @@ def _ensure_namespace(world: "World", session: Session, call: Call, name: str) -
         for each in session.acts
         if isinstance(each.write.object, Namespace)
     }
-    if name and not call.dry_run and name not in made and at(world, "Namespace", name) is None:
+    if (
+        name
+        and not call.dry_run
+        and name not in made
+        and lookup_by_key(world, "Namespace", name) is None
+    ):
         content = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
         session.act("create", from_json(content, world.calendar), "")
 

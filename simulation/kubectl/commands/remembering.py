@@ -2,8 +2,8 @@
 
 from typing import TYPE_CHECKING, Any
 
-from simulation.kube.api.manifests.reading import Unreadable, value_of
-from simulation.kube.api.manifests.versions import converted
+from simulation.kube.api.manifests.reading import LoadError, load_value
+from simulation.kube.api.manifests.versions import to_storage_version
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.commands.requests import amend, merge_of
 from simulation.kubectl.commands.session import Session
@@ -43,12 +43,12 @@ def last_applied(live: AnyObject) -> dict[str, Any]:
     if not text:
         return {}
     try:
-        found = value_of("last-applied", text)
-    except Unreadable as unreadable:
+        found = load_value("last-applied", text)
+    except LoadError as unreadable:
         raise CommandError(f"error: {unreadable.problem.text}") from None
     if not isinstance(found, dict):
         return {}
-    return {key: value for key, value in converted(found).items() if key != "status"}
+    return {key: value for key, value in to_storage_version(found).items() if key != "status"}
 
 
 def view(world: "World", session: Session, call: Call) -> None:
@@ -65,7 +65,7 @@ def view(world: "World", session: Session, call: Call) -> None:
             # kubectl means to complain, and says nothing (apply_view_last_applied.go).
             continue
         form = call.flag("output", "yaml")
-        session.say(world.now, print_content(world, form, value_of("last-applied", text)))
+        session.say(world.now, print_content(world, form, load_value("last-applied", text)))
 
 
 def remember(world: "World", session: Session, call: Call) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import message
-from simulation.kube.api.reads import get
+from simulation.kube.api.reads import lookup_object
 from simulation.kube.kubelet.reaching import exec_error
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
@@ -134,7 +134,7 @@ def copy(world: "World", call: Call, may_write: bool = False) -> Output:
     where, _, path = remote.partition(":")
     namespace, slash, name = where.rpartition("/")
     namespace = namespace if slash else call.namespace
-    pod = get(world, "Pod", namespace, name)
+    pod = lookup_object(world, "Pod", namespace, name)
     if not isinstance(pod, Pod):
         raise missing(world, RESOURCES["Pod"], namespace, name)
     check(world, call, "create", RESOURCES["Pod"], namespace, name, "exec")

@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
-from simulation.kube.api.deleting import undeletable
-from simulation.kube.api.reads import at
+from simulation.kube.api.deleting import check_deletable
+from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.servers import Reply
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
@@ -72,7 +72,7 @@ def _aims(world: "World", session: Session, call: Call) -> Found:
 def _given(world: "World", session: Session, call: Call, given: list[Given]) -> Found:
     found: Found = []
     for each in given:
-        live = at(world, each.resource.kind, each.key)
+        live = lookup_by_key(world, each.resource.kind, each.key)
         if call.dry_run == "client":
             # The server is not asked: what the file names is taken to be there.
             meta = ObjectMeta(name=each.name, namespace=each.namespace)
@@ -156,7 +156,7 @@ def delete(world: "World", session: Session, call: Call) -> None:
         said = f'{resource.typed} "{meta.name}" {word}{where}{dry}'
         if call.flag("output") == "name":
             said = f"{resource.typed}/{meta.name}"
-        refused = undeletable(obj)
+        refused = check_deletable(obj)
         if refused is not None and call.dry_run != "client":
             session.complain(world.now, refusal_text(refused))
             continue

@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from simulation.kernel.reasons import Reason
-from simulation.kube.api.changing import changed
-from simulation.kube.api.creating import tried
-from simulation.kube.api.managed_fields import shown
+from simulation.kube.api.changing import dry_run_update
+from simulation.kube.api.creating import dry_run_create
+from simulation.kube.api.managed_fields import expose_managed_fields
 from simulation.kube.api.manifests.codec import from_json, to_json
 from simulation.kube.api.manifests.reading import Document
-from simulation.kube.api.patches.merging import merged
-from simulation.kube.api.warnings import warnings
+from simulation.kube.api.patches.merging import apply_patch
+from simulation.kube.api.warnings import collect_warnings
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.commands.differences import two_way
@@ -50,7 +50,7 @@ def managers_shown(world: "World", call: Call, obj: AnyObject) -> AnyObject:
     """Return the object with its managedFields, unless the output format hides them."""
     is_asked_for = call.on("show-managed-fields")
     is_hidden = call.flag("output") in ("yaml", "json", "kyaml") and not is_asked_for
-    return obj if is_hidden else shown(obj, world.calendar)
+    return obj if is_hidden else expose_managed_fields(obj, world.calendar)
 
 
 def dry_run_note(call: Call) -> str:
@@ -96,7 +96,7 @@ def perform(
         annotations = {**meta.annotations, CHANGE_CAUSE: change_cause(session)}
         obj = replace(obj, metadata=replace(meta, annotations=annotations))
     if call.dry_run == "server" and verb == "create" and obj.metadata.name:
-        made = tried(world, obj)
+        made = dry_run_create(world, obj)
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made, context))
         obj = made
@@ -126,7 +126,7 @@ def amend(
     """
     resource = RESOURCES[kind_of(live)]
     if call.on("local"):
-        content = merged(resource.kind, _as_written(session, call, live), patch)
+        content = apply_patch(resource.kind, _as_written(session, call, live), patch)
         if isinstance(content, Refused):
             raise rejected_by(content, context, document)
         form = call.flag("output")
@@ -175,7 +175,7 @@ def _warn(
     world: "World", session: Session, new: AnyObject, before: AnyObject | None = None
 ) -> None:
     """Say what the API server warns of, also in a dry run."""
-    for text in warnings(new, world.store, world.calendar, before):
+    for text in collect_warnings(new, world.store, world.calendar, before):
         session.warn(world.now, text)
 
 
@@ -203,7 +203,7 @@ def would_be(
     document: Document | None = None,
 ) -> AnyObject:
     """Return the object as the API server would store it after a patch. Raise RejectedError if it wouldn't."""
-    _, new = changed(world, Write("patch", live, ASKED, patch=patch))
+    _, new = dry_run_update(world, Write("patch", live, ASKED, patch=patch))
     if isinstance(new, Refused):
         raise rejected_by(new, context, document)
     return new

@@ -14,7 +14,7 @@ from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
-from simulation.kube.api.manifests.reading import Problem
+from simulation.kube.api.manifests.reading import ManifestProblem
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Write
 from simulation.kubectl.limits import (
@@ -104,7 +104,7 @@ class Session(State):
     """What the lines take in a message."""
     dropped: int = 0
     """Lines that were left out because there were too many."""
-    problems: list[Problem] = []
+    problems: list[ManifestProblem] = []
     acts: list[Act] = []
     acted: int = 0
     goal: str = ""

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from simulation.kube.api.creating import tried
+from simulation.kube.api.creating import dry_run_create
 from simulation.kube.api.manifests.codec import to_json, to_yaml
-from simulation.kube.api.manifests.versions import in_version
-from simulation.kube.api.reads import at
+from simulation.kube.api.manifests.versions import convert_to_version
+from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Patch, Refused
@@ -84,7 +84,7 @@ def _listed(
 def _value_of(world: "World", obj: AnyObject, source: str, asked: Content) -> str:
     """Return the value of a ConfigMap or Secret key. Raise CommandError if it doesn't exist."""
     kind, name, key = KINDS_OF[source], asked.get("name"), str(asked.get("key"))
-    held = at(world, kind, f"{obj.metadata.namespace}/{name}")
+    held = lookup_by_key(world, kind, f"{obj.metadata.namespace}/{name}")
     if not isinstance(held, ConfigMap | Secret):
         raise CommandError(f'Error from server (NotFound): {kind.lower()}s "{name}" not found')
     if key not in held.data:
@@ -104,7 +104,7 @@ def _taken_from(world: "World", call: Call) -> list[Content]:
     resource = find(sort) if slash else None
     if resource is None or resource.kind not in ("ConfigMap", "Secret"):
         raise CommandError(f'error: unsupported resource specified in --from: "{word}"')
-    found = at(world, resource.kind, f"{call.namespace}/{name}")
+    found = lookup_by_key(world, resource.kind, f"{call.namespace}/{name}")
     if not isinstance(found, ConfigMap | Secret):
         raise CommandError(f'Error from server (NotFound): {resource.full} "{name}" not found')
     field = f"{SOURCES[resource.kind == 'Secret']}KeyRef"
@@ -294,17 +294,17 @@ def diff(world: "World", session: Session, call: Call) -> None:
 
 
 def _before_and_after(world: "World", given: Given) -> tuple[str, str]:
-    live, version = at(world, given.resource.kind, given.key), given.resource.api_version
+    live, version = lookup_by_key(world, given.resource.kind, given.key), given.resource.api_version
     if live is None:
         # What a dry run of the creation on the server gives back.
-        made = tried(world, admitted(world, given.resource, given.document, ""))
+        made = dry_run_create(world, admitted(world, given.resource, given.document, ""))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made))
-        return "", to_yaml(in_version(to_json(made, world.calendar), version))
+        return "", to_yaml(convert_to_version(to_json(made, world.calendar), version))
     before = to_json(live, world.calendar)
     patch = patch_of(world, given, live, is_noted=False)
     after = to_json(would_be(world, live, patch, document=given.document), world.calendar)
-    texts = (to_yaml(in_version(_shown(each), version)) for each in (before, after))
+    texts = (to_yaml(convert_to_version(_shown(each), version)) for each in (before, after))
     return next(texts), next(texts)
 
 

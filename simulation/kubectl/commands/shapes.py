@@ -4,8 +4,8 @@ import re
 from functools import cache
 
 from simulation.kernel.records import Record
-from simulation.kube.api.manifests.known_fields import inner, structures
-from simulation.kube.api.manifests.known_fields import printed as usually_printed
+from simulation.kube.api.manifests.known_fields import element_type, struct_fields
+from simulation.kube.api.manifests.known_fields import format_type as usually_printed
 from simulation.kubectl.commands.api_shapes import SHAPES
 
 FIELD = re.compile(r"([^!=(]+)(!?)(?:=([^(]+))?(?:\((.*)\))?")
@@ -21,7 +21,7 @@ class Field(Record):
     @property
     def below(self) -> str:
         """The structure that it holds, or that a list or map of it holds."""
-        return inner(self.type.removeprefix("*"))
+        return element_type(self.type.removeprefix("*"))
 
     @property
     def shown(self) -> str:
@@ -34,7 +34,7 @@ def shapes() -> dict[str, dict[str, Field]]:
     """Return the fields of each structure, by structure name."""
     found = {
         name: {field: Field(type) for field, type in fields.items()}
-        for name, fields in structures().items()
+        for name, fields in struct_fields().items()
     }
     for line in SHAPES.replace("\n  ", " ").strip().splitlines():
         name, *words = line.split(" ")

@@ -12,19 +12,19 @@ from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
-from simulation.kube.api.manifests.codec import Malformed, from_json
-from simulation.kube.api.manifests.json_text import json_error, one_by_one
+from simulation.kube.api.manifests.codec import DecodeError, from_json
+from simulation.kube.api.manifests.json_text import find_json_error, stream_to_yaml
 from simulation.kube.api.manifests.reading import (
-    NO_OBJECT,
+    NOT_AN_OBJECT_MESSAGE,
     Document,
-    Problem,
-    Unreadable,
-    documents,
-    parted,
+    LoadError,
+    ManifestProblem,
+    load_documents,
+    split_at_document,
 )
-from simulation.kube.api.manifests.validation import strict, without_unknown
-from simulation.kube.api.manifests.versions import TRANSLATED, converted
-from simulation.kube.api.updating import received
+from simulation.kube.api.manifests.validation import prune_unknown_fields, strict_errors
+from simulation.kube.api.manifests.versions import READABLE_VERSIONS, to_storage_version
+from simulation.kube.api.updating import decode_manifest
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.pods import matches
 from simulation.kube.store.writes import Refused
@@ -161,34 +161,34 @@ def _understood(
 def _read(session: Session, name: str, text: str) -> tuple[list[Document], CommandError | None]:
     """Return the manifests of a file as far as it can be read, and what is wrong with the next."""
     try:
-        return documents(name, text), None
-    except Unreadable as unreadable:
+        return load_documents(name, text), None
+    except LoadError as unreadable:
         problem = unreadable.problem
     try:
-        if stream := one_by_one(text):
-            return documents(name, stream), None
-    except Unreadable:
+        if stream := stream_to_yaml(text):
+            return load_documents(name, stream), None
+    except LoadError:
         pass
-    before, rest = parted(text, problem.line)
+    before, rest = split_at_document(text, problem.line)
     try:
-        read = documents(name, before) if before else []
+        read = load_documents(name, before) if before else []
         if read:
-            documents(name, rest)
-    except Unreadable as unreadable:
+            load_documents(name, rest)
+    except LoadError as unreadable:
         # kubectl takes the documents one by one and counts the lines of each.
         problem = msgspec.structs.replace(problem, text=unreadable.problem.text)
     return read, _no_manifest(session, name, text, problem)
 
 
-def _no_manifest(session: Session, name: str, text: str, problem: Problem) -> CommandError:
+def _no_manifest(session: Session, name: str, text: str, problem: ManifestProblem) -> CommandError:
     """Note what is wrong with a text that is neither YAML nor JSON, and say it as kubectl does."""
-    if problem.text == NO_OBJECT:
+    if problem.text == NOT_AN_OBJECT_MESSAGE:
         session.problems.append(problem)
         return CommandError(_not_validated(name, "invalid object to validate"))
     words = f"error converting YAML to JSON: {problem.text}"
-    if (found := json_error(text)) is not None:
+    if (found := find_json_error(text)) is not None:
         words, line, column = found
-        problem = Problem(problem.file, line, column, "", words)
+        problem = ManifestProblem(problem.file, line, column, "", words)
     session.problems.append(problem)
     return CommandError(f"error: error parsing {name}: {words}")
 
@@ -248,7 +248,7 @@ def _given(session: Session, call: Call, document: Document) -> Given:
     if call.on("local"):
         return Given(resource, document)
     document = _with_namespace(call, resource, document, meta)
-    content = converted(document.content)
+    content = to_storage_version(document.content)
     if resource.simulated and resource.kind != "Node" and "subresource" not in call.flags:
         # What a manifest says of a status is passed over, as by PrepareForCreate and PrepareForUpdate.
         content = {key: value for key, value in content.items() if key != "status"}
@@ -306,7 +306,7 @@ def _versioned(resource: Resource) -> str:
 
 def in_given_version(session: Session, call: Call, resource: Resource, name: str) -> Resource:
     """Return the resource in the API version that the object's manifest uses."""
-    if resource.kind not in TRANSLATED or not call.has_files:
+    if resource.kind not in READABLE_VERSIONS or not call.has_files:
         return resource
     given = ((each.resource, each.name) for each in manifests(session, call))
     return next(
@@ -351,14 +351,14 @@ def _as_it_stands(world: "World", given: Given) -> tuple[Resource, AnyObject]:
     """Return the object of a manifest without asking the API server what it says of it."""
     try:
         return given.resource, from_json(given.document.content, world.calendar)
-    except Malformed as malformed:
+    except DecodeError as malformed:
         raise CommandError(f"error: {malformed.path}: {malformed.text}") from None
 
 
 class Rejected(CommandError):
     """The API server rejected a manifest. The text is its response."""
 
-    def __init__(self, text: str, problems: list[Problem]) -> None:
+    def __init__(self, text: str, problems: list[ManifestProblem]) -> None:
         super().__init__(text)
         self.problems = problems
 
@@ -375,7 +375,7 @@ def admitted(
     `context` describes what kubectl was doing, such as 'error when creating "web.yaml"'. `live` is the object
     that it replaces.
     """
-    answer = received(world, resource.kind, document.content, live)
+    answer = decode_manifest(world, resource.kind, document.content, live)
     if isinstance(answer, Refused):
         raise rejected_by(answer, context, document)
     return answer
@@ -399,10 +399,10 @@ def tolerated(
     session: Session, now: Instant, kind: str, content: dict[str, Any], warn: bool
 ) -> dict[str, Any]:
     """Return the content without unknown fields. With `warn`, print a warning for each."""
-    for _, text in strict(kind, content) if warn else ():
+    for _, text in strict_errors(kind, content) if warn else ():
         if text.startswith("unknown field"):
             session.say(now, f"Warning: {text}", STDERR)
-    return without_unknown(kind, content)
+    return prune_unknown_fields(kind, content)
 
 
 STRICTNESS = {"true": "", "strict": "", "warn": "warn", "false": "drop", "ignore": "drop"}

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND
-from simulation.kube.api.manifests.token_volumes import MOUNTED_AT
-from simulation.kube.api.reads import get
+from simulation.kube.api.manifests.token_volumes import TOKEN_MOUNT_PATH
+from simulation.kube.api.reads import lookup_object
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import uid
@@ -31,10 +31,10 @@ def token(world: "World", call: Call) -> Output:
         raise usage_of(f"exactly one NAME is required, got {len(call.args)}", "create token")
     name, namespace = call.args[0], call.namespace
     check(world, call, "create", RESOURCES["ServiceAccount"], namespace, name, "token")
-    account = get(world, "ServiceAccount", namespace, name)
+    account = lookup_object(world, "ServiceAccount", namespace, name)
     if account is None:
         lacks = f'serviceaccounts "{name}"'
-        if get(world, "Namespace", "", namespace) is None:
+        if lookup_object(world, "Namespace", "", namespace) is None:
             lacks = f'namespaces "{namespace}"'
         raise CommandError(f"error: failed to create token: {lacks} not found")
     lasts = duration(call.flag("duration")) // SECOND if call.given("duration") else 0
@@ -53,7 +53,9 @@ def token(world: "World", call: Call) -> Output:
         raise CommandError(f"error: {why}")
     if (
         bound
-        and get(world, bound, "" if bound == "Node" else namespace, call.flag("bound-object-name"))
+        and lookup_object(
+            world, bound, "" if bound == "Node" else namespace, call.flag("bound-object-name")
+        )
         is None
     ):
         lacks = f'{RESOURCES[bound].full} "{call.flag("bound-object-name")}"'
@@ -84,14 +86,16 @@ def token(world: "World", call: Call) -> Output:
 def mounted(world: "World", pod: Pod) -> dict[str, str]:
     """Return the files that a program in a pod uses to call the API server."""
     spec, meta = pod.spec, pod.metadata
-    account = get(world, "ServiceAccount", meta.namespace, spec.service_account_name or "default")
+    account = lookup_object(
+        world, "ServiceAccount", meta.namespace, spec.service_account_name or "default"
+    )
     if account is None or spec.rest.get("automountServiceAccountToken") is False:
         return {}
     about = {"pod": {"name": meta.name, "uid": meta.uid}}
     return {
-        f"{MOUNTED_AT}/ca.crt": AUTHORITY,
-        f"{MOUNTED_AT}/namespace": meta.namespace,
-        f"{MOUNTED_AT}/token": _issued(world, account, LASTS_S, [ISSUER], about),
+        f"{TOKEN_MOUNT_PATH}/ca.crt": AUTHORITY,
+        f"{TOKEN_MOUNT_PATH}/namespace": meta.namespace,
+        f"{TOKEN_MOUNT_PATH}/token": _issued(world, account, LASTS_S, [ISSUER], about),
     }
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.units import HOUR, SECOND
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.reads import at
+from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
@@ -43,7 +43,7 @@ def look_deleted(world: "World", session: Session, call: Call) -> bool:
     session.aims = [
         aim
         for aim in session.aims
-        if (found := at(world, aim.kind, aim.key)) is not None
+        if (found := lookup_by_key(world, aim.kind, aim.key)) is not None
         and (not aim.uid or found.metadata.uid == aim.uid)
     ]
     return not session.aims
@@ -111,7 +111,7 @@ def _versions(world: "World", session: Session, aim: Aim) -> list[AnyObject | No
     session.seen = world.store.version
     changes = world.store.changes_since(since) if begun else None
     if changes is None:
-        return [at(world, aim.kind, aim.key)]
+        return [lookup_by_key(world, aim.kind, aim.key)]
     return [each.new for each in changes if (each.kind, each.key) == (aim.kind, aim.key)]
 
 
@@ -273,7 +273,7 @@ def look_waited(world: "World", session: Session, call: Call) -> bool:
     """Print the objects whose condition is met; return whether all are."""
     waiting = []
     for aim in session.aims:
-        obj = at(world, aim.kind, aim.key)
+        obj = lookup_by_key(world, aim.kind, aim.key)
         if _is_met(world, call.flag("for"), obj, aim):
             said = aim.said or _typed(aim)
             session.say(world.now, f"{said} condition met")

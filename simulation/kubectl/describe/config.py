@@ -4,7 +4,7 @@ import base64
 import re
 from typing import TYPE_CHECKING, Any
 
-from simulation.kube.api.reads import every
+from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Secret
 from simulation.kubectl.describe.pods import date
 from simulation.kubectl.describe.text import (
@@ -67,7 +67,7 @@ def namespace(world: "World", content: Json) -> Lines:
     status = content.get("status") or {}
     lines.append(f"Status:\t{status.get('phase', '')}")
     lines += _conditions(world, status.get("conditions"))
-    quotas = [each for each in every(world, "ResourceQuota") if each.metadata.namespace == name]
+    quotas = [each for each in list_kind(world, "ResourceQuota") if each.metadata.namespace == name]
     if not quotas:
         lines += ["", "No resource quota."]
     else:
@@ -203,7 +203,9 @@ def endpoints(world: "World", content: Json) -> Lines:
 def account(world: "World", content: Json) -> Lines:
     """Describe a ServiceAccount."""
     meta, lines = content["metadata"], _head(content)
-    near = [each for each in every(world, "Secret") if each.metadata.namespace == meta["namespace"]]
+    near = [
+        each for each in list_kind(world, "Secret") if each.metadata.namespace == meta["namespace"]
+    ]
     there = {each.metadata.name for each in near}
     tokens = [
         each.metadata.name

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import charge_each
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.reads import event_object, every, get
+from simulation.kube.api.reads import build_event, list_kind, lookup_object
 from simulation.kube.objects.config import Event
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.rules.ages import age
@@ -79,11 +79,11 @@ def _remarks(found: Found) -> list[str]:
 def _meant(world: "World", call: Call, target: Target) -> list[Target]:
     """Return a target, or those whose names begin with its name if none has exactly that."""
     resource, namespace = target.resource, namespace_of(target.resource, call)
-    if not target.name or get(world, resource.kind, namespace, target.name) is not None:
+    if not target.name or lookup_object(world, resource.kind, namespace, target.name) is not None:
         return [target]
     names = [
         each.metadata.name
-        for each in every(world, resource.kind)
+        for each in list_kind(world, resource.kind)
         if each.metadata.namespace == namespace and each.metadata.name.startswith(target.name)
     ]
     return [Target(resource, name) for name in names] or [target]
@@ -102,7 +102,7 @@ def text_of(world: "World", obj: AnyObject, with_events: bool) -> str:
 def _events(world: "World", obj: AnyObject) -> Lines:
     meta = obj.metadata
     found = [
-        event_object(row)
+        build_event(row)
         for row in world.events.about(kind_of(obj), meta.namespace, meta.name, world.now)
     ]
     if not found:

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Any
 
-from simulation.kube.api.reads import get
+from simulation.kube.api.reads import lookup_object
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, annotations, labels
@@ -130,7 +130,7 @@ def _backend(world: "World", namespace: str, backend: Any) -> str:
     given = named.get("port") or {}
     port = given.get("name") or given.get("number")
     key = f"{namespace}/{named['name']}"
-    found = get(world, "Service", namespace, named["name"])
+    found = lookup_object(world, "Service", namespace, named["name"])
     if found is None:
         return f'{named["name"]}:{port} (<error: services "{named["name"]}" not found>)'
     ports = found.spec.ports  # type: ignore[union-attr]

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Any
 
-from simulation.kube.api.printing.config import access_modes
+from simulation.kube.api.printing.config import format_access_modes
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.rules.ages import age
@@ -36,7 +36,7 @@ def claim(world: "World", content: Json) -> Lines:
     lines += [
         f"Finalizers:\t[{' '.join(meta.get('finalizers') or ())}]",
         f"Capacity:\t{(status.get('capacity') or {}).get('storage', '') if bound else ''}",
-        f"Access Modes:\t{access_modes(status.get('accessModes')) if bound else ''}",
+        f"Access Modes:\t{format_access_modes(status.get('accessModes')) if bound else ''}",
         f"VolumeMode:\t{spec.get('volumeMode', '')}",
     ]
     users = [
@@ -71,7 +71,7 @@ def volume(world: "World", content: Json) -> Lines:
         _status(world, meta, status),
         f"Claim:\t{kept.get('namespace', '')}/{kept.get('name', '')}" if kept else "Claim:\t",
         f"Reclaim Policy:\t{spec.get('persistentVolumeReclaimPolicy', '')}",
-        f"Access Modes:\t{access_modes(spec.get('accessModes'))}",
+        f"Access Modes:\t{format_access_modes(spec.get('accessModes'))}",
         f"VolumeMode:\t{spec.get('volumeMode', '')}",
         f"Capacity:\t{(spec.get('capacity') or {}).get('storage', 0)}",
         *_affinity((spec.get("nodeAffinity") or {}).get("required")),

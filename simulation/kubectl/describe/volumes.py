@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from simulation.kube.api.printing.config import access_modes
+from simulation.kube.api.printing.config import format_access_modes
 from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, truth
 
 Told = list[tuple[str, Any]]
@@ -128,7 +128,7 @@ def _ephemeral(given: Json) -> Told:
         ),
         ("StorageClass", spec.get("storageClassName") or ""),
         ("Capacity", asked.get("storage", "")),
-        ("Access Modes", access_modes(spec.get("accessModes"))),
+        ("Access Modes", format_access_modes(spec.get("accessModes"))),
         ("VolumeMode", spec.get("volumeMode") or "Filesystem"),
     ]
 

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.units import SECOND
-from simulation.kube.api.printing.tables import selector_text
+from simulation.kube.api.printing.tables import format_label_map
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
@@ -170,7 +170,7 @@ def daemonset(world: "World", content: Json) -> Lines:
     lines = _head(
         content,
         f"Selector:\t{selector(spec.get('selector'))}",
-        f"Node-Selector:\t{selector_text(nodes)}",
+        f"Node-Selector:\t{format_label_map(nodes)}",
     )
     for title, field in (
         ("Desired Number of Nodes Scheduled", "desiredNumberScheduled"),

@@ -3,7 +3,7 @@
 import msgspec
 
 from simulation.kernel.records import Record
-from simulation.kube.api.manifests.versions import TRANSLATED, is_served
+from simulation.kube.api.manifests.versions import READABLE_VERSIONS, is_served
 from simulation.kube.objects.kinds import KINDS, KindInfo
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
@@ -60,7 +60,7 @@ def of_kind(kind: str, api_version: str = "") -> Resource | None:
         return found
     if not is_served(kind, api_version):
         return None
-    return in_version(found, api_version.rpartition("/")[2]) if kind in TRANSLATED else found
+    return in_version(found, api_version.rpartition("/")[2]) if kind in READABLE_VERSIONS else found
 
 
 class Target(Record):

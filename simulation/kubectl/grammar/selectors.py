@@ -10,14 +10,16 @@ from simulation.kubectl.grammar.parse import Call
 def label_selector(text: str) -> LabelSelector:
     """Parse a label selector. Raise CommandError if it is invalid."""
     try:
-        return selectors.label_selector(text)
-    except selectors.BadSelector as bad:
+        return selectors.parse_label_selector(text)
+    except selectors.SelectorError as bad:
         raise CommandError(refusal_text(bad.refused)) from None
 
 
 def select(call: Call, kind: str, objects: list[AnyObject]) -> list[AnyObject]:
     """Return the objects that match the call's -l and --field-selector."""
     try:
-        return selectors.select(objects, kind, call.flag("selector"), call.flag("field-selector"))
-    except selectors.BadSelector as bad:
+        return selectors.select_objects(
+            objects, kind, call.flag("selector"), call.flag("field-selector")
+        )
+    except selectors.SelectorError as bad:
         raise CommandError(refusal_text(bad.refused)) from None

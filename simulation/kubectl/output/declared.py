@@ -7,7 +7,7 @@ object, so its fields appear in the order in which the API's Go structs declare 
 from functools import cache
 from typing import Any
 
-from simulation.kube.api.manifests.known_fields import inner, structures
+from simulation.kube.api.manifests.known_fields import element_type, struct_fields
 from simulation.kubectl.grammar.parse import Call
 
 MORE = """
@@ -78,14 +78,14 @@ def _fields(structure: str) -> dict[str, str]:
         if name == structure:
             pairs = (each.partition("=") for each in fields.split())
             return {field: type or UNKNOWN for field, _, type in pairs}
-    found = structures().get(structure, {})
+    found = struct_fields().get(structure, {})
     return {"kind": "s", **found} if "kind" in found and "metadata" in found else found
 
 
 def in_order(content: Any, type: str = "") -> Any:
     """Return a JSON value with struct fields in declaration order and other keys sorted."""
     if isinstance(content, list):
-        return [in_order(each, inner(type)) for each in content]
+        return [in_order(each, element_type(type)) for each in content]
     if not isinstance(content, dict):
         return content
     fields = {} if type.startswith("{") else _fields(type or str(content.get("kind", "")))

@@ -9,8 +9,8 @@ from simulation.kernel.budget import charge_text, charge_value
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.api.manifests.codec import to_json, to_yaml
-from simulation.kube.api.manifests.versions import in_version
-from simulation.kube.api.manifests.yaml_text import beginning
+from simulation.kube.api.manifests.versions import convert_to_version
+from simulation.kube.api.manifests.yaml_text import to_yaml_truncated
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_whole
@@ -104,7 +104,7 @@ def joined(blocks: Iterable[str], between: str) -> str:
 
 def _content(world: "World", resource: Resource, obj: AnyObject) -> Any:
     """Return the JSON of an object in the version that was asked for."""
-    return in_version(charged_json(world, obj), resource.api_version)
+    return convert_to_version(charged_json(world, obj), resource.api_version)
 
 
 def charged_json(world: "World", obj: AnyObject) -> Any:
@@ -128,9 +128,9 @@ LIST = {"apiVersion": "v1", "items": [], "kind": "List", "metadata": {"resourceV
 def _yaml(world: "World", found: Found, as_list: bool) -> str:
     """Return what was found as YAML, object by object until it is too long."""
     if not found or (not as_list and len(found) == 1):
-        return beginning(content_of(world, found, as_list), PRINTED_CHARACTERS_MAX)
+        return to_yaml_truncated(content_of(world, found, as_list), PRINTED_CHARACTERS_MAX)
     items = (
-        beginning([_content(world, resource, obj)], PRINTED_CHARACTERS_MAX)
+        to_yaml_truncated([_content(world, resource, obj)], PRINTED_CHARACTERS_MAX)
         for resource, obj in found
     )
     head, _, foot = to_yaml(LIST).partition(" []\n")

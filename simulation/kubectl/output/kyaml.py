@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from simulation.kube.api.manifests.yaml_text import escaped, reads_as_text
+from simulation.kube.api.manifests.yaml_text import escape_character, parses_as_string
 
 NAME = re.compile(r"\w([\w./-]*\w)?")
 TRUTHS = ("t", "f", "T", "F")
@@ -57,7 +57,7 @@ def _list(items: list[Any], depth: int) -> Iterator[str]:
 
 
 def _name(text: str) -> str:
-    is_plain = NAME.fullmatch(text) and reads_as_text(text) and text not in TRUTHS
+    is_plain = NAME.fullmatch(text) and parses_as_string(text) and text not in TRUTHS
     return text if is_plain else f'"{_signs(text)}"'
 
 
@@ -80,4 +80,4 @@ def _margin(margin: str, line: str) -> str:
 
 
 def _signs(text: str) -> str:
-    return "".join(escaped(sign) for sign in text)
+    return "".join(escape_character(sign) for sign in text)

@@ -6,10 +6,10 @@ Without a note, such an object looks pending in kubectl, and a learner would kee
 from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import message
-from simulation.kube.api.definitions import DEFINITION
-from simulation.kube.api.manifests.reading import Problem
-from simulation.kube.api.manifests.rules import unread
-from simulation.kube.api.quota import NAMESPACE, pods_of
+from simulation.kube.api.definitions import CRD_KIND
+from simulation.kube.api.manifests.reading import ManifestProblem
+from simulation.kube.api.manifests.rules import unsupported_rules
+from simulation.kube.api.quota import QUOTA_NAME, pod_usage
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.policy import ResourceQuota
@@ -29,7 +29,7 @@ def note_about(resource: Resource, obj: AnyObject, name: str = "") -> str:
     if _is_only_stored(resource, obj):
         return _stored_only(resource, what)
     said = remarks(obj) if isinstance(obj, Ingress) else partly(obj)
-    if isinstance(obj, Unsimulated) and obj.actual_kind == DEFINITION:
+    if isinstance(obj, Unsimulated) and obj.actual_kind == CRD_KIND:
         said = _about_definition(obj)
     return "\n".join(said)
 
@@ -45,7 +45,7 @@ def notes_about(found: Found) -> list[str]:
 
 def _is_only_stored(resource: Resource, obj: AnyObject) -> bool:
     """Tell whether nothing comes of an object; the quota that every namespace has is enforced."""
-    is_enforced = isinstance(obj, ResourceQuota) and obj.metadata.name == NAMESPACE
+    is_enforced = isinstance(obj, ResourceQuota) and obj.metadata.name == QUOTA_NAME
     return not resource.simulated and not is_enforced
 
 
@@ -70,14 +70,14 @@ def _about_definition(obj: Unsimulated) -> list[str]:
         return [message("note-kind-taken", kind=kind)]
     return [
         message("note-rule-skipped", rule=rule)
-        for rule in dict.fromkeys(unread(spec.get("versions")))
+        for rule in dict.fromkeys(unsupported_rules(spec.get("versions")))
     ]
 
 
 def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
     """Return the note for a workload that has more replicas than its namespace's pod quota allows."""
     wanted = getattr(getattr(obj, "spec", None), "replicas", 0)
-    _, limit = pods_of(world, obj.metadata.namespace)
+    _, limit = pod_usage(world, obj.metadata.namespace)
     what = f"{resource.typed}/{obj.metadata.name}"
     return (
         message(
@@ -92,7 +92,7 @@ def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
     )
 
 
-def places_of(problems: list[Problem]) -> list[str]:
+def places_of(problems: list[ManifestProblem]) -> list[str]:
     """Return a note with file:line:column for each invalid field."""
     named = [each for each in problems if each.file and each.path]
     return [

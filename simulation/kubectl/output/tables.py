@@ -3,7 +3,7 @@
 from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import Instant
-from simulation.kube.api.printing.tables import columns, row, selector_text
+from simulation.kube.api.printing.tables import format_label_map, table_columns, table_row
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kubectl.grammar.resources import Resource
 
@@ -34,12 +34,12 @@ def layout(rows: list[list[str]], widths: list[int] | None = None) -> list[str]:
 
 def headers(kind: str, wide: bool) -> list[str]:
     """Return the column names of a kind, upper-cased."""
-    return [each.name.upper() for each in columns(kind) if wide or not each.wide]
+    return [each.name.upper() for each in table_columns(kind) if wide or not each.wide]
 
 
 def cells(obj: AnyObject, now: Instant, wide: bool, calendar: Calendar | None = None) -> list[str]:
     """Return the texts of an object's row."""
-    shown = zip(columns(kind_of(obj)), row(obj, now, calendar, wide), strict=True)
+    shown = zip(table_columns(kind_of(obj)), table_row(obj, now, calendar, wide), strict=True)
     return [str(cell) for each, cell in shown if wide or not each.wide]
 
 
@@ -69,6 +69,6 @@ def table(
             found[0] = f"{resource.typed}/{found[0]}"
         labels = obj.metadata.labels
         found += [labels.get(each, "") for each in label_columns]
-        found += [selector_text(labels)] if with_labels else []
+        found += [format_label_map(labels)] if with_labels else []
         rows.append([obj.metadata.namespace, *found] if with_namespace else found)
     return rows

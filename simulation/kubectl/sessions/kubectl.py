@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from simulation.kernel.units import MINUTE, SECOND, Duration
-from simulation.kube.api.paths import line_of
+from simulation.kube.api.paths import to_json_line
 from simulation.kube.api.servers import Reply
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Committed, Result
@@ -203,7 +203,7 @@ def _tell(world: "World", session: Session, call: Call, act: Act, obj: AnyObject
     if act.word and (call.given("output") or not act.write.object.metadata.name):
         said = done(world, session, call, resource, obj, act.word)
     if call.given("raw"):
-        said = line_of(world, obj, resource.api_version)
+        said = to_json_line(world, obj, resource.api_version)
     if said:
         session.say(world.now, said)
     if act.note and note_about(resource, obj):

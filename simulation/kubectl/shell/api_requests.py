@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from simulation.kernel.messages import phrase
-from simulation.kube.api.authorization import question, refusal
-from simulation.kube.api.paths import answer, place_of
-from simulation.kube.api.statuses import status_of
+from simulation.kube.api.authorization import check_access, request_attributes
+from simulation.kube.api.paths import handle_get, parse_request_path
+from simulation.kube.api.statuses import render_status
 from simulation.kube.network.hops import LOAD_BALANCER, REFUSED, Hop, Request, Trace
 from simulation.kube.network.knowledge import services_known
 from simulation.kube.network.trace import from_machine
@@ -66,9 +66,9 @@ def proxied(world: "World", request: Request, who: Requester) -> Trace:
         return _told(world, request, Trace(200, f"{SERVER}{server}", 1, hops), who)
     namespace, sort, name, port, path = beyond.groups()
     kind = "Pod" if sort == "pods" else "Service"
-    asked = question("get", kind, namespace, name, "proxy")
+    asked = request_attributes("get", kind, namespace, name, "proxy")
     found = world.store.get(kind, f"{namespace}/{name}")
-    refused = refusal(world, who, asked) or (None if found else not_found(sort, name))
+    refused = check_access(world, who, asked) or (None if found else not_found(sort, name))
     if refused is not None:
         return _refused(Trace(200, f"{SERVER}{server}", 1, hops), refused, asked)
     host, number = _place(found, port or "")
@@ -97,7 +97,7 @@ def _place(found: Any, port: str) -> tuple[str, int]:
 
 def _refused(done: Trace, why: Refused, asked: Question) -> Trace:
     headers = {**done.headers, "Content-Type": "application/json"}
-    body = _indented(status_of(why, asked))
+    body = _indented(render_status(why, asked))
     return msgspec.structs.replace(done, code=why.code, body=body, headers=headers)
 
 
@@ -108,15 +108,15 @@ def _indented(body: str) -> str:
 
 def _told(world: "World", request: Request, done: Trace, who: Requester | None) -> Trace:
     """Return an answer with what an API server says to somebody; nobody is one without a valid token."""
-    place, path = place_of(request.path), request.path or "/"
+    place, path = parse_request_path(request.path), request.path or "/"
     verb = "get" if place is None or place.name else "list"
     asked = (
         Question(verb, url=path)
         if place is None
-        else question(verb, place.kind.kind, place.namespace, place.name)
+        else request_attributes(verb, place.kind.kind, place.namespace, place.name)
     )
-    refused = refusal(world, who, asked) if who is not None else UNKNOWN
-    said = refused or answer(world, done.pod.removeprefix(SERVER), path + request.query)
+    refused = check_access(world, who, asked) if who is not None else UNKNOWN
+    said = refused or handle_get(world, done.pod.removeprefix(SERVER), path + request.query)
     if said is None:
         return done
     if isinstance(said, Refused):

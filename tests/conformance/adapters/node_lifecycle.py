@@ -6,7 +6,7 @@ import msgspec
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
-from simulation.kube.api.mutating import fill_in
+from simulation.kube.api.mutating import mutate_object
 from simulation.kube.controllers.heartbeats import SEEN_AFTER, NodeLease
 from simulation.kube.controllers.node_lifecycle import POD, no_schedule
 from simulation.kube.kubelet.stages import ContainerRun, crash_delay, next_crash_delay
@@ -219,7 +219,7 @@ def default_tolerations(given: Given) -> Given:
     assert given["default_not_ready_s"] == given["default_unreachable_s"]
     rules = Settings(toleration_seconds=given["default_not_ready_s"])
     pod = Pod(spec=PodSpec(tolerations=tuple(map(toleration, given["tolerations"]))))
-    filled = fill_in(pod, Store(), rules, Dice(1))
+    filled = mutate_object(pod, Store(), rules, Dice(1))
     return {
         "tolerations": [
             {

@@ -74,10 +74,10 @@ def _meta(given: Given) -> ObjectMeta:
 
 
 def _cells(obj: Any, wide: bool = False) -> dict[str, Any]:
-    names = [each.name.lower() for each in tables.columns(type(obj).__name__)]
+    names = [each.name.lower() for each in tables.table_columns(type(obj).__name__)]
     keys = [name.replace("-", "_").replace(" ", "_").replace("(s)", "s") for name in names]
     keys = [ALIASES.get(key, key) for key in keys]
-    return {"cells": dict(zip(keys, tables.row(obj, NOW, wide=wide), strict=True))}
+    return {"cells": dict(zip(keys, tables.table_row(obj, NOW, wide=wide), strict=True))}
 
 
 ALIASES = {

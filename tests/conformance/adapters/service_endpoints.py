@@ -4,7 +4,7 @@ from typing import Any
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.api.manifests.network_checks import session_affinity
+from simulation.kube.api.manifests.network_checks import validate_session_affinity
 from simulation.kube.controllers.endpointslice import (
     endpoints_of,
     has_endpoint,
@@ -150,7 +150,7 @@ def session_affinity_default(given: Given) -> Given:
 
 def session_affinity_validation(given: Given) -> Given:
     config = _affinity(given).get("sessionAffinityConfig")
-    return {"valid": not session_affinity(given["session_affinity"], config)}
+    return {"valid": not validate_session_affinity(given["session_affinity"], config)}
 
 
 ADAPTERS = {

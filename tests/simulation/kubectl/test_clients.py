@@ -7,11 +7,11 @@ import pytest
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE
 from simulation.kube.api.admission import commit
-from simulation.kube.api.changing import changed
+from simulation.kube.api.changing import dry_run_update
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.patches.strategic import strategic
-from simulation.kube.api.reads import every
-from simulation.kube.api.scaling import scaled
+from simulation.kube.api.patches.strategic import apply_strategic_patch
+from simulation.kube.api.reads import list_kind
+from simulation.kube.api.scaling import scale_write
 from simulation.kube.objects.kinds import KINDS, key_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.lab import commands, queries
@@ -55,7 +55,9 @@ def lab():
 def sent(lab, kind, name, body):
     """Ask as the processes of the cluster do, an autoscaler for one."""
     live = lab.world.store.get(kind, f"default/{name}")
-    _, answer = changed(lab.world, Write("patch", live, BECAUSE, patch=Patch("strategic", body)))
+    _, answer = dry_run_update(
+        lab.world, Write("patch", live, BECAUSE, patch=Patch("strategic", body))
+    )
     return f"{answer.message}\n" if isinstance(answer, Refused) else ""
 
 
@@ -68,7 +70,7 @@ def written(verb):
 
     def send(lab, kind, name, body):
         live = to_json(lab.world.store.get(kind, f"default/{name}"), lab.world.calendar)
-        text = json.dumps(strategic(kind, live, body))
+        text = json.dumps(apply_strategic_patch(kind, live, body))
         line = f"kubectl {verb} -f f.json" if verb != "edit" else f"kubectl edit {kind} {name}"
         if verb == "edit":
             return typed_in_the_editor(lab, line, text)
@@ -126,7 +128,7 @@ def test_what_a_patch_may_not_change_no_other_verb_changes(lab, change):
 def test_every_kind_that_kubectl_lists_opens_in_the_inspector(lab):
     opened = set()
     for kind in KINDS.own:
-        for obj in every(lab.world, kind)[:2]:
+        for obj in list_kind(lab.world, kind)[:2]:
             answer = queries.answer(lab, {"ask": "object", "kind": kind, "key": key_of(obj)})
             assert answer["object"]["metadata"]["name"] == obj.metadata.name
             opened.add(kind)
@@ -167,7 +169,7 @@ def test_a_scale_in_the_middle_of_an_apply_survives():
         "files": {"w.yaml": MANIFEST.replace("IMAGE", "nginx:1.27")},
     }
     lab.submit(commands.parse(begun), "late", "tester")
-    commit(lab.world, scaled(old, 4, BECAUSE), "autoscaler", ())
+    commit(lab.world, scale_write(old, 4, BECAUSE), "autoscaler", ())
     lab.advance(lab.now + 1_000)
 
     new = lab.world.store.get("Deployment", "default/w")

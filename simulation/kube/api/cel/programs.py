@@ -87,7 +87,7 @@ class Meter:
 
     def matches(self, text: str, pattern: str) -> bool:
         """CEL's matches()."""
-        return self.spend(regexes.cost(text, pattern)) and regexes.matches(text, pattern)
+        return self.spend(regexes.estimate_cost(text, pattern)) and regexes.matches(text, pattern)
 
 
 class Runner:

@@ -2,7 +2,7 @@
 
 Kubernetes uses Go's RE2 syntax. The CEL library's engine also runs in linear time, but it compiles
 the pattern on every call, and a short pattern such as `(a{100}){100}` compiles to a large program.
-So callers check `cost` before they call `matches`.
+So callers check `estimate_cost` before they call `matches`.
 """
 
 import re
@@ -88,7 +88,7 @@ def _measure(pattern: str) -> tuple[int, int]:
     return sum(groups), parsing
 
 
-def cost(text: str, pattern: str) -> int:
+def estimate_cost(text: str, pattern: str) -> int:
     """Return an upper bound on the work of `matches`."""
     if len(pattern) > REGEX_CHARACTERS_MAX or VERBOSE.search(pattern):
         # Go has no verbose mode, in which spaces and comments would hide repetitions from us.

@@ -7,13 +7,13 @@ metrics.
 
 from typing import Any
 
-from simulation.kube.api.manifests.known_fields import inner, structures
+from simulation.kube.api.manifests.known_fields import element_type, struct_fields
 from simulation.machines import quantities
 
 
-def canonical(kind: str, content: dict[str, Any]) -> dict[str, Any]:
+def canonicalize_quantities(kind: str, content: dict[str, Any]) -> dict[str, Any]:
     """Return a manifest with its quantities in canonical form."""
-    if kind not in structures():
+    if kind not in struct_fields():
         return content
     found = _canonical(kind, content)
     assert isinstance(found, dict), f"a {kind} is an object"
@@ -28,8 +28,8 @@ def _canonical(type: str, value: Any) -> Any:
     if not isinstance(value, dict):
         return value
     if type.startswith("{"):
-        return {key: _canonical(inner(type), each) for key, each in value.items()}
-    fields = structures().get(type, {})
+        return {key: _canonical(element_type(type), each) for key, each in value.items()}
+    fields = struct_fields().get(type, {})
     return {
         key: _canonical(fields[key], each) if key in fields else each for key, each in value.items()
     }

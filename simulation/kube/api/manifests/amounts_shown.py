@@ -17,7 +17,7 @@ LISTS = (
 )
 
 
-def fill_in(content: Json) -> None:
+def add_derived_fields(content: Json) -> None:
     """Add the shared condition fields and each started container's resources to a pod's JSON."""
     spec, status = content.get("spec") or {}, content.get("status") or {}
     seen = status.get("observedGeneration")

@@ -3,7 +3,14 @@
 from collections.abc import Iterable
 from typing import Any
 
-from simulation.kube.objects.wording import Found, bad, dns_label, forbidden, one_of, required
+from simulation.kube.objects.wording import (
+    ErrorList,
+    forbidden,
+    invalid_value,
+    required,
+    validate_dns_label,
+    validate_enum,
+)
 from simulation.machines import quantities
 
 Json = dict[str, Any]
@@ -32,19 +39,19 @@ AMOUNTS = {
 """The amounts of which one is needed; the first is missed."""
 
 
-def autoscaler(content: Json) -> Found:
+def validate_autoscaler(content: Json) -> ErrorList:
     """Return what is wrong with a HorizontalPodAutoscaler."""
     spec = content.get("spec") or {}
-    found: Found = []
+    found: ErrorList = []
     least, most = spec.get("minReplicas"), spec.get("maxReplicas") or 0
     least = 1 if least is None else least
     if least < 1:
-        found.append(bad("spec.minReplicas", least, "must be greater than or equal to 1"))
+        found.append(invalid_value("spec.minReplicas", least, "must be greater than or equal to 1"))
     if most < 1:
-        found.append(bad("spec.maxReplicas", most, "must be greater than 0"))
+        found.append(invalid_value("spec.maxReplicas", most, "must be greater than 0"))
     if most < least:
         text = "must be greater than or equal to `minReplicas`"
-        found.append(bad("spec.maxReplicas", most, text))
+        found.append(invalid_value("spec.maxReplicas", most, text))
     found += _reference("spec.scaleTargetRef", spec.get("scaleTargetRef") or {})
     metrics = spec.get("metrics") or ()
     for number, each in enumerate(metrics):
@@ -57,23 +64,25 @@ def autoscaler(content: Json) -> Found:
     return found
 
 
-def _reference(path: str, given: Json) -> Found:
+def _reference(path: str, given: Json) -> ErrorList:
     found = _needed(path, given, ("kind", "name"))
     version = given.get("apiVersion") or ""
     if "/" not in version and given.get("kind") != "ReplicationController":
-        found.append(bad(f"{path}.apiVersion", version, "apiVersion must specify API group"))
+        found.append(
+            invalid_value(f"{path}.apiVersion", version, "apiVersion must specify API group")
+        )
     return found
 
 
-def _needed(path: str, given: Json, names: Iterable[str]) -> Found:
+def _needed(path: str, given: Json, names: Iterable[str]) -> ErrorList:
     return [required(f"{path}.{name}") for name in names if not given.get(name)]
 
 
-def _metric(path: str, each: Json) -> Found:
+def _metric(path: str, each: Json) -> ErrorList:
     sort = each.get("type") or ""
     found = [] if sort else [required(f"{path}.type", "must specify a metric source type")]
     if sort not in METRIC_SORTS:
-        return found + one_of(f"{path}.type", sort, METRIC_SORTS)
+        return found + validate_enum(f"{path}.type", sort, METRIC_SORTS)
     field = METRIC_SORTS[sort]
     where, source = f"{path}.{field}", each.get(field)
     if source is None:
@@ -90,55 +99,61 @@ def _metric(path: str, each: Json) -> Found:
         name = source.get("container")
         text = "must specify a container"
         found += (
-            dns_label(f"{where}.container", name)
+            validate_dns_label(f"{where}.container", name)
             if name
             else [required(f"{where}.container", text)]
         )
     return found + _target(f"{where}.target", source.get("target") or {}, field)
 
 
-def _target(path: str, target: Json, field: str) -> Found:
+def _target(path: str, target: Json, field: str) -> ErrorList:
     sort = target.get("type") or ""
     found = [] if sort else [required(f"{path}.type", "must specify a metric target type")]
     if sort not in ("AverageValue", "Utilization", "Value"):
         text = "must be either Utilization, Value, or AverageValue"
-        found.append(bad(f"{path}.type", sort, text))
+        found.append(invalid_value(f"{path}.type", sort, text))
     for name in ("value", "averageValue"):
         if target.get(name) is not None and quantities.parse_quantity(target[name]) <= 0:
             amount = quantities.canonicalize(target[name])
-            found.append(bad(f"{path}.{name}", amount, "must be positive"))
+            found.append(invalid_value(f"{path}.{name}", amount, "must be positive"))
     share = target.get("averageUtilization")
     if share is not None and share < 1:
-        found.append(bad(f"{path}.averageUtilization", share, "must be greater than 0"))
+        found.append(invalid_value(f"{path}.averageUtilization", share, "must be greater than 0"))
     if all(target.get(name) is None for name in AMOUNTS[field]):
         found.append(required(f"{path}.{AMOUNTS[field][0]}", ENOUGH[field]))
     return found
 
 
-def _behavior(path: str, given: Json) -> Found:
+def _behavior(path: str, given: Json) -> ErrorList:
     """Return what is wrong with how fast it may scale."""
-    found: Found = []
+    found: ErrorList = []
     window, policies = given.get("stabilizationWindowSeconds"), given.get("policies")
     if window is not None:
         where = f"{path}.stabilizationWindowSeconds"
         if window < 0:
-            found.append(bad(where, window, "must be greater than or equal to zero"))
+            found.append(invalid_value(where, window, "must be greater than or equal to zero"))
         found += _at_most(where, window, WINDOW_SECONDS)
     if given.get("selectPolicy") is not None:
-        found += one_of(f"{path}.selectPolicy", given["selectPolicy"], ("Disabled", "Max", "Min"))
+        found += validate_enum(
+            f"{path}.selectPolicy", given["selectPolicy"], ("Disabled", "Max", "Min")
+        )
     if policies == []:
         found.append(required(f"{path}.policies", "must specify at least one Policy"))
     for number, policy in enumerate(policies or ()):
         where = f"{path}.policies[{number}]"
-        found += one_of(f"{where}.type", policy.get("type") or "", ("Percent", "Pods"))
+        found += validate_enum(f"{where}.type", policy.get("type") or "", ("Percent", "Pods"))
         for name in ("value", "periodSeconds"):
             amount = policy.get(name) or 0
             if amount <= 0:
-                found.append(bad(f"{where}.{name}", amount, "must be greater than zero"))
+                found.append(invalid_value(f"{where}.{name}", amount, "must be greater than zero"))
         period = policy.get("periodSeconds") or 0
         found += _at_most(f"{where}.periodSeconds", period, PERIOD_SECONDS)
     return found
 
 
-def _at_most(path: str, number: int, most: int) -> Found:
-    return [bad(path, number, f"must be less than or equal to {most}")] if number > most else []
+def _at_most(path: str, number: int, most: int) -> ErrorList:
+    return (
+        [invalid_value(path, number, f"must be less than or equal to {most}")]
+        if number > most
+        else []
+    )

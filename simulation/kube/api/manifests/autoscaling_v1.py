@@ -14,7 +14,7 @@ BEFORE = "autoscaling.alpha.kubernetes.io"
 VERSION = "autoscaling/v1"
 
 
-def as_v1(content: Json) -> Json:
+def convert_to_v1(content: Json) -> Json:
     """Convert an autoscaler from autoscaling/v2 to autoscaling/v1."""
     meta, spec, status = (dict(content.get(part) or {}) for part in ("metadata", "spec", "status"))
     metrics = spec.pop("metrics", None) or []

@@ -14,9 +14,9 @@ import msgspec
 
 from simulation.kernel.calendar import Calendar
 from simulation.kube.api.manifests import amounts_shown, token_volumes
-from simulation.kube.api.manifests.amounts import canonical
-from simulation.kube.api.manifests.decoding import without_nulls
-from simulation.kube.api.manifests.versions import converted
+from simulation.kube.api.manifests.amounts import canonicalize_quantities
+from simulation.kube.api.manifests.decoding import drop_nulls
+from simulation.kube.api.manifests.versions import to_storage_version
 from simulation.kube.api.manifests.yaml_text import to_yaml
 from simulation.kube.objects.kinds import KINDS, AnyObject, KindInfo, Unsimulated, kind_of
 from simulation.kube.objects.meta import ObjectMeta, Resources
@@ -25,13 +25,13 @@ from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.machines import quantities
 
 __all__ = [
-    "Malformed",
-    "amounts_of",
+    "DecodeError",
     "camel",
     "fields_of",
+    "format_resources",
     "from_json",
     "is_time",
-    "printed_amounts",
+    "parse_resources",
     "to_json",
     "to_yaml",
 ]
@@ -52,7 +52,7 @@ SPECIAL = {
     "provider_id": "providerID",
     "system_uuid": "systemUUID",
 }
-ATTRIBUTES = {"ephemeral-storage": "ephemeral_storage", "memory": "memory", "pods": "pods"}
+RESOURCE_ATTRIBUTES = {"ephemeral-storage": "ephemeral_storage", "memory": "memory", "pods": "pods"}
 VERSION = re.compile(r"[0-9]{1,18}")
 """A resourceVersion, as far as one is read."""
 TIMES = ("_timestamp", "_time")
@@ -138,7 +138,7 @@ PRINTED_WHEN_EMPTY = (
 INT64 = 2**63
 
 
-class Malformed(ValueError):
+class DecodeError(ValueError):
     """A value has the wrong type. The path identifies the field."""
 
     def __init__(self, path: str, text: str) -> None:
@@ -187,9 +187,9 @@ def from_json(content: dict[str, Any], calendar: Calendar) -> AnyObject:
     """Decode an object from the API's JSON. Raise DecodeError if a value has the wrong type."""
     kind = str(content.get("kind", ""))
     info = KINDS.get(kind)
-    content = converted(canonical(kind, without_nulls(content)))
+    content = to_storage_version(canonicalize_quantities(kind, drop_nulls(content)))
     if kind == "Pod":
-        content = token_volumes.without(content)
+        content = token_volumes.strip_token_volume(content)
     body = {key: value for key, value in content.items() if key != "kind"}
     if isinstance(body.get("metadata"), dict):
         # The API server works them out by itself.
@@ -209,7 +209,7 @@ def _is_of(info: KindInfo, content: dict[str, Any]) -> bool:
 
 def _struct(struct: type, content: Any, path: str, calendar: Calendar) -> Any:
     if not isinstance(content, dict):
-        raise Malformed(path, f"expected an object, got {_named(content)}")
+        raise DecodeError(path, f"expected an object, got {_named(content)}")
     if struct is Resources:
         return _resources(content, path)
     known = fields_of(struct)
@@ -228,7 +228,7 @@ def _struct(struct: type, content: Any, path: str, calendar: Calendar) -> Any:
         return struct(**values)
     except TypeError as problem:
         missing = str(problem).rpartition("'")[0].rpartition("'")[2]
-        raise Malformed(f"{path}.{camel(missing)}".lstrip("."), "Required value") from None
+        raise DecodeError(f"{path}.{camel(missing)}".lstrip("."), "Required value") from None
 
 
 def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar) -> Any:
@@ -237,7 +237,7 @@ def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar)
         try:
             return calendar.instant_of(value)
         except ValueError:
-            raise Malformed(path, f"invalid time {value!r}") from None
+            raise DecodeError(path, f"invalid time {value!r}") from None
     if attribute == "resource_version":
         return int(value) if VERSION.fullmatch(str(value)) else 0
     if isinstance(hint, tuple):
@@ -245,7 +245,7 @@ def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar)
     origin = typing.get_origin(hint)
     if origin is tuple:
         if not isinstance(value, list):
-            raise Malformed(path, f"expected a list, got {_named(value)}")
+            raise DecodeError(path, f"expected a list, got {_named(value)}")
         inner = typing.get_args(hint)[0]
         return tuple(
             _value("", inner, each, f"{path}[{number}]", calendar)
@@ -260,7 +260,7 @@ def _value(attribute: str, hint: Any, value: Any, path: str, calendar: Calendar)
 
 def _mapping(hint: Any, value: Any, path: str, calendar: Calendar) -> dict[str, Any]:
     if not isinstance(value, dict):
-        raise Malformed(path, f"expected an object, got {_named(value)}")
+        raise DecodeError(path, f"expected an object, got {_named(value)}")
     inner = typing.get_args(hint)[1]
     if inner is Any:
         return value
@@ -274,7 +274,7 @@ def _scalar_union(hints: tuple[Any, ...], value: Any, path: str) -> Any:
     for hint in hints:
         if isinstance(value, hint) and not isinstance(value, bool):
             return value
-    raise Malformed(path, f"expected a number or a string, got {_named(value)}")
+    raise DecodeError(path, f"expected a number or a string, got {_named(value)}")
 
 
 def _scalar(hint: Any, value: Any, path: str) -> Any:
@@ -288,7 +288,7 @@ def _scalar(hint: Any, value: Any, path: str) -> Any:
     elif isinstance(value, hint) and not (hint is int and not -INT64 <= value < INT64):
         return value
     wanted = {str: "string", int: "integer", bool: "boolean"}.get(hint, str(hint))
-    raise Malformed(path, f"expected {wanted}, got {_named(value)}")
+    raise DecodeError(path, f"expected {wanted}, got {_named(value)}")
 
 
 def _named(value: Any) -> str:
@@ -304,13 +304,13 @@ def _resources(content: dict[str, Any], path: str) -> Resources:
         try:
             if name == "cpu":
                 amounts["cpu"] = quantities.milli_value(text)
-            elif name in ATTRIBUTES:
-                amounts[ATTRIBUTES[name]] = quantities.int_value(text)
+            elif name in RESOURCE_ATTRIBUTES:
+                amounts[RESOURCE_ATTRIBUTES[name]] = quantities.int_value(text)
             else:
                 extended[name] = quantities.int_value(text)
             written[name] = quantities.canonicalize(text)
         except (ValueError, ArithmeticError) as problem:
-            raise Malformed(f"{path}.{name}", str(problem)) from None
+            raise DecodeError(f"{path}.{name}", str(problem)) from None
     usual = _resources_json(Resources(**amounts, extended=extended))
     unusual = {name: text for name, text in written.items() if usual[name] != text}
     return Resources(**amounts, extended=extended, written=unusual)
@@ -328,8 +328,8 @@ def to_json(obj: AnyObject, calendar: Calendar) -> dict[str, Any]:
         # It may have been stored in a version that is no longer served.
         content["apiVersion"] = custom.api_version
     if isinstance(obj, Pod):
-        amounts_shown.fill_in(content)
-        token_volumes.fill_in(content)
+        amounts_shown.add_derived_fields(content)
+        token_volumes.add_token_volume(content)
     if isinstance(obj, PodDisruptionBudget):
         # Its conditions are of meta/v1, whose messages are printed even if there is none.
         for condition in content.get("status", {}).get("conditions", ()):
@@ -421,11 +421,11 @@ def _same_amount(name: str, one: str, other: str) -> bool:
     return quantities.int_value(one) == quantities.int_value(other)
 
 
-def amounts_of(texts: dict[str, Any]) -> Resources:
+def parse_resources(texts: dict[str, Any]) -> Resources:
     """Parse a map of resource quantities. Raise DecodeError if one is invalid."""
     return _resources(texts, "")
 
 
-def printed_amounts(amounts: Resources) -> dict[str, str]:
+def format_resources(amounts: Resources) -> dict[str, str]:
     """Return resource quantities by name, formatted as the API prints them."""
     return _resources_json(amounts)

@@ -10,23 +10,23 @@ from typing import Any
 from simulation.kube.api.manifests import references, security_checks
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.objects.wording import (
-    NOT_NEGATIVE,
-    RESOURCE_TEXT,
-    Found,
-    bad,
-    config_key,
-    dns_label,
+    NON_NEGATIVE_MESSAGE,
+    RESOURCE_NAME_MESSAGE,
+    ErrorList,
     duplicate,
     forbidden,
-    http_header,
+    invalid_value,
     not_found,
-    not_negative,
-    one_of,
-    port,
-    port_name,
-    port_or_name,
     required,
-    subdomain,
+    validate_config_key,
+    validate_dns_label,
+    validate_dns_subdomain,
+    validate_enum,
+    validate_header_name,
+    validate_non_negative,
+    validate_port_name,
+    validate_port_number,
+    validate_port_number_or_name,
 )
 from simulation.machines import quantities
 
@@ -43,14 +43,14 @@ SOURCES = "`fieldRef`, `resourceFieldRef`, `configMapKeyRef` or `secretKeyRef`"
 TOO_MANY = "may not have more than one field specified at a time"
 
 
-def containers(path: str, spec: Json, volumes: set[str]) -> Found:
+def validate_containers(path: str, spec: Json, volumes: set[str]) -> ErrorList:
     """Validate a pod's containers. volumes: the names of the pod's volumes."""
-    found: Found = [] if spec.get("containers") else [required(f"{path}.containers")]
+    found: ErrorList = [] if spec.get("containers") else [required(f"{path}.containers")]
     names: set[str] = set()
     for field in ("containers", "initContainers"):
         for number, each in enumerate(spec.get(field) or ()):
             where, name = f"{path}.{field}[{number}]", each.get("name") or ""
-            found += container(where, each, volumes)
+            found += validate_container_common(where, each, volumes)
             if name in names:
                 found.append(duplicate(f"{where}.name", name))
             names.add(name)
@@ -61,15 +61,15 @@ def containers(path: str, spec: Json, volumes: set[str]) -> Found:
     return found + _own_host_ports(path, spec)
 
 
-def container(path: str, each: Json, volumes: set[str]) -> Found:
+def validate_container_common(path: str, each: Json, volumes: set[str]) -> ErrorList:
     """Validate the fields that all types of containers share, which excludes probes and hooks."""
     name = each.get("name")
-    found = dns_label(f"{path}.name", name) if name else [required(f"{path}.name")]
+    found = validate_dns_label(f"{path}.name", name) if name else [required(f"{path}.name")]
     if not each.get("image"):
         found.append(required(f"{path}.image"))
     if each.get("terminationMessagePolicy"):
         where, allowed = f"{path}.terminationMessagePolicy", ("File", "FallbackToLogsOnError")
-        found += one_of(where, each["terminationMessagePolicy"], allowed)
+        found += validate_enum(where, each["terminationMessagePolicy"], allowed)
     found += _ports(f"{path}.ports", each.get("ports") or ())
     for number, variable in enumerate(each.get("env") or ()):
         found += _variable(f"{path}.env[{number}]", variable or {})
@@ -77,16 +77,16 @@ def container(path: str, each: Json, volumes: set[str]) -> Found:
     found += _mounts(f"{path}.volumeMounts", each.get("volumeMounts") or (), volumes)
     if each.get("imagePullPolicy"):
         policies = ("Always", "IfNotPresent", "Never")
-        found += one_of(f"{path}.imagePullPolicy", each["imagePullPolicy"], policies)
-    found += amounts(f"{path}.resources", each.get("resources") or {})
-    return found + security_checks.container(
+        found += validate_enum(f"{path}.imagePullPolicy", each["imagePullPolicy"], policies)
+    found += validate_resources(f"{path}.resources", each.get("resources") or {})
+    return found + security_checks.validate_container_context(
         f"{path}.securityContext", each.get("securityContext") or {}
     )
 
 
-def life(path: str, each: Json) -> Found:
+def life(path: str, each: Json) -> ErrorList:
     """Return what is wrong with a container's hooks and probes."""
-    found: Found = []
+    found: ErrorList = []
     hooks = each.get("lifecycle") or {}
     for hook in ("postStart", "preStop"):
         if hooks.get(hook) is not None:
@@ -97,7 +97,7 @@ def life(path: str, each: Json) -> Found:
     return found
 
 
-def _no_life(path: str, each: Json) -> Found:
+def _no_life(path: str, each: Json) -> ErrorList:
     text = "may not be set for init containers without restartPolicy=Always"
     return [
         forbidden(f"{path}.{field}", text)
@@ -109,8 +109,8 @@ def _no_life(path: str, each: Json) -> Found:
 # --- ports
 
 
-def _host_ports(path: str, spec: Json) -> Found:
-    found: Found = []
+def _host_ports(path: str, spec: Json) -> ErrorList:
+    found: ErrorList = []
     taken: set[str] = set()
     for number, each in enumerate(spec.get("containers") or ()):
         for place, given in enumerate(each.get("ports") or ()):
@@ -126,11 +126,13 @@ def _host_ports(path: str, spec: Json) -> Found:
     return found
 
 
-def _own_host_ports(path: str, spec: Json) -> Found:
+def _own_host_ports(path: str, spec: Json) -> ErrorList:
     """Return which ports of a pod in its node's network are to be others there."""
     text = "must match `containerPort` when `hostNetwork` is true"
     return [
-        bad(f"{path}.containers[{number}].ports[{place}].hostPort", given["hostPort"], text)
+        invalid_value(
+            f"{path}.containers[{number}].ports[{place}].hostPort", given["hostPort"], text
+        )
         for number, each in enumerate(spec.get("containers") or ())
         for place, given in enumerate(each.get("ports") or ())
         if spec.get("hostNetwork")
@@ -139,26 +141,28 @@ def _own_host_ports(path: str, spec: Json) -> Found:
     ]
 
 
-def _ports(path: str, ports: Any) -> Found:
-    found: Found = []
+def _ports(path: str, ports: Any) -> ErrorList:
+    found: ErrorList = []
     names: set[str] = set()
     for number, each in enumerate(ports):
         where = f"{path}[{number}]"
         name = each.get("name")
         if name:
-            wrong = port_name(f"{where}.name", name)
+            wrong = validate_port_name(f"{where}.name", name)
             found += wrong
             if not wrong and name in names:
                 found.append(duplicate(f"{where}.name", name))
             names.add(name)
         value = each.get("containerPort")
         found += (
-            port(f"{where}.containerPort", value) if value else [required(f"{where}.containerPort")]
+            validate_port_number(f"{where}.containerPort", value)
+            if value
+            else [required(f"{where}.containerPort")]
         )
         if each.get("hostPort"):
-            found += port(f"{where}.hostPort", each["hostPort"])
+            found += validate_port_number(f"{where}.hostPort", each["hostPort"])
         if each.get("protocol"):
-            found += one_of(f"{where}.protocol", each["protocol"], ("SCTP", "TCP", "UDP"))
+            found += validate_enum(f"{where}.protocol", each["protocol"], ("SCTP", "TCP", "UDP"))
     return found
 
 
@@ -169,11 +173,11 @@ def _is_name(text: str) -> bool:
     return text.isascii() and text.isprintable() and "=" not in text
 
 
-def _variable(path: str, each: Json) -> Found:
+def _variable(path: str, each: Json) -> ErrorList:
     name, source = each.get("name"), each.get("valueFrom")
-    found: Found = [] if name else [required(f"{path}.name")]
+    found: ErrorList = [] if name else [required(f"{path}.name")]
     if name and not _is_name(name):
-        found.append(bad(f"{path}.name", name, VARIABLE_TEXT))
+        found.append(invalid_value(f"{path}.name", name, VARIABLE_TEXT))
     if source is None:
         return found
     where = f"{path}.valueFrom"
@@ -181,55 +185,57 @@ def _variable(path: str, each: Json) -> Found:
     for field in given:
         found += _REFERENCES[field](f"{where}.{field}", source[field])
     if not [name for name in source if source[name] is not None]:
-        found.append(bad(where, "", f"must specify one of: {SOURCES}"))
+        found.append(invalid_value(where, "", f"must specify one of: {SOURCES}"))
     elif each.get("value"):
-        found.append(bad(where, "", "may not be specified when `value` is not empty"))
+        found.append(invalid_value(where, "", "may not be specified when `value` is not empty"))
     elif len(given) > 1:
-        found.append(bad(where, "", TOO_MANY))
+        found.append(invalid_value(where, "", TOO_MANY))
     return found
 
 
-def _field(path: str, given: Json) -> Found:
-    return references.field(path, given, references.IN_VARIABLES)
+def _field(path: str, given: Json) -> ErrorList:
+    return references.validate_field_ref(path, given, references.ENV_FIELD_PATHS)
 
 
-def _key(path: str, given: Json) -> Found:
-    found = subdomain(f"{path}.name", given.get("name") or "")
+def _key(path: str, given: Json) -> ErrorList:
+    found = validate_dns_subdomain(f"{path}.name", given.get("name") or "")
     key = given.get("key")
-    return found + (config_key(f"{path}.key", key) if key else [required(f"{path}.key")])
+    return found + (validate_config_key(f"{path}.key", key) if key else [required(f"{path}.key")])
 
 
-_REFERENCES: dict[str, Callable[[str, Json], Found]] = {
+_REFERENCES: dict[str, Callable[[str, Json], ErrorList]] = {
     "fieldRef": _field,
-    "resourceFieldRef": references.resource,
+    "resourceFieldRef": references.validate_resource_field_ref,
     "configMapKeyRef": _key,
     "secretKeyRef": _key,
 }
 
 
-def _variables(path: str, sources: Any) -> Found:
+def _variables(path: str, sources: Any) -> ErrorList:
     """Return what is wrong with where all variables of a ConfigMap or a Secret come from."""
-    found: Found = []
+    found: ErrorList = []
     for number, each in enumerate(sources):
         prefix = each.get("prefix")
         if prefix and not _is_name(prefix):
-            found.append(bad(f"{path}[{number}].prefix", prefix, VARIABLE_TEXT))
+            found.append(invalid_value(f"{path}[{number}].prefix", prefix, VARIABLE_TEXT))
         given = [name for name in ("configMapRef", "secretRef") if each.get(name) is not None]
         for field in given:
             where, name = f"{path}[{number}].{field}.name", each[field].get("name")
-            found += subdomain(where, name) if name else [required(where)]
+            found += validate_dns_subdomain(where, name) if name else [required(where)]
         if not given:
-            found.append(bad(path, "", "must specify one of: `configMapRef` or `secretRef`"))
+            found.append(
+                invalid_value(path, "", "must specify one of: `configMapRef` or `secretRef`")
+            )
         elif len(given) > 1:
-            found.append(bad(path, "", TOO_MANY))
+            found.append(invalid_value(path, "", TOO_MANY))
     return found
 
 
 # --- mounts
 
 
-def _mounts(path: str, mounts: Any, volumes: set[str]) -> Found:
-    found: Found = []
+def _mounts(path: str, mounts: Any, volumes: set[str]) -> ErrorList:
+    found: ErrorList = []
     places: list[str] = []
     for number, each in enumerate(mounts):
         where = f"{path}[{number}]"
@@ -241,68 +247,70 @@ def _mounts(path: str, mounts: Any, volumes: set[str]) -> Found:
         if not place:
             found.append(required(f"{where}.mountPath"))
         elif place in places:
-            found.append(bad(f"{where}.mountPath", place, "must be unique"))
+            found.append(invalid_value(f"{where}.mountPath", place, "must be unique"))
         places.append(place)
         found += _part(path, where, each)
     return found
 
 
-def _part(path: str, where: str, mount: Json) -> Found:
+def _part(path: str, where: str, mount: Json) -> ErrorList:
     """Return what is wrong with which part of a volume is mounted; upstream does not say of which."""
-    found: Found = []
+    found: ErrorList = []
     part, expression = mount.get("subPath") or "", mount.get("subPathExpr") or ""
     for field, given in (("subPath", part), ("subPathExpr", expression)):
         if field == "subPathExpr" and part and expression:
             text = "subPathExpr and subPath are mutually exclusive"
-            found.append(bad(f"{where}.{field}", given, text))
+            found.append(invalid_value(f"{where}.{field}", given, text))
         elif given.startswith("/"):
-            found.append(bad(f"{path}.{field}", given, "must be a relative path"))
+            found.append(invalid_value(f"{path}.{field}", given, "must be a relative path"))
         elif ".." in given.split("/"):
-            found.append(bad(f"{path}.{field}", given, "must not contain '..'"))
+            found.append(invalid_value(f"{path}.{field}", given, "must not contain '..'"))
     if mount.get("mountPropagation"):
         allowed = ("Bidirectional", "HostToContainer", "None")
-        found += one_of(f"{path}.mountPropagation", mount["mountPropagation"], allowed)
+        found += validate_enum(f"{path}.mountPropagation", mount["mountPropagation"], allowed)
     return found
 
 
 # --- hooks and probes
 
 
-def _probe(path: str, probe: Json, field: str) -> Found:
+def _probe(path: str, probe: Json, field: str) -> ErrorList:
     found = _handler(path, probe)
     numbers = ("initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold")
-    found += not_negative(path, probe, *numbers, "failureThreshold")
+    found += validate_non_negative(path, probe, *numbers, "failureThreshold")
     grace, where = (
         probe.get("terminationGracePeriodSeconds"),
         f"{path}.terminationGracePeriodSeconds",
     )
     if grace is not None and field == "readinessProbe":
-        found.append(bad(where, grace, "must not be set for readinessProbes"))
+        found.append(invalid_value(where, grace, "must not be set for readinessProbes"))
     elif grace is not None and grace <= 0:
-        found.append(bad(where, grace, "must be greater than 0"))
+        found.append(invalid_value(where, grace, "must be greater than 0"))
     threshold = probe.get("successThreshold") or 1
     if field != "readinessProbe" and threshold > 1:
-        found.append(bad(f"{path}.successThreshold", threshold, "must be 1"))
+        found.append(invalid_value(f"{path}.successThreshold", threshold, "must be 1"))
     return found
 
 
-def _handler(path: str, owner: Json) -> Found:
+def _handler(path: str, owner: Json) -> ErrorList:
     given = [name for name in HANDLERS if owner.get(name) is not None]
     if not given:
         return [required(path, "must specify a handler type")]
     name, handler = given[0], owner[given[0]]
     where = f"{path}.{name}"
-    found: Found = []
+    found: ErrorList = []
     if name == "exec" and not handler.get("command"):
         found.append(required(f"{where}.command"))
     if name in ("httpGet", "tcpSocket"):
-        found += port_or_name(f"{where}.port", handler.get("port") or 0)
+        found += validate_port_number_or_name(f"{where}.port", handler.get("port") or 0)
     if name == "httpGet":
-        found += one_of(f"{where}.scheme", handler.get("scheme") or "HTTP", ("HTTP", "HTTPS"))
+        found += validate_enum(
+            f"{where}.scheme", handler.get("scheme") or "HTTP", ("HTTP", "HTTPS")
+        )
         for header in handler.get("httpHeaders") or ():
-            found += http_header(f"{where}.httpHeaders", header.get("name") or "")
+            found += validate_header_name(f"{where}.httpHeaders", header.get("name") or "")
     if name == "grpc":
-        found += port(f"{where}.port", handler.get("port") or 0)
+        found += validate_port_number(f"{where}.port", handler.get("port") or 0)
     text = "may not specify more than 1 handler type"
     return found + [forbidden(f"{path}.{other}", text) for other in given[1:]]
 
@@ -310,9 +318,9 @@ def _handler(path: str, owner: Json) -> Found:
 # --- resources
 
 
-def amounts(path: str, resources: Json) -> Found:
+def validate_resources(path: str, resources: Json) -> ErrorList:
     """Validate requests and limits."""
-    found: Found = []
+    found: ErrorList = []
     limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
     for name, value in limits.items():
         found += _amount(f"{path}.limits[{name}]", name, value)
@@ -329,21 +337,21 @@ def _is_huge(name: str) -> bool:
     return name.startswith("hugepages-")
 
 
-def _amount(path: str, name: str, value: Any) -> Found:
-    found: Found = []
+def _amount(path: str, name: str, value: Any) -> ErrorList:
+    found: ErrorList = []
     if "/" not in name and name not in SHARED and not _is_huge(name):
         if name not in STANDARD:
-            found.append(bad(path, name, RESOURCE_TEXT))
-        found.append(bad(path, name, CONTAINER_TEXT))
+            found.append(invalid_value(path, name, RESOURCE_NAME_MESSAGE))
+        found.append(invalid_value(path, name, CONTAINER_TEXT))
     amount = quantities.parse_quantity(value)
     if amount < 0:
-        found.append(bad(path, quantities.canonicalize(value), NOT_NEGATIVE))
+        found.append(invalid_value(path, quantities.canonicalize(value), NON_NEGATIVE_MESSAGE))
     elif "/" in name and amount < INT32_MAX and amount % 1:
-        found.append(bad(path, quantities.canonicalize(value), "must be an integer"))
+        found.append(invalid_value(path, quantities.canonicalize(value), "must be an integer"))
     return found
 
 
-def _within(path: str, name: str, value: Any, limit: Any) -> Found:
+def _within(path: str, name: str, value: Any, limit: Any) -> ErrorList:
     """Return what is wrong with a request beside the limit."""
     can_be_shared = not _is_huge(name) and ("/" not in name or "kubernetes.io/" in name)
     if limit is None:
@@ -351,8 +359,10 @@ def _within(path: str, name: str, value: Any, limit: Any) -> Found:
         return [] if can_be_shared else [required(f"{path}.limits", text)]
     asked, most = quantities.canonicalize(value), quantities.canonicalize(limit)
     if not can_be_shared and quantities.parse_quantity(value) != quantities.parse_quantity(limit):
-        return [bad(f"{path}.requests", asked, f"must be equal to {name} limit of {most}")]
+        return [
+            invalid_value(f"{path}.requests", asked, f"must be equal to {name} limit of {most}")
+        ]
     if quantities.parse_quantity(value) > quantities.parse_quantity(limit):
         text = f"must be less than or equal to {name} limit of {most}"
-        return [bad(f"{path}.requests", asked, text)]
+        return [invalid_value(f"{path}.requests", asked, text)]
     return []

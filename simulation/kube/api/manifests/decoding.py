@@ -9,21 +9,21 @@ from typing import Any
 
 from simulation.kube.api.manifests import schemas
 from simulation.kube.api.manifests.go_types import go_type
-from simulation.kube.api.manifests.known_fields import inner, structures
+from simulation.kube.api.manifests.known_fields import element_type, struct_fields
 from simulation.kube.objects.kinds import KINDS
-from simulation.kube.objects.wording import Found
+from simulation.kube.objects.wording import ErrorList
 from simulation.machines import quantities
 
 DIGITS = frozenset(string.ascii_letters + string.digits + "+/")
 
 
-def strict(kind: str, content: dict[str, Any]) -> Found:
+def strict_errors(kind: str, content: dict[str, Any]) -> ErrorList:
     """Return errors for unknown fields and wrong types. Kinds that aren't in the table get metadata checks."""
     schema = _schema_of(kind)
     if schema:
-        paths = schemas.unknown(schema, content)
-        return strict("", content) + [(path, f'unknown field "{path}"') for path in paths]
-    if kind not in structures():
+        paths = schemas.unknown_fields(schema, content)
+        return strict_errors("", content) + [(path, f'unknown field "{path}"') for path in paths]
+    if kind not in struct_fields():
         return _strict(kind, "metadata", "ObjectMeta", content.get("metadata"), "metadata")
     return _strict(kind, "", kind, content, "") + _encoded(kind, content)
 
@@ -35,11 +35,11 @@ def _schema_of(kind: str) -> dict[str, Any]:
     return (definition.get("schema") or {}).get("openAPIV3Schema") or {}
 
 
-def _encoded(kind: str, content: dict[str, Any]) -> Found:
+def _encoded(kind: str, content: dict[str, Any]) -> ErrorList:
     """Return which bytes are not in base64."""
     field = {"ConfigMap": "binaryData", "Secret": "data"}.get(kind, "")
     values = content.get(field) if field else None
-    found: Found = []
+    found: ErrorList = []
     for key, value in (values if isinstance(values, dict) else {}).items():
         if isinstance(value, str):
             place = _not_base64(value)
@@ -69,7 +69,7 @@ def _not_base64(text: str) -> int | None:
     return rest[0][0] if rest else None
 
 
-def _strict(owner: str, field: str, type: str, value: Any, path: str) -> Found:
+def _strict(owner: str, field: str, type: str, value: Any, path: str) -> ErrorList:
     """Return what is wrong with a value of a field of a structure, or with one that the field holds."""
     if value is None or type == "a":
         return []
@@ -84,7 +84,7 @@ def _strict(owner: str, field: str, type: str, value: Any, path: str) -> Found:
     return _strict_structure(owner, field, type, value, path)
 
 
-def _strict_list(owner: str, field: str, type: str, value: Any, path: str) -> Found:
+def _strict_list(owner: str, field: str, type: str, value: Any, path: str) -> ErrorList:
     if not isinstance(value, list):
         return [(path, _wrong(value, owner, path, go_type(owner, field, type)))]
     return [
@@ -94,7 +94,7 @@ def _strict_list(owner: str, field: str, type: str, value: Any, path: str) -> Fo
     ]
 
 
-def _strict_map(owner: str, field: str, type: str, value: Any, path: str) -> Found:
+def _strict_map(owner: str, field: str, type: str, value: Any, path: str) -> ErrorList:
     if not isinstance(value, dict):
         return [(path, _wrong(value, owner, path, go_type(owner, field, type)))]
     # Go names the field that holds the map, not the key within it.
@@ -103,7 +103,7 @@ def _strict_map(owner: str, field: str, type: str, value: Any, path: str) -> Fou
         (where, text.replace(f"{plain}.{key} of type", f"{plain} of type"))
         for key, one in value.items()
         for where, text in _strict(
-            owner, field, inner(type), "" if one is None else one, f"{path}.{key}"
+            owner, field, element_type(type), "" if one is None else one, f"{path}.{key}"
         )
     ]
 
@@ -113,7 +113,7 @@ def _unnumbered(path: str) -> str:
     return re.sub(r"\[\d+\]", "", path)
 
 
-def _strict_scalar(owner: str, field: str, type: str, value: Any, path: str) -> Found:
+def _strict_scalar(owner: str, field: str, type: str, value: Any, path: str) -> ErrorList:
     named = go_type(owner, field, type)
     right = isinstance(value, SCALARS[type]) and (type == "b" or not isinstance(value, bool))
     if right and isinstance(value, int) and named in RANGES:
@@ -121,13 +121,13 @@ def _strict_scalar(owner: str, field: str, type: str, value: Any, path: str) -> 
     return [] if right else [(path, _wrong(value, owner, path, named))]
 
 
-def _strict_structure(owner: str, field: str, type: str, value: Any, path: str) -> Found:
-    fields = structures().get(type, {})
+def _strict_structure(owner: str, field: str, type: str, value: Any, path: str) -> ErrorList:
+    fields = struct_fields().get(type, {})
     if not fields:
         return []
     if not isinstance(value, dict):
         return [(path, _wrong(value, owner, path, go_type(owner, field, type)))]
-    found: Found = []
+    found: ErrorList = []
     for key, one in value.items():
         where = f"{path}.{key}" if path else key
         if key not in fields:
@@ -137,13 +137,13 @@ def _strict_structure(owner: str, field: str, type: str, value: Any, path: str) 
     return found
 
 
-def without_unknown(kind: str, content: dict[str, Any]) -> dict[str, Any]:
+def prune_unknown_fields(kind: str, content: dict[str, Any]) -> dict[str, Any]:
     """Return a manifest without the unknown fields that `strict_errors` reports."""
     schema = _schema_of(kind)
     if schema:
-        pruned: dict[str, Any] = schemas.pruned(schema, content)
+        pruned: dict[str, Any] = schemas.prune_and_default(schema, content)
         return pruned
-    of = structures().get(kind)
+    of = struct_fields().get(kind)
     if of is not None:
         return {key: _known(of[key], one) for key, one in content.items() if key in of}
     return {
@@ -155,8 +155,8 @@ def _known(type: str, value: Any) -> Any:
     if type.startswith("*") and isinstance(value, list):
         return [_known(type[1:], one) for one in value]
     if type.startswith("{") and isinstance(value, dict):
-        return {key: _known(inner(type), one) for key, one in value.items()}
-    fields = structures().get(type, {})
+        return {key: _known(element_type(type), one) for key, one in value.items()}
+    fields = struct_fields().get(type, {})
     if not fields or not isinstance(value, dict):
         return value
     return {key: _known(fields[key], one) for key, one in value.items() if key in fields}
@@ -188,7 +188,7 @@ def _as_go_prints(value: int | float) -> str:
     return re.sub(r"\.0(?=e|$)", "", str(value))
 
 
-def _quantity(path: str, value: Any) -> Found:
+def _quantity(path: str, value: Any) -> ErrorList:
     try:
         quantities.parse_quantity(value if not isinstance(value, bool | list | dict) else "?")
     except (ValueError, ArithmeticError):
@@ -216,13 +216,13 @@ MAPS_OF_TEXTS = frozenset(
 )
 
 
-def without_nulls(value: Any, key: str = "") -> Any:
+def drop_nulls(value: Any, key: str = "") -> Any:
     """Treat null as Go does: as an absent field, an empty item or an empty string."""
     if isinstance(value, dict):
         if key in MAPS_OF_TEXTS:
             return {name: "" if each is None else each for name, each in value.items()}
-        return {name: without_nulls(each, name) for name, each in value.items() if each is not None}
+        return {name: drop_nulls(each, name) for name, each in value.items() if each is not None}
     if isinstance(value, list):
         empty: Any = "" if any(isinstance(each, str) for each in value) else {}
-        return [empty if each is None else without_nulls(each) for each in value]
+        return [empty if each is None else drop_nulls(each) for each in value]
     return value

@@ -9,14 +9,18 @@ from typing import Any, cast
 
 import msgspec
 
-from simulation.kube.api.manifests.pod_defaults import pod, pod_spec, pull_policy
-from simulation.kube.api.manifests.stored_defaults import STORED, filled_in
+from simulation.kube.api.manifests.pod_defaults import (
+    default_pod,
+    default_pod_spec,
+    default_pull_policy,
+)
+from simulation.kube.api.manifests.stored_defaults import DEFAULTERS, default_nested_items
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.config import Namespace, PersistentVolumeClaim, Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import PodTemplateSpec
-from simulation.kube.objects.service import WITH_NODE_PORTS, Service
+from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service
 from simulation.kube.objects.workload import (
     CronJob,
     DaemonSet,
@@ -30,7 +34,7 @@ from simulation.kube.objects.workload import (
     StatefulSet,
 )
 
-__all__ = ["pod_spec", "pull_policy", "with_defaults"]
+__all__ = ["default_pod_spec", "default_pull_policy", "with_defaults"]
 
 replace = msgspec.structs.replace
 
@@ -54,7 +58,7 @@ def with_defaults(obj: AnyObject) -> AnyObject:
 
 
 def _template(template: PodTemplateSpec) -> PodTemplateSpec:
-    return replace(template, spec=pod_spec(template.spec))
+    return replace(template, spec=default_pod_spec(template.spec))
 
 
 def _deployment(obj: Deployment) -> Deployment:
@@ -134,7 +138,7 @@ def _with_statuses(rest: dict[str, Any]) -> dict[str, Any]:
     policy = rest.get("podFailurePolicy") or {}
     if not policy.get("rules"):
         return rest
-    rules = filled_in(policy["rules"], "onPodConditions", {"status": "True"})
+    rules = default_nested_items(policy["rules"], "onPodConditions", {"status": "True"})
     return {**rest, "podFailurePolicy": {**policy, "rules": rules}}
 
 
@@ -205,7 +209,7 @@ def _service(obj: Service) -> Service:
     spec = replace(obj.spec, ports=ports, rest=rest)
     if kind != "ExternalName" and not spec.internal_traffic_policy:
         spec = replace(spec, internal_traffic_policy="Cluster")
-    exposed = kind in WITH_NODE_PORTS or (kind == "ClusterIP" and spec.external_ips)
+    exposed = kind in NODE_PORT_SERVICE_TYPES or (kind == "ClusterIP" and spec.external_ips)
     if exposed and not spec.external_traffic_policy:
         spec = replace(spec, external_traffic_policy="Cluster")
     return replace(obj, spec=spec)
@@ -228,7 +232,7 @@ def _claim(obj: PersistentVolumeClaim) -> PersistentVolumeClaim:
 
 
 def _stored(obj: Unsimulated) -> Unsimulated:
-    return replace(obj, rest=STORED[obj.actual_kind](obj.rest))
+    return replace(obj, rest=DEFAULTERS[obj.actual_kind](obj.rest))
 
 
 _DEFAULTS: dict[str, Callable[[Any], Any]] = {
@@ -239,9 +243,9 @@ _DEFAULTS: dict[str, Callable[[Any], Any]] = {
     "Job": _job,
     "Namespace": _namespace,
     "PersistentVolumeClaim": _claim,
-    "Pod": pod,
+    "Pod": default_pod,
     "ReplicaSet": _replicaset,
     "Service": _service,
     "StatefulSet": _statefulset,
-    **dict.fromkeys(STORED, _stored),
+    **dict.fromkeys(DEFAULTERS, _stored),
 }

@@ -6,11 +6,11 @@ Follows validateEphemeralContainers and ValidatePodEphemeralContainersUpdate in 
 from typing import Any
 
 from simulation.kube.api.manifests import container_checks, pod_checks
-from simulation.kube.objects.wording import Found, duplicate, forbidden, not_found
+from simulation.kube.objects.wording import ErrorList, duplicate, forbidden, not_found
 
 Json = dict[str, Any]
 
-ON_STATIC = "[]: Forbidden: static pods do not support ephemeral containers"
+STATIC_POD_ERROR = "[]: Forbidden: static pods do not support ephemeral containers"
 LIST = "spec.ephemeralContainers"
 NOT_ALLOWED = (
     *("ports", "resources", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle"),
@@ -19,15 +19,15 @@ NOT_ALLOWED = (
 """Fields of a container that would make others rely on it."""
 
 
-def pod(content: Json) -> Found:
+def validate_pod_with_ephemeral(content: Json) -> ErrorList:
     """Validate a Pod, including its ephemeral containers."""
     spec = content.get("spec") or {}
     own = [each.get("name") for each in _own(spec)]
     volumes = {each.get("name") for each in spec.get("volumes") or ()}
-    names, found = [*own], pod_checks.pod(content)
+    names, found = [*own], pod_checks.validate_pod(content)
     for number, each in enumerate(spec.get("ephemeralContainers") or ()):
         path, name, target = f"{LIST}[{number}]", each.get("name"), each.get("targetContainerName")
-        found += container_checks.container(path, each, volumes)
+        found += container_checks.validate_container_common(path, each, volumes)
         if name in names:
             found.append(duplicate(f"{path}.name", name))
         names.append(name)
@@ -45,17 +45,17 @@ def _own(spec: Json) -> list[Json]:
     return [*(spec.get("containers") or ()), *(spec.get("initContainers") or ())]
 
 
-def brought_along(kind: str, content: Json) -> Found:
+def forbid_ephemeral_on_create(kind: str, content: Json) -> ErrorList:
     """Return an error if a new pod already has ephemeral containers."""
     if kind != "Pod" or not (content.get("spec") or {}).get("ephemeralContainers"):
         return []
     return [forbidden(LIST, "cannot be set on create")]
 
 
-def refused_changes(old: Json, new: Json) -> Found:
+def validate_ephemeral_update(old: Json, new: Json) -> ErrorList:
     """Validate a change to a pod's ephemeral containers, which can only be added."""
     known = {each["name"]: each for each in new["spec"].get("ephemeralContainers") or ()}
-    found: Found = []
+    found: ErrorList = []
     for each in old["spec"].get("ephemeralContainers") or ():
         if known.get(each["name"]) != each:
             what = "changed" if each["name"] in known else "removed"

@@ -6,7 +6,7 @@ ServiceType and int64.
 
 from functools import cache
 
-from simulation.kube.api.manifests.known_fields import inner
+from simulation.kube.api.manifests.known_fields import element_type
 
 NAMED = """
 AppArmorProfile: type=AppArmorProfileType
@@ -135,7 +135,7 @@ def go_type(owner: str, field: str, type: str) -> str:
     if type == "{q}":
         return "v1.ResourceList"
     if type.startswith("{"):
-        return f"map[string]{go_type(owner, field, inner(type))}"
+        return f"map[string]{go_type(owner, field, element_type(type))}"
     name = _named().get((owner, field))
     if name is None and type in PLAIN:
         return PLAIN[type]

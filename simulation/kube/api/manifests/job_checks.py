@@ -7,29 +7,29 @@ from simulation.kernel.calendar import is_time_zone
 from simulation.kube.api.manifests import pod_checks
 from simulation.kube.limits import CRONJOB_NAME_MAX, INDEXED_PARALLELISM_MAX
 from simulation.kube.objects.wording import (
-    Found,
-    bad,
-    dns_label,
-    not_negative,
-    one_of,
+    ErrorList,
+    invalid_value,
     required,
-    selects,
+    selector_matches,
+    validate_dns_label,
+    validate_enum,
+    validate_non_negative,
 )
 from simulation.kube.rules.schedules import DESCRIPTORS, FIELDS
 
 Json = dict[str, Any]
 
-JOB_UID = "batch.kubernetes.io/controller-uid"
+CONTROLLER_UID_LABEL = "batch.kubernetes.io/controller-uid"
 
 
 MODES = ("NonIndexed", "Indexed")
 
 
-def job(content: Json) -> Found:
+def validate_job(content: Json) -> ErrorList:
     """Validate a Job. A selector that was generated from the Job's own UID is accepted."""
     spec, meta = content.get("spec") or {}, content.get("metadata") or {}
     uid, name = meta.get("uid"), meta.get("name") or ""
-    if uid and spec.get("selector") == {"matchLabels": {JOB_UID: uid}}:
+    if uid and spec.get("selector") == {"matchLabels": {CONTROLLER_UID_LABEL: uid}}:
         spec = {name: value for name, value in spec.items() if name != "selector"}
     if not spec.get("manualSelector"):
         spec = {**spec, "template": _labelled(spec.get("template") or {}, name)}
@@ -43,73 +43,79 @@ def _labelled(template: Json, name: str) -> Json:
     return {**template, "metadata": {**meta, "labels": labels}}
 
 
-def _last_pod(spec: Json, name: str) -> Found:
+def _last_pod(spec: Json, name: str) -> ErrorList:
     """Return what is wrong with a name to which the numbers of pods are added."""
     if spec.get("completionMode") != "Indexed" or (spec.get("completions") or 0) < 1:
         return []
     last = f"{name}-{spec['completions'] - 1}"
     text = f"will not able to create pod with invalid DNS label: {last}"
-    return [bad("metadata.name", name, text)] if dns_label("metadata.name", last) else []
+    return (
+        [invalid_value("metadata.name", name, text)]
+        if validate_dns_label("metadata.name", last)
+        else []
+    )
 
 
-def _job_spec(path: str, spec: Json) -> Found:
+def _job_spec(path: str, spec: Json) -> ErrorList:
     numbers = ("parallelism", "completions", "activeDeadlineSeconds", "backoffLimit")
-    found = not_negative(path, spec, *numbers, "ttlSecondsAfterFinished") + _mode(path, spec)
+    found = validate_non_negative(path, spec, *numbers, "ttlSecondsAfterFinished") + _mode(
+        path, spec
+    )
     if spec.get("selector") is not None and not spec.get("manualSelector"):
         text = "`selector` not auto-generated"
-        found.append(bad(f"{path}.selector", spec["selector"], text))
+        found.append(invalid_value(f"{path}.selector", spec["selector"], text))
     given = spec.get("template") or {}
     if spec.get("manualSelector"):
         labels = (given.get("metadata") or {}).get("labels") or {}
         if not spec.get("selector"):
             found.append(required(f"{path}.selector"))
-        elif not selects(spec["selector"], labels):
+        elif not selector_matches(spec["selector"], labels):
             text = "`selector` does not match template `labels`"
-            found.append(bad(f"{path}.template.metadata.labels", labels, text))
-    found += pod_checks.template(f"{path}.template", given)
+            found.append(invalid_value(f"{path}.template.metadata.labels", labels, text))
+    found += pod_checks.validate_pod_template(f"{path}.template", given)
     where = f"{path}.template.spec.restartPolicy"
     policy = (given.get("spec") or {}).get("restartPolicy") or "Always"
     if policy == "Always":
         return [*found, required(where, 'valid values: "OnFailure", "Never"')]
-    return found + one_of(where, policy, ("OnFailure", "Never"))
+    return found + validate_enum(where, policy, ("OnFailure", "Never"))
 
 
-def _mode(path: str, spec: Json) -> Found:
+def _mode(path: str, spec: Json) -> ErrorList:
     mode = spec.get("completionMode")
-    found = one_of(f"{path}.completionMode", mode, MODES) if mode is not None else []
+    found = validate_enum(f"{path}.completionMode", mode, MODES) if mode is not None else []
     if mode != "Indexed":
         return found
     if spec.get("completions") is None:
         found.append(required(f"{path}.completions", "when completion mode is Indexed"))
     if (spec.get("parallelism") or 0) > INDEXED_PARALLELISM_MAX:
         most = f"must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is "
-        found.append(bad(f"{path}.parallelism", spec["parallelism"], f"{most}Indexed"))
+        found.append(invalid_value(f"{path}.parallelism", spec["parallelism"], f"{most}Indexed"))
     return found
 
 
-def cronjob(content: Json) -> Found:
+def validate_cron_job(content: Json) -> ErrorList:
     """Return what is wrong with a CronJob."""
     spec, name = content.get("spec") or {}, (content.get("metadata") or {}).get("name") or ""
-    found: Found = []
+    found: ErrorList = []
     if len(name) > CRONJOB_NAME_MAX:
         text = f"must be no more than {CRONJOB_NAME_MAX} characters"
-        found.append(bad("metadata.name", name, text))
+        found.append(invalid_value("metadata.name", name, text))
     schedule = spec.get("schedule")
     if not schedule:
         found.append(required("spec.schedule"))
     else:
-        trouble = schedule_trouble(schedule)
+        trouble = schedule_error(schedule)
         if trouble:
-            found.append(bad("spec.schedule", schedule, trouble))
+            found.append(invalid_value("spec.schedule", schedule, trouble))
     trouble = zone_trouble(spec.get("timeZone"))
     if trouble:
-        found.append(bad("spec.timeZone", spec["timeZone"], trouble))
-    found += not_negative("spec", spec, "startingDeadlineSeconds")
+        found.append(invalid_value("spec.timeZone", spec["timeZone"], trouble))
+    found += validate_non_negative("spec", spec, "startingDeadlineSeconds")
     if spec.get("concurrencyPolicy"):
         allowed = ("Allow", "Forbid", "Replace")
-        found += one_of("spec.concurrencyPolicy", spec["concurrencyPolicy"], allowed)
+        found += validate_enum("spec.concurrencyPolicy", spec["concurrencyPolicy"], allowed)
     found += _job_spec("spec.jobTemplate.spec", (spec.get("jobTemplate") or {}).get("spec") or {})
-    return found + not_negative(
+    return found + validate_non_negative(
         "spec", spec, "successfulJobsHistoryLimit", "failedJobsHistoryLimit"
     )
 
@@ -125,7 +131,7 @@ def zone_trouble(zone: str | None) -> str:
     return "" if zone is None or is_time_zone(zone) else f"unknown time zone {zone}"
 
 
-def schedule_trouble(schedule: str) -> str:
+def schedule_error(schedule: str) -> str:
     """Return robfig/cron's error message for a schedule, or an empty string if it is valid."""
     if schedule.startswith("@"):
         if schedule in DESCRIPTORS:

@@ -18,7 +18,7 @@ GO_SAYS = {
 """How Python's words begin, and what Go says after the character."""
 
 
-def one_by_one(text: str) -> str:
+def stream_to_yaml(text: str) -> str:
     """Convert a stream of JSON values, such as jq's output, into one YAML document per value."""
     reader = json.JSONDecoder(parse_int=str, parse_float=str)
     at, values = 0, []
@@ -31,7 +31,7 @@ def one_by_one(text: str) -> str:
     return "\n---\n".join(values) if len(values) > 1 else ""
 
 
-def json_error(text: str) -> tuple[str, int, int] | None:
+def find_json_error(text: str) -> tuple[str, int, int] | None:
     """Return kubectl's message, line and column if the text looks like JSON but is invalid."""
     if not text.lstrip().startswith("{"):
         return None

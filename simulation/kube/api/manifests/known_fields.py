@@ -390,7 +390,7 @@ TYPES = {
 
 
 @cache
-def structures() -> dict[str, dict[str, str]]:
+def struct_fields() -> dict[str, dict[str, str]]:
     """Return each struct's fields and their types. A struct with no fields accepts anything."""
     found: dict[str, dict[str, str]] = {}
     current: dict[str, str] = {}
@@ -404,15 +404,15 @@ def structures() -> dict[str, dict[str, str]]:
     return found
 
 
-def inner(type: str) -> str:
+def element_type(type: str) -> str:
     """Return the element type of a list or a map, or the type itself."""
     return type.removeprefix("*").removeprefix("{").removesuffix("}")
 
 
-def printed(type: str) -> str:
+def format_type(type: str) -> str:
     """Return a type as `kubectl explain` prints it."""
     if type.startswith("*"):
-        return f"[]{printed(type[1:])}"
+        return f"[]{format_type(type[1:])}"
     if type.startswith("{"):
-        return f"map[string]{printed(inner(type))}"
+        return f"map[string]{format_type(element_type(type))}"
     return TYPES.get(type, type)

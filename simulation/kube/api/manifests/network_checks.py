@@ -4,28 +4,28 @@ import re
 from ipaddress import IPv4Network, IPv6Network, ip_network
 from typing import Any
 
-from simulation.kube.api.manifests.endpoint_checks import outward_address
+from simulation.kube.api.manifests.endpoint_checks import validate_non_special_ip
 from simulation.kube.limits import AFFINITY_SECONDS_MAX
-from simulation.kube.objects.service import WITH_NODE_PORTS
+from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES
 from simulation.kube.objects.wording import (
-    ADDRESS_TEXT,
-    Found,
-    Structure,
-    bad,
-    dns_1035,
-    dns_label,
+    IP_ADDRESS_MESSAGE,
+    ErrorList,
+    GoStruct,
     duplicate,
     forbidden,
-    is_address,
-    label_key,
-    labels,
-    one_of,
-    port,
-    port_name,
-    port_or_name,
+    invalid_value,
+    is_ip_address,
     required,
-    selector,
-    subdomain,
+    validate_dns_1035_label,
+    validate_dns_label,
+    validate_dns_subdomain,
+    validate_enum,
+    validate_label_key,
+    validate_label_selector,
+    validate_labels,
+    validate_port_name,
+    validate_port_number,
+    validate_port_number_or_name,
 )
 
 Json = dict[str, Any]
@@ -45,14 +45,14 @@ NODE_PORT_TEXT = (
 )
 
 
-def service(content: Json) -> Found:
+def validate_service(content: Json) -> ErrorList:
     """Return what is wrong with a Service."""
     spec = content.get("spec") or {}
     sort = spec.get("type") or "ClusterIP"
     headless = spec.get("clusterIP") == "None"
-    found: Found = []
+    found: ErrorList = []
     ports = spec.get("ports") or ()
-    unavailable = _node_ports(ports) if sort in WITH_NODE_PORTS else []
+    unavailable = _node_ports(ports) if sort in NODE_PORT_SERVICE_TYPES else []
     if unavailable:
         # Ports of the nodes are allocated before anything else is looked at.
         return unavailable
@@ -61,29 +61,29 @@ def service(content: Json) -> Found:
     if sort == "ExternalName":
         target = spec.get("externalName")
         where = "spec.externalName"
-        found += subdomain(where, target.rstrip(".")) if target else [required(where)]
+        found += validate_dns_subdomain(where, target.rstrip(".")) if target else [required(where)]
         if spec.get("clusterIP") and not headless:
             text = "may not be set for ExternalName services"
             found.insert(0, forbidden("spec.clusterIPs", text))
-    if sort in WITH_NODE_PORTS and headless:
+    if sort in NODE_PORT_SERVICE_TYPES and headless:
         text = f"may not be set to 'None' for {sort} services"
-        found.append(bad("spec.clusterIPs[0]", "None", text))
+        found.append(invalid_value("spec.clusterIPs[0]", "None", text))
     found += _service_ports(ports)
-    found += labels("spec.selector", spec.get("selector") or {})
+    found += validate_labels("spec.selector", spec.get("selector") or {})
     affinity = spec.get("sessionAffinity") or "None"
-    found += one_of("spec.sessionAffinity", affinity, ("ClientIP", "None"))
+    found += validate_enum("spec.sessionAffinity", affinity, ("ClientIP", "None"))
     if affinity == "ClientIP" and spec.get("sessionAffinityConfig"):
         client = {"timeoutSeconds": 1, **(spec["sessionAffinityConfig"].get("clientIP") or {})}
-        found += session_affinity(affinity, {"clientIP": client})
-    if spec.get("clusterIP") and not headless and not is_address(spec["clusterIP"]):
-        found.append(bad("spec.clusterIPs[0]", spec["clusterIP"], ADDRESS_TEXT))
+        found += validate_session_affinity(affinity, {"clientIP": client})
+    if spec.get("clusterIP") and not headless and not is_ip_address(spec["clusterIP"]):
+        found.append(invalid_value("spec.clusterIPs[0]", spec["clusterIP"], IP_ADDRESS_MESSAGE))
     for number, each in enumerate(spec.get("externalIPs") or ()):
-        found += outward_address(f"spec.externalIPs[{number}]", str(each))
+        found += validate_non_special_ip(f"spec.externalIPs[{number}]", str(each))
     for number, each in enumerate(spec.get("ipFamilies") or ()):
-        found += one_of(f"spec.ipFamilies[{number}]", each, FAMILIES)
+        found += validate_enum(f"spec.ipFamilies[{number}]", each, FAMILIES)
     if spec.get("ipFamilyPolicy") is not None:
-        found += one_of("spec.ipFamilyPolicy", spec["ipFamilyPolicy"], FAMILY_POLICIES)
-    found += one_of("spec.type", sort, TYPES)
+        found += validate_enum("spec.ipFamilyPolicy", spec["ipFamilyPolicy"], FAMILY_POLICIES)
+    found += validate_enum("spec.type", sort, TYPES)
     found += _doubled(ports)
     text = "may not be used when `type` is 'ClusterIP'"
     found += [
@@ -94,9 +94,9 @@ def service(content: Json) -> Found:
     return found + _balancer(spec, sort) + _traffic_policies(spec, sort)
 
 
-def _balancer(spec: Json, sort: str) -> Found:
+def _balancer(spec: Json, sort: str) -> ErrorList:
     """Return what is wrong with the fields that only a load balancer has."""
-    found: Found = []
+    found: ErrorList = []
     only = "may only be used when `type` is 'LoadBalancer'"
     ranges, named = spec.get("loadBalancerSourceRanges") or (), spec.get("loadBalancerClass")
     # Upstream writes it with a capital letter.
@@ -104,37 +104,41 @@ def _balancer(spec: Json, sort: str) -> Found:
     if ranges and sort != "LoadBalancer":
         found.append(forbidden(path, only))
     wrong = [(number, each) for number, each in enumerate(ranges) if _network(each.strip()) is None]
-    found += [bad(f"{path}[{number}]", each, CIDR_TEXT) for number, each in wrong]
+    found += [invalid_value(f"{path}[{number}]", each, CIDR_TEXT) for number, each in wrong]
     if spec.get("allocateLoadBalancerNodePorts") is not None and sort != "LoadBalancer":
         found.append(forbidden("spec.allocateLoadBalancerNodePorts", only))
     if named is not None:
         path = "spec.loadBalancerClass"
-        found += label_key(path, named) if sort == "LoadBalancer" else [forbidden(path, only)]
+        found += (
+            validate_label_key(path, named) if sort == "LoadBalancer" else [forbidden(path, only)]
+        )
     return found
 
 
-def _traffic_policies(spec: Json, sort: str) -> Found:
-    found: Found = []
+def _traffic_policies(spec: Json, sort: str) -> ErrorList:
+    found: ErrorList = []
     outer, inner = spec.get("externalTrafficPolicy"), spec.get("internalTrafficPolicy")
-    is_open = sort in WITH_NODE_PORTS or (sort == "ClusterIP" and spec.get("externalIPs"))
+    is_open = sort in NODE_PORT_SERVICE_TYPES or (sort == "ClusterIP" and spec.get("externalIPs"))
     if outer and is_open:
-        found += one_of("spec.externalTrafficPolicy", outer, ("Cluster", "Local"))
+        found += validate_enum("spec.externalTrafficPolicy", outer, ("Cluster", "Local"))
     elif outer:
         text = "may only be set for externally-accessible services"
-        found.append(bad("spec.externalTrafficPolicy", outer, text))
+        found.append(invalid_value("spec.externalTrafficPolicy", outer, text))
     if spec.get("healthCheckNodePort") and (sort, outer) != ("LoadBalancer", "Local"):
         text = (
             "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
         )
-        found.append(bad("spec.healthCheckNodePort", spec["healthCheckNodePort"], text))
+        found.append(invalid_value("spec.healthCheckNodePort", spec["healthCheckNodePort"], text))
     if inner is not None:
-        found += one_of("spec.internalTrafficPolicy", inner, ("Cluster", "Local"))
+        found += validate_enum("spec.internalTrafficPolicy", inner, ("Cluster", "Local"))
     if spec.get("trafficDistribution") is not None:
-        found += one_of("spec.trafficDistribution", spec["trafficDistribution"], DISTRIBUTIONS)
+        found += validate_enum(
+            "spec.trafficDistribution", spec["trafficDistribution"], DISTRIBUTIONS
+        )
     return found
 
 
-def session_affinity(affinity: str, config: Json | None) -> Found:
+def validate_session_affinity(affinity: str, config: Json | None) -> ErrorList:
     """Return what is wrong with a Service's session affinity once defaults are filled in."""
     where = "spec.sessionAffinityConfig"
     if affinity != "ClientIP":
@@ -147,12 +151,12 @@ def session_affinity(affinity: str, config: Json | None) -> Found:
         return [required(f"{where}.clientIP.timeoutSeconds")]
     if not 0 < seconds <= AFFINITY_SECONDS_MAX:
         text = f"must be greater than 0 and less than {AFFINITY_SECONDS_MAX}"
-        return [bad(f"{where}.clientIP.timeoutSeconds", seconds, text)]
+        return [invalid_value(f"{where}.clientIP.timeoutSeconds", seconds, text)]
     return []
 
 
-def _service_ports(ports: Any) -> Found:
-    found: Found = []
+def _service_ports(ports: Any) -> ErrorList:
+    found: ErrorList = []
     names: set[str] = set()
     for number, each in enumerate(ports):
         where = f"spec.ports[{number}]"
@@ -160,22 +164,22 @@ def _service_ports(ports: Any) -> Found:
         if not name and len(ports) > 1:
             found.append(required(f"{where}.name"))
         elif name:
-            found += dns_label(f"{where}.name", name)
+            found += validate_dns_label(f"{where}.name", name)
             if name in names:
                 found.append(duplicate(f"{where}.name", name))
             names.add(name)
-        found += port(f"{where}.port", each.get("port") or 0)
+        found += validate_port_number(f"{where}.port", each.get("port") or 0)
         protocol = each.get("protocol") or "TCP"
-        found += one_of(f"{where}.protocol", protocol, ("SCTP", "TCP", "UDP"))
+        found += validate_enum(f"{where}.protocol", protocol, ("SCTP", "TCP", "UDP"))
         # What is not said is the port itself, and wrong with it.
         target = each.get("targetPort") or each.get("port") or 0
-        found += port_or_name(f"{where}.targetPort", target)
+        found += validate_port_number_or_name(f"{where}.targetPort", target)
     return found
 
 
-def _doubled(ports: Any) -> Found:
+def _doubled(ports: Any) -> ErrorList:
     """Return which ports are there twice: first those of nodes, then those of the Service."""
-    found: Found = []
+    found: ErrorList = []
     for field in ("nodePort", "port"):
         taken: set[tuple[str, Any]] = set()
         for number, each in enumerate(ports):
@@ -192,42 +196,42 @@ def _doubled(ports: Any) -> Found:
     return found
 
 
-def _shown_port(protocol: str, number: int) -> Structure:
+def _shown_port(protocol: str, number: int) -> GoStruct:
     """Return a port as Go prints what has no names in JSON."""
-    named = Structure(Name="", Protocol=protocol, AppProtocol=None, Port=number)
-    return Structure(**named, TargetPort=0, NodePort=0)
+    named = GoStruct(Name="", Protocol=protocol, AppProtocol=None, Port=number)
+    return GoStruct(**named, TargetPort=0, NodePort=0)
 
 
-def _node_ports(ports: Any) -> Found:
+def _node_ports(ports: Any) -> ErrorList:
     """Return the first port of the nodes that cannot be had."""
     taken: set[tuple[str, int]] = set()
     for place, each in enumerate(ports):
         path, number = f"spec.ports[{place}].nodePort", each.get("nodePort")
         held = (each.get("protocol") or "TCP", number)
         if number and not NODE_PORT_MIN <= number <= NODE_PORT_MAX:
-            return [bad(path, number, NODE_PORT_TEXT)]
+            return [invalid_value(path, number, NODE_PORT_TEXT)]
         if number and held in taken:
-            return [bad(path, number, "provided port is already allocated")]
+            return [invalid_value(path, number, "provided port is already allocated")]
         taken.add(held)
     return []
 
 
-def ingress(content: Json) -> Found:
+def validate_ingress(content: Json) -> ErrorList:
     """Return what is wrong with an Ingress."""
     spec = content.get("spec") or {}
-    found: Found = []
+    found: ErrorList = []
     if not spec.get("rules") and not spec.get("defaultBackend"):
         text = "either `defaultBackend` or `rules` must be specified"
-        found.append(bad("spec", None, text))
+        found.append(invalid_value("spec", None, text))
     if spec.get("ingressClassName") is not None:
-        found += subdomain("spec.ingressClassName", spec["ingressClassName"])
+        found += validate_dns_subdomain("spec.ingressClassName", spec["ingressClassName"])
     if spec.get("defaultBackend") is not None:
         found += _backend("spec.defaultBackend", spec["defaultBackend"])
     for number, rule in enumerate(spec.get("rules") or ()):
         host = rule.get("host") or ""
-        if is_address(host):
+        if is_ip_address(host):
             text = "must be a DNS name, not an IP address"
-            found.append(bad(f"spec.rules[{number}].host", host, text))
+            found.append(invalid_value(f"spec.rules[{number}].host", host, text))
         found += _host(f"spec.rules[{number}].host", host)
         http = rule.get("http")
         if http is not None and not http.get("paths"):
@@ -239,14 +243,14 @@ def ingress(content: Json) -> Found:
     return found
 
 
-def ingress_class(content: Json) -> Found:
+def validate_ingress_class(content: Json) -> ErrorList:
     """Return what is wrong with an IngressClass."""
     spec = content.get("spec") or {}
     name, given = spec.get("controller"), spec.get("parameters")
     found = [] if name else [required("spec.controller")]
     if name and not all(name.partition("/")):
         text = 'must be a domain-prefixed path (such as "acme.io/foo")'
-        found.append(bad("spec.controller", name, text))
+        found.append(invalid_value("spec.controller", name, text))
     if given is not None:
         for field in ("kind", "name"):
             if not given.get(field):
@@ -257,29 +261,31 @@ def ingress_class(content: Json) -> Found:
     return found
 
 
-def service_range(content: Json) -> Found:
+def validate_service_cidr(content: Json) -> ErrorList:
     """Return what is wrong with a ServiceCIDR (ValidateServiceCIDR)."""
-    found: Found = []
+    found: ErrorList = []
     for number, text in enumerate((content.get("spec") or {}).get("cidrs") or ()):
         path, network = f"spec.cidrs[{number}]", _network(text)
         if network is None:
-            found.append(bad(path, text, CIDR_TEXT))
+            found.append(invalid_value(path, text, CIDR_TEXT))
         elif str(network) != text:
-            found.append(bad(path, text, "must not have bits set beyond the prefix length"))
+            found.append(
+                invalid_value(path, text, "must not have bits set beyond the prefix length")
+            )
     return found
 
 
-def _tls(path: str, given: Json) -> Found:
-    found: Found = []
+def _tls(path: str, given: Json) -> ErrorList:
+    found: ErrorList = []
     for number, host in enumerate(given.get("hosts") or ()):
         where = f"{path}.hosts[{number}]"
-        found += _host(where, host) if "*" in host else subdomain(where, host)
+        found += _host(where, host) if "*" in host else validate_dns_subdomain(where, host)
     if given.get("secretName"):
-        found += subdomain(f"{path}.secretName", given["secretName"])
+        found += validate_dns_subdomain(f"{path}.secretName", given["secretName"])
     return found
 
 
-def _host(path: str, host: str) -> Found:
+def _host(path: str, host: str) -> ErrorList:
     if not host:
         return []
     if "*" in host:
@@ -293,52 +299,52 @@ def _host(path: str, host: str) -> Found:
             "alphanumeric character (e.g. '*.example.com', regex used for validation is "
             "'\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
         )
-        return [bad(path, host, text)]
-    return subdomain(path, host)
+        return [invalid_value(path, host, text)]
+    return validate_dns_subdomain(path, host)
 
 
-def _path(where: str, path: Json) -> Found:
-    found: Found = []
+def _path(where: str, path: Json) -> ErrorList:
+    found: ErrorList = []
     sort, text = path.get("pathType"), path.get("path") or ""
     if sort is None:
         return [required(f"{where}.pathType", "pathType must be specified")]
     if sort not in ("Exact", "ImplementationSpecific", "Prefix"):
         allowed = ("Exact", "ImplementationSpecific", "Prefix")
-        found += one_of(f"{where}.pathType", sort, allowed)
+        found += validate_enum(f"{where}.pathType", sort, allowed)
     if (sort in ("Exact", "Prefix") or text) and not text.startswith("/"):
-        found.append(bad(f"{where}.path", text, "must be an absolute path"))
+        found.append(invalid_value(f"{where}.path", text, "must be an absolute path"))
     if sort in ("Exact", "Prefix"):
         for piece in ("//", "/./", "/../", "%2f", "%2F"):
             if piece in text:
-                found.append(bad(f"{where}.path", text, f"must not contain '{piece}'"))
+                found.append(invalid_value(f"{where}.path", text, f"must not contain '{piece}'"))
     return found + _backend(f"{where}.backend", path.get("backend") or {})
 
 
-def _backend(path: str, backend: Json) -> Found:
+def _backend(path: str, backend: Json) -> ErrorList:
     named = backend.get("service")
     if named is None:
         if backend.get("resource"):
             return []
-        return [bad(path, "", "resource or service backend is required")]
+        return [invalid_value(path, "", "resource or service backend is required")]
     where, name = f"{path}.service.name", named.get("name")
-    found = dns_1035(where, name) if name else [required(where)]
+    found = validate_dns_1035_label(where, name) if name else [required(where)]
     given = named.get("port") or {}
     if not given.get("number") and not given.get("name"):
         found.append(required(f"{path}", "port name or number is required"))
     elif given.get("number") and given.get("name"):
         text = "cannot set both port name & port number"
-        found.append(bad(f"{path}", "", text))
+        found.append(invalid_value(f"{path}", "", text))
     elif given.get("number"):
-        found += port(f"{path}.service.port.number", given["number"])
+        found += validate_port_number(f"{path}.service.port.number", given["number"])
     else:
-        found += port_name(f"{path}.service.port.name", given["name"])
+        found += validate_port_name(f"{path}.service.port.name", given["name"])
     return found
 
 
-def network_policy(content: Json) -> Found:
+def validate_network_policy(content: Json) -> ErrorList:
     """Return what is wrong with a NetworkPolicy."""
     spec = content.get("spec") or {}
-    found = selector("spec.podSelector", spec.get("podSelector") or {})
+    found = validate_label_selector("spec.podSelector", spec.get("podSelector") or {})
     for way, peers in (("ingress", "from"), ("egress", "to")):
         for number, rule in enumerate(spec.get(way) or ()):
             where = f"spec.{way}[{number}]"
@@ -348,38 +354,43 @@ def network_policy(content: Json) -> Found:
                 found += _peer(f"{where}.{peers}[{place}]", peer or {})
     types = spec.get("policyTypes") or ()
     if len(types) > len(DIRECTIONS):
-        return [*found, bad("spec.policyTypes", types, "may not specify more than two policyTypes")]
+        return [
+            *found,
+            invalid_value("spec.policyTypes", types, "may not specify more than two policyTypes"),
+        ]
     for number, each in enumerate(types):
-        found += one_of(f"spec.policyTypes[{number}]", each, DIRECTIONS)
+        found += validate_enum(f"spec.policyTypes[{number}]", each, DIRECTIONS)
     return found
 
 
-def _policy_port(where: str, given: Json) -> Found:
+def _policy_port(where: str, given: Json) -> ErrorList:
     first, last = given.get("port"), given.get("endPort")
-    found: Found = []
+    found: ErrorList = []
     if given.get("protocol") is not None:
-        found += one_of(f"{where}.protocol", given["protocol"], ("TCP", "UDP", "SCTP"))
+        found += validate_enum(f"{where}.protocol", given["protocol"], ("TCP", "UDP", "SCTP"))
     if first is not None:
-        found += port_or_name(f"{where}.port", first)
+        found += validate_port_number_or_name(f"{where}.port", first)
     if last is None:
         return found
     if first is None:
         text = "may not be specified when `port` is not specified"
-        return [*found, bad(f"{where}.endPort", last, text)]
+        return [*found, invalid_value(f"{where}.endPort", last, text)]
     if isinstance(first, str):
         text = "may not be specified when `port` is non-numeric"
-        return [*found, bad(f"{where}.endPort", last, text)]
+        return [*found, invalid_value(f"{where}.endPort", last, text)]
     if last < first:
         # Upstream shows the other port.
         text = "must be greater than or equal to `port`"
-        return [*found, bad(f"{where}.endPort", first, text)]
+        return [*found, invalid_value(f"{where}.endPort", first, text)]
     return found
 
 
-def _peer(where: str, peer: Json) -> Found:
+def _peer(where: str, peer: Json) -> ErrorList:
     """Return what is wrong with one peer of a rule (ValidateNetworkPolicyPeer, ValidateIPBlock)."""
     chosen = [each for each in ("podSelector", "namespaceSelector") if peer.get(each) is not None]
-    found = [wrong for each in chosen for wrong in selector(f"{where}.{each}", peer[each])]
+    found = [
+        wrong for each in chosen for wrong in validate_label_selector(f"{where}.{each}", peer[each])
+    ]
     block = peer.get("ipBlock")
     if block is None:
         return found if chosen else [required(where, "must specify a peer")]
@@ -390,13 +401,13 @@ def _peer(where: str, peer: Json) -> Found:
         return [*found, required(f"{where}.ipBlock.cidr")]
     network = _network(cidr)
     if network is None:
-        return [*found, bad(f"{where}.ipBlock.cidr", cidr, CIDR_TEXT)]
+        return [*found, invalid_value(f"{where}.ipBlock.cidr", cidr, CIDR_TEXT)]
     for number, text in enumerate(block.get("except") or ()):
         inner, place = _network(text), f"{where}.ipBlock.except[{number}]"
         if inner is None:
-            found.append(bad(place, text, CIDR_TEXT))
+            found.append(invalid_value(place, text, CIDR_TEXT))
         elif inner == network or not _is_inside(inner, network):
-            found.append(bad(place, text, "must be a strict subset of `cidr`"))
+            found.append(invalid_value(place, text, "must be a strict subset of `cidr`"))
     return found
 
 

@@ -4,23 +4,23 @@ import re
 
 INTEGER = re.compile(r"[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)")
 FLOAT = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?")
-FIRST_SIGNS = "+-.0123456789"
+NUMBER_START_CHARACTERS = "+-.0123456789"
 """Every number starts with one of these characters."""
 INT64_MIN, UINT64_MAX = -(2**63), 2**64 - 1
 
 
-def bare(text: str) -> str:
+def strip_underscores(text: str) -> str:
     """Return a number's text without the underscores between its digits."""
     return text if text.startswith(".") else text.replace("_", "")
 
 
-def number_in(text: str) -> int | float | None:
+def parse_number(text: str) -> int | float | None:
     """Return the number that a plain scalar represents, or None if it is a string.
 
     Integers that fit in 64 bits stay integers, and larger decimal ones become floats. go-yaml deliberately
     omits the base-60 numbers of YAML 1.1, such as 12:30:45.
     """
-    digits = bare(text)
+    digits = strip_underscores(text)
     if INTEGER.fullmatch(digits):
         is_octal = digits.lstrip("+-").isdigit() and digits.lstrip("+-")[0] == "0"
         whole = int(digits, 8 if is_octal else 0)

@@ -4,18 +4,18 @@ from typing import Any
 
 from simulation.kube.limits import CONFIG_BYTES_MAX, USER_PRIORITY_MAX
 from simulation.kube.objects.wording import (
-    Found,
-    Structure,
-    amount_or_percent,
-    at_most_all,
-    bad,
-    config_key,
+    ErrorList,
+    GoStruct,
     forbidden,
-    one_of,
+    format_value,
+    invalid_value,
     required,
-    selector,
-    shown,
-    shown_selector,
+    selector_as_struct,
+    validate_config_key,
+    validate_enum,
+    validate_int_or_percent,
+    validate_label_selector,
+    validate_max_100_percent,
 )
 from simulation.kube.rules import signing
 from simulation.machines import quantities
@@ -25,28 +25,28 @@ Json = dict[str, Any]
 TOKEN, ACCOUNT = "kubernetes.io/service-account-token", "kubernetes.io/service-account.name"
 
 
-def config(content: Json) -> Found:
+def validate_config_data(content: Json) -> ErrorList:
     """Return what is wrong with the data of a ConfigMap or a Secret."""
-    found: Found = []
+    found: ErrorList = []
     size = 0
     keys: list[str] = []
     for field in ("data", "binaryData"):
         for key, value in (content.get(field) or {}).items():
             size += len(str(value or "").encode())
             path = f"{field}[{key}]"
-            found += config_key(path, key)
+            found += validate_config_key(path, key)
             if field == "binaryData" and key in keys:
-                text = f"duplicate of key present in data: {shown(key)}"
-                found.append(bad(path, key, text))
+                text = f"duplicate of key present in data: {format_value(key)}"
+                found.append(invalid_value(path, key, text))
             keys.append(key)
     if size > CONFIG_BYTES_MAX:
         found.append(("data", f"data: Too long: may not be more than {CONFIG_BYTES_MAX} bytes"))
     return found
 
 
-def secret(content: Json) -> Found:
+def validate_secret(content: Json) -> ErrorList:
     """Return what is wrong with a Secret."""
-    found = config(content)
+    found = validate_config_data(content)
     annotations = (content.get("metadata") or {}).get("annotations") or {}
     if content.get("type") == TOKEN and not annotations.get(ACCOUNT):
         found.append(required(f"metadata.annotations[{ACCOUNT}]"))
@@ -64,33 +64,33 @@ def secret(content: Json) -> Found:
     return found + [required(f"data[{key}]") for key in missing]
 
 
-def budget(content: Json) -> Found:
+def validate_disruption_budget(content: Json) -> ErrorList:
     """Return what is wrong with a PodDisruptionBudget."""
     spec = content.get("spec") or {}
-    found: Found = []
+    found: ErrorList = []
     if spec.get("minAvailable") is not None and spec.get("maxUnavailable") is not None:
         text = "minAvailable and maxUnavailable cannot be both set"
-        given = Structure(
+        given = GoStruct(
             MinAvailable=spec["minAvailable"],
-            Selector=shown_selector(spec["selector"]) if spec.get("selector") else None,
+            Selector=selector_as_struct(spec["selector"]) if spec.get("selector") else None,
             MaxUnavailable=spec["maxUnavailable"],
             UnhealthyPodEvictionPolicy=spec.get("unhealthyPodEvictionPolicy"),
         )
-        found.append(bad("spec", given, text))
+        found.append(invalid_value("spec", given, text))
     for name in ("minAvailable", "maxUnavailable"):
         if spec.get(name) is not None:
-            found += amount_or_percent(f"spec.{name}", spec[name])
-            found += at_most_all(f"spec.{name}", spec[name])
+            found += validate_int_or_percent(f"spec.{name}", spec[name])
+            found += validate_max_100_percent(f"spec.{name}", spec[name])
     policy = spec.get("unhealthyPodEvictionPolicy")
     if policy is not None:
         path, allowed = "spec.unhealthyPodEvictionPolicy", ("AlwaysAllow", "IfHealthyBudget")
-        found += one_of(path, policy, allowed)
-    return found + selector("spec.selector", spec.get("selector") or {})
+        found += validate_enum(path, policy, allowed)
+    return found + validate_label_selector("spec.selector", spec.get("selector") or {})
 
 
-def priority_class(content: Json) -> Found:
+def validate_priority_class(content: Json) -> ErrorList:
     """Return what is wrong with a PriorityClass."""
-    found: Found = []
+    found: ErrorList = []
     name = (content.get("metadata") or {}).get("name") or ""
     if name.startswith("system-"):
         text = "priority class names with 'system-' prefix are reserved for system use only"
@@ -102,13 +102,13 @@ def priority_class(content: Json) -> Found:
         found.append(forbidden("value", text))
     if content.get("preemptionPolicy"):
         allowed = ("PreemptLowerPriority", "Never")
-        found += one_of("preemptionPolicy", content["preemptionPolicy"], allowed)
+        found += validate_enum("preemptionPolicy", content["preemptionPolicy"], allowed)
     return found
 
 
-def role(content: Json) -> Found:
+def validate_role(content: Json) -> ErrorList:
     """Return what is wrong with a Role or a ClusterRole."""
-    found: Found = []
+    found: ErrorList = []
     for number, each in enumerate(content.get("rules") or ()):
         path = f"rules[{number}]"
         if not each.get("verbs"):
@@ -120,7 +120,7 @@ def role(content: Json) -> Found:
                 text = "namespaced rules cannot apply to non-resource URLs"
             elif not any(each.get(field) for field in ("apiGroups", "resources", "resourceNames")):
                 continue
-            found.append(bad(f"{path}.nonResourceURLs", urls, text))
+            found.append(invalid_value(f"{path}.nonResourceURLs", urls, text))
             continue
         if not each.get("apiGroups"):
             text = "resource rules must supply at least one api group"
@@ -131,14 +131,14 @@ def role(content: Json) -> Found:
     return found
 
 
-def binding(content: Json) -> Found:
+def validate_role_binding(content: Json) -> ErrorList:
     """Return what is wrong with a RoleBinding or a ClusterRoleBinding."""
     reference = content.get("roleRef") or {}
     is_wide = content.get("kind") == "ClusterRoleBinding"
     allowed = ("ClusterRole",) if is_wide else ("Role", "ClusterRole")
     group = reference.get("apiGroup") or "rbac.authorization.k8s.io"
-    found = one_of("roleRef.apiGroup", group, ("rbac.authorization.k8s.io",))
-    found += one_of("roleRef.kind", reference.get("kind") or "", allowed)
+    found = validate_enum("roleRef.apiGroup", group, ("rbac.authorization.k8s.io",))
+    found += validate_enum("roleRef.kind", reference.get("kind") or "", allowed)
     if not reference.get("name"):
         found.append(required("roleRef.name"))
     for number, each in enumerate(content.get("subjects") or ()):
@@ -146,23 +146,23 @@ def binding(content: Json) -> Found:
         if not each.get("name"):
             found.append(required(f"{path}.name"))
         kinds = ("ServiceAccount", "User", "Group")
-        found += one_of(f"{path}.kind", each.get("kind") or "", kinds)
+        found += validate_enum(f"{path}.kind", each.get("kind") or "", kinds)
         if is_wide and each.get("kind") == "ServiceAccount" and not each.get("namespace"):
             found.append(required(f"{path}.namespace"))
     return found
 
 
-def signing_request(content: Json) -> Found:
+def validate_signing_request(content: Json) -> ErrorList:
     """Return what is wrong with a CertificateSigningRequest."""
     request = str((content.get("spec") or {}).get("request") or "")
     if signing.requested(request) is not None:
         return []
-    return [bad("spec.request", request, "PEM block type must be CERTIFICATE REQUEST")]
+    return [invalid_value("spec.request", request, "PEM block type must be CERTIFICATE REQUEST")]
 
 
-def limit_range(content: Json) -> Found:
+def validate_limit_range(content: Json) -> ErrorList:
     """Return what is wrong with a LimitRange: amounts that contradict each other."""
-    found: Found = []
+    found: ErrorList = []
     for number, each in enumerate((content.get("spec") or {}).get("limits") or ()):
         most, least = each.get("max") or {}, each.get("min") or {}
         usual, asked = each.get("default") or {}, each.get("defaultRequest") or {}
@@ -201,14 +201,16 @@ CONTRADICTIONS = (
 """What may not be greater than what, which field is at fault, whose amount is shown, and the words."""
 
 
-def _contradictions(path: str, name: str, amounts: Json) -> Found:
-    found: Found = []
+def _contradictions(path: str, name: str, amounts: Json) -> ErrorList:
+    found: ErrorList = []
     for low, high, field, of, text in CONTRADICTIONS:
         if amounts[low] is None or amounts[high] is None:
             continue
         if quantities.parse_quantity(amounts[low]) > quantities.parse_quantity(amounts[high]):
             words = text.format(*(quantities.canonicalize(amounts[each]) for each in (low, high)))
             found.append(
-                bad(f"{path}.{field}[{name}]", quantities.canonicalize(amounts[of]), words)
+                invalid_value(
+                    f"{path}.{field}[{name}]", quantities.canonicalize(amounts[of]), words
+                )
             )
     return found

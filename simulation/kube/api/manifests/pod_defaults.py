@@ -11,7 +11,7 @@ import msgspec
 from msgspec import UNSET
 
 from simulation.kube.api.manifests import pod_level
-from simulation.kube.api.manifests.codec import ATTRIBUTES, printed_amounts
+from simulation.kube.api.manifests.codec import RESOURCE_ATTRIBUTES, format_resources
 from simulation.kube.api.manifests.token_volumes import FILE_MODE
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Container, EnvVar, HttpGetAction, Pod, PodSpec, Probe
@@ -40,7 +40,7 @@ TOKEN_SECONDS = 3_600
 """How long a token lasts that a projected volume asks for, unless it says."""
 
 
-def pod_spec(spec: PodSpec) -> PodSpec:
+def default_pod_spec(spec: PodSpec) -> PodSpec:
     """Return a pod spec with the defaults that also apply to templates."""
     grace = spec.termination_grace_period_seconds
     rest = {**POD_REST, **spec.rest}
@@ -107,7 +107,7 @@ def _container(container: Container) -> Container:
         rest["lifecycle"] = {name: _hook(hook) for name, hook in lifecycle.items()}
     return replace(
         container,
-        image_pull_policy=container.image_pull_policy or pull_policy(container.image),
+        image_pull_policy=container.image_pull_policy or default_pull_policy(container.image),
         env=tuple(map(_variable, container.env)),
         readiness_probe=_probe(container.readiness_probe),
         liveness_probe=_probe(container.liveness_probe),
@@ -151,7 +151,7 @@ def _http_get(action: HttpGetAction) -> HttpGetAction:
     return replace(action, path=action.path or "/", scheme=action.scheme or "HTTP")
 
 
-def pull_policy(image: str) -> str:
+def default_pull_policy(image: str) -> str:
     """Return Always for tag latest or no tag at all, IfNotPresent otherwise."""
     name = image.rpartition("/")[2]
     if "@" in name:
@@ -163,16 +163,16 @@ def pull_policy(image: str) -> str:
 # --- pods alone
 
 
-def pod(obj: Pod) -> Pod:
+def default_pod(obj: Pod) -> Pod:
     """Return a pod with all its defaults, including those that templates don't get."""
-    spec = pod_spec(obj.spec)
+    spec = default_pod_spec(obj.spec)
     host = spec.host_network
     account = spec.service_account_name or "default"
     rest = {"enableServiceLinks": True, **spec.rest, "serviceAccount": account}
     containers = tuple(_of_pod(each, host) for each in spec.containers)
     if rest.get("resources"):
-        asked = [{"requests": printed_amounts(each.resources.requests)} for each in containers]
-        rest["resources"] = pod_level.filled(rest["resources"], asked)
+        asked = [{"requests": format_resources(each.resources.requests)} for each in containers]
+        rest["resources"] = pod_level.default_pod_requests(rest["resources"], asked)
     spec = replace(
         spec,
         containers=containers,
@@ -213,7 +213,7 @@ def _requests(requests: Resources, limits: Resources) -> Resources:
 
 
 def _names(amounts: Resources) -> set[str]:
-    plain = {"cpu": "cpu", **ATTRIBUTES}
+    plain = {"cpu": "cpu", **RESOURCE_ATTRIBUTES}
     return {name for name, field in plain.items() if getattr(amounts, field) is not None} | {
         *amounts.extended
     }

@@ -7,34 +7,34 @@ pkg/apis/core/validation.
 from collections.abc import Sequence
 from typing import Any
 
-from simulation.kube.objects.wording import Found, bad
+from simulation.kube.objects.wording import ErrorList, invalid_value
 from simulation.kube.rules.pod_resources import can_be_shared
 from simulation.machines import quantities
 
 Json = dict[str, Any]
 
 
-def problems(path: str, spec: Json) -> Found:
+def validate_pod_resources(path: str, spec: Json) -> ErrorList:
     """Validate a pod's own resources against those of its containers."""
     given = spec.get("resources") or {}
     containers = [each.get("resources") or {} for each in spec.get("containers") or ()]
-    found: Found = []
+    found: ErrorList = []
     for field in ("limits", "requests"):
         for name in given.get(field) or {}:
             if not can_be_shared(name):
                 where = f"{path}.resources.{field}[{name}]"
-                found.append(bad(where, name, "must be a supported pod-level resource"))
+                found.append(invalid_value(where, name, "must be a supported pod-level resource"))
     for name, text in (given.get("requests") or {}).items():
         total = asked(containers, name)
         if total is not None and quantities.parse_quantity(text) < quantities.parse_quantity(total):
             words = f"must be greater than or equal to aggregate container requests of {total}"
             where = f"{path}.resources.requests[{name}]"
-            found.append(bad(where, quantities.canonicalize(text), words))
+            found.append(invalid_value(where, quantities.canonicalize(text), words))
     return found + _beyond(path, containers, given.get("limits") or {})
 
 
-def _beyond(path: str, containers: Sequence[Json], most: Json) -> Found:
-    found: Found = []
+def _beyond(path: str, containers: Sequence[Json], most: Json) -> ErrorList:
+    found: ErrorList = []
     for number, each in enumerate(containers):
         for name, text in (each.get("limits") or {}).items():
             if name in most and quantities.parse_quantity(text) > quantities.parse_quantity(
@@ -43,7 +43,7 @@ def _beyond(path: str, containers: Sequence[Json], most: Json) -> Found:
                 limit = quantities.canonicalize(most[name])
                 where = f"{path}.containers[{number}].resources.limits[{name}]"
                 words = f"must be less than or equal to pod limits of {limit}"
-                found.append(bad(where, quantities.canonicalize(text), words))
+                found.append(invalid_value(where, quantities.canonicalize(text), words))
     return found
 
 
@@ -59,7 +59,7 @@ def asked(containers: Sequence[Json], name: str) -> str | None:
     return quantities.format_binary_si(quantities.round_up(total))  # type: ignore[arg-type]
 
 
-def filled(given: Json, containers: Sequence[Json]) -> Json:
+def default_pod_requests(given: Json, containers: Sequence[Json]) -> Json:
     """Return pod-level resources where each missing request is the containers' total, or else the limit."""
     requests: dict[str, Any] = dict(given.get("requests") or {})
     for name, most in (given.get("limits") or {}).items():

@@ -7,11 +7,11 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from simulation.kube.objects.wording import (
-    NOT_NEGATIVE,
-    RESOURCE_TEXT,
-    Found,
-    Structure,
-    bad,
+    NON_NEGATIVE_MESSAGE,
+    RESOURCE_NAME_MESSAGE,
+    ErrorList,
+    GoStruct,
+    invalid_value,
     required,
 )
 from simulation.machines import quantities
@@ -60,7 +60,7 @@ NO_VALUE = "must be at least one value when `operator` is 'In' or 'NotIn' for sc
 SOME_VALUE = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
 
 
-def quota(content: Json) -> Found:
+def validate_resource_quota(content: Json) -> ErrorList:
     """Return what is wrong with a ResourceQuota."""
     spec = content.get("spec") or {}
     hard = spec.get("hard") or {}
@@ -70,53 +70,53 @@ def quota(content: Json) -> Found:
     return list(dict.fromkeys(found + _selector(spec, hard)))
 
 
-def _amount(name: str, value: str) -> Found:
-    found: Found = []
+def _amount(name: str, value: str) -> ErrorList:
+    found: ErrorList = []
     path, amount = f"spec.hard[{name}]", quantities.parse_quantity(value)
     if "/" not in name and name not in NAMES and "hugepages-" not in name:
         if name != "storage":
-            found.append(bad(path, name, RESOURCE_TEXT))
-        found.append(bad(path, name, "must be a standard resource for quota"))
+            found.append(invalid_value(path, name, RESOURCE_NAME_MESSAGE))
+        found.append(invalid_value(path, name, "must be a standard resource for quota"))
     if amount < 0:
-        found.append(bad(path, quantities.canonicalize(value), NOT_NEGATIVE))
+        found.append(invalid_value(path, quantities.canonicalize(value), NON_NEGATIVE_MESSAGE))
     if (name in OBJECTS or name.startswith("count/")) and amount % 1:
-        found.append(bad(path, quantities.canonicalize(value), "must be an integer"))
+        found.append(invalid_value(path, quantities.canonicalize(value), "must be an integer"))
     return found
 
 
-def _scopes(scopes: list[str], hard: Collection[str]) -> Found:
-    found: Found = []
+def _scopes(scopes: list[str], hard: Collection[str]) -> ErrorList:
+    found: ErrorList = []
     for each in scopes:
         if each not in COUNTED_BY_SCOPE:
-            found.append(bad("spec.scopes", scopes, UNKNOWN))
+            found.append(invalid_value("spec.scopes", scopes, UNKNOWN))
         if not _fits(each, hard):
-            found.append(bad("spec.scopes", scopes, NOT_COUNTED))
+            found.append(invalid_value("spec.scopes", scopes, NOT_COUNTED))
     return found + _contrary("spec.scopes", scopes, scopes)
 
 
-def _selector(spec: Json, hard: Collection[str]) -> Found:
-    found: Found = []
+def _selector(spec: Json, hard: Collection[str]) -> ErrorList:
+    found: ErrorList = []
     path = "spec.scopeSelector.matchExpressions"
     wanted = (spec.get("scopeSelector") or {}).get("matchExpressions") or ()
     for each in wanted:
         scope, operator = each.get("scopeName") or "", each.get("operator") or ""
         if scope not in COUNTED_BY_SCOPE:
-            found.append(bad(f"{path}.scopeName", scope, UNKNOWN))
+            found.append(invalid_value(f"{path}.scopeName", scope, UNKNOWN))
         if not _fits(scope, hard):
-            found.append(bad(path, _in_go(wanted), NOT_COUNTED))
+            found.append(invalid_value(path, _in_go(wanted), NOT_COUNTED))
         if scope in WITHOUT_VALUES and operator != "Exists":
-            found.append(bad(f"{path}.operator", operator, ONLY_EXISTS))
+            found.append(invalid_value(f"{path}.operator", operator, ONLY_EXISTS))
         found += _values(path, operator, each.get("values") or [])
     names = [each.get("scopeName") for each in wanted]
     return found + _contrary(path, names, spec.get("scopes"))
 
 
-def _values(path: str, operator: str, values: list[str]) -> Found:
+def _values(path: str, operator: str, values: list[str]) -> ErrorList:
     if operator in ("In", "NotIn"):
         return [] if values else [required(f"{path}.values", NO_VALUE)]
     if operator in ("Exists", "DoesNotExist"):
-        return [bad(f"{path}.values", values, SOME_VALUE)] if values else []
-    return [bad(f"{path}.operator", operator, "not a valid selector operator")]
+        return [invalid_value(f"{path}.values", values, SOME_VALUE)] if values else []
+    return [invalid_value(f"{path}.operator", operator, "not a valid selector operator")]
 
 
 def _fits(scope: str, hard: Collection[str]) -> bool:
@@ -125,17 +125,17 @@ def _fits(scope: str, hard: Collection[str]) -> bool:
     return counted is None or all(name in counted for name in hard if name in NAMES)
 
 
-def _contrary(path: str, scopes: list[str], shown: list[str] | None) -> Found:
+def _contrary(path: str, scopes: list[str], shown: list[str] | None) -> ErrorList:
     """Return a problem for each pair of scopes of which an object can only be in one."""
     pairs = [pair for pair in CONTRARY if set(pair) <= set(scopes)]
-    return [bad(path, shown, "conflicting scopes") for _ in pairs]
+    return [invalid_value(path, shown, "conflicting scopes") for _ in pairs]
 
 
-def _in_go(wanted: Iterable[Json]) -> Structure:
+def _in_go(wanted: Iterable[Json]) -> GoStruct:
     """Return a selector as the server's own structs name its fields, which have no names in JSON."""
-    return Structure(
+    return GoStruct(
         MatchExpressions=[
-            Structure(
+            GoStruct(
                 ScopeName=each.get("scopeName") or "",
                 Operator=each.get("operator") or "",
                 Values=each.get("values"),

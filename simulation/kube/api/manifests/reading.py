@@ -14,7 +14,7 @@ import yaml
 
 from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.records import Record
-from simulation.kube.api.manifests.numbers import FIRST_SIGNS, number_in
+from simulation.kube.api.manifests.numbers import NUMBER_START_CHARACTERS, parse_number
 from simulation.kube.limits import (
     MANIFEST_BYTES_MAX,
     MANIFEST_DEPTH_MAX,
@@ -25,7 +25,7 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.machines.limits import NUMBER_CHARACTERS_MAX
 
 
-class Problem(Record):
+class ManifestProblem(Record):
     """An error in a manifest, with its position."""
 
     file: str
@@ -35,10 +35,10 @@ class Problem(Record):
     text: str
 
 
-class Unreadable(Exception):
+class LoadError(Exception):
     """The text is invalid YAML or exceeds a limit."""
 
-    def __init__(self, problem: Problem) -> None:
+    def __init__(self, problem: ManifestProblem) -> None:
         super().__init__(problem.text)
         self.problem = problem
 
@@ -53,13 +53,13 @@ class Document(Record):
     typed: dict[str, Any] = {}
     """What it says in its own version, if that is not the one that is stored."""
 
-    def problem(self, path: str, text: str) -> Problem:
+    def problem(self, path: str, text: str) -> ManifestProblem:
         """Return a problem at a path, or at the nearest field above it."""
         above = path
         while above and above not in self.places:
             above = above.rpartition("[" if above.endswith("]") else ".")[0]
         line, column = self.places.get(above) or min(self.places.values(), default=(1, 1))
-        return Problem(self.file, line, column, path, text)
+        return ManifestProblem(self.file, line, column, path, text)
 
 
 LARGE_TEXT = 50_000
@@ -104,7 +104,7 @@ class _QuickLoader(_Loader):
                 setattr(self, name, getattr(parser, name))
 
 
-NO_OBJECT = "the document is a string or a list, not an object"
+NOT_AN_OBJECT_MESSAGE = "the document is a string or a list, not an object"
 TOO_DEEP = "exceeded max depth"
 TOO_MANY = f"the file contains more than {MANIFEST_NODES_MAX} values"
 BOOLEAN, FLOAT = "tag:yaml.org,2002:bool", "tag:yaml.org,2002:float"
@@ -114,14 +114,14 @@ ONE_LETTER = {"y": True, "Y": True, "n": False, "N": False}
 # What begins like a number is looked at closely when it is read; a date is a text.
 _Loader.yaml_implicit_resolvers = {
     **{letter: list(known) for letter, known in yaml.SafeLoader.yaml_implicit_resolvers.items()},
-    **{sign: [(FLOAT, re.compile(""))] for sign in FIRST_SIGNS},
+    **{sign: [(FLOAT, re.compile(""))] for sign in NUMBER_START_CHARACTERS},
 }
 for _letter in ONE_LETTER:
     # The lists are the loader's own: a plain y, before anything else that begins so.
     _Loader.add_implicit_resolver(BOOLEAN, re.compile(r"[yYnN]\Z"), [_letter])
 
 
-def documents(file: str, text: str) -> list[Document]:
+def load_documents(file: str, text: str) -> list[Document]:
     """Return a file's manifests, with each List expanded into its items. Raise LoadError."""
     found: list[Document] = []
     builder = _Builder(file)
@@ -130,12 +130,12 @@ def documents(file: str, text: str) -> list[Document]:
         document = builder.document(node)
         if max(read, len(found) + _objects_in(document)) > MANIFEST_DOCUMENTS_MAX:
             words = f"the file contains more than {MANIFEST_DOCUMENTS_MAX} objects"
-            raise Unreadable(Problem(file, 1, 1, "", words))
+            raise LoadError(ManifestProblem(file, 1, 1, "", words))
         found += _taken_apart(document)
     return found
 
 
-def parted(text: str, line: int) -> tuple[str, str]:
+def split_at_document(text: str, line: int) -> tuple[str, str]:
     """Split the text at the start of the document that contains a line."""
     lines = text.split("\n")
     begins = [place for place, each in enumerate(lines[:line]) if each.startswith("---")]
@@ -143,14 +143,14 @@ def parted(text: str, line: int) -> tuple[str, str]:
     return "\n".join(lines[:last]), "\n".join(lines[last + 1 :] if begins else lines)
 
 
-def value_of(file: str, text: str) -> Any:
+def load_value(file: str, text: str) -> Any:
     """Return the single value in a text, of any type: a patch may be a list. Raise LoadError."""
     for node in _composed(file, text):
         return _Builder(file).value(node, "", 1)
     return None
 
 
-def values_in(text: str) -> list[Any]:
+def load_values(text: str) -> list[Any]:
     """Return the value of every document in a text, of any type. Raise LoadError."""
     return [_Builder("-").value(node, "", 1) for node in _composed("-", text)]
 
@@ -165,19 +165,19 @@ def _composed(file: str, text: str) -> Iterator[Any]:
         raise _no_character(file, line, column) from None
     if size > MANIFEST_BYTES_MAX:
         words = f"the file is larger than {MANIFEST_BYTES_MAX} bytes"
-        raise Unreadable(Problem(file, 1, 1, "", words))
+        raise LoadError(ManifestProblem(file, 1, 1, "", words))
     try:
         yield from _nodes(file, text)
     except yaml.MarkedYAMLError as trouble:
         mark = trouble.problem_mark or trouble.context_mark
         line, column = (mark.line + 1, mark.column + 1) if mark else (1, 1)
-        raise Unreadable(Problem(file, line, column, "", _as_go(trouble, text))) from None
+        raise LoadError(ManifestProblem(file, line, column, "", _as_go(trouble, text))) from None
     except yaml.YAMLError as trouble:
         # A character that YAML does not allow at all.
         place = getattr(trouble, "position", 0)
         line = text.count("\n", 0, place) + 1
         words = "yaml: control characters are not allowed"
-        raise Unreadable(Problem(file, line, 1, "", words)) from None
+        raise LoadError(ManifestProblem(file, line, 1, "", words)) from None
 
 
 def _nodes(file: str, text: str) -> Iterator[Any]:
@@ -219,7 +219,7 @@ def _as_go(trouble: yaml.MarkedYAMLError, text: str) -> str:
         words = "did not find expected '-' indicator"
     if problem.startswith("found character"):
         words = "found character that cannot start any token"
-        if "\\t" in problem and _goes_on(trouble, text):
+        if "\\t" in problem and _may_continue_scalar(trouble, text):
             words = "found a tab character that violates indentation"
     # Go counts lines from 0, adds one where it reads characters, and leaves out a line 0.
     line = trouble.problem_mark.line if trouble.problem_mark else 0
@@ -228,14 +228,16 @@ def _as_go(trouble: yaml.MarkedYAMLError, text: str) -> str:
     return f"yaml: line {line}: {words}" if line else f"yaml: {words}"
 
 
-def _goes_on(trouble: yaml.MarkedYAMLError, text: str) -> bool:
+def _may_continue_scalar(trouble: yaml.MarkedYAMLError, text: str) -> bool:
     """Return whether a tab is in a position where the previous line's plain scalar could continue."""
     number = trouble.problem_mark.line if trouble.problem_mark else 0
     return number > 0 and not text.splitlines()[number - 1].rstrip().endswith((":", "-"))
 
 
-def _no_character(file: str, line: int, column: int, path: str = "") -> Unreadable:
-    return Unreadable(Problem(file, line, column, path, f"yaml: line {line}: {NO_CHARACTER}"))
+def _no_character(file: str, line: int, column: int, path: str = "") -> LoadError:
+    return LoadError(
+        ManifestProblem(file, line, column, path, f"yaml: line {line}: {NO_CHARACTER}")
+    )
 
 
 NO_CHARACTER = "found invalid Unicode character escape code"
@@ -295,7 +297,9 @@ class _Builder:
         if value is None:
             return None
         if not isinstance(value, dict):
-            raise Unreadable(Problem(self.file, node.start_mark.line + 1, 1, "", NO_OBJECT))
+            raise LoadError(
+                ManifestProblem(self.file, node.start_mark.line + 1, 1, "", NOT_AN_OBJECT_MESSAGE)
+            )
         self.places[""] = _place(node)
         return Document(self.file, value, self.places)
 
@@ -314,7 +318,7 @@ class _Builder:
     def _scalar(self, node: Any, path: str) -> Any:
         if node.tag in NUMBERS:
             text = str(node.value)
-            number = number_in(text) if len(text) <= NUMBER_CHARACTERS_MAX else None
+            number = parse_number(text) if len(text) <= NUMBER_CHARACTERS_MAX else None
             return self._text(node, text, path) if number is None else number
         if node.tag == BOOLEAN and node.value in ONE_LETTER:
             return ONE_LETTER[node.value]
@@ -341,7 +345,7 @@ class _Builder:
         elif self.count > MANIFEST_NODES_MAX:
             words = "the document contains excessive aliasing"
         if words:
-            raise Unreadable(Problem(self.file, *_place(node), path, words))
+            raise LoadError(ManifestProblem(self.file, *_place(node), path, words))
 
     def _text(self, node: Any, text: str, path: str) -> str:
         """Return a text, halves of a surrogate pair joined as JSON writes them."""
@@ -375,7 +379,7 @@ class _Builder:
             line, column = _place(key)
             if name in seen:
                 words = f'yaml: unmarshal errors:\n  line {line}: key "{name}" already set in map'
-                raise Unreadable(Problem(self.file, line, column, where, words))
+                raise LoadError(ManifestProblem(self.file, line, column, where, words))
             seen[name] = line
             self.places[where] = (line, column)
             found[name] = self.value(each, where, depth + 1)

@@ -3,21 +3,33 @@
 import re
 from typing import Any
 
-from simulation.kube.objects.wording import Found, bad, label_key, one_of, required
+from simulation.kube.objects.wording import (
+    ErrorList,
+    invalid_value,
+    required,
+    validate_enum,
+    validate_label_key,
+)
 
 Json = dict[str, Any]
 
-IN_VARIABLES = (
+ENV_FIELD_PATHS = (
     *("metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName"),
     *("spec.serviceAccountName", "status.hostIP", "status.hostIPs", "status.podIP"),
     "status.podIPs",
 )
-IN_VOLUMES = (
+VOLUME_FIELD_PATHS = (
     *("metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace"),
     "metadata.uid",
 )
 KNOWN = frozenset(
-    (*IN_VARIABLES, *IN_VOLUMES, "spec.restartPolicy", "spec.schedulerName", "status.phase")
+    (
+        *ENV_FIELD_PATHS,
+        *VOLUME_FIELD_PATHS,
+        "spec.restartPolicy",
+        "spec.schedulerName",
+        "status.phase",
+    )
 )
 RESOURCES = tuple(
     f"{field}.{name}"
@@ -26,7 +38,7 @@ RESOURCES = tuple(
 )
 
 
-def field(path: str, given: Json, allowed: tuple[str, ...]) -> Found:
+def validate_field_ref(path: str, given: Json, allowed: tuple[str, ...]) -> ErrorList:
     """Validate a fieldRef."""
     wanted = given.get("fieldPath")
     where = f"{path}.fieldPath"
@@ -36,15 +48,15 @@ def field(path: str, given: Json, allowed: tuple[str, ...]) -> Found:
     if entry is not None:
         if entry[1] not in ("metadata.annotations", "metadata.labels"):
             text = f"error converting fieldPath: field label does not support subscript: {wanted}"
-            return [bad(where, wanted, text)]
-        return label_key(path, entry[2])
+            return [invalid_value(where, wanted, text)]
+        return validate_label_key(path, entry[2])
     if wanted not in KNOWN:
         text = f"error converting fieldPath: field label not supported: {wanted}"
-        return [bad(where, wanted, text)]
-    return one_of(where, wanted, allowed)
+        return [invalid_value(where, wanted, text)]
+    return validate_enum(where, wanted, allowed)
 
 
-def resource(path: str, given: Json, in_volume: bool = False) -> Found:
+def validate_resource_field_ref(path: str, given: Json, in_volume: bool = False) -> ErrorList:
     """Validate a resourceFieldRef."""
     wanted = given.get("resource")
     if in_volume and not given.get("containerName"):
@@ -53,4 +65,4 @@ def resource(path: str, given: Json, in_volume: bool = False) -> Found:
         return [required(f"{path}.resource")]
     if re.fullmatch(r"(limits|requests)\.hugepages-.+", wanted):
         return []
-    return one_of(f"{path}.resource", wanted, RESOURCES)
+    return validate_enum(f"{path}.resource", wanted, RESOURCES)

@@ -22,11 +22,18 @@ from simulation.kube.limits import (
     RULES_COMPILED_MAX,
     RULES_WORK_MAX,
 )
-from simulation.kube.objects.wording import Found, bad, duplicate, forbidden, required, shown
+from simulation.kube.objects.wording import (
+    ErrorList,
+    duplicate,
+    forbidden,
+    format_value,
+    invalid_value,
+    required,
+)
 
 Json = dict[str, Any]
 
-RULES = "x-kubernetes-validations"
+VALIDATIONS_KEY = "x-kubernetes-validations"
 TRANSITION = re.compile(r"\boldSelf\b")
 
 
@@ -105,16 +112,16 @@ def syntax_error(text: str) -> str:
     return message if "Syntax error:" in message else ""
 
 
-def has_any(schema: Any) -> bool:
+def has_rules(schema: Any) -> bool:
     """Tell whether a schema has rules."""
     if isinstance(schema, list):
-        return any(map(has_any, schema))
+        return any(map(has_rules, schema))
     return isinstance(schema, dict) and (
-        bool(schema.get(RULES)) or any(map(has_any, schema.values()))
+        bool(schema.get(VALIDATIONS_KEY)) or any(map(has_rules, schema.values()))
     )
 
 
-def unread(schema: Any) -> Iterator[str]:
+def unsupported_rules(schema: Any) -> Iterator[str]:
     """Return the rules of a schema that are skipped, each once."""
     return (text for text in dict.fromkeys(_sources(schema)) if not _is_supported(_compile(text)))
 
@@ -130,11 +137,11 @@ def _sources(schema: Any) -> Iterator[str]:
 
 
 def _rules(schema: Json) -> list[Json]:
-    rules = schema.get(RULES)
+    rules = schema.get(VALIDATIONS_KEY)
     return [each for each in rules if isinstance(each, dict)] if isinstance(rules, list) else []
 
 
-def broken(schema: Json, value: Any, old: Any = None) -> Found:
+def validate_rules(schema: Json, value: Any, old: Any = None) -> ErrorList:
     """Return the rules that an object violates.
 
     old: the object that it replaces. If given, only transition rules run.
@@ -149,7 +156,7 @@ def _with_number_types(schema: Json, value: Any) -> Any:
     charge(2)
     if isinstance(value, dict | list):
         typed: Any = value.copy()
-        for _, key, inner, each in schemas.inner(schema, value):
+        for _, key, inner, each in schemas.iter_children(schema, value):
             typed[key] = _with_number_types(inner, each)
         return typed
     if schema.get("type") == "number" and type(value) is int and abs(value) < 2**63:
@@ -163,7 +170,7 @@ class _Validator:
     """Runs the rules for one object within RULES_WORK_MAX."""
 
     def __init__(self, is_update: bool) -> None:
-        self.errors: Found = []
+        self.errors: ErrorList = []
         self._is_update, self._is_stopped, self._work = is_update, False, 0
         self._programs: dict[str, Program | ValueError] = {}
         self._runner = Runner(FUNCTIONS, Meter())
@@ -180,15 +187,15 @@ class _Validator:
             try:
                 errors = self._check(rule, variables, where, sort)
             except _Stop as stop:
-                errors, self._is_stopped = [bad(where, sort, str(stop))], True
-            self.errors += schemas.charged(errors)
-        for step, key, inner, each in schemas.inner(schema, value):
-            if path or key not in schemas.IMPLICIT:
+                errors, self._is_stopped = [invalid_value(where, sort, str(stop))], True
+            self.errors += schemas.charge_for_errors(errors)
+        for step, key, inner, each in schemas.iter_children(schema, value):
+            if path or key not in schemas.IMPLICIT_FIELDS:
                 # List items have no identity, so they have no old value.
                 before = old.get(key) if isinstance(old, dict) else None
                 self.visit(inner, each, before, f"{path}{step}".lstrip("."))
 
-    def _check(self, rule: Json, variables: Json, where: str, sort: str) -> Found:
+    def _check(self, rule: Json, variables: Json, where: str, sort: str) -> ErrorList:
         source = str(rule.get("rule"))
         charge(2 + len(source) // 50)
         if bool(TRANSITION.search(source)) != self._is_update:
@@ -203,7 +210,9 @@ class _Validator:
             why = "'operation cancelled: actual cost limit exceeded'"
             raise _Stop(f"{why}: {CALL_LIMIT} rule: {message or text}") from None
         except (LookupError, ArithmeticError) as error:
-            return [bad(where, sort, f"{_describe(error)} evaluating rule: {message or text}")]
+            return [
+                invalid_value(where, sort, f"{_describe(error)} evaluating rule: {message or text}")
+            ]
         except (RuntimeError, TypeError, ValueError):
             # The library lacks an overload that Kubernetes may have.
             return []
@@ -214,7 +223,7 @@ class _Validator:
             "FieldValueForbidden": lambda: forbidden(where, said),
             "FieldValueRequired": lambda: required(where, said),
         }
-        return [reasons.get(str(rule.get("reason")), lambda: bad(where, sort, said))()]
+        return [reasons.get(str(rule.get("reason")), lambda: invalid_value(where, sort, said))()]
 
     def _message(self, rule: Json, variables: Json) -> str:
         """Return the result of a rule's messageExpression, or an empty string."""
@@ -222,7 +231,7 @@ class _Validator:
         try:
             message = self._evaluate(source, variables) if isinstance(source, str) else None
         except TooCostly:
-            raise _Stop(f"{CALL_LIMIT} messageExpression: {shown(source)}") from None
+            raise _Stop(f"{CALL_LIMIT} messageExpression: {format_value(source)}") from None
         except (LookupError, ArithmeticError, RuntimeError, TypeError, ValueError):
             return ""
         is_usable = isinstance(message, str) and len(message) <= RULE_MESSAGE_CHARACTERS_MAX

@@ -4,7 +4,14 @@ import re
 from typing import Any
 
 from simulation.kube.limits import INT32_MAX, SYSCTL_NAME_MAX
-from simulation.kube.objects.wording import Found, Structure, bad, duplicate, one_of, required
+from simulation.kube.objects.wording import (
+    ErrorList,
+    GoStruct,
+    duplicate,
+    invalid_value,
+    required,
+    validate_enum,
+)
 
 Json = dict[str, Any]
 
@@ -19,65 +26,65 @@ FIELDS = (
 NAMED = {"SeLinuxOptions": "SELinuxOptions"}
 
 
-def pod(path: str, given: Json, spec: Json) -> Found:
+def validate_pod_context(path: str, given: Json, spec: Json) -> ErrorList:
     """Return what is wrong with a pod's security context."""
     found = _ids(path, given, "fsGroup", "runAsUser", "runAsGroup")
     for number, group in enumerate(given.get("supplementalGroups") or ()):
         found += _id(f"{path}.supplementalGroups[{number}]", group)
     if spec.get("shareProcessNamespace") and spec.get("hostPID"):
         text = "ShareProcessNamespace and HostPID cannot both be enabled"
-        found.append(bad(f"{path}.shareProcessNamespace", True, text))
+        found.append(invalid_value(f"{path}.shareProcessNamespace", True, text))
     found += _sysctls(f"{path}.sysctls", given.get("sysctls") or ())
     if given.get("fsGroupChangePolicy") is not None:
         allowed = ("Always", "OnRootMismatch")
-        found += one_of(f"{path}.fsGroupChangePolicy", given["fsGroupChangePolicy"], allowed)
+        found += validate_enum(f"{path}.fsGroupChangePolicy", given["fsGroupChangePolicy"], allowed)
     found += _seccomp(f"{path}.seccompProfile", given.get("seccompProfile"))
     if given.get("supplementalGroupsPolicy") is not None:
         where = f"{path}.supplementalGroupsPolicy"
-        found += one_of(where, given["supplementalGroupsPolicy"], ("Merge", "Strict"))
+        found += validate_enum(where, given["supplementalGroupsPolicy"], ("Merge", "Strict"))
     return found
 
 
-def container(path: str, given: Json) -> Found:
+def validate_container_context(path: str, given: Json) -> ErrorList:
     """Return what is wrong with a container's security context."""
     found = _ids(path, given, "runAsUser", "runAsGroup")
     if given.get("procMount") is not None:
-        found += one_of(f"{path}.procMount", given["procMount"], ("Default", "Unmasked"))
+        found += validate_enum(f"{path}.procMount", given["procMount"], ("Default", "Unmasked"))
     found += _seccomp(f"{path}.seccompProfile", given.get("seccompProfile"))
     if given.get("allowPrivilegeEscalation") is not False:
         return found
     added = (given.get("capabilities") or {}).get("add") or ()
     if given.get("privileged"):
         text = "cannot set `allowPrivilegeEscalation` to false and `privileged` to true"
-        found.append(bad(path, _shown(given), text))
+        found.append(invalid_value(path, _shown(given), text))
     if "CAP_SYS_ADMIN" in added:
         text = "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN"
-        found.append(bad(path, _shown(given), text))
+        found.append(invalid_value(path, _shown(given), text))
     return found
 
 
-def _shown(given: Json) -> Structure:
+def _shown(given: Json) -> GoStruct:
     """Return a context as Go prints what has no names in JSON."""
-    shown = Structure({f"{name[:1].upper()}{name[1:]}": given.get(name) for name in FIELDS})
-    shown = Structure({NAMED.get(name, name): value for name, value in shown.items()})
+    shown = GoStruct({f"{name[:1].upper()}{name[1:]}": given.get(name) for name in FIELDS})
+    shown = GoStruct({NAMED.get(name, name): value for name, value in shown.items()})
     named = given.get("capabilities")
     if named is not None:
-        shown["Capabilities"] = Structure(Add=named.get("add"), Drop=named.get("drop"))
+        shown["Capabilities"] = GoStruct(Add=named.get("add"), Drop=named.get("drop"))
     return shown
 
 
-def _ids(path: str, given: Json, *names: str) -> Found:
+def _ids(path: str, given: Json, *names: str) -> ErrorList:
     return [wrong for name in names for wrong in _id(f"{path}.{name}", given.get(name))]
 
 
-def _id(path: str, number: int | None) -> Found:
+def _id(path: str, number: int | None) -> ErrorList:
     if number is None or 0 <= number <= INT32_MAX:
         return []
-    return [bad(path, number, f"must be between 0 and {INT32_MAX}, inclusive")]
+    return [invalid_value(path, number, f"must be between 0 and {INT32_MAX}, inclusive")]
 
 
-def _sysctls(path: str, given: Any) -> Found:
-    found: Found = []
+def _sysctls(path: str, given: Any) -> ErrorList:
+    found: ErrorList = []
     names: list[str] = []
     for number, each in enumerate(given):
         where, name = f"{path}[{number}].name", each.get("name")
@@ -85,14 +92,14 @@ def _sysctls(path: str, given: Any) -> Found:
             found.append(required(where))
         elif len(name) > SYSCTL_NAME_MAX or not re.match(SYSCTL, name):
             text = f"must have at most {SYSCTL_NAME_MAX} characters and match regex {SYSCTL}"
-            found.append(bad(where, name, text))
+            found.append(invalid_value(where, name, text))
         elif name in names:
             found.append(duplicate(where, name))
         names.append(name)
     return found
 
 
-def _seccomp(path: str, given: Json | None) -> Found:
+def _seccomp(path: str, given: Json | None) -> ErrorList:
     if given is None:
         return []
     sort, profile = given.get("type"), given.get("localhostProfile")
@@ -102,6 +109,6 @@ def _seccomp(path: str, given: Json | None) -> Found:
     if sort == "Localhost" and not profile:
         return [required(where, "must be set when seccomp type is Localhost")]
     if sort != "Localhost" and profile is not None:
-        shown = Structure(Type=sort, LocalhostProfile=profile)
-        return [bad(where, shown, "can only be set when seccomp type is Localhost")]
-    return one_of(f"{path}.type", sort, SECCOMP)
+        shown = GoStruct(Type=sort, LocalhostProfile=profile)
+        return [invalid_value(where, shown, "can only be set when seccomp type is Localhost")]
+    return validate_enum(f"{path}.type", sort, SECCOMP)

@@ -7,7 +7,7 @@ validation can report it.
 
 from typing import Any
 
-from simulation.kube.objects.service import WITH_NODE_PORTS
+from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES
 
 Json = dict[str, Any]
 
@@ -15,7 +15,7 @@ ADDRESS_FIELDS = (("clusterIP", "clusterIPs"), ("ipFamilies",), ("ipFamilyPolicy
 """Fields that go together when a Service stops having an address."""
 
 
-def prepared(old: Json, new: Json) -> Json:
+def prepare_service_update(old: Json, new: Json) -> Json:
     """Return an updated Service in the form that the API server validates."""
     before = old.get("spec") or {}
     after = dict(new.get("spec") or {})
@@ -84,7 +84,7 @@ def _has_address(spec: Json) -> bool:
 
 
 def _has_node_ports(spec: Json) -> bool:
-    return _type(spec) in WITH_NODE_PORTS
+    return _type(spec) in NODE_PORT_SERVICE_TYPES
 
 
 def _is_balanced(spec: Json) -> bool:

@@ -5,7 +5,7 @@ from typing import Any
 from simulation.kernel.budget import charge
 
 
-def charge_for(value: Any, per_value: int = 1, bytes_per_unit: int = 100) -> int:
+def charge_for_size(value: Any, per_value: int = 1, bytes_per_unit: int = 100) -> int:
     """Charge for a value as if nothing in it were shared, and return how deeply it is nested."""
     depth, level = 0, [value]
     while level:

@@ -31,7 +31,10 @@ def _network_policy(rest: Json) -> Json:
     if not spec.get("policyTypes"):
         spec["policyTypes"] = ["Ingress", *(["Egress"] if spec.get("egress") else [])]
     rules = {way: spec[way] for way in ("ingress", "egress") if spec.get(way)}
-    filled = {way: filled_in(listed, "ports", {"protocol": "TCP"}) for way, listed in rules.items()}
+    filled = {
+        way: default_nested_items(listed, "ports", {"protocol": "TCP"})
+        for way, listed in rules.items()
+    }
     return {**rest, "spec": {**spec, **filled}}
 
 
@@ -77,7 +80,7 @@ DRIVER: Json = {
 }
 
 
-def filled_in(items: Any, field: str, missing: Json) -> list[Any]:
+def default_nested_items(items: Any, field: str, missing: Json) -> list[Any]:
     """Return the items with defaults applied to every entry of their list `field`."""
     return [
         {**each, field: [{**missing, **one} for one in each[field]]} if each.get(field) else each
@@ -91,7 +94,7 @@ def _webhooks(rest: Json, more: Json) -> Json:
         client = each.get("clientConfig") or {}
         if client.get("service"):
             each["clientConfig"] = {**client, "service": {"port": 443, **client["service"]}}
-    return {**rest, "webhooks": filled_in(hooks, "rules", {"scope": "*"})}
+    return {**rest, "webhooks": default_nested_items(hooks, "rules", {"scope": "*"})}
 
 
 def _validating(rest: Json) -> Json:
@@ -105,7 +108,9 @@ def _mutating(rest: Json) -> Json:
 def _policy(rest: Json) -> Json:
     spec = {"failurePolicy": "Fail", **(rest.get("spec") or {})}
     if spec.get("matchConstraints"):
-        [matched] = filled_in([spec["matchConstraints"]], "resourceRules", {"scope": "*"})
+        [matched] = default_nested_items(
+            [spec["matchConstraints"]], "resourceRules", {"scope": "*"}
+        )
         spec["matchConstraints"] = {**SELECTORS, **matched}
     return {**rest, "spec": spec}
 
@@ -117,10 +122,10 @@ def _driver(rest: Json) -> Json:
 def _endpoints(rest: Json) -> Json:
     if not rest.get("subsets"):
         return rest
-    return {**rest, "subsets": filled_in(rest["subsets"], "ports", {"protocol": "TCP"})}
+    return {**rest, "subsets": default_nested_items(rest["subsets"], "ports", {"protocol": "TCP"})}
 
 
-STORED: dict[str, Callable[[Json], Json]] = {
+DEFAULTERS: dict[str, Callable[[Json], Json]] = {
     "CSIDriver": _driver,
     "ClusterRoleBinding": _binding,
     "Endpoints": _endpoints,

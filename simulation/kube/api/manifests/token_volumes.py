@@ -12,7 +12,7 @@ from simulation.kube.rules.pods import MIRROR
 Json = dict[str, Any]
 
 PREFIX = "kube-api-access-"
-MOUNTED_AT = "/var/run/secrets/kubernetes.io/serviceaccount"
+TOKEN_MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"
 TOKEN_SECONDS = 3607
 """The life of a token that the API server asks for by itself: seven seconds more than an hour mark it."""
 FILE_MODE = 0o644
@@ -20,19 +20,19 @@ FILE_MODE = 0o644
 CONTAINERS = ("containers", "initContainers")
 
 
-def fill_in(content: Json) -> None:
+def add_token_volume(content: Json) -> None:
     """Add the token volume to the JSON of a pod that has been created."""
     meta, spec = content.get("metadata") or {}, content.get("spec") or {}
     uid, is_static = meta.get("uid"), MIRROR in (meta.get("annotations") or {})
     if not uid or is_static or spec.get("automountServiceAccountToken") is False:
         return
     name = f"{PREFIX}{safe_encode(uid[-SUFFIX_LENGTH:])}"
-    mount = {"mountPath": MOUNTED_AT, "name": name, "readOnly": True}
+    mount = {"mountPath": TOKEN_MOUNT_PATH, "name": name, "readOnly": True}
     has_any = False
     for field in CONTAINERS:
         for each in spec.get(field) or ():
             mounts = each.get("volumeMounts") or ()
-            if all(one.get("mountPath") != MOUNTED_AT for one in mounts):
+            if all(one.get("mountPath") != TOKEN_MOUNT_PATH for one in mounts):
                 each["volumeMounts"] = [*mounts, dict(mount)]
                 has_any = True
     if has_any:
@@ -51,7 +51,7 @@ def _sources() -> list[Json]:
     ]
 
 
-def without(content: Json) -> Json:
+def strip_token_volume(content: Json) -> Json:
     """Return a pod's JSON without the token volume, as it is stored."""
     spec = content.get("spec")
     if not isinstance(spec, dict) or not any(map(_is_one, spec.get("volumes") or ())):

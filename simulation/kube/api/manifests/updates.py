@@ -9,7 +9,7 @@ from typing import Any
 
 from simulation.kube.api.manifests import service_updates
 from simulation.kube.objects.kinds import KINDS
-from simulation.kube.objects.wording import Found, Structure, bad, forbidden
+from simulation.kube.objects.wording import ErrorList, GoStruct, forbidden, invalid_value
 from simulation.kube.rules.volumes import COMMON_FIELDS
 from simulation.machines import quantities
 
@@ -52,15 +52,15 @@ JOB_FIXED = (
 )
 
 
-def prepared(kind: str, old: Json, new: Json) -> Json:
+def prepare_for_update(kind: str, old: Json, new: Json) -> Json:
     """Return an updated object as its kind's strategy prepares it (PrepareForUpdate)."""
     if kind == "Namespace":
         # What holds it is changed by the subresource `finalize` alone (registry/core/namespace).
         return {**new, "spec": old.get("spec") or {}}
-    return service_updates.prepared(old, new) if kind == "Service" else new
+    return service_updates.prepare_service_update(old, new) if kind == "Service" else new
 
 
-def refused_changes(kind: str, old: Json, new: Json) -> Found:
+def validate_update(kind: str, old: Json, new: Json) -> ErrorList:
     """Return an error for each forbidden change to an object."""
     if old == new:
         return []
@@ -74,14 +74,14 @@ def refused_changes(kind: str, old: Json, new: Json) -> Found:
     return found + [each for field in info.fixed for each in _kept(field, old, new)]
 
 
-def changed_selector(kind: str, old: Json, new: Json) -> Found:
+def validate_selector_update(kind: str, old: Json, new: Json) -> ErrorList:
     """Validate a change of selector. This check can run before defaulting."""
     if kind == "StatefulSet" and _selector(old, new):
         return [forbidden("spec", STATEFULSET_TEXT)]
     return _selector(old, new) if _CHECKS.get(kind) is _selector else []
 
 
-def _finalizers(old: Json, new: Json) -> Found:
+def _finalizers(old: Json, new: Json) -> ErrorList:
     """What is being deleted may lose what holds it, and gets nothing new that does."""
     had = set(old.get("finalizers") or ())
     added = [each for each in new.get("finalizers") or () if each not in had]
@@ -103,30 +103,30 @@ def _without(content: Json, *names: str) -> Json:
     return {name: value for name, value in content.items() if name not in names}
 
 
-def _fixed(path: str, old: Json, new: Json, *names: str) -> Found:
+def _fixed(path: str, old: Json, new: Json, *names: str) -> ErrorList:
     return [
-        bad(f"{path}.{name}".lstrip("."), new.get(name), IMMUTABLE)
+        invalid_value(f"{path}.{name}".lstrip("."), new.get(name), IMMUTABLE)
         for name in names
         if old.get(name) != new.get(name)
     ]
 
 
-def _kept(field: str, old: Json, new: Json) -> Found:
+def _kept(field: str, old: Json, new: Json) -> ErrorList:
     path, _, name = field.rpartition(".")
     before, after = ((each.get(path) or {}) if path else each for each in (old, new))
     return _fixed(path, before, after, name)
 
 
-def _selector(old: Json, new: Json) -> Found:
+def _selector(old: Json, new: Json) -> ErrorList:
     return _fixed("spec", _spec(old), _spec(new), "selector")
 
 
-def _statefulset(old: Json, new: Json) -> Found:
+def _statefulset(old: Json, new: Json) -> ErrorList:
     before, after = (_without(_spec(each), *STATEFULSET_FREE) for each in (old, new))
     return [] if before == after else [forbidden("spec", STATEFULSET_TEXT)]
 
 
-def _job(old: Json, new: Json) -> Found:
+def _job(old: Json, new: Json) -> ErrorList:
     before, after = _spec(old), _spec(new)
     elastic = after.get("completionMode") == "Indexed" and after.get("completions") == after.get(
         "parallelism"
@@ -135,19 +135,19 @@ def _job(old: Json, new: Json) -> Found:
     return _fixed("spec", before, after, *names)
 
 
-def _service(old: Json, new: Json) -> Found:
+def _service(old: Json, new: Json) -> ErrorList:
     before, after = _spec(old), _spec(new)
     had, wanted = before.get("clusterIP"), after.get("clusterIP")
     types, found = (before.get("type"), after.get("type")), []
     if "ExternalName" not in types and had and wanted not in (None, "", had):
-        found.append(bad("spec.clusterIPs[0]", [wanted], FOR_GOOD))
+        found.append(invalid_value("spec.clusterIPs[0]", [wanted], FOR_GOOD))
     balancer = after.get("loadBalancerClass")
     if types == ("LoadBalancer", "LoadBalancer") and before.get("loadBalancerClass") != balancer:
-        found.append(bad("spec.loadBalancerClass", balancer, FOR_GOOD))
+        found.append(invalid_value("spec.loadBalancerClass", balancer, FOR_GOOD))
     return found
 
 
-def _pod(old: Json, new: Json) -> Found:
+def _pod(old: Json, new: Json) -> ErrorList:
     before, after = _spec(old), _spec(new)
     for field in ("containers", "initContainers"):
         if len(before.get(field) or ()) != len(after.get(field) or ()):
@@ -163,14 +163,14 @@ def _pod(old: Json, new: Json) -> Found:
     return found
 
 
-def _deadline(had: int | None, wanted: int | None) -> Found:
+def _deadline(had: int | None, wanted: int | None) -> ErrorList:
     """A pod's time may be set and shortened, and never be made longer."""
     if had is None or (wanted is not None and wanted <= had):
         return []
     text = "must be less than or equal to previous value"
     if wanted is None:
         text = "must not update from a positive integer to nil value"
-    return [bad("spec.activeDeadlineSeconds", wanted, text)]
+    return [invalid_value("spec.activeDeadlineSeconds", wanted, text)]
 
 
 def _pod_fixed(spec: Json) -> Json:
@@ -185,7 +185,7 @@ def _pod_fixed(spec: Json) -> Json:
     return fixed
 
 
-def _config(old: Json, new: Json) -> Found:
+def _config(old: Json, new: Json) -> ErrorList:
     if not old.get("immutable"):
         return []
     text = "field is immutable when `immutable` is set"
@@ -193,11 +193,11 @@ def _config(old: Json, new: Json) -> Found:
     return [forbidden(name, text) for name in names if old.get(name) != new.get(name)]
 
 
-def _secret(old: Json, new: Json) -> Found:
+def _secret(old: Json, new: Json) -> ErrorList:
     return _fixed("", old, new, "type") + _config(old, new)
 
 
-def _claim(old: Json, new: Json) -> Found:
+def _claim(old: Json, new: Json) -> ErrorList:
     before, after = _spec(old), _spec(new)
     # A class or a volume may be given to a claim that has none yet.
     free = [name for name in ("storageClassName", "volumeName") if not before.get(name)]
@@ -217,9 +217,9 @@ def _storage_of(spec: Json) -> Any:
     return quantities.parse_quantity(asked.get("storage") or 0)
 
 
-def _volume(old: Json, new: Json) -> Found:
+def _volume(old: Json, new: Json) -> ErrorList:
     before, after = _spec(old), _spec(new)
-    found: Found = []
+    found: ErrorList = []
     if _source(before) != _source(after):
         path = "spec.persistentvolumesource"
         found.append(forbidden(path, f"{path} is immutable after creation"))
@@ -235,12 +235,12 @@ def _source(spec: Json) -> Json:
     }
 
 
-def _quota(old: Json, new: Json) -> Found:
+def _quota(old: Json, new: Json) -> ErrorList:
     return _fixed("spec", _spec(old), _spec(new), "scopes")
 
 
-def _storage_class(old: Json, new: Json) -> Found:
-    found: Found = [
+def _storage_class(old: Json, new: Json) -> ErrorList:
+    found: ErrorList = [
         forbidden(name, f"updates to {name} are forbidden.")
         for name in ("parameters", "provisioner", "reclaimPolicy")
         if old.get(name) != new.get(name)
@@ -248,46 +248,46 @@ def _storage_class(old: Json, new: Json) -> Found:
     return found + _fixed("", old, new, "volumeBindingMode")
 
 
-def _priority_class(old: Json, new: Json) -> Found:
-    found: Found = []
+def _priority_class(old: Json, new: Json) -> ErrorList:
+    found: ErrorList = []
     if old.get("value") != new.get("value"):
         found.append(forbidden("value", "may not be changed in an update."))
     return found + _fixed("", old, new, "preemptionPolicy")
 
 
-def _binding(old: Json, new: Json) -> Found:
+def _binding(old: Json, new: Json) -> ErrorList:
     if old.get("roleRef") == new.get("roleRef"):
         return []
     role = new.get("roleRef") or {}
-    wanted = Structure(APIGroup=role.get("apiGroup"), Kind=role.get("kind"), Name=role.get("name"))
-    return [bad("roleRef", wanted, "cannot change roleRef")]
+    wanted = GoStruct(APIGroup=role.get("apiGroup"), Kind=role.get("kind"), Name=role.get("name"))
+    return [invalid_value("roleRef", wanted, "cannot change roleRef")]
 
 
-def _ingress_class(old: Json, new: Json) -> Found:
+def _ingress_class(old: Json, new: Json) -> ErrorList:
     return _fixed("spec", _spec(old), _spec(new), "controller")
 
 
-def _endpoint_slice(old: Json, new: Json) -> Found:
+def _endpoint_slice(old: Json, new: Json) -> ErrorList:
     return _fixed("", old, new, "addressType")
 
 
-def _service_range(old: Json, new: Json) -> Found:
+def _service_range(old: Json, new: Json) -> ErrorList:
     before, after = (_spec(each).get("cidrs") or () for each in (old, new))
     return [
-        bad(f"spec.cidrs[{number}]", one, IMMUTABLE)
+        invalid_value(f"spec.cidrs[{number}]", one, IMMUTABLE)
         for number, (other, one) in enumerate(zip(before, after, strict=False))
         if one != other
     ]
 
 
-def _definition(old: Json, new: Json) -> Found:
+def _definition(old: Json, new: Json) -> ErrorList:
     before, after = _spec(old), _spec(new)
     called, renamed = (each.get("names") or {} for each in (before, after))
     found = _fixed("spec", before, after, "group", "scope")
     return found + _fixed("spec.names", called, renamed, "plural", "kind")
 
 
-_CHECKS: dict[str, Callable[[Json, Json], Found]] = {
+_CHECKS: dict[str, Callable[[Json, Json], ErrorList]] = {
     "ClusterRoleBinding": _binding,
     "ConfigMap": _config,
     "CustomResourceDefinition": _definition,

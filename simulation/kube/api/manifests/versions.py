@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from simulation.kube.api.manifests.autoscaling_v1 import VERSION, as_v1
+from simulation.kube.api.manifests.autoscaling_v1 import VERSION, convert_to_v1
 from simulation.kube.objects.kinds import KINDS
 
 Json = dict[str, Any]
@@ -14,7 +14,7 @@ OLDER: dict[str, tuple[str, ...]] = {
     "HorizontalPodAutoscaler": (VERSION,),
 }
 """Versions that are taken beside the one that is stored."""
-TRANSLATED = {"HorizontalPodAutoscaler": (VERSION,)}
+READABLE_VERSIONS = {"HorizontalPodAutoscaler": (VERSION,)}
 """The older versions in which clients can also read objects."""
 
 
@@ -27,7 +27,7 @@ def is_served(kind: str, api_version: str) -> bool:
     )
 
 
-def converted(content: Json) -> Json:
+def to_storage_version(content: Json) -> Json:
     """Convert a manifest to the stored version."""
     info = KINDS.get(str(content.get("kind")))
     if info is not None and info.other_versions:
@@ -46,10 +46,10 @@ def converted(content: Json) -> Json:
     return {**content, "apiVersion": "autoscaling/v2", "spec": spec}
 
 
-def in_version(content: Json, api_version: str) -> Json:
+def convert_to_version(content: Json, api_version: str) -> Json:
     """Convert a stored object to the version that a client requested."""
     is_autoscaler = content.get("kind") == "HorizontalPodAutoscaler"
-    return as_v1(content) if is_autoscaler and api_version == VERSION else content
+    return convert_to_v1(content) if is_autoscaler and api_version == VERSION else content
 
 
 def _is_cpu(metric: Any) -> bool:

@@ -7,20 +7,20 @@ from typing import Any
 
 from simulation.kube.api.manifests import pod_checks, storage_checks
 from simulation.kube.objects.wording import (
-    Found,
-    Structure,
-    amount_or_percent,
-    at_most_all,
-    bad,
-    dns_label,
+    ErrorList,
+    GoStruct,
     forbidden,
-    not_negative,
-    one_of,
+    format_value,
+    invalid_value,
     required,
-    selector,
-    selects,
-    shown,
-    shown_selector,
+    selector_as_struct,
+    selector_matches,
+    validate_dns_label,
+    validate_enum,
+    validate_int_or_percent,
+    validate_label_selector,
+    validate_max_100_percent,
+    validate_non_negative,
 )
 
 Json = dict[str, Any]
@@ -31,143 +31,154 @@ LATE = "activeDeadlineSeconds in {} is not Supported"
 CLAIM_POLICIES = ("Retain", "Delete")
 
 
-def templated(content: Json, own: Found) -> Found:
+def validate_replication_controller(content: Json, own: ErrorList) -> ErrorList:
     """Validate a ReplicationController's counts and pod template.
 
     own: the errors in its selector.
     """
     spec = content.get("spec") or {}
-    found = not_negative("spec", spec, "minReadySeconds", "replicas")
+    found = validate_non_negative("spec", spec, "minReadySeconds", "replicas")
     if spec.get("template") is None:
         return [*found, *own, required("spec.template")]
     return found + own + _template(spec, "ReplicationController")
 
 
-def replicaset(content: Json) -> Found:
+def validate_replica_set(content: Json) -> ErrorList:
     """Return what is wrong with a ReplicaSet."""
     spec = content.get("spec") or {}
-    return not_negative("spec", spec, "replicas", "minReadySeconds") + _selected(spec)
+    return validate_non_negative("spec", spec, "replicas", "minReadySeconds") + _selected(spec)
 
 
-def deployment(content: Json) -> Found:
+def validate_deployment(content: Json) -> ErrorList:
     """Return what is wrong with a Deployment."""
     spec = content.get("spec") or {}
-    found = not_negative("spec", spec, "replicas") + _selected(spec) + _strategy(spec)
+    found = validate_non_negative("spec", spec, "replicas") + _selected(spec) + _strategy(spec)
     numbers = ("minReadySeconds", "revisionHistoryLimit", "progressDeadlineSeconds")
-    found += not_negative("spec", spec, *numbers)
+    found += validate_non_negative("spec", spec, *numbers)
     deadline, ready = spec.get("progressDeadlineSeconds", 600), spec.get("minReadySeconds") or 0
     if deadline is not None and deadline <= ready:
         text = "must be greater than minReadySeconds"
-        found.append(bad("spec.progressDeadlineSeconds", deadline, text))
+        found.append(invalid_value("spec.progressDeadlineSeconds", deadline, text))
     return found
 
 
-def _selected(spec: Json) -> Found:
+def _selected(spec: Json) -> ErrorList:
     """Return what is wrong with a selector, and with the template if the selector can be read."""
     given = spec.get("selector")
     found = _selector(given, "deployment")
-    if given is not None and selector("spec.selector", given):
-        return [*found, bad("spec.selector", shown_selector(given), "invalid label selector")]
+    if given is not None and validate_label_selector("spec.selector", given):
+        return [
+            *found,
+            invalid_value("spec.selector", selector_as_struct(given), "invalid label selector"),
+        ]
     # Upstream says "deployment" and "ReplicaSet" of both.
     return found + _mismatch(spec) + _template(spec, "ReplicaSet")
 
 
-def _selector(given: Json | None, kind: str) -> Found:
+def _selector(given: Json | None, kind: str) -> ErrorList:
     if given is None:
         return [required("spec.selector")]
-    found = selector("spec.selector", given)
+    found = validate_label_selector("spec.selector", given)
     if not given.get("matchLabels") and not given.get("matchExpressions"):
         text = f"empty selector is invalid for {kind}"
-        found.append(bad("spec.selector", shown_selector(given), text))
+        found.append(invalid_value("spec.selector", selector_as_struct(given), text))
     return found
 
 
-def _mismatch(spec: Json) -> Found:
+def _mismatch(spec: Json) -> ErrorList:
     labels = ((spec.get("template") or {}).get("metadata") or {}).get("labels")
     given = spec.get("selector")
-    if given is not None and selects(given, labels or {}):
+    if given is not None and selector_matches(given, labels or {}):
         return []
-    return [bad("spec.template.metadata.labels", labels, NO_MATCH)]
+    return [invalid_value("spec.template.metadata.labels", labels, NO_MATCH)]
 
 
-def _template(spec: Json, kind: str) -> Found:
+def _template(spec: Json, kind: str) -> ErrorList:
     """Validate a template for long-running pods."""
     given = spec.get("template") or {}
-    return pod_checks.template("spec.template", given) + _for_ever(given, kind)
+    return pod_checks.validate_pod_template("spec.template", given) + _validate_long_running(
+        given, kind
+    )
 
 
-def _for_ever(template: Json, kind: str) -> Found:
+def _validate_long_running(template: Json, kind: str) -> ErrorList:
     path, spec = "spec.template.spec", template.get("spec") or {}
-    found = one_of(f"{path}.restartPolicy", spec.get("restartPolicy") or "Always", ("Always",))
+    found = validate_enum(
+        f"{path}.restartPolicy", spec.get("restartPolicy") or "Always", ("Always",)
+    )
     if spec.get("activeDeadlineSeconds") is not None:
         found.append(forbidden(f"{path}.activeDeadlineSeconds", LATE.format(kind)))
     return found
 
 
-def _strategy(spec: Json) -> Found:
+def _strategy(spec: Json) -> ErrorList:
     strategy = spec.get("strategy") or {}
     path = "spec.strategy.rollingUpdate"
     rolling = strategy.get("rollingUpdate")
     sort = strategy.get("type") or "RollingUpdate"
     if sort not in STRATEGIES:
         shown = _shown(sort, rolling, MaxUnavailable="maxUnavailable", MaxSurge="maxSurge")
-        return one_of("spec.strategy", shown, STRATEGIES)
+        return validate_enum("spec.strategy", shown, STRATEGIES)
     if sort == "Recreate" and rolling is not None:
         text = "may not be specified when strategy `type` is 'Recreate'"
         return [forbidden(path, text)]
     if rolling is None:
         return []
     surge, unavailable = rolling.get("maxSurge", "25%"), rolling.get("maxUnavailable", "25%")
-    found = amount_or_percent(f"{path}.maxUnavailable", unavailable)
-    found += amount_or_percent(f"{path}.maxSurge", surge)
+    found = validate_int_or_percent(f"{path}.maxUnavailable", unavailable)
+    found += validate_int_or_percent(f"{path}.maxSurge", surge)
     if str(surge) in ("0", "0%") and str(unavailable) in ("0", "0%"):
         text = "may not be 0 when `maxSurge` is 0"
-        found.append(bad(f"{path}.maxUnavailable", unavailable, text))
-    return found + at_most_all(f"{path}.maxUnavailable", unavailable)
+        found.append(invalid_value(f"{path}.maxUnavailable", unavailable, text))
+    return found + validate_max_100_percent(f"{path}.maxUnavailable", unavailable)
 
 
-def _shown(sort: str, rolling: Json | None, **fields: str) -> Structure:
+def _shown(sort: str, rolling: Json | None, **fields: str) -> GoStruct:
     """Return a strategy as Go prints what has no names in JSON; fields: its names and ours."""
     amounts = None
     if rolling is not None:
-        amounts = Structure({name: rolling.get(ours) for name, ours in fields.items()})
-    return Structure(Type=sort, RollingUpdate=amounts)
+        amounts = GoStruct({name: rolling.get(ours) for name, ours in fields.items()})
+    return GoStruct(Type=sort, RollingUpdate=amounts)
 
 
 # --- daemon sets
 
 
-def daemonset(content: Json) -> Found:
+def validate_daemon_set(content: Json) -> ErrorList:
     """Return what is wrong with a DaemonSet."""
     spec = content.get("spec") or {}
     given = spec.get("selector")
     # That there has to be one is told by its template alone.
     found = [] if given is None else _selector(given, "daemonset")
-    if given is None or not selector("spec.selector", given):
+    if given is None or not validate_label_selector("spec.selector", given):
         found = _mismatch(spec) + found
-    found += _template(spec, "DaemonSet") + not_negative("spec", spec, "minReadySeconds")
-    return found + _daemonset_strategy(spec) + not_negative("spec", spec, "revisionHistoryLimit")
+    found += _template(spec, "DaemonSet") + validate_non_negative("spec", spec, "minReadySeconds")
+    return (
+        found
+        + _daemonset_strategy(spec)
+        + validate_non_negative("spec", spec, "revisionHistoryLimit")
+    )
 
 
-def _daemonset_strategy(spec: Json) -> Found:
+def _daemonset_strategy(spec: Json) -> ErrorList:
     strategy = spec.get("updateStrategy") or {}
     path, sort = "spec.updateStrategy.rollingUpdate", strategy.get("type") or "RollingUpdate"
     if sort not in ("OnDelete", "RollingUpdate"):
         fields = {"MaxUnavailable": "maxUnavailable", "MaxSurge": "maxSurge"}
         shown = _shown(sort, strategy.get("rollingUpdate"), **fields)
-        return one_of("spec.updateStrategy", shown, ("RollingUpdate", "OnDelete"))
+        return validate_enum("spec.updateStrategy", shown, ("RollingUpdate", "OnDelete"))
     rolling = strategy.get("rollingUpdate") or {}
     surge, unavailable = rolling.get("maxSurge", 0), rolling.get("maxUnavailable", 1)
-    found = amount_or_percent(f"{path}.maxUnavailable", unavailable)
-    found += amount_or_percent(f"{path}.maxSurge", surge)
+    found = validate_int_or_percent(f"{path}.maxUnavailable", unavailable)
+    found += validate_int_or_percent(f"{path}.maxSurge", surge)
     # What is no share counts as none.
     none = [not _counts(each) for each in (surge, unavailable)]
     if not any(none):
         text = "may not be set when maxUnavailable is non-zero"
-        found.append(bad(f"{path}.maxSurge", surge, text))
+        found.append(invalid_value(f"{path}.maxSurge", surge, text))
     if all(none):
         found.append(required(f"{path}.maxUnavailable", "cannot be 0 when maxSurge is 0"))
-    return found + at_most_all(f"{path}.maxUnavailable", unavailable)
+    return found + validate_max_100_percent(f"{path}.maxUnavailable", unavailable)
 
 
 def _counts(amount: int | str) -> bool:
@@ -177,45 +188,47 @@ def _counts(amount: int | str) -> bool:
 # --- stateful sets
 
 
-def statefulset(content: Json) -> Found:
+def validate_stateful_set(content: Json) -> ErrorList:
     """Return what is wrong with a StatefulSet."""
     spec = content.get("spec") or {}
     found = _statefulset_policies(spec)
     for number, each in enumerate(spec.get("volumeClaimTemplates") or ()):
         path = f"spec.volumeClaimTemplates[{number}].spec"
-        found += storage_checks.claim_spec(path, (each or {}).get("spec") or {})
-    found += not_negative("spec", spec, "replicas", "minReadySeconds")
-    found += not_negative("spec.ordinals", spec.get("ordinals") or {}, "start")
+        found += storage_checks.validate_claim_spec(path, (each or {}).get("spec") or {})
+    found += validate_non_negative("spec", spec, "replicas", "minReadySeconds")
+    found += validate_non_negative("spec.ordinals", spec.get("ordinals") or {}, "start")
     if spec.get("serviceName"):
-        found += dns_label("spec.serviceName", spec["serviceName"])
+        found += validate_dns_label("spec.serviceName", spec["serviceName"])
     given, template = spec.get("selector"), _with_claims(spec)
     found += _selector(given, "statefulset")
-    if given is not None and selector("spec.selector", given):
-        text = f"spec.selector: Invalid value: {shown(shown_selector(given))}"
+    if given is not None and validate_label_selector("spec.selector", given):
+        text = f"spec.selector: Invalid value: {format_value(selector_as_struct(given))}"
         found.append(("spec.selector", text))
     else:
-        found += _mismatch(spec) + pod_checks.template("spec.template", template)
-    return found + _for_ever(template, "StatefulSet")
+        found += _mismatch(spec) + pod_checks.validate_pod_template("spec.template", template)
+    return found + _validate_long_running(template, "StatefulSet")
 
 
-def _statefulset_policies(spec: Json) -> Found:
-    found: Found = []
+def _statefulset_policies(spec: Json) -> ErrorList:
+    found: ErrorList = []
     manner = spec.get("podManagementPolicy") or "OrderedReady"
     if manner not in ("OrderedReady", "Parallel"):
         text = "must be 'OrderedReady' or 'Parallel'"
-        found.append(bad("spec.podManagementPolicy", manner, text))
+        found.append(invalid_value("spec.podManagementPolicy", manner, text))
     strategy = spec.get("updateStrategy") or {}
     sort, rolling = strategy.get("type") or "RollingUpdate", strategy.get("rollingUpdate")
     if sort not in ("OnDelete", "RollingUpdate"):
         fields = {"Partition": "partition", "MaxUnavailable": "maxUnavailable"}
         text = "must be 'RollingUpdate' or 'OnDelete'"
-        found.append(bad("spec.updateStrategy", _shown(sort, rolling, **fields), text))
+        found.append(invalid_value("spec.updateStrategy", _shown(sort, rolling, **fields), text))
     else:
-        found += not_negative("spec.updateStrategy.rollingUpdate", rolling or {}, "partition")
+        found += validate_non_negative(
+            "spec.updateStrategy.rollingUpdate", rolling or {}, "partition"
+        )
     kept = spec.get("persistentVolumeClaimRetentionPolicy") or {}
     for name in ("whenDeleted", "whenScaled"):
         path = f"spec.persistentVolumeClaimRetentionPolicy.{name}"
-        found += one_of(path, kept.get(name) or "Retain", CLAIM_POLICIES)
+        found += validate_enum(path, kept.get(name) or "Retain", CLAIM_POLICIES)
     return found
 
 

@@ -8,7 +8,7 @@ from base64 import b64encode
 from typing import Any
 
 
-def stored(kind: str, content: dict[str, Any]) -> dict[str, Any]:
+def merge_string_data(kind: str, content: dict[str, Any]) -> dict[str, Any]:
     """Return a well-typed manifest with its stringData merged into data."""
     if kind != "Secret" or not content.get("stringData"):
         return content

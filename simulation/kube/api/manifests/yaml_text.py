@@ -13,7 +13,12 @@ from math import inf
 from typing import Any
 
 from simulation.kernel.budget import charge, charge_text
-from simulation.kube.api.manifests.numbers import FIRST_SIGNS, FLOAT, INTEGER, bare
+from simulation.kube.api.manifests.numbers import (
+    FLOAT,
+    INTEGER,
+    NUMBER_START_CHARACTERS,
+    strip_underscores,
+)
 
 LINE_WIDTH = 80
 """libyaml's preferred width, which kubectl doesn't change."""
@@ -36,12 +41,12 @@ DATE = re.compile(
 )
 
 
-def reads_as_text(text: str) -> bool:
+def parses_as_string(text: str) -> bool:
     """Return whether Go's YAML parser reads a plain scalar as a string."""
     if text in NOT_A_TEXT:
         return False
-    if text[0] in FIRST_SIGNS:
-        digits = bare(text)
+    if text[0] in NUMBER_START_CHARACTERS:
+        digits = strip_underscores(text)
         if INTEGER.fullmatch(digits) or FLOAT.fullmatch(digits) or DATE.fullmatch(text):
             return False
     return SEXAGESIMAL.fullmatch(text) is None
@@ -66,10 +71,10 @@ NOT_FINITE = {"nan": ".nan", "inf": ".inf", "-inf": "-.inf"}
 
 def to_yaml(content: Any) -> str:
     """Return the YAML text of a JSON value, as `kubectl get -o yaml` prints it."""
-    return beginning(content, inf)
+    return to_yaml_truncated(content, inf)
 
 
-def beginning(content: Any, characters_max: float) -> str:
+def to_yaml_truncated(content: Any, characters_max: float) -> str:
     """Return the YAML text of a JSON value, but stop soon after `characters_max`."""
     emitter = _Emitter(characters_max)
     with suppress(_Full):
@@ -161,7 +166,7 @@ def _string(text: str, column: float, indent: int) -> str:
         return _double_quoted(text, column, indent)
     if "\n" in text:
         return _double_quoted(text, column, indent) if text[-1] == " " else _literal(text, indent)
-    if not reads_as_text(text) or BREAK_THEN_SPACE.search(text):
+    if not parses_as_string(text) or BREAK_THEN_SPACE.search(text):
         return _double_quoted(text, column, indent)
     if NOT_PLAIN.search(text):
         doubled = text.replace("'", "''")
@@ -200,7 +205,7 @@ def _double_quoted(text: str, column: float, indent: int) -> str:
         return f'"{text}"\n'
     pieces, column = ['"'], column + 1
     for index, character in enumerate(text):
-        piece = escaped(character)
+        piece = escape_character(character)
         is_inside = 0 < index < len(text) - 1
         if character == " " and is_inside and text[index - 1] != " " and column > LINE_WIDTH:
             piece = "\n" + " " * indent + ("\\" if text[index + 1] == " " else "")
@@ -271,7 +276,7 @@ ESCAPES = {
 }
 
 
-def escaped(character: str) -> str:
+def escape_character(character: str) -> str:
     """Return a character as it is written between double quotes."""
     if _is_printable(character):
         return character

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from simulation.kernel.budget import charge
-from simulation.kube.api.patches.strategy import type_below
+from simulation.kube.api.patches.strategy import field_type
 
 Json = dict[str, Any]
-Path = tuple[str, ...]
+FieldPath = tuple[str, ...]
 
-INNER = object()
+NON_LEAF = object()
 """Marks a value that contains other fields."""
 OF_SERVER = frozenset(
     (
@@ -54,7 +54,7 @@ MISSING = {"protocol": "TCP"}
 """What such a key is if an item does not say."""
 
 
-def fields(kind: str, content: Json) -> dict[Path, Any]:
+def field_values(kind: str, content: Json) -> dict[FieldPath, Any]:
     """Return a manifest's fields with their values. Fields that contain others map to NON_LEAF."""
     meta = content.get("metadata") or {}
     kept = {key: value for key, value in meta.items() if key not in OF_SERVER}
@@ -63,25 +63,25 @@ def fields(kind: str, content: Json) -> dict[Path, Any]:
     return dict(_below(kind, {**body, **({"metadata": kept} if kept else {})}, ()))
 
 
-def _below(of: str, value: Json, path: Path) -> Iterator[tuple[Path, Any]]:
+def _below(of: str, value: Json, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
     for name, each in value.items():
         yield from _at(of, name, each, (*path, f"f:{name}"))
 
 
-def _at(of: str, name: str, value: Any, path: Path) -> Iterator[tuple[Path, Any]]:
+def _at(of: str, name: str, value: Any, path: FieldPath) -> Iterator[tuple[FieldPath, Any]]:
     charge(3 + len(path) // 4)
-    below = type_below(of, name)
+    below = field_type(of, name)
     if isinstance(value, dict) and value and below not in WHOLE_TYPES and name not in WHOLE_FIELDS:
-        yield path, INNER
+        yield path, NON_LEAF
         yield from _below(below, value, path)
     elif isinstance(value, list) and name == "finalizers":
-        yield path, INNER
+        yield path, NON_LEAF
         yield from (((*path, f"v:{json.dumps(each)}"), each) for each in value)
     elif isinstance(value, list) and (of, name) in KEYS:
-        yield path, INNER
+        yield path, NON_LEAF
         for each in value:
             item = (*path, _key(each, KEYS[of, name]))
-            yield item, INNER
+            yield item, NON_LEAF
             yield from _below(below, each, item)
     else:
         yield path, value
@@ -93,13 +93,13 @@ def _key(item: Json, names: tuple[str, ...]) -> str:
     return f"k:{json.dumps(found, separators=(',', ':'))}"
 
 
-def named(kind: str, content: Json) -> set[Path]:
+def specified_fields(kind: str, content: Json) -> set[FieldPath]:
     """Return the fields that a manifest sets explicitly: leaf values and list items."""
-    found = fields(kind, content).items()
-    return {path for path, value in found if value is not INNER or path[-1].startswith("k:")}
+    found = field_values(kind, content).items()
+    return {path for path, value in found if value is not NON_LEAF or path[-1].startswith("k:")}
 
 
-def nested(paths: set[Path]) -> Json:
+def to_fields_v1(paths: set[FieldPath]) -> Json:
     """Return fields as FieldsV1: {"f:spec": {"f:replicas": {}}}."""
     found: Json = {}
     for path in sorted(paths):
@@ -118,7 +118,7 @@ def _without_dots(given: Json) -> Json:
     return {step: _without_dots(inner) for step, inner in given.items()}
 
 
-def paths(given: Json, path: Path = ()) -> Iterator[Path]:
+def from_fields_v1(given: Json, path: FieldPath = ()) -> Iterator[FieldPath]:
     """Return the fields that FieldsV1 names."""
     charge(1 + len(path) // 4)
     if not given and path:
@@ -127,10 +127,10 @@ def paths(given: Json, path: Path = ()) -> Iterator[Path]:
         if step == ".":
             yield path
         else:
-            yield from paths(inner, (*path, step))
+            yield from from_fields_v1(inner, (*path, step))
 
 
-def printed(path: Path) -> str:
+def format_field_path(path: FieldPath) -> str:
     """Return a field as error texts name it: .spec.containers[name="a"].image."""
     charge(sum(map(len, path)) // 2)
     return "".join(map(_printed, path))
@@ -146,15 +146,15 @@ def _printed(step: str) -> str:
     return f"[{listed}]"
 
 
-def without(kind: str, content: Json, gone: set[Path]) -> Json:
+def remove_fields(kind: str, content: Json, gone: set[FieldPath]) -> Json:
     """Return a manifest without some of its fields."""
     return {name: each for name, each in _left(kind, content, (), gone).items() if each is not None}
 
 
-def _left(of: str, value: Json, path: Path, gone: set[Path]) -> Json:
+def _left(of: str, value: Json, path: FieldPath, gone: set[FieldPath]) -> Json:
     found: Json = {}
     for name, each in value.items():
-        place, below = (*path, f"f:{name}"), type_below(of, name)
+        place, below = (*path, f"f:{name}"), field_type(of, name)
         if place in gone:
             continue
         if isinstance(each, dict):

@@ -6,14 +6,14 @@ from typing import Any
 import msgspec
 
 from simulation.kernel.budget import charge
-from simulation.kube.api.manifests.sizes import charge_for
+from simulation.kube.api.manifests.sizes import charge_for_size
 from simulation.kube.limits import MANIFEST_BYTES_MAX, MANIFEST_DEPTH_MAX
 
 INDEX = re.compile(r"[0-9]{1,9}")
 """A place in a list; none is longer than nine digits can say."""
 
 
-def json_merge(live: Any, patch: Any) -> Any:
+def apply_merge_patch(live: Any, patch: Any) -> Any:
     """Return a value with a JSON merge patch (RFC 7386) applied."""
     if not isinstance(patch, dict):
         return patch
@@ -23,11 +23,11 @@ def json_merge(live: Any, patch: Any) -> Any:
         if value is None:
             merged.pop(key, None)
         else:
-            merged[key] = json_merge(merged.get(key), value)
+            merged[key] = apply_merge_patch(merged.get(key), value)
     return merged
 
 
-def json_patch(live: Any, operations: list[Any]) -> Any:
+def apply_json_patch(live: Any, operations: list[Any]) -> Any:
     """Return a value with a JSON patch (RFC 6902) applied; raise ValueError where it cannot be."""
     copied = 0
     for operation in operations:
@@ -40,7 +40,7 @@ def json_patch(live: Any, operations: list[Any]) -> Any:
             source = _path(operation.get("from", ""))
             value = _at(live, source)
         # Each operation could nest the result of the one before it.
-        if len(path) + charge_for(value) > MANIFEST_DEPTH_MAX:
+        if len(path) + charge_for_size(value) > MANIFEST_DEPTH_MAX:
             raise ValueError("the result is nested too deeply")
         if verb in ("copy", "move"):
             # Twenty copies of a whole into a part of itself would be a million times as much.

@@ -4,19 +4,19 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from simulation.kube.api.manifests.sizes import charge_for
-from simulation.kube.api.manifests.validation import strict
+from simulation.kube.api.manifests.sizes import charge_for_size
+from simulation.kube.api.manifests.validation import strict_errors
 from simulation.kube.api.manifests.versions import is_served
-from simulation.kube.api.patches.json_patches import json_merge, json_patch
-from simulation.kube.api.patches.strategic import Unmergeable, as_go_prints, strategic
+from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.strategic import MergeError, apply_strategic_patch, format_go_value
 from simulation.kube.objects.kinds import KINDS
-from simulation.kube.objects.wording import shown
+from simulation.kube.objects.wording import format_value
 from simulation.kube.store.writes import Patch, Refused
 
 Json = dict[str, Any]
 
 
-def merged(kind: str, live: Json, patch: Patch) -> Json | Refused:
+def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
     """Return an object's manifest with a patch applied, or the error."""
     body = patch.body
     wanted, given = (list, "object") if patch.type == "json" else (dict, _json_name(body))
@@ -29,12 +29,12 @@ def merged(kind: str, live: Json, patch: Patch) -> Json | Refused:
         return Refused(415, "UnsupportedMediaType", UNSUPPORTED)
     try:
         content = _applied(kind, live, patch)
-    except Unmergeable as problem:
+    except MergeError as problem:
         return Refused(500, "", str(problem))
     except ValueError:
         # It does not say which operation could not be done, nor why.
         return Refused(422, "Invalid", REJECTED)
-    charge_for(content, per_value=5, bytes_per_unit=10)
+    charge_for_size(content, per_value=5, bytes_per_unit=10)
     if not isinstance(content, dict):
         return Refused(422, "Invalid", f"{REJECTED}: nothing is left of the object")
     is_typed = {"apiVersion": live["apiVersion"], "kind": kind}
@@ -43,7 +43,7 @@ def merged(kind: str, live: Json, patch: Patch) -> Json | Refused:
         why = (
             f'no kind "{content.get("kind", kind)}" is registered for version "{version}" in scheme'
         )
-        return _invalid_patch(shown(shown(content)), f'{why} "{SCHEME}"')
+        return _invalid_patch(format_value(format_value(content)), f'{why} "{SCHEME}"')
     # A strategic merge patch is applied to a structure that knows by itself what it is.
     content = {**content, **is_typed}
     return _wrong_type(kind, patch, content) or content
@@ -75,10 +75,10 @@ def _json_name(body: Any) -> str:
 
 def _applied(kind: str, live: Json, patch: Patch) -> Any:
     if patch.type == "json":
-        return json_patch(live, patch.body)
+        return apply_json_patch(live, patch.body)
     if patch.type == "merge":
-        return json_merge(live, patch.body)
-    return strategic(kind, live, patch.body)
+        return apply_merge_patch(live, patch.body)
+    return apply_strategic_patch(kind, live, patch.body)
 
 
 MISMATCH = re.compile(
@@ -95,14 +95,16 @@ def _wrong_type(kind: str, patch: Patch, content: Json) -> Refused | None:
     A strategic merge patch is merged as maps and then converted (fromUnstructured of
     apimachinery/pkg/runtime/converter.go); the others are applied to JSON and decoded.
     """
-    wrong = [each for each in strict(kind, content) if not each[1].startswith("unknown field")]
+    wrong = [
+        each for each in strict_errors(kind, content) if not each[1].startswith("unknown field")
+    ]
     found = MISMATCH.fullmatch(wrong[0][1]) if wrong else None
     if not wrong or patch.strict or (found is not None and found["number"]):
         # Of a number that is too large the decoder tells, whatever the patch.
         return None
-    given, why = shown(shown(content)), wrong[0][1]
+    given, why = format_value(format_value(content)), wrong[0][1]
     if patch.type == "strategic":
-        given = shown(as_go_prints(patch.body))
+        given = format_value(format_go_value(patch.body))
         why = _converted(found["given"], found["wanted"]) if found else why
     return _invalid_patch(given, why, wrong)
 

@@ -8,33 +8,33 @@ delete), `$retainKeys`, `$deleteFromPrimitiveList/FIELD` and `$setElementOrder/F
 from typing import Any
 
 from simulation.kernel.budget import charge
-from simulation.kube.api.manifests.sizes import charge_for
-from simulation.kube.api.patches.strategy import REPLACED, merge_key, type_below
+from simulation.kube.api.manifests.sizes import charge_for_size
+from simulation.kube.api.patches.strategy import REPLACE_FIELDS, field_type, merge_key
 
 Json = dict[str, Any]
 
-DIRECTIVE = "$patch"
-RETAIN = "$retainKeys"
-REMOVED = "$deleteFromPrimitiveList/"
-ORDER = "$setElementOrder/"
+PATCH_DIRECTIVE = "$patch"
+RETAIN_KEYS_DIRECTIVE = "$retainKeys"
+DELETE_FROM_LIST_PREFIX = "$deleteFromPrimitiveList/"
+SET_ORDER_PREFIX = "$setElementOrder/"
 
 
-class Unmergeable(ValueError):
+class MergeError(ValueError):
     """A patch can't be merged. The message is the API server's response."""
 
 
-def strategic(of: str, live: Json, patch: Json) -> Json:
+def apply_strategic_patch(of: str, live: Json, patch: Json) -> Json:
     """Return a struct with a patch applied. Raise MergeError.
 
     of: the struct's type in the field table, or the kind for a whole object.
     """
     charge(3 + 2 * len(patch) + len(live) // 20)
-    verb = patch.get(DIRECTIVE)
+    verb = patch.get(PATCH_DIRECTIVE)
     if verb == "delete":
         return {}
     if verb == "replace":
-        return {key: value for key, value in patch.items() if key != DIRECTIVE}
-    retained = patch.get(RETAIN)
+        return {key: value for key, value in patch.items() if key != PATCH_DIRECTIVE}
+    retained = patch.get(RETAIN_KEYS_DIRECTIVE)
     merged = dict(live)
     if isinstance(retained, list):
         names = {each for each in retained if isinstance(each, str)}
@@ -46,7 +46,7 @@ def strategic(of: str, live: Json, patch: Json) -> Json:
             merged.pop(key, None)
         else:
             merged[key] = _value(of, key, merged.get(key), value, patch)
-    for directive in (REMOVED, ORDER):
+    for directive in (DELETE_FROM_LIST_PREFIX, SET_ORDER_PREFIX):
         for key in [key.removeprefix(directive) for key in patch if key.startswith(directive)]:
             if key not in patch and isinstance(merged.get(key), list):
                 merged[key] = _list(of, key, merged[key], [], patch)
@@ -55,8 +55,8 @@ def strategic(of: str, live: Json, patch: Json) -> Json:
 
 def _value(of: str, key: str, live: Any, value: Any, patch: Json) -> Any:
     if isinstance(value, dict):
-        whole = (of, key) in REPLACED or not isinstance(live, dict)
-        return strategic(type_below(of, key), {} if whole else live, value)
+        whole = (of, key) in REPLACE_FIELDS or not isinstance(live, dict)
+        return apply_strategic_patch(field_type(of, key), {} if whole else live, value)
     if isinstance(value, list) and merge_key(of, key) is not None:
         return _list(of, key, live if isinstance(live, list) else [], value, patch)
     return value
@@ -67,11 +67,11 @@ def _list(of: str, field: str, live: list[Any], items: list[Any], patch: Json) -
     key = merge_key(of, field)
     if key is None:
         return items
-    order = patch.get(f"{ORDER}{field}")
+    order = patch.get(f"{SET_ORDER_PREFIX}{field}")
     charge(3 * (len(live) + len(items)))
     if not key:
-        removed = patch.get(f"{REMOVED}{field}")
-        charge_for([live, items, removed])
+        removed = patch.get(f"{DELETE_FROM_LIST_PREFIX}{field}")
+        charge_for_size([live, items, removed])
         gone = set(map(repr, removed if isinstance(removed, list) else ()))
         kept = [each for each in live if repr(each) not in gone]
         present = set(map(repr, kept))
@@ -79,18 +79,18 @@ def _list(of: str, field: str, live: list[Any], items: list[Any], patch: Json) -
         return _ordered(merged, order if isinstance(order, list) else items, live, "")
     for each in (*live, *items):
         _check_key(each, key)
-    if any(each.get(DIRECTIVE) == "replace" for each in items):
-        return [each for each in items if DIRECTIVE not in each]
-    merged = _items(type_below(of, field), key, live, items)
+    if any(each.get(PATCH_DIRECTIVE) == "replace" for each in items):
+        return [each for each in items if PATCH_DIRECTIVE not in each]
+    merged = _items(field_type(of, field), key, live, items)
     order = order if isinstance(order, list) else items
     return _ordered(merged, order, live, key)
 
 
 def _check_key(item: Any, key: str) -> None:
     if not isinstance(item, dict):
-        raise Unmergeable("expected a struct, but received a primitive")
-    if item.get(DIRECTIVE) != "replace" and not isinstance(item.get(key), str | int):
-        raise Unmergeable(f"map: {as_go_prints(item)} does not contain declared merge key: {key}")
+        raise MergeError("expected a struct, but received a primitive")
+    if item.get(PATCH_DIRECTIVE) != "replace" and not isinstance(item.get(key), str | int):
+        raise MergeError(f"map: {format_go_value(item)} does not contain declared merge key: {key}")
 
 
 def _items(of: str, key: str, live: list[Any], items: list[Any]) -> list[Any]:
@@ -101,14 +101,14 @@ def _items(of: str, key: str, live: list[Any], items: list[Any]) -> list[Any]:
         places.setdefault(old[key], []).append(number)
     for each in items:
         held = places.get(each[key])
-        if each.get(DIRECTIVE) == "delete":
+        if each.get(PATCH_DIRECTIVE) == "delete":
             for number in places.pop(each[key], ()):
                 merged[number] = None
         elif held:
-            merged[held[0]] = strategic(of, merged[held[0]], each)
+            merged[held[0]] = apply_strategic_patch(of, merged[held[0]], each)
         else:
             places[each[key]] = [len(merged)]
-            merged.append(strategic(of, {}, each))
+            merged.append(apply_strategic_patch(of, {}, each))
     return [each for each in merged if each is not None]
 
 
@@ -144,13 +144,13 @@ def _name(item: Any, key: str) -> Any:
     return str(name) if isinstance(name, dict | list) else name
 
 
-def as_go_prints(value: Any) -> str:
+def format_go_value(value: Any) -> str:
     """Format a value like Go's %+v."""
     if isinstance(value, dict):
-        inner = " ".join(f"{key}:{as_go_prints(value[key])}" for key in sorted(value))
+        inner = " ".join(f"{key}:{format_go_value(value[key])}" for key in sorted(value))
         return f"map[{inner}]"
     if isinstance(value, list):
-        return f"[{' '.join(map(as_go_prints, value))}]"
+        return f"[{' '.join(map(format_go_value, value))}]"
     if value is None or isinstance(value, bool):
         return {None: "<nil>", True: "true", False: "false"}[value]
     return str(value)

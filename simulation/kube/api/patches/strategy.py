@@ -6,7 +6,7 @@ such as a node's taints, a pod's tolerations and an Ingress's rules.
 
 from functools import cache
 
-from simulation.kube.api.manifests.known_fields import inner, structures
+from simulation.kube.api.manifests.known_fields import element_type, struct_fields
 
 TABLE = """
 CSINodeSpec: drivers=name
@@ -25,10 +25,10 @@ ValidatingWebhookConfiguration: webhooks=name
 """
 """Structure to its merged lists and the key of their items; without a key the items are texts."""
 
-REPLACED = frozenset((("PodDisruptionBudgetSpec", "selector"),))
+REPLACE_FIELDS = frozenset((("PodDisruptionBudgetSpec", "selector"),))
 """Structures that a patch replaces as a whole (patchStrategy "replace")."""
 
-RETAINED = frozenset(
+RETAIN_KEYS_FIELDS = frozenset(
     (("DeploymentSpec", "strategy"), ("PodSpec", "resourceClaims"), ("PodSpec", "volumes"))
 )
 """Structures of which a client names the fields that stay (patchStrategy "retainKeys"): a volume
@@ -38,13 +38,13 @@ UNKNOWN = "*"
 """The type of what the table of fields does not describe."""
 
 
-def type_below(owner: str, field: str) -> str:
+def field_type(owner: str, field: str) -> str:
     """Return the type of a field, or of the items of a list."""
     if field == "metadata":
         return "ObjectMeta"
     if field == "ephemeralContainers":
         return "Container"
-    return inner(structures().get(owner, {}).get(field, UNKNOWN))
+    return element_type(struct_fields().get(owner, {}).get(field, UNKNOWN))
 
 
 def merge_key(owner: str, field: str) -> str | None:

@@ -17,12 +17,12 @@ SHOWN = 3
 Cells = list[Any]
 
 
-def age_of(obj: AnyObject, now: Instant) -> str:
+def age_cell(obj: AnyObject, now: Instant) -> str:
     """Return the AGE cell of an object."""
     return age(obj.metadata.creation_timestamp, now)
 
 
-def shortened(texts: list[str]) -> str:
+def format_first_three(texts: list[str]) -> str:
     """Return the first three strings, and how many more there are."""
     text = ",".join(texts[:SHOWN])
     return f"{text} + {len(texts) - SHOWN} more..." if len(texts) > SHOWN else text
@@ -34,17 +34,17 @@ def template_cells(containers: tuple[Container, ...]) -> list[str]:
     return [names, ",".join(each.image for each in containers)]
 
 
-def selector_text(labels: dict[str, str]) -> str:
+def format_label_map(labels: dict[str, str]) -> str:
     """Return "a=b,c=d", or <none>."""
     return ",".join(f"{key}={labels[key]}" for key in sorted(labels)) or NONE
 
 
-def full_selector(selector: LabelSelector | None) -> str:
+def format_label_selector(selector: LabelSelector | None) -> str:
     """Return a label selector as one line (metav1.FormatLabelSelector)."""
-    return bare_selector(selector) or NONE
+    return selector_to_string(selector) or NONE
 
 
-def bare_selector(selector: LabelSelector | None) -> str:
+def selector_to_string(selector: LabelSelector | None) -> str:
     """Return a label selector on one line, sorted by key. An empty selector gives an empty string."""
     if selector is None:
         return ""

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.api.printing.common import NONE, UNKNOWN, UNSET, Cells, age_of
+from simulation.kube.api.printing.common import NONE, UNKNOWN, UNSET, Cells, age_cell
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.config import (
     ConfigMap,
@@ -32,23 +32,23 @@ DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 
 
 def _namespace(obj: Namespace, now: Instant) -> Cells:
-    return [obj.metadata.name, obj.status.phase, age_of(obj, now)]
+    return [obj.metadata.name, obj.status.phase, age_cell(obj, now)]
 
 
 def _configmap(obj: ConfigMap, now: Instant) -> Cells:
-    return [obj.metadata.name, len(obj.data) + len(obj.binary_data), age_of(obj, now)]
+    return [obj.metadata.name, len(obj.data) + len(obj.binary_data), age_cell(obj, now)]
 
 
 def _secret(obj: Secret, now: Instant) -> Cells:
-    return [obj.metadata.name, obj.type, len(obj.data), age_of(obj, now)]
+    return [obj.metadata.name, obj.type, len(obj.data), age_cell(obj, now)]
 
 
 def _account(obj: ServiceAccount, now: Instant) -> Cells:
-    return [obj.metadata.name, len(obj.rest.get("secrets") or ()), age_of(obj, now)]
+    return [obj.metadata.name, len(obj.rest.get("secrets") or ()), age_cell(obj, now)]
 
 
 def _lease(obj: Lease, now: Instant) -> Cells:
-    return [obj.metadata.name, obj.spec.holder_identity or "", age_of(obj, now)]
+    return [obj.metadata.name, obj.spec.holder_identity or "", age_cell(obj, now)]
 
 
 def _event(obj: Event, now: Instant) -> Cells:
@@ -78,7 +78,7 @@ def _budget(obj: PodDisruptionBudget, now: Instant) -> Cells:
         "N/A" if low is None else str(low),
         "N/A" if high is None else str(high),
         obj.status.disruptions_allowed,
-        age_of(obj, now),
+        age_cell(obj, now),
     ]
 
 
@@ -88,7 +88,7 @@ def _quota(obj: ResourceQuota, now: Instant) -> Cells:
     texts = {name: f"{name}: {used.get(name, 0)}/{hard[name]}" for name in sorted(hard)}
     limits = [text for name, text in texts.items() if name.startswith("limits")]
     asked = [text for name, text in texts.items() if not name.startswith("limits")]
-    return [obj.metadata.name, ", ".join(asked), ", ".join(limits), age_of(obj, now)]
+    return [obj.metadata.name, ", ".join(asked), ", ".join(limits), age_cell(obj, now)]
 
 
 def _priority(obj: Unsimulated, now: Instant) -> Cells:
@@ -96,7 +96,7 @@ def _priority(obj: Unsimulated, now: Instant) -> Cells:
         obj.metadata.name,
         obj.rest.get("value", 0),
         _truth(obj.rest.get("globalDefault")),
-        age_of(obj, now),
+        age_cell(obj, now),
         obj.rest.get("preemptionPolicy", "PreemptLowerPriority"),
     ]
 
@@ -117,7 +117,7 @@ def _network_policy(obj: Unsimulated, now: Instant) -> Cells:
                 "DoesNotExist": f"!{each.get('key')}",
             }.get(each.get("operator"), str(each.get("key")))
         )
-    return [obj.metadata.name, ",".join(words) or NONE, age_of(obj, now)]
+    return [obj.metadata.name, ",".join(words) or NONE, age_cell(obj, now)]
 
 
 # --- autoscalers
@@ -132,7 +132,7 @@ def _autoscaler(obj: HorizontalPodAutoscaler, now: Instant) -> Cells:
         UNSET if spec.min_replicas is None else str(spec.min_replicas),
         spec.max_replicas,
         obj.status.current_replicas,
-        age_of(obj, now),
+        age_cell(obj, now),
     ]
 
 
@@ -176,7 +176,7 @@ def _resource_metric(target: dict[str, Any], current: dict[str, Any]) -> str:
 # --- storage
 
 
-def access_modes(modes: Any) -> str:
+def format_access_modes(modes: Any) -> str:
     """Return access modes in their short form, in the order of the API."""
     return ",".join(ACCESS_MODES[each] for each in MODES_IN_ORDER if each in (modes or ()))
 
@@ -192,10 +192,10 @@ def _claim(obj: PersistentVolumeClaim, now: Instant) -> Cells:
         phase or "",
         volume,
         capacity,
-        access_modes(obj.status.get("accessModes")) if volume else "",
+        format_access_modes(obj.status.get("accessModes")) if volume else "",
         obj.spec.get("storageClassName") or "",
         obj.spec.get("volumeAttributesClassName") or UNSET,
-        age_of(obj, now),
+        age_cell(obj, now),
         obj.spec.get("volumeMode") or UNSET,
     ]
 
@@ -207,14 +207,14 @@ def _volume(obj: Unsimulated, now: Instant) -> Cells:
     return [
         obj.metadata.name,
         (spec.get("capacity") or {}).get("storage", ""),
-        access_modes(spec.get("accessModes")),
+        format_access_modes(spec.get("accessModes")),
         spec.get("persistentVolumeReclaimPolicy", ""),
         "Terminating" if gone else status.get("phase", ""),
         f"{claim.get('namespace', '')}/{claim.get('name', '')}" if claim else "",
         spec.get("storageClassName") or "",
         spec.get("volumeAttributesClassName") or UNSET,
         status.get("reason", ""),
-        age_of(obj, now),
+        age_cell(obj, now),
         spec.get("volumeMode") or UNSET,
     ]
 
@@ -227,7 +227,7 @@ def _storage_class(obj: Unsimulated, now: Instant) -> Cells:
         obj.rest.get("reclaimPolicy", "Delete"),
         obj.rest.get("volumeBindingMode", "Immediate"),
         _truth(obj.rest.get("allowVolumeExpansion")),
-        age_of(obj, now),
+        age_cell(obj, now),
     ]
 
 
@@ -246,7 +246,7 @@ def _binding(obj: Unsimulated, now: Instant) -> Cells:
     return [
         obj.metadata.name,
         f"{role.get('kind')}/{role.get('name')}",
-        age_of(obj, now),
+        age_cell(obj, now),
         *(", ".join(names[kind]) for kind in ("User", "Group", "ServiceAccount")),
     ]
 
@@ -279,16 +279,23 @@ def _signing_request(obj: Unsimulated, now: Instant) -> Cells:
     seconds = spec.get("expirationSeconds")
     lasts = age(now - int(seconds) * SECOND, now) if seconds else NONE
     who = spec.get("username") or "learner"
-    return [obj.metadata.name, age_of(obj, now), spec.get("signerName"), who, lasts, ",".join(said)]
+    return [
+        obj.metadata.name,
+        age_cell(obj, now),
+        spec.get("signerName"),
+        who,
+        lasts,
+        ",".join(said),
+    ]
 
 
 def _webhooks(obj: Unsimulated, now: Instant) -> Cells:
-    return [obj.metadata.name, len(obj.rest.get("webhooks") or ()), age_of(obj, now)]
+    return [obj.metadata.name, len(obj.rest.get("webhooks") or ()), age_cell(obj, now)]
 
 
 def _driver_node(obj: Unsimulated, now: Instant) -> Cells:
     drivers = (obj.rest.get("spec") or {}).get("drivers") or ()
-    return [obj.metadata.name, len(drivers), age_of(obj, now)]
+    return [obj.metadata.name, len(drivers), age_cell(obj, now)]
 
 
 PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {

@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from simulation.kernel.units import Instant
-from simulation.kube.api.printing.common import age_of
+from simulation.kube.api.printing.common import age_cell
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind import KindInfo
 
@@ -17,7 +17,7 @@ STEP = re.compile(
 )
 
 
-def columns_of(info: KindInfo, wide: bool) -> list[Json]:
+def custom_columns(info: KindInfo, wide: bool) -> list[Json]:
     """Return the columns after NAME: either the default ones or those for -o wide."""
     asked = info.definition.get("additionalPrinterColumns") or ()
     if not asked:
@@ -25,7 +25,7 @@ def columns_of(info: KindInfo, wide: bool) -> list[Json]:
     return [each for each in asked if bool(each.get("priority")) == wide]
 
 
-def row_of(info: KindInfo, obj: Unsimulated, now: Instant) -> list[Any]:
+def custom_row(info: KindInfo, obj: Unsimulated, now: Instant) -> list[Any]:
     """Return the cells of a custom object, those of -o wide included."""
     meta = obj.metadata
     known = {"name": meta.name, "namespace": meta.namespace, "generation": meta.generation}
@@ -34,9 +34,9 @@ def row_of(info: KindInfo, obj: Unsimulated, now: Instant) -> list[Any]:
         "metadata": {**known, "labels": meta.labels, "annotations": meta.annotations},
     }
     cells: list[Any] = [meta.name]
-    for column in (*columns_of(info, False), *columns_of(info, True)):
+    for column in (*custom_columns(info, False), *custom_columns(info, True)):
         path = str(column.get("jsonPath") or "")
-        cells.append(age_of(obj, now) if path == CREATED else _text(_found(content, path)))
+        cells.append(age_cell(obj, now) if path == CREATED else _text(_found(content, path)))
     return cells
 
 

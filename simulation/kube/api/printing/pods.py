@@ -1,7 +1,7 @@
 """Table rows for pods and nodes, including their STATUS columns."""
 
 from simulation.kernel.units import Instant
-from simulation.kube.api.printing.common import NONE, UNKNOWN, Cells, age_of
+from simulation.kube.api.printing.common import NONE, UNKNOWN, Cells, age_cell
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import (
     Container,
@@ -101,7 +101,7 @@ def pod_row(pod: Pod, now: Instant) -> Cells:
         f"{_ready(pod)}/{total}",
         pod_status(pod),
         _restarts(_restarted(pod), now),
-        age_of(pod, now),
+        age_cell(pod, now),
         ip or NONE,
         pod.spec.node_name or NONE,
         pod.status.nominated_node_name or NONE,
@@ -161,7 +161,7 @@ def node_row(node: Node, now: Instant) -> Cells:
         node.metadata.name,
         node_status(node),
         ",".join(node_roles(node)) or NONE,
-        age_of(node, now),
+        age_cell(node, now),
         info.kubelet_version,
         addresses.get("InternalIP", NONE),
         addresses.get("ExternalIP", NONE),

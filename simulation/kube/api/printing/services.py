@@ -10,9 +10,9 @@ from simulation.kube.api.printing.common import (
     UNKNOWN,
     UNSET,
     Cells,
-    age_of,
-    selector_text,
-    shortened,
+    age_cell,
+    format_first_three,
+    format_label_map,
 )
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.service import (
@@ -37,8 +37,8 @@ def service_row(obj: Service, now: Instant, wide: bool = False) -> Cells:
         spec.cluster_ip or NONE,
         external_ip(obj, wide),
         _ports(spec.ports) or NONE,
-        age_of(obj, now),
-        selector_text(spec.selector or {}),
+        age_cell(obj, now),
+        format_label_map(spec.selector or {}),
     ]
 
 
@@ -72,10 +72,10 @@ def _ports(ports: tuple[Any, ...]) -> str:
 
 
 def _endpointslice(obj: EndpointSlice, now: Instant) -> Cells:
-    ports = shortened([_port(each) for each in obj.ports])
+    ports = format_first_three([_port(each) for each in obj.ports])
     addresses = [address for each in obj.endpoints for address in each.addresses]
-    shown = shortened(addresses)
-    return [obj.metadata.name, obj.address_type, ports or UNSET, shown or UNSET, age_of(obj, now)]
+    shown = format_first_three(addresses)
+    return [obj.metadata.name, obj.address_type, ports or UNSET, shown or UNSET, age_cell(obj, now)]
 
 
 def _port(port: EndpointPort) -> str:
@@ -83,14 +83,14 @@ def _port(port: EndpointPort) -> str:
 
 
 def _ingress(obj: Ingress, now: Instant) -> Cells:
-    hosts = shortened([rule.host for rule in obj.spec.rules if rule.host])
+    hosts = format_first_three([rule.host for rule in obj.spec.rules if rule.host])
     return [
         obj.metadata.name,
         obj.spec.ingress_class_name or NONE,
         hosts or "*",
         _addresses(obj.status.load_balancer.ingress),
         "80, 443" if obj.spec.tls else "80",
-        age_of(obj, now),
+        age_cell(obj, now),
     ]
 
 
@@ -101,7 +101,7 @@ def _ingressclass(obj: IngressClass, now: Instant) -> Cells:
         group = parameters.get("apiGroup")
         kind = f"{parameters.get('kind')}.{group}" if group else str(parameters.get("kind"))
         text = f"{kind}/{parameters.get('name')}"
-    return [obj.metadata.name, obj.spec.controller, text, age_of(obj, now)]
+    return [obj.metadata.name, obj.spec.controller, text, age_cell(obj, now)]
 
 
 def _endpoints(obj: Unsimulated, now: Instant) -> Cells:
@@ -113,7 +113,7 @@ def _endpoints(obj: Unsimulated, now: Instant) -> Cells:
         for address in subset.get("addresses") or ()
     ]
     # Addresses that are not ready are none to show, and not none at all (formatEndpoints).
-    return [obj.metadata.name, shortened(found) if subsets else NONE, age_of(obj, now)]
+    return [obj.metadata.name, format_first_three(found) if subsets else NONE, age_cell(obj, now)]
 
 
 def _ipaddress(obj: Unsimulated, now: Instant) -> Cells:
@@ -125,7 +125,7 @@ def _ipaddress(obj: Unsimulated, now: Instant) -> Cells:
 
 def _servicecidr(obj: Unsimulated, now: Instant) -> Cells:
     ranges = texts(part(obj.rest, "spec"), "cidrs")
-    return [obj.metadata.name, ",".join(ranges), age_of(obj, now)]
+    return [obj.metadata.name, ",".join(ranges), age_cell(obj, now)]
 
 
 def _told(obj: Unsimulated, sort: str) -> str:
@@ -138,18 +138,18 @@ def _gateway(obj: Unsimulated, now: Instant) -> Cells:
     addresses = parts(part(obj.rest, "status"), "addresses")
     sort = text(part(obj.rest, "spec"), "gatewayClassName")
     shown = text(addresses[0], "value") if addresses else ""
-    return [obj.metadata.name, sort, shown, _told(obj, "Programmed"), age_of(obj, now)]
+    return [obj.metadata.name, sort, shown, _told(obj, "Programmed"), age_cell(obj, now)]
 
 
 def _gatewayclass(obj: Unsimulated, now: Instant) -> Cells:
     controller = text(part(obj.rest, "spec"), "controllerName")
-    return [obj.metadata.name, controller, _told(obj, "Accepted"), age_of(obj, now)]
+    return [obj.metadata.name, controller, _told(obj, "Accepted"), age_cell(obj, now)]
 
 
 def _httproute(obj: Unsimulated, now: Instant) -> Cells:
     hosts = texts(part(obj.rest, "spec"), "hostnames")
     shown = f"[{','.join(json.dumps(each) for each in hosts)}]" if hosts else ""
-    return [obj.metadata.name, shown, age_of(obj, now)]
+    return [obj.metadata.name, shown, age_cell(obj, now)]
 
 
 PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {

@@ -16,9 +16,9 @@ from simulation.kube.api.printing.common import (
     UNKNOWN,
     UNSET,
     Cells,
-    age_of,
-    full_selector,
-    selector_text,
+    age_cell,
+    format_label_map,
+    format_label_selector,
     template_cells,
 )
 from simulation.kube.api.printing.pods import node_roles, node_row, node_status, pod_row, pod_status
@@ -34,13 +34,13 @@ __all__ = [
     "UNKNOWN",
     "UNSET",
     "Column",
-    "columns",
-    "full_selector",
+    "format_label_map",
+    "format_label_selector",
     "node_roles",
     "node_status",
     "pod_status",
-    "row",
-    "selector_text",
+    "table_columns",
+    "table_row",
 ]
 
 
@@ -136,7 +136,7 @@ GENERIC = _columns("Name|Created At")
 
 def _scale_row(scale: Any, now: Instant) -> Cells:
     counts = [scale.rest[part]["replicas"] for part in ("spec", "status")]
-    return [scale.metadata.name, *counts, age_of(scale, now)]
+    return [scale.metadata.name, *counts, age_cell(scale, now)]
 
 
 PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {
@@ -149,19 +149,19 @@ PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {
 }
 
 
-def columns(kind: str) -> tuple[Column, ...]:
+def table_columns(kind: str) -> tuple[Column, ...]:
     """Return a kind's columns. An unknown kind has a name and a creation time."""
     info = KINDS.get(kind)
     if info is not None and info.definition:
-        shown = [Column(str(one["name"])) for one in custom.columns_of(info, False)]
-        wide = [Column(str(one["name"]), True) for one in custom.columns_of(info, True)]
+        shown = [Column(str(one["name"])) for one in custom.custom_columns(info, False)]
+        wide = [Column(str(one["name"]), True) for one in custom.custom_columns(info, True)]
         return (Column("Name"), *shown, *wide)
     if info is None or info.cells is None:
         return COLUMNS.get(kind, GENERIC)
     return _columns("|".join(("Name", *info.columns, "Age")), TEMPLATE if info.templated else "")
 
 
-def row(
+def table_row(
     obj: AnyObject, now: Instant, calendar: Calendar | None = None, wide: bool = False
 ) -> Cells:
     """Return the cells of an object, those of -o wide included.
@@ -173,7 +173,7 @@ def row(
         return service_row(obj, now, wide)
     info = KINDS.get(kind_of(obj))
     if info is not None and info.definition and isinstance(obj, Unsimulated):
-        return custom.row_of(info, obj, now)
+        return custom.custom_row(info, obj, now)
     if info is not None and info.cells is not None:
         return _own_row(info, obj, now)
     printer = PRINTERS.get(kind_of(obj))
@@ -181,15 +181,19 @@ def row(
         return printer(obj, now)
     created = obj.metadata.creation_timestamp
     if calendar is None or created is None:
-        return [obj.metadata.name, age_of(obj, now)]
+        return [obj.metadata.name, age_cell(obj, now)]
     return [obj.metadata.name, calendar.rfc3339(created)]
 
 
 def _own_row(info: KindInfo, obj: Any, now: Instant) -> Cells:
     """Return the cells of a kind that says itself what stands between name and age."""
     assert info.cells is not None, f"{info.kind} has no cells"
-    cells = [obj.metadata.name, *info.cells(obj), age_of(obj, now)]
+    cells = [obj.metadata.name, *info.cells(obj), age_cell(obj, now)]
     if not info.templated:
         return cells
     containers = obj.spec.template.spec.containers
-    return [*cells, *template_cells(containers), full_selector(as_selector(obj.spec.selector))]
+    return [
+        *cells,
+        *template_cells(containers),
+        format_label_selector(as_selector(obj.spec.selector)),
+    ]

@@ -7,10 +7,10 @@ from simulation.kernel.units import Instant
 from simulation.kube.api.printing.common import (
     NONE,
     Cells,
-    age_of,
-    bare_selector,
-    full_selector,
-    selector_text,
+    age_cell,
+    format_label_map,
+    format_label_selector,
+    selector_to_string,
     template_cells,
 )
 from simulation.kube.objects.config import Unsimulated
@@ -32,10 +32,10 @@ def _deployment(obj: Deployment, now: Instant) -> Cells:
         f"{status.ready_replicas}/{spec.replicas}",
         status.updated_replicas,
         status.available_replicas,
-        age_of(obj, now),
+        age_cell(obj, now),
         *template_cells(spec.template.spec.containers),
         # The only kind whose printer does not write <none> for an empty selector.
-        bare_selector(spec.selector),
+        selector_to_string(spec.selector),
     ]
 
 
@@ -45,9 +45,9 @@ def _replicaset(obj: ReplicaSet, now: Instant) -> Cells:
         obj.spec.replicas,
         obj.status.replicas,
         obj.status.ready_replicas,
-        age_of(obj, now),
+        age_cell(obj, now),
         *template_cells(obj.spec.template.spec.containers),
-        full_selector(obj.spec.selector),
+        format_label_selector(obj.spec.selector),
     ]
 
 
@@ -55,7 +55,7 @@ def _statefulset(obj: StatefulSet, now: Instant) -> Cells:
     return [
         obj.metadata.name,
         f"{obj.status.ready_replicas}/{obj.spec.replicas}",
-        age_of(obj, now),
+        age_cell(obj, now),
         *template_cells(obj.spec.template.spec.containers),
     ]
 
@@ -69,10 +69,10 @@ def _daemonset(obj: DaemonSet, now: Instant) -> Cells:
         status.number_ready,
         status.updated_number_scheduled,
         status.number_available,
-        selector_text(obj.spec.template.spec.node_selector),
-        age_of(obj, now),
+        format_label_map(obj.spec.template.spec.node_selector),
+        age_cell(obj, now),
         *template_cells(obj.spec.template.spec.containers),
-        full_selector(obj.spec.selector),
+        format_label_selector(obj.spec.selector),
     ]
 
 
@@ -93,9 +93,9 @@ def _job(obj: Job, now: Instant) -> Cells:
         _job_status(obj),
         completions,
         duration,
-        age_of(obj, now),
+        age_cell(obj, now),
         *template_cells(spec.template.spec.containers),
-        full_selector(spec.selector),
+        format_label_selector(spec.selector),
     ]
 
 
@@ -122,9 +122,9 @@ def _cronjob(obj: CronJob, now: Instant) -> Cells:
         str(obj.spec.suspend),
         len(obj.status.active),
         NONE if last is None else age(last, now),
-        age_of(obj, now),
+        age_cell(obj, now),
         *template_cells(obj.spec.job_template.spec.template.spec.containers),
-        full_selector(obj.spec.job_template.spec.selector),
+        format_label_selector(obj.spec.job_template.spec.selector),
     ]
 
 
@@ -133,7 +133,7 @@ def _controllerrevision(obj: Unsimulated, now: Instant) -> Cells:
     group = "" if owner is None else owner.api_version.rpartition("/")[0]
     of_group = f".{group}" if group else ""
     controller = NONE if owner is None else f"{owner.kind.lower()}{of_group}/{owner.name}"
-    return [obj.metadata.name, controller, obj.rest.get("revision", 0), age_of(obj, now)]
+    return [obj.metadata.name, controller, obj.rest.get("revision", 0), age_cell(obj, now)]
 
 
 PRINTERS: dict[str, Callable[[Any, Instant], Cells]] = {

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from simulation.kube.objects.wording import CONFIG_KEY_TEXT
+from simulation.kube.objects.wording import CONFIG_KEY_MESSAGE
 from simulation.kube.rules.ingress.certificates import Unreadable, pair_of
 from simulation.kubectl.commands.create.manifests import Content, headed, only_name, registry_secret
 from simulation.kubectl.commands.session import Session
@@ -27,7 +27,7 @@ class _Data:
     def add(self, key: str, value: str) -> None:
         if CONFIG_KEY.fullmatch(key) is None:
             raise CommandError(
-                f'error: "{key}" is not a valid key name for a {self.kind}: {CONFIG_KEY_TEXT}'
+                f'error: "{key}" is not a valid key name for a {self.kind}: {CONFIG_KEY_MESSAGE}'
             )
         if key in self.values:
             raise CommandError(

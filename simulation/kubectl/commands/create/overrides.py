@@ -3,8 +3,8 @@
 import json
 from typing import Any
 
-from simulation.kube.api.patches.json_patches import json_merge, json_patch
-from simulation.kube.api.patches.strategic import strategic
+from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.strategic import apply_strategic_patch
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
 
@@ -19,11 +19,11 @@ def overridden(call: Call, content: dict[str, Any]) -> dict[str, Any]:
     try:
         patch = json.loads(call.flag("overrides"))
         if way == "json":
-            changed = json_patch(content, patch)
+            changed = apply_json_patch(content, patch)
         elif way == "strategic":
-            changed = strategic(content["kind"], content, patch)
+            changed = apply_strategic_patch(content["kind"], content, patch)
         else:
-            changed = json_merge(content, patch)
+            changed = apply_merge_patch(content, patch)
     except (AttributeError, KeyError, RecursionError, TypeError, ValueError) as problem:
         raise CommandError(f"error: invalid --overrides: {problem}") from None
     if not isinstance(changed, dict) or changed.get("kind") != content["kind"]:

@@ -13,7 +13,7 @@ from typing import Any
 from simulation.kernel.budget import charge, charge_each, charge_text, charge_value
 from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_yaml
-from simulation.kube.api.manifests.reading import Unreadable, values_in
+from simulation.kube.api.manifests.reading import LoadError, load_values
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.commands.hashes import hash_of
 from simulation.kubectl.commands.kustomize.changing import annotate, label, set_image
@@ -122,8 +122,8 @@ class _Build:
     def read(self, text: str, name: str) -> list[Any]:
         """Return the values of a file."""
         try:
-            return [each for each in values_in(text) if each is not None]
-        except Unreadable as unreadable:
+            return [each for each in load_values(text) if each is not None]
+        except LoadError as unreadable:
             raise CommandError(f"error: {name}: {unreadable.problem.text}") from None
 
     def text(self, name: str) -> str:

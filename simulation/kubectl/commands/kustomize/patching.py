@@ -3,8 +3,8 @@
 from typing import Any
 
 from simulation.kernel.budget import charge_value
-from simulation.kube.api.patches.json_patches import json_merge, json_patch
-from simulation.kube.api.patches.strategic import strategic
+from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.strategic import apply_strategic_patch
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.commands.kustomize.objects import Json, called
 from simulation.kubectl.grammar.errors import CommandError
@@ -25,21 +25,21 @@ def patch(found: list[Json], body: Any, target: Json) -> None:
         each = found[place]
         charge_value([each, body], 4)
         if not is_merge:
-            found[place] = json_patch(each, body)
+            found[place] = apply_json_patch(each, body)
             continue
         body = {key: value for key, value in body.items() if key not in ("apiVersion", "kind")}
         if body.get("$patch") == "delete":
             found[place] = {}
         elif each["kind"] in KINDS and not KINDS[each["kind"]].custom:
             found[place] = {
-                **strategic(
+                **apply_strategic_patch(
                     each["kind"],
                     each,
                     {**body, "metadata": {**(body.get("metadata") or {}), "name": called(each)}},
                 )
             }
         else:
-            found[place] = json_merge(each, body)
+            found[place] = apply_merge_patch(each, body)
     found[:] = [each for each in found if each]
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from simulation.kernel.budget import charge_text
 from simulation.kernel.messages import message, not_simulated
 from simulation.kube.api.manifests.codec import to_yaml
-from simulation.kube.api.manifests.reading import Unreadable, values_in
+from simulation.kube.api.manifests.reading import LoadError, load_values
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
 from simulation.kubectl.shell.jq.functions import FUNCTIONS
@@ -43,8 +43,8 @@ def yq(words: list[str], text: str) -> tuple[str, int]:
     if "i" in options:
         raise CommandError(not_simulated("yq -i", "yq … FILE > OTHER"), 1)
     try:
-        given = values_in(text) if "n" not in options else []
-    except Unreadable as unreadable:
+        given = load_values(text) if "n" not in options else []
+    except LoadError as unreadable:
         raise CommandError(f"Error: bad file '-': yaml: {unreadable.problem.text}", 1) from None
     is_json = options.get("o") in ("json", "j") or "j" in options
     options.setdefault("r", "yes")

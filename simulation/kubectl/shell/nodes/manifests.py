@@ -8,8 +8,8 @@ import msgspec
 from msgspec import UNSET
 
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.api.manifests.reading import Unreadable, value_of
-from simulation.kube.api.updating import received
+from simulation.kube.api.manifests.reading import LoadError, load_value
+from simulation.kube.api.updating import decode_manifest
 from simulation.kube.kubelet import manifest_folder
 from simulation.kube.kubelet.manifest_folder import FOLDER
 from simulation.kube.objects.kinds import key_of
@@ -74,8 +74,8 @@ def pod_of(world: "World", node: str, path: str, text: str) -> Pod | str:
     if path.rpartition("/")[2].startswith("."):
         return ""
     try:
-        content = value_of(path, text)
-    except Unreadable as unreadable:
+        content = load_value(path, text)
+    except LoadError as unreadable:
         return f"couldn't parse as pod({_said(str(unreadable))}), please check config file"
     if not isinstance(content, dict) or content.get("kind") != "Pod":
         kind = content.get("kind") if isinstance(content, dict) else None
@@ -83,7 +83,7 @@ def pod_of(world: "World", node: str, path: str, text: str) -> Pod | str:
         return f"couldn't parse as pod({why}), please check config file"
     named = content.get("metadata")
     where = {"namespace": "default", **(named if isinstance(named, dict) else {})}
-    pod = received(world, "Pod", {**content, "metadata": where})
+    pod = decode_manifest(world, "Pod", {**content, "metadata": where})
     if not isinstance(pod, Pod):
         return f"invalid pod: {pod.message if isinstance(pod, Refused) else ''}"
     digest = sha256(f"{node}/{text}".encode()).hexdigest()[:32]

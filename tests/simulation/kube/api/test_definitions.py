@@ -6,7 +6,7 @@ import pytest
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
-from simulation.kube.api.definitions import DEFINITION
+from simulation.kube.api.definitions import CRD_KIND
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.lab.lab import Lab
@@ -213,9 +213,9 @@ def test_a_definition_that_contradicts_itself_is_refused(old: str, new: str, sai
 def test_a_lab_opens_that_keeps_a_text_which_is_no_definition():
     lab = a_lab()
     kept = Unsimulated(
-        ObjectMeta("old"), "apiextensions.k8s.io/v1", {"spec": 5, "status": []}, DEFINITION
+        ObjectMeta("old"), "apiextensions.k8s.io/v1", {"spec": 5, "status": []}, CRD_KIND
     )
-    lab.world.store.put(DEFINITION, "old", kept, lab.now, "tester", Reason("written-as-asked"))
+    lab.world.store.put(CRD_KIND, "old", kept, lab.now, "tester", Reason("written-as-asked"))
 
     assert typed(Lab.thaw(lab.genesis, lab.freeze()), "kubectl get crd old").status == 0
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from simulation.kube.api.patches.json_patches import json_merge, json_patch
-from simulation.kube.api.patches.merging import merged
-from simulation.kube.api.patches.strategic import strategic
+from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.merging import apply_patch
+from simulation.kube.api.patches.strategic import apply_strategic_patch
 from simulation.kube.store.writes import Patch, Refused
 
 LIVE = {
@@ -40,7 +40,7 @@ SPEC = ("spec", "containers")
     ],
 )  # fmt: skip
 def test_a_strategic_patch_knows_the_lists_of_kubernetes(patch, path, value):
-    found = strategic("Pod", LIVE, patch)
+    found = apply_strategic_patch("Pod", LIVE, patch)
     for step in path:
         found = found[step]
 
@@ -56,17 +56,19 @@ def test_items_that_share_a_key_stay_and_a_patch_changes_the_first():
     }
     patch = {"ports": [{"containerPort": 53, "name": "dns"}, {"containerPort": 80}]}
 
-    assert strategic("Container", live, patch)["ports"] == [
+    assert apply_strategic_patch("Container", live, patch)["ports"] == [
         {"containerPort": 53, "protocol": "UDP", "name": "dns"},
         {"containerPort": 53, "protocol": "TCP"},
         {"containerPort": 80},
     ]
     gone = {"ports": [{"containerPort": 53, "$patch": "delete"}]}
-    assert strategic("Container", live, gone) == {"ports": []}
+    assert apply_strategic_patch("Container", live, gone) == {"ports": []}
 
 
 def test_an_item_without_its_key_is_refused():
-    answer = merged("Pod", LIVE, Patch("strategic", {"spec": {"containers": [{"image": "x"}]}}))
+    answer = apply_patch(
+        "Pod", LIVE, Patch("strategic", {"spec": {"containers": [{"image": "x"}]}})
+    )
 
     assert isinstance(answer, Refused)
     assert answer.message == "map: map[image:x] does not contain declared merge key: name"
@@ -74,17 +76,17 @@ def test_an_item_without_its_key_is_refused():
 
 def test_a_custom_resource_takes_no_strategic_patch():
     live = {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway"}
-    refused = merged("Gateway", live, Patch("strategic", {"spec": {}}))
+    refused = apply_patch("Gateway", live, Patch("strategic", {"spec": {}}))
 
     assert isinstance(refused, Refused) and refused.reason == "UnsupportedMediaType"
-    changed = merged("Gateway", live, Patch("merge", {"spec": {"a": 1}}))
+    changed = apply_patch("Gateway", live, Patch("merge", {"spec": {"a": 1}}))
     assert changed == {**live, "spec": {"a": 1}}
 
 
 def test_a_merge_patch_replaces_lists():
     patch = {"spec": {"containers": [{"name": "only"}], "tolerations": None}}
 
-    assert json_merge(LIVE, patch)["spec"] == {"containers": [{"name": "only"}]}
+    assert apply_merge_patch(LIVE, patch)["spec"] == {"containers": [{"name": "only"}]}
 
 
 @pytest.mark.parametrize(
@@ -116,7 +118,7 @@ def test_a_merge_patch_replaces_lists():
     ],
 )
 def test_a_json_patch_does_its_operations_in_order(operations, path, value):
-    found = json_patch(LIVE, operations)
+    found = apply_json_patch(LIVE, operations)
     for step in path:
         found = found[step]
 
@@ -136,4 +138,4 @@ def test_a_json_patch_does_its_operations_in_order(operations, path, value):
 )
 def test_a_json_patch_that_cannot_be_done_is_refused(operation):
     with pytest.raises(ValueError):
-        json_patch(LIVE, [operation])
+        apply_json_patch(LIVE, [operation])

@@ -2,7 +2,7 @@
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.admission import commit
-from simulation.kube.api.scaling import scale_of, scaled
+from simulation.kube.api.scaling import scale_of, scale_write
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.store.writes import Committed
@@ -16,7 +16,7 @@ def test_another_number_changes_nothing_else():
     before = world.store.get(Deployment, "default/web")
     assert before is not None
 
-    result = commit(world, scaled(before, 7, ASKED), "tester", ())
+    result = commit(world, scale_write(before, 7, ASKED), "tester", ())
 
     assert isinstance(result, Committed) and isinstance(result.object, Deployment)
     scale = scale_of(result.object)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api.selectors import BadSelector, select
+from simulation.kube.api.selectors import SelectorError, select_objects
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node, NodeSpec
 from simulation.kube.objects.pod import Pod, PodSpec, PodStatus
@@ -33,17 +33,17 @@ PODS = [
     ],
 )
 def test_both_selectors_have_to_mean_an_object(labels, fields, meant):
-    chosen = select(PODS, "Pod", labels, fields)
+    chosen = select_objects(PODS, "Pod", labels, fields)
 
     assert "".join(each.metadata.name for each in chosen) == meant
 
 
 def test_a_field_belongs_to_its_kind():
     nodes = [Node(ObjectMeta(name="n"), spec=NodeSpec(unschedulable=True)), Node()]
-    assert select(nodes, "Node", fields="spec.unschedulable=true") == nodes[:1]
+    assert select_objects(nodes, "Node", fields="spec.unschedulable=true") == nodes[:1]
 
-    with pytest.raises(BadSelector) as refused:
-        select([], "Deployment", "a=b", "status.phase=Running")
+    with pytest.raises(SelectorError) as refused:
+        select_objects([], "Deployment", "a=b", "status.phase=Running")
 
     assert refused.value.refused.message == (
         'Unable to find "apps/v1, Resource=deployments" that match label selector "a=b", field '

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api.printing.tables import row
+from simulation.kube.api.printing.tables import table_row
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import (
     Container,
@@ -31,7 +31,7 @@ def a_status(name: str, state: ContainerState, **fields: object) -> ContainerSta
 
 def shown(spec: PodSpec, status: PodStatus) -> tuple[str, str, str]:
     """READY, STATUS and RESTARTS."""
-    cells = row(Pod(metadata=ObjectMeta(name="web"), spec=spec, status=status), 0)
+    cells = table_row(Pod(metadata=ObjectMeta(name="web"), spec=spec, status=status), 0)
     return cells[1], cells[2], cells[3]
 
 

@@ -7,7 +7,7 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import SECOND
 from simulation.kube.api.manifests.codec import from_json
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.api.printing.tables import PRINTERS, columns, row
+from simulation.kube.api.printing.tables import PRINTERS, table_columns, table_row
 from simulation.kube.objects.kinds import KINDS
 
 CALENDAR = Calendar(1_750_000_000)
@@ -162,8 +162,8 @@ def test_a_kind_has_the_columns_of_kubectl(
     )
     obj = with_defaults(from_json(yaml.safe_load(manifest), CALENDAR))
 
-    names = [each.name for each in columns(kind)]
-    cells = dict(zip(names, row(obj, NOW, CALENDAR), strict=True))
+    names = [each.name for each in table_columns(kind)]
+    cells = dict(zip(names, table_row(obj, NOW, CALENDAR), strict=True))
 
     assert {name: cells[name] for name in expected} == expected
 
@@ -175,10 +175,10 @@ def test_an_empty_object_of_every_kind_can_be_printed(kind: str) -> None:
 
     obj = with_defaults(from_json(content, CALENDAR))
 
-    assert len(row(obj, NOW, CALENDAR)) == len(columns(kind))
+    assert len(table_row(obj, NOW, CALENDAR)) == len(table_columns(kind))
 
 
 def test_every_printer_has_columns_and_a_kind() -> None:
     # A Scale is a part of other objects, and never stored.
     assert set(PRINTERS) - {"Scale"} <= set(KINDS)
-    assert all(columns(kind) != columns("Role") for kind in PRINTERS)
+    assert all(table_columns(kind) != table_columns("Role") for kind in PRINTERS)

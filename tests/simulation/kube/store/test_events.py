@@ -6,7 +6,7 @@ from simulation.kernel.units import HOUR, SECOND
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store import events
-from simulation.kube.store.events import EventLog, EventLogState, Rhythm
+from simulation.kube.store.events import EventLog, EventLogState, Recurrence
 from tests.simulation.kube.controllers.builders import a_pod
 
 
@@ -61,7 +61,7 @@ def counted(log: EventLog, now: int) -> list[tuple[int, int, int]]:
 
 def test_a_series_is_counted_when_it_is_read_and_reading_changes_nothing() -> None:
     log = a_log()
-    log.begin("probe", Rhythm(5_000, 10 * SECOND), 0, *ABOUT)
+    log.begin("probe", Recurrence(5_000, 10 * SECOND), 0, *ABOUT)
 
     found = [counted(log, now) for now in (4_999, 5_000, 245_000, 6_000)]
 
@@ -70,9 +70,9 @@ def test_a_series_is_counted_when_it_is_read_and_reading_changes_nothing() -> No
 
 def test_a_series_that_ends_leaves_what_was_said() -> None:
     log = a_log()
-    log.begin("probe", Rhythm(0, 10 * SECOND), 0, *ABOUT)
+    log.begin("probe", Recurrence(0, 10 * SECOND), 0, *ABOUT)
     log.end("probe", 25_000)
-    log.begin("probe", Rhythm(40_000, 10 * SECOND), 40_000, *ABOUT)
+    log.begin("probe", Recurrence(40_000, 10 * SECOND), 40_000, *ABOUT)
 
     assert counted(log, 30_000) == [(3, 0, 20_000)]
     assert counted(log, 50_000) == [(5, 0, 50_000)]
@@ -81,16 +81,16 @@ def test_a_series_that_ends_leaves_what_was_said() -> None:
 @pytest.mark.parametrize(
     ("rhythm", "by", "count", "last", "next_after"),
     [
-        (Rhythm(1_000, 2_000), 500, 0, 1_000, 1_000),
-        (Rhythm(1_000, 2_000), 6_000, 3, 5_000, 7_000),
-        (Rhythm(1_000, 2_000, until=5_000), 60_000, 2, 3_000, 5_000),
-        (Rhythm(0, 500, 4_000), 0, 1, 0, 500),
-        (Rhythm(0, 500, 4_000), 1_600, 3, 1_500, 3_500),
-        (Rhythm(0, 500, 4_000), 12_000, 6, 11_500, 15_500),
+        (Recurrence(1_000, 2_000), 500, 0, 1_000, 1_000),
+        (Recurrence(1_000, 2_000), 6_000, 3, 5_000, 7_000),
+        (Recurrence(1_000, 2_000, until=5_000), 60_000, 2, 3_000, 5_000),
+        (Recurrence(0, 500, 4_000), 0, 1, 0, 500),
+        (Recurrence(0, 500, 4_000), 1_600, 3, 1_500, 3_500),
+        (Recurrence(0, 500, 4_000), 12_000, 6, 11_500, 15_500),
     ],
 )
 def test_a_rhythm_repeats_or_doubles_its_wait_up_to_a_limit(
-    rhythm: Rhythm, by: int, count: int, last: int, next_after: int
+    rhythm: Recurrence, by: int, count: int, last: int, next_after: int
 ) -> None:
     assert rhythm.by(by) == (count, last)
     assert rhythm.next_after(by) == next_after

@@ -6,8 +6,8 @@ from hypothesis import strategies as st
 from simulation.kernel.reasons import Reason
 from simulation.kube.objects.meta import Condition, ObjectMeta, OwnerReference
 from simulation.kube.objects.pod import Pod, PodStatus
-from simulation.kube.store.census import sort_of
-from simulation.kube.store.indexes import PODS_BY_OWNER, orphans_of
+from simulation.kube.store.census import pod_category
+from simulation.kube.store.indexes import PODS_BY_OWNER, orphans_key
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
 
@@ -47,8 +47,8 @@ def test_a_client_counts_the_pods_that_it_has_heard_of(writes: list) -> None:
     for version, pods in enumerate(known):
         view = View(store, version)
         assert dict(view.items("Pod")) == pods
-        for owner in (*OWNERS[:2], orphans_of("default")):
+        for owner in (*OWNERS[:2], orphans_key("default")):
             counted: dict = {}
             for pod in view.by(PODS_BY_OWNER, owner):
-                counted[sort_of(pod)] = counted.get(sort_of(pod), 0) + 1
+                counted[pod_category(pod)] = counted.get(pod_category(pod), 0) + 1
             assert view.count_pods(owner) == counted

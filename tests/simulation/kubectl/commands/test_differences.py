@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api.patches.strategic import strategic
+from simulation.kube.api.patches.strategic import apply_strategic_patch
 from simulation.kubectl.commands.differences import three_way, two_way
 
 NAMED = [{"name": "a"}, {"name": "b"}]
@@ -36,7 +36,7 @@ NAMED = [{"name": "a"}, {"name": "b"}]
 def test_apply_brings_an_object_to_what_the_manifest_says(why, last, new, live, after):
     patch = three_way("PodSpec", last, new, live)
 
-    assert strategic("PodSpec", live, patch) == after, why
+    assert apply_strategic_patch("PodSpec", live, patch) == after, why
 
 
 def test_what_is_the_same_is_not_sent():
@@ -47,11 +47,14 @@ def test_what_is_the_same_is_not_sent():
 
     assert two_way("DeploymentSpec", live, live) == {}
     assert "replicas" not in patch
-    assert strategic("DeploymentSpec", {**live, "replicas": 9}, patch) == {**wanted, "replicas": 9}
+    assert apply_strategic_patch("DeploymentSpec", {**live, "replicas": 9}, patch) == {
+        **wanted,
+        "replicas": 9,
+    }
 
 
 def test_a_list_whose_items_share_a_key_is_sent_as_a_whole():
     udp, tcp = ({"containerPort": 53, "protocol": each} for each in ("UDP", "TCP"))
     live, wanted = {"ports": [udp, tcp]}, {"ports": [{**udp, "name": "dns"}, tcp]}
 
-    assert strategic("Container", live, two_way("Container", live, wanted)) == wanted
+    assert apply_strategic_patch("Container", live, two_way("Container", live, wanted)) == wanted

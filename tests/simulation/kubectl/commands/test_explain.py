@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api.manifests.known_fields import structures
+from simulation.kube.api.manifests.known_fields import struct_fields
 from simulation.kubectl.commands import descriptions
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -38,7 +38,7 @@ def test_what_may_stand_in_a_field_is_listed():
 
 
 def test_every_description_is_of_a_field_that_there_is():
-    table = structures()
+    table = struct_fields()
     unknown = [
         (owner, field)
         for owner, field in descriptions._table()

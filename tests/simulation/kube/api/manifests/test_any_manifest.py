@@ -9,11 +9,11 @@ import pytest
 import yaml
 
 import simulation.scenarios
-from simulation.kube.api.manifests.codec import Malformed, from_json, to_json, to_yaml
+from simulation.kube.api.manifests.codec import DecodeError, from_json, to_json, to_yaml
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.api.manifests.reading import documents
-from simulation.kube.api.manifests.validation import invalid, strict
-from simulation.kube.api.printing.tables import columns, row
+from simulation.kube.api.manifests.reading import load_documents
+from simulation.kube.api.manifests.validation import strict_errors, validate_object
+from simulation.kube.api.printing.tables import table_columns, table_row
 from simulation.kube.objects.kinds import KINDS
 from tests.simulation.kube.api.manifests.reading_back import CALENDAR
 
@@ -21,7 +21,7 @@ FOLDER = Path(simulation.scenarios.__file__).parent / "examples"
 EXAMPLES = [
     document.content
     for path in sorted(FOLDER.rglob("*.yaml"))
-    for document in documents(path.name, path.read_text(encoding="utf-8"))
+    for document in load_documents(path.name, path.read_text(encoding="utf-8"))
     if document.content.get("kind") in KINDS
 ]
 ODD = (None, [], {}, "", "x", 0, -1, 1.5, True, [None], [{}], {"a": None}, "a" * 300, 10**12)
@@ -57,21 +57,21 @@ def test_a_spoiled_manifest_is_refused_or_taken_and_never_breaks_anything(seed: 
     for example in EXAMPLES:
         content = spoiled(example, dice)
         kind = content["kind"]
-        if strict(kind, content) or invalid(kind, content):
+        if strict_errors(kind, content) or validate_object(kind, content):
             continue
         try:
             obj = with_defaults(from_json(content, CALENDAR))
-        except Malformed:
+        except DecodeError:
             continue
-        assert len(row(obj, 0, CALENDAR)) == len(columns(kind))
+        assert len(table_row(obj, 0, CALENDAR)) == len(table_columns(kind))
         assert yaml.safe_load(to_yaml(to_json(obj, CALENDAR)))["kind"] == kind
 
 
 def test_the_examples_of_the_documentation_are_right() -> None:
     for example in EXAMPLES:
         if example["apiVersion"] != "autoscaling/v1":
-            assert strict(example["kind"], example) == []
-            assert invalid(example["kind"], example) == []
+            assert strict_errors(example["kind"], example) == []
+            assert validate_object(example["kind"], example) == []
 
 
 def test_what_is_given_back_is_read_as_the_same_object() -> None:

@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.manifests.codec import from_json
-from simulation.kube.api.mutating import fill_in
+from simulation.kube.api.mutating import mutate_object
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Container, Pod, PodSpec
@@ -54,7 +54,7 @@ def test_a_pod_gets_them_when_it_is_admitted() -> None:
         CALENDAR,
     )
 
-    admitted = fill_in(pod, Store(), Settings(), Dice(1))
+    admitted = mutate_object(pod, Store(), Settings(), Dice(1))
 
     assert isinstance(admitted, Pod)
     assert admitted.spec.service_account_name == "default"
@@ -71,7 +71,7 @@ def test_a_priority_class_gives_pods_its_number() -> None:
     store.put("PriorityClass", "high", high, 0, "test", Reason("test", {}))
     pod = Pod(spec=PodSpec(containers=(Container("a"),), priority_class_name="high"))
 
-    admitted = fill_in(pod, store, Settings(), Dice(1))
+    admitted = mutate_object(pod, store, Settings(), Dice(1))
 
     assert isinstance(admitted, Pod)
     assert (admitted.spec.priority, admitted.spec.preemption_policy) == (7, "Never")

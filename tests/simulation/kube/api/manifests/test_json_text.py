@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api.manifests.json_text import json_error, one_by_one
+from simulation.kube.api.manifests.json_text import find_json_error, stream_to_yaml
 
 POD = '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"x"}'
 
@@ -21,20 +21,20 @@ POD = '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"x"}'
 )
 def test_broken_json(text: str, words: str) -> None:
     """Go's words, with the byte at which its parser stopped."""
-    found = json_error(text)
+    found = find_json_error(text)
     assert found is not None
     assert found[0] == words
 
 
 def test_what_is_no_broken_json() -> None:
     """Right JSON and what does not begin like an object have no such mistake."""
-    assert json_error(f"{POD}}}") is None
-    assert json_error("[1 2]") is None
-    assert json_error('{"a":' + "1" * 9000 + "}") is None
+    assert find_json_error(f"{POD}}}") is None
+    assert find_json_error("[1 2]") is None
+    assert find_json_error('{"a":' + "1" * 9000 + "}") is None
 
 
 def test_values_one_after_the_other() -> None:
     """What `jq -c .items[]` writes can be applied."""
-    assert one_by_one('{"a":1}\n {"b":2}') == '{"a":1}\n---\n{"b":2}'
-    assert one_by_one('{"a":1}') == ""
-    assert one_by_one('{"a":1} x') == ""
+    assert stream_to_yaml('{"a":1}\n {"b":2}') == '{"a":1}\n---\n{"b":2}'
+    assert stream_to_yaml('{"a":1}') == ""
+    assert stream_to_yaml('{"a":1} x') == ""

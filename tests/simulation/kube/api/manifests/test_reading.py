@@ -3,15 +3,15 @@
 import pytest
 
 from simulation.kube.api.manifests import reading
-from simulation.kube.api.manifests.reading import Problem, Unreadable, documents
+from simulation.kube.api.manifests.reading import LoadError, ManifestProblem, load_documents
 from simulation.kube.limits import MANIFEST_DOCUMENTS_MAX, MANIFEST_NODES_MAX
 from tests.fuzz.lines import texts
 
 
-def refused(text: str) -> Problem:
+def refused(text: str) -> ManifestProblem:
     """Return what is wrong with a file."""
-    with pytest.raises(Unreadable) as found:
-        documents("a.yaml", text)
+    with pytest.raises(LoadError) as found:
+        load_documents("a.yaml", text)
     return found.value.problem
 
 
@@ -28,7 +28,7 @@ def refused(text: str) -> Problem:
     ],
 )  # fmt: skip
 def test_scalars_are_read_as_go_yaml_reads_them(written: str, read: object):
-    assert documents("a.yaml", f"a: {written}")[0].content == {"a": read}
+    assert load_documents("a.yaml", f"a: {written}")[0].content == {"a": read}
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def test_scalars_are_read_as_go_yaml_reads_them(written: str, read: object):
     ],
 )
 def test_keys_become_texts_as_sigs_yaml_makes_them(written: str, key: str):
-    document = documents("a.yaml", f"a: 1\ndata:\n  {written}: x\n")[0]
+    document = load_documents("a.yaml", f"a: 1\ndata:\n  {written}: x\n")[0]
 
     assert document.content["data"] == {key: "x"}
     assert document.places[f"data.{key}"] == (3, 3)
@@ -53,11 +53,11 @@ def test_keys_become_texts_as_sigs_yaml_makes_them(written: str, key: str):
 def test_of_several_merged_maps_the_first_wins_and_what_is_written_beside_them_before_all():
     text = "a: &a {i: 1, j: 1}\nb: &b {i: 2, j: 2, k: 2}\nc: {<<: [*a, *b], i: 3}"
 
-    assert documents("a.yaml", text)[0].content["c"] == {"i": 3, "j": 1, "k": 2}
+    assert load_documents("a.yaml", text)[0].content["c"] == {"i": 3, "j": 1, "k": 2}
 
 
 def test_a_field_of_a_later_document_is_never_looked_for_in_the_first():
-    second = documents("a.yaml", "a: 1\n---\nb: 2\n")[1]
+    second = load_documents("a.yaml", "a: 1\n---\nb: 2\n")[1]
 
     assert second.problem("kind", "missing").line == 3
 
@@ -69,7 +69,7 @@ def test_merge_keys_count_what_they_reach_even_if_it_is_empty():
 
     assert refused(text).text == "the document contains excessive aliasing"
 
-    with pytest.raises(Unreadable):
+    with pytest.raises(LoadError):
         builder.document(next(iter(reading._composed("a.yaml", text))))
     assert builder.count == MANIFEST_NODES_MAX + 1
 
@@ -100,7 +100,7 @@ def test_empty_documents_count():
 
 def test_items_of_a_list_know_where_their_fields_stood():
     items = [f"- kind: x\n  metadata: {{name: a{n}}}\n  list: [1, 2]" for n in range(12)]
-    found = documents("a.yaml", "kind: List\nitems:\n" + "\n".join(items))
+    found = load_documents("a.yaml", "kind: List\nitems:\n" + "\n".join(items))
 
     assert [each.places["metadata.name"][0] for each in found] == [4 + 3 * n for n in range(12)]
     assert found[10].places["list[1]"] == (35, 13)
@@ -108,11 +108,11 @@ def test_items_of_a_list_know_where_their_fields_stood():
 
 
 def test_a_large_file_is_read_as_a_small_one(monkeypatch: pytest.MonkeyPatch):
-    slowly = [documents("a.yaml", text) for text in texts()]
+    slowly = [load_documents("a.yaml", text) for text in texts()]
 
     monkeypatch.setattr(reading, "LARGE_TEXT", 0)
 
-    assert [documents("a.yaml", text) for text in texts()] == slowly
+    assert [load_documents("a.yaml", text) for text in texts()] == slowly
 
 
 @pytest.mark.parametrize(
@@ -130,5 +130,5 @@ def test_a_large_file_with_a_mistake_is_refused(
 ):
     monkeypatch.setattr(reading, "LARGE_TEXT", 0)
 
-    with pytest.raises(Unreadable, match=said):
-        documents("a.yaml", wrong)
+    with pytest.raises(LoadError, match=said):
+        load_documents("a.yaml", wrong)

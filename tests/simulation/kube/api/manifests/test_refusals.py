@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from simulation.kube.api.manifests.validation import invalid, strict
+from simulation.kube.api.manifests.validation import strict_errors, validate_object
 
 TABLE = Path(__file__).with_name("refusals.txt")
 
@@ -22,6 +22,6 @@ def cases() -> Iterator[tuple[str, list[str]]]:
 def test_a_manifest_is_refused_as_a_real_api_server_refuses_it(manifest: str, expected: list[str]):
     content = yaml.safe_load(manifest)
 
-    found = strict(content["kind"], content)[:1] or invalid(content["kind"], content)
+    found = strict_errors(content["kind"], content)[:1] or validate_object(content["kind"], content)
 
     assert [text for _, text in found] == expected

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from simulation.kube.api.manifests.updates import refused_changes
+from simulation.kube.api.manifests.updates import validate_update
 from tests.simulation.kube.api.manifests.reading_back import given_back
 
 POD = """
@@ -25,7 +25,7 @@ spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: 
 
 def changed(before: str, after: str) -> list[str]:
     old, new = given_back(before), given_back(after)
-    return [text for _, text in refused_changes(old["kind"], old, new)]
+    return [text for _, text in validate_update(old["kind"], old, new)]
 
 
 @pytest.mark.parametrize(

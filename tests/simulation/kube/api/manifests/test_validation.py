@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
-from simulation.kube.api.manifests.job_checks import schedule_trouble
-from simulation.kube.api.manifests.reading import documents
-from simulation.kube.api.manifests.validation import invalid, strict
+from simulation.kube.api.manifests.job_checks import schedule_error
+from simulation.kube.api.manifests.reading import load_documents
+from simulation.kube.api.manifests.validation import strict_errors, validate_object
 
 DEPLOYMENT = """
 apiVersion: apps/v1
@@ -31,7 +31,7 @@ NAME_TEXT = (
 
 def texts(manifest: str) -> list[str]:
     content = yaml.safe_load(manifest)
-    return [text for _, text in invalid(content["kind"], content)]
+    return [text for _, text in validate_object(content["kind"], content)]
 
 
 def test_a_right_manifest_passes() -> None:
@@ -268,14 +268,14 @@ def test_each_kind_is_refused_in_the_api_server_s_words(
     ],
 )
 def test_schedules_are_read_as_cron_reads_them(schedule: str, trouble: str) -> None:
-    assert schedule_trouble(schedule) == trouble
+    assert schedule_error(schedule) == trouble
 
 
 def test_an_unknown_field_is_named_with_its_path_and_its_line() -> None:
     text = DEPLOYMENT.replace("image: nginx", "image: nginx\n        imagePullPolicie: Never")
-    document = documents("web.yaml", text)[0]
+    document = load_documents("web.yaml", text)[0]
 
-    ((path, words),) = strict("Deployment", document.content)
+    ((path, words),) = strict_errors("Deployment", document.content)
 
     assert words == f'unknown field "{TEMPLATE}.imagePullPolicie"'
     assert document.problem(path, words).line == 14
@@ -307,7 +307,7 @@ def test_an_unknown_field_is_named_with_its_path_and_its_line() -> None:
 def test_a_wrong_type_is_refused_as_go_refuses_it(kind: str, body: str, expected: str) -> None:
     content = yaml.safe_load(f"kind: {kind}\nmetadata: {{name: x}}\n{body}\n")
 
-    assert [text for _, text in strict(kind, content)] == [expected]
+    assert [text for _, text in strict_errors(kind, content)] == [expected]
 
 
 @pytest.mark.parametrize(
@@ -327,7 +327,7 @@ def test_a_wrong_type_is_refused_as_go_refuses_it(kind: str, body: str, expected
 def test_a_field_that_exists_and_is_not_simulated_is_kept(field: str) -> None:
     content = yaml.safe_load(f"kind: Pod\nmetadata: {{name: x}}\nspec:\n  {field}\n")
 
-    assert strict("Pod", content) == []
+    assert strict_errors("Pod", content) == []
 
 
 @pytest.mark.parametrize(
