@@ -43,10 +43,13 @@ describe an object that sets one.
 def fields() -> str:
     """Return the table rows for the fields that aren't simulated."""
     listed = [
-        *(("Pod", name, key) for name, key, _ in partly.OF_POD),
-        *(("Pod", f"containers.{name}", key) for name, key, _ in partly.OF_CONTAINER),
-        *(("Pod", f"securityContext.{name}", "field-profiles") for name in partly.PROFILES),
-        *(("PersistentVolumeClaim", name, key) for name, key in partly.OF_CLAIM),
+        *(("Pod", name, key) for name, key, _ in partly.IGNORED_POD_FIELDS),
+        *(("Pod", f"containers.{name}", key) for name, key, _ in partly.IGNORED_CONTAINER_FIELDS),
+        *(
+            ("Pod", f"securityContext.{name}", "field-profiles")
+            for name in partly.IGNORED_SECURITY_PROFILES
+        ),
+        *(("PersistentVolumeClaim", name, key) for name, key in partly.IGNORED_CLAIM_FIELDS),
     ]
     return "".join(f"| {kind} | `spec.{name}` | {CATALOG[key]} |\n" for kind, name, key in listed)
 

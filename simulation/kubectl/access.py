@@ -23,11 +23,11 @@ LEARNER = Requester("learner", ("system:masters", "system:authenticated"))
 AUTHENTICATED, ANONYMOUS = "system:authenticated", "system:anonymous"
 
 
-class Denied(CommandError):
+class ForbiddenError(CommandError):
     """The API server denied a read."""
 
 
-def requester(call: Call) -> Requester | None:
+def impersonated_user(call: Call) -> Requester | None:
     """Return the user that `--as` names, or None without it. Raise CommandError if only groups are given."""
     name, groups = call.flag("as"), call.every("as-group")
     if not name:
@@ -40,17 +40,17 @@ def requester(call: Call) -> Requester | None:
     if name == ANONYMOUS:
         return Requester(name, groups or ("system:unauthenticated",))
     if name.startswith(SERVICE_ACCOUNT_PREFIX) and not groups:
-        return service_account(*name.removeprefix(SERVICE_ACCOUNT_PREFIX).partition(":")[::2])
+        return service_account_user(*name.removeprefix(SERVICE_ACCOUNT_PREFIX).partition(":")[::2])
     return Requester(name, tuple(dict.fromkeys((*groups, AUTHENTICATED))))
 
 
-def service_account(namespace: str, name: str) -> Requester:
+def service_account_user(namespace: str, name: str) -> Requester:
     """Return the user name and groups that a ServiceAccount authenticates as."""
     groups = ("system:serviceaccounts", f"system:serviceaccounts:{namespace}", AUTHENTICATED)
     return Requester(f"{SERVICE_ACCOUNT_PREFIX}{namespace}:{name}", groups)
 
 
-def check(
+def authorize(
     world: "World",
     call: Call,
     verb: str,
@@ -64,14 +64,14 @@ def check(
 
     `part` is a subresource, such as "log". `context` describes what kubectl was doing.
     """
-    who = requester(call)
+    who = impersonated_user(call)
     if who is not None:
         _raise(world, who, request_attributes(verb, resource.kind, namespace, name, part), context)
 
 
-def check_url(world: "World", call: Call, url: str) -> None:
+def authorize_url(world: "World", call: Call, url: str) -> None:
     """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
-    who = requester(call)
+    who = impersonated_user(call)
     if who is not None:
         _raise(world, who, Question("get", url=url), "")
 
@@ -79,14 +79,14 @@ def check_url(world: "World", call: Call, url: str) -> None:
 def _raise(world: "World", who: Requester, asked: Question, context: str) -> None:
     refused = check_access(world, who, asked)
     if refused is not None:
-        raise Denied(refusal_text(refused, context))
+        raise ForbiddenError(refusal_text(refused, context))
 
 
 MANAGERS = {"apply": "kubectl-client-side-apply", "scale": "kubectl"}
 """As whom kubectl manages the fields that it sets, if not by the name of its verb."""
 
 
-def managed(call: Call, write: Write) -> Write:
+def with_field_manager(call: Call, write: Write) -> Write:
     """Return the write with its field manager set."""
     verb = call.verb.partition(" ")[0]
     name = call.flag("field-manager") or MANAGERS.get(verb, f"kubectl-{verb}")
@@ -94,9 +94,9 @@ def managed(call: Call, write: Write) -> Write:
     return msgspec.structs.replace(write, manager=name, part=part)
 
 
-def on_behalf(call: Call, write: Write) -> Write:
+def with_impersonation(call: Call, write: Write) -> Write:
     """Return the write with the impersonated user as its requester."""
-    who = requester(call)
+    who = impersonated_user(call)
     if who is None:
         return write
     part = "scale" if call.verb == "scale" else ""

@@ -7,9 +7,9 @@ import shlex
 from collections.abc import Sequence
 
 from simulation.kernel.messages import message, phrase
-from simulation.kubectl.commands.reads import READS, changes
+from simulation.kubectl.commands.reads import READ_HANDLERS, needs_session
 from simulation.kubectl.grammar.errors import CommandError, NotHere
-from simulation.kubectl.grammar.parse import not_here, parse
+from simulation.kubectl.grammar.parse import not_simulated_error, parse
 from simulation.kubectl.limits import (
     ARGV_WORDS_MAX,
     LINE_CHARACTERS_MAX,
@@ -79,7 +79,7 @@ def _stands_alone(words: list[str]) -> bool:
         return False
     except CommandError:
         return True
-    takes_time = call is not None and changes(call) and call.verb not in ENDLESS
+    takes_time = call is not None and needs_session(call) and call.verb not in ENDLESS
     known = filters.BY_LINE if takes_time else filters.NAMES
     return all(part[0] in known for part in parts[place + 1 :])
 
@@ -117,7 +117,7 @@ def receiver(parts: list[list[str]]) -> int:
             call = parse(tuple(parts[place]))
             if "-" in (*call.every("filename"), call.flag("patch-file")):
                 return place
-            raise not_here(
+            raise not_simulated_error(
                 phrase("without", command=f"| kubectl {call.verb}", option="-f -"),
                 phrase("own-line", command=f"kubectl {call.verb}"),
             )
@@ -131,18 +131,20 @@ def refuse_upstream(parts: list[list[str]]) -> None:
             _refuse_program(place, part)
             continue
         call = parse(tuple(part))
-        if call.verb in READS and changes(call):
-            raise not_here(
+        if call.verb in READ_HANDLERS and needs_session(call):
+            raise not_simulated_error(
                 phrase("piped-to-kubectl", command=f"kubectl {call.verb} -w"),
                 phrase("without", command=f"kubectl {call.verb}", option="-w"),
             )
-        if changes(call) and not call.dry_run:
+        if needs_session(call) and not call.dry_run:
             instead = phrase(
                 "either",
                 first=phrase("own-line", command=f"kubectl {call.verb}"),
                 second="--dry-run=client -o yaml",
             )
-            raise not_here(phrase("piped-to-kubectl", command=f"kubectl {call.verb}"), instead)
+            raise not_simulated_error(
+                phrase("piped-to-kubectl", command=f"kubectl {call.verb}"), instead
+            )
 
 
 def _refuse_program(place: int, part: list[str]) -> None:
@@ -153,9 +155,9 @@ def _refuse_program(place: int, part: list[str]) -> None:
     if place:
         filters.apply(part, "")
     elif name == "watch":
-        raise not_here(phrase("piped-to-kubectl", command="watch"), "kubectl get")
+        raise not_simulated_error(phrase("piped-to-kubectl", command="watch"), "kubectl get")
     elif name in ELSEWHERE:
-        raise not_here(name, ELSEWHERE[name])
+        raise not_simulated_error(name, ELSEWHERE[name])
 
 
 def is_session(given: str | list[str] | tuple[str, ...]) -> bool:
@@ -173,4 +175,4 @@ def is_session(given: str | list[str] | tuple[str, ...]) -> bool:
         call = parse(tuple(first))
     except CommandError:
         return False
-    return changes(call)
+    return needs_session(call)

@@ -10,11 +10,11 @@ from simulation.kube.api.reads import list_kind, lookup_object
 from simulation.kube.api.warnings import DEPRECATION_WARNINGS
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.ages import human_duration
-from simulation.kubectl.access import Denied, check
+from simulation.kubectl.access import ForbiddenError, authorize
 from simulation.kubectl.grammar.errors import BALANCER, CommandError, not_found, refused
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES, Resource, Target
-from simulation.kubectl.grammar.selectors import select
+from simulation.kubectl.grammar.selectors import filter_by_selectors
 from simulation.machines.cables import INTERNET
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ PORT = 6443
 """What ClusterLab adds to kubectl's NotFound about a name that it remembers."""
 
 
-def server_of(world: "World", call: Call) -> str:
+def resolve_server(world: "World", call: Call) -> str:
     """Return the control plane node that --server selects by name or address. "" means any of them."""
     given = call.server
     if given == BALANCER.partition(":")[0]:
@@ -33,7 +33,7 @@ def server_of(world: "World", call: Call) -> str:
     return named[0] if named else given
 
 
-def unreachable(world: "World", server: str) -> str:
+def format_connection_error(world: "World", server: str) -> str:
     """Return kubectl's error message for an API server that it can't reach."""
     machine = world.machines.get(server)
     if not server:
@@ -55,7 +55,7 @@ def namespace_of(resource: Resource, call: Call) -> str:
     return call.namespace if resource.namespaced else ""
 
 
-def gone(world: "World", kind: str, key: str, typed: str) -> str:
+def deletion_note(world: "World", kind: str, key: str, typed: str) -> str:
     """Return a note on how long ago an object was deleted, or "" if the store has no record of it."""
     since = world.store.deleted_at(kind, key)
     if since is None:
@@ -63,25 +63,25 @@ def gone(world: "World", kind: str, key: str, typed: str) -> str:
     return message("note-deleted", what=typed, age=human_duration((world.now - since) // SECOND))
 
 
-def missing(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
+def lookup_error(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
     """Return kubectl's NotFound error for an object, with a note if it was deleted.
 
     If the namespace doesn't exist, kubectl reports that instead (Info.Get in cli-runtime's visitor.go).
     """
     if resource.namespaced and lookup_object(world, "Namespace", "", namespace) is None:
-        return absent(world, RESOURCES["Namespace"], "", namespace)
-    return absent(world, resource, namespace, name)
+        return not_found_error(world, RESOURCES["Namespace"], "", namespace)
+    return not_found_error(world, resource, namespace, name)
 
 
-def absent(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
+def not_found_error(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
     """Return the API server's NotFound error for an object, with a note if it was deleted."""
     said = not_found(resource.full, name)
     key = f"{namespace}/{name}" if resource.namespaced else name
-    note = gone(world, resource.kind, key, f"{resource.typed}/{name}")
+    note = deletion_note(world, resource.kind, key, f"{resource.typed}/{name}")
     return CommandError(f"{said.text}\n{note}", said.exit_code) if note else said
 
 
-def warnings_about(asked_for: Iterable[Resource]) -> str:
+def deprecation_warnings(asked_for: Iterable[Resource]) -> str:
     """Return the API server's warnings for any deprecated kinds among the requested resources."""
     kinds = dict.fromkeys(each.kind for each in asked_for)
     return "".join(
@@ -89,37 +89,37 @@ def warnings_about(asked_for: Iterable[Resource]) -> str:
     )
 
 
-def one(world: "World", call: Call, target: Target) -> AnyObject:
+def require_object(world: "World", call: Call, target: Target) -> AnyObject:
     """Return the object that a target names. Raise CommandError if it doesn't exist."""
-    found = fetched(world, call, target.resource, target.name)
+    found = get_object(world, call, target.resource, target.name)
     if found is None:
         # kubectl deletes what it is told by name without a look at it.
-        said = absent if call.verb == "delete" else missing
+        said = not_found_error if call.verb == "delete" else lookup_error
         raise said(world, target.resource, call.namespace, target.name)
     return found
 
 
-def fetched(world: "World", call: Call, resource: Resource, name: str) -> AnyObject | None:
+def get_object(world: "World", call: Call, resource: Resource, name: str) -> AnyObject | None:
     """Return an object by name, or None. Raise ForbiddenError if the user may not get it."""
     charge(20)
     namespace = namespace_of(resource, call)
     if call.verb != "delete":
-        check(world, call, "get", resource, namespace, name)
+        authorize(world, call, "get", resource, namespace, name)
     return lookup_object(world, resource.kind, namespace, name)
 
 
-def chosen(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
+def list_objects(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
     """Return the objects of a resource that match the call's namespace and selectors."""
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
-    check(world, call, "list", resource, namespace)
+    authorize(world, call, "list", resource, namespace)
     objects = list_kind(world, resource.kind)
     charge(20 + len(objects) * 2)
     if resource.namespaced and not call.on("all-namespaces"):
         objects = [each for each in objects if each.metadata.namespace == call.namespace]
-    return select(call, resource.kind, objects)
+    return filter_by_selectors(call, resource.kind, objects)
 
 
-def collect(
+def fetch_targets(
     world: "World", call: Call, wanted: list[Target]
 ) -> tuple[list[tuple[Resource, AnyObject]], list[str]]:
     """Return (resource, object) for all targets, and an error message for each that can't be read."""
@@ -128,9 +128,9 @@ def collect(
     for target in wanted:
         if not target.name:
             try:
-                listed = chosen(world, call, target.resource)
+                listed = list_objects(world, call, target.resource)
                 found += [(target.resource, each) for each in listed]
-            except Denied as denied:
+            except ForbiddenError as denied:
                 problems.append(denied.text)
             continue
         if call.on("all-namespaces"):
@@ -138,7 +138,7 @@ def collect(
                 "error: a resource cannot be retrieved by name across all namespaces"
             )
         try:
-            found.append((target.resource, one(world, call, target)))
+            found.append((target.resource, require_object(world, call, target)))
         except CommandError as problem:
             problems.append(problem.text)
     return found, problems

@@ -13,7 +13,7 @@ import msgspec
 from simulation.kernel.budget import BudgetExceeded, charge, use_budget
 from simulation.kernel.messages import message
 from simulation.kubectl.commands import docker
-from simulation.kubectl.commands.reads import answer
+from simulation.kubectl.commands.reads import run_read
 from simulation.kubectl.grammar.errors import CommandError, Mistyped, fault_of, internal, over_limit
 from simulation.kubectl.grammar.helping import docker_help, terminal_help
 from simulation.kubectl.grammar.parse import parse
@@ -25,7 +25,7 @@ from simulation.kubectl.limits import (
     SHELL_ROUNDS_AT_ONCE_MAX,
 )
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.output.sizes import fitting
+from simulation.kubectl.output.sizes import truncate_to_bytes
 from simulation.kubectl.pipes import NAMES, pipeline, receiver, refuse_upstream, words_of
 from simulation.kubectl.shell import etcdctl, filters, home, lines, request
 from simulation.kubectl.shell.builtins import BUILTINS
@@ -65,7 +65,7 @@ def read(world: "World", given: str | list[str] | tuple[str, ...], server: str =
 
 def _shown(text: str, is_whole: bool) -> tuple[str, str]:
     """Return as much of an answer as a message holds, and what is said of the rest, if there is one."""
-    cut = fitting(text, OUTPUT_BYTES_MAX)
+    cut = truncate_to_bytes(text, OUTPUT_BYTES_MAX)
     if len(cut) == len(text):
         return cut, ""
     lines, _, part = cut.rpartition("\n")
@@ -119,7 +119,7 @@ def _run(world: "World", words: list[str], server: str) -> Output:
     if docker.is_here(world, words):
         return docker.read(world, words)
     if name in NAMES:
-        return answer(world, parse(tuple(words)), server)
+        return run_read(world, parse(tuple(words)), server)
     if name in PROGRAMS:
         return PROGRAMS[name](world, words)
     if name in ELSEWHERE:

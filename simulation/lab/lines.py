@@ -16,8 +16,8 @@ from simulation.kubectl.commands import kubeconfig
 from simulation.kubectl.commands.remembering import LAST_APPLIED
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import parse
-from simulation.kubectl.grammar.resources import find
-from simulation.kubectl.output.forms import apart
+from simulation.kubectl.grammar.resources import resolve_resource
+from simulation.kubectl.output.forms import split_stderr
 from simulation.kubectl.shell import syntax
 from simulation.kubectl.shell.home import edits, named, standing
 from simulation.kubectl.shell.inside import SHELLS
@@ -98,7 +98,7 @@ def _typed_inside(lab: Lab, inside: tuple[str, ...], line: str, server: str) -> 
 def _read(lab: Lab, words: list[str], server: str) -> dict[str, Any]:
     """Return what is printed of words that only read, or that they have to be a session."""
     output = terminal.read(lab.world, words, server)
-    before, after = apart(output)
+    before, after = split_stderr(output)
     said = _said(output.stdout, after, output.exit_code)
     return said | {"before": before, "waits": output.waits, "argv": words}
 
@@ -159,13 +159,13 @@ def _edited(lab: Lab, words: list[str]) -> dict[str, str] | None:
     """Return the object that `kubectl edit` opens, None if the line is no such thing."""
     if len(words) < 2 or words[0] not in pipes.NAMES or not edits(words):
         return None
-    call = kubeconfig.understood(lab.world, parse(tuple(words)))
+    call = kubeconfig.apply_context(lab.world, parse(tuple(words)))
     part = call.args[0] if call.verb == "apply" else ""
     call = msgspec.structs.replace(call, args=call.args[bool(part) :])
     if call.given("filename") or call.on("help") or not call.args:
         return None
     kind, slash, name = call.args[0].partition("/")
-    resource = find(kind)
+    resource = resolve_resource(kind)
     name = name if slash else (call.args[1] if len(call.args) > 1 else "")
     if not name:
         return None

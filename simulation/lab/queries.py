@@ -13,7 +13,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kubectl import terminal
-from simulation.kubectl.commands.remembering import last_applied
+from simulation.kubectl.commands.remembering import get_last_applied
 from simulation.kubectl.shell.home import prompted
 from simulation.kubectl.shell.lines import MANIFESTS
 from simulation.lab.edge import require_serializable
@@ -78,7 +78,7 @@ def _yaml(lab: Lab, question: dict[str, Any]) -> Any:
     # "Deployment/edit-last-applied" means what apply remembers of a Deployment.
     name, _, part = str(question["kind"]).partition("/")
     found = _found(lab, {**question, "kind": name})
-    content = last_applied(found) if part else to_json(found, lab.world.calendar)
+    content = get_last_applied(found) if part else to_json(found, lab.world.calendar)
     content.pop("status", None)
     for field in ("uid", "resourceVersion", "generation", "creationTimestamp"):
         content.get("metadata", {}).pop(field, None)

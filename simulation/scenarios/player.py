@@ -10,7 +10,7 @@ from simulation.kubectl.commands import docker, forwarding
 from simulation.kubectl.commands.session import DONE, WAITING, SessionsState
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import parse
-from simulation.kubectl.output.forms import apart
+from simulation.kubectl.output.forms import split_stderr
 from simulation.kubectl.sessions.sessions import attach
 from simulation.kubectl.sessions.telling import WATCHES
 from simulation.kubectl.shell import request
@@ -153,7 +153,7 @@ class Player:
         if output.mistyped:
             raise ScriptError(statement.line, output.stderr.removesuffix("\n"))
         self.status = output.exit_code
-        before, after = apart(output)
+        before, after = split_stderr(output)
         self._print(before)
         self._print(output.stdout)
         self._print(after)

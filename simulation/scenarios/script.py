@@ -16,7 +16,7 @@ from simulation.kernel.units import Duration
 from simulation.kube.controllers import RECONCILERS
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl import pipes, terminal
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.grammar.durations import parse_duration as duration
 from simulation.kubectl.grammar.errors import CommandError, NotHere
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.shell import home, request

@@ -23,7 +23,7 @@ from simulation.scenarios import examples
 from tests.simulation.kubectl.terminals import a_lab
 
 INTERNAL = "(InternalError): an error on the server ("
-VERBS = sorted({*reads.READS, *plans.PLANS})
+VERBS = sorted({*reads.READ_HANDLERS, *plans.PLANNERS})
 WORDS = (
     (
         "² ٣ -1 0 99999999999999999999 1e400 \u202e \u200b \x1b[31m \0 / // . .. - -- = a= =b a=b a- * {} [ ] "

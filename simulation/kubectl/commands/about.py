@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 VERSION = "v1.36.2"
 KUSTOMIZE = "v5.8.1"
 CLIENT_VERSION = f"Client Version: {VERSION}\nKustomize Version: {KUSTOMIZE}\n"
-HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n"
+DUMP_HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n"
 """The last words of cluster-info, with or without an answer."""
 
 
@@ -48,5 +48,5 @@ def cluster_info(world: "World", call: Call) -> Output:
     return Output(
         f"Kubernetes control plane is running at https://{BALANCER}\n"
         f"CoreDNS is running at https://{BALANCER}/api/v1/namespaces/kube-system/services/"
-        f"kube-dns:dns/proxy\n{HINT}"
+        f"kube-dns:dns/proxy\n{DUMP_HINT}"
     )

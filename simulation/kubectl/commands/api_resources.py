@@ -7,8 +7,8 @@ from simulation.kube.objects.kind import KindInfo
 from simulation.kubectl.grammar.errors import CommandError, usage_of
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
-from simulation.kubectl.output.forms import Output, print_content
-from simulation.kubectl.output.tables import layout
+from simulation.kubectl.output.forms import Output, format_value
+from simulation.kubectl.output.tables import render_table
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -115,11 +115,11 @@ def api_resources(world: "World", call: Call) -> Output:
             "kind": "APIResourceList",
         }
         content |= {"resources": [_content(each) for each in listed]}
-        return Output(print_content(world, form, content, is_declared=True))
+        return Output(format_value(world, form, content, is_declared=True))
     head = [*HEAD, "VERBS", "CATEGORIES"] if form else HEAD
     rows = [] if call.on("no-headers") else [head]
     rows += [_cells(each, bool(form)) for each in listed]
-    return Output("".join(f"{line}\n" for line in layout(rows)))
+    return Output("".join(f"{line}\n" for line in render_table(rows)))
 
 
 def _cells(each: Row, is_wide: bool) -> list[str]:

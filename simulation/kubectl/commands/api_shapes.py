@@ -5,7 +5,7 @@ list of Type and allows the values A and B. A type appears here only if `known_f
 the same notation. A field with no type in either table is a string.
 """
 
-SHAPES = """
+OPENAPI_FIELDS = """
 APIService: apiVersion kind metadata=ObjectMeta spec=APIServiceSpec status=APIServiceStatus
 APIServiceCondition: lastTransitionTime message reason status! type!
 APIServiceSpec: caBundle group groupPriorityMinimum!=i insecureSkipTLSVerify=b

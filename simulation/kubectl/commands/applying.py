@@ -11,42 +11,48 @@ from simulation.kube.api.patches.merging import apply_patch
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
-from simulation.kubectl.access import check
-from simulation.kubectl.commands.differences import three_way
+from simulation.kubectl.access import authorize
+from simulation.kubectl.commands.differences import create_three_way_patch
 from simulation.kubectl.commands.editing import edit_last_applied
-from simulation.kubectl.commands.finalizing import finalize
-from simulation.kubectl.commands.parts import part_replaced, subresource
-from simulation.kubectl.commands.posting import post
+from simulation.kubectl.commands.finalizing import finalize_namespace
+from simulation.kubectl.commands.parts import parse_subresource, subresource_replace_patch
+from simulation.kubectl.commands.posting import post_raw
 from simulation.kubectl.commands.remembering import (
     LAST_APPLIED,
-    last_applied,
-    named,
-    remember,
-    remembered,
-    view,
+    get_by_name,
+    get_last_applied,
+    set_last_applied,
+    view_last_applied,
+    with_last_applied,
 )
-from simulation.kubectl.commands.requests import ASKED, amend, done, merge_of, perform
+from simulation.kubectl.commands.requests import (
+    USER_REQUEST_REASON,
+    format_write_result,
+    make_merge_patch,
+    plan_patch,
+    plan_write,
+)
 from simulation.kubectl.commands.session import STDERR, Aim, Session
 from simulation.kubectl.commands.sources import (
-    Given,
-    Rejected,
-    admitted,
-    as_validated,
-    manifests,
-    rejected_by,
+    Manifest,
+    RejectedError,
+    admit_manifest,
+    apply_validate_flag,
+    load_manifests,
+    rejection_error,
 )
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError, usage_of
-from simulation.kubectl.grammar.numbers import whole_number
+from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.output.jsonpath import compact
-from simulation.kubectl.output.notes import places_of
+from simulation.kubectl.output.jsonpath import compact_json
+from simulation.kubectl.output.notes import format_problem_locations
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def needs_files(call: Call) -> None:
+def require_files(call: Call) -> None:
     """Raise CommandError if -f is missing, or followed by more than one name."""
     if call.args and call.verb == "apply":
         raise usage_of(f"Unexpected args: [{' '.join(call.args)}]", call.verb)
@@ -57,23 +63,23 @@ def needs_files(call: Call) -> None:
 def apply(world: "World", session: Session, call: Call) -> None:
     """Plan a write for each manifest that differs from what is there."""
     if call.args[:1] == ("view-last-applied",):
-        view(world, session, msgspec.structs.replace(call, args=call.args[1:]))
+        view_last_applied(world, session, msgspec.structs.replace(call, args=call.args[1:]))
         return
     if call.args[:1] == ("set-last-applied",):
-        remember(world, session, call)
+        set_last_applied(world, session, call)
         return
     if call.args[:1] == ("edit-last-applied",):
         edit_last_applied(world, session, msgspec.structs.replace(call, args=call.args[1:]))
         return
-    needs_files(call)
+    require_files(call)
     if call.on("server-side") and call.dry_run == "client":
         instead = "did you mean --dry-run=server instead?"
         raise CommandError(f"error: --dry-run=client doesn't work with --server-side ({instead})")
     if call.on("force-conflicts") and not call.on("server-side"):
         raise CommandError("error: --force-conflicts only works with --server-side")
-    if subresource(call) and not call.on("server-side"):
+    if parse_subresource(call) and not call.on("server-side"):
         raise CommandError("error: --subresource can only be specified for --server-side")
-    for given in manifests(session, call):
+    for given in load_manifests(session, call):
         _each(
             world,
             session,
@@ -88,18 +94,18 @@ def create(world: "World", session: Session, call: Call) -> None:
     if call.given("raw") and not call.has_files:
         raise CommandError("error: must specify one of -f and -k")
     if call.given("raw"):
-        post(world, session, call)
+        post_raw(world, session, call)
         return
-    needs_files(call)
-    for given in manifests(session, call):
+    require_files(call)
+    for given in load_manifests(session, call):
         _each(world, session, call, given, _create_one)
 
 
 def replace(world: "World", session: Session, call: Call) -> None:
     """Plan the replacement of what is there by each manifest."""
-    needs_files(call)
+    require_files(call)
     if call.given("raw"):
-        finalize(world, session, call)
+        finalize_namespace(world, session, call)
         return
     for flag in () if call.on("force") else ("grace-period", "timeout"):
         if call.given(flag):
@@ -107,26 +113,26 @@ def replace(world: "World", session: Session, call: Call) -> None:
     if call.on("force") and not call.dry_run:
         _delete_first(world, session, call)
         return
-    for given in manifests(session, call):
+    for given in load_manifests(session, call):
         _each(world, session, call, given, _replace_one)
 
 
-def _each(world: "World", session: Session, call: Call, given: Given, plan: Any) -> None:
+def _each(world: "World", session: Session, call: Call, given: Manifest, plan: Any) -> None:
     try:
-        plan(world, session, call, as_validated(world, session, call, given))
-    except Rejected as rejected:
+        plan(world, session, call, apply_validate_flag(world, session, call, given))
+    except RejectedError as rejected:
         session.problems += rejected.problems
-        told = [rejected.text, *places_of(rejected.problems)]
+        told = [rejected.text, *format_problem_locations(rejected.problems)]
         session.complain_at_end(len(session.acts), "\n".join(told))
     except CommandError as problem:
         session.complain_at_end(len(session.acts), problem.text)
 
 
-def _create_one(world: "World", session: Session, call: Call, given: Given) -> None:
+def _create_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
     file = given.document.file
     context = f'error when creating "{file}"'
-    obj = admitted(world, given.resource, _saved(call, given.document), context)
-    perform(world, session, call, "create", given.resource, obj, "created", context)
+    obj = admit_manifest(world, given.resource, _saved(call, given.document), context)
+    plan_write(world, session, call, "create", given.resource, obj, "created", context)
 
 
 def _saved(call: Call, document: Document) -> Document:
@@ -134,30 +140,32 @@ def _saved(call: Call, document: Document) -> Document:
     noted = (document.content.get("metadata") or {}).get("annotations") or {}
     if not call.on("save-config") and LAST_APPLIED not in noted:
         return document
-    return msgspec.structs.replace(document, content=remembered(document.content, document.typed))
+    return msgspec.structs.replace(
+        document, content=with_last_applied(document.content, document.typed)
+    )
 
 
-def _replace_one(world: "World", session: Session, call: Call, given: Given) -> None:
+def _replace_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
     context = f'error when replacing "{given.document.file}"'
     live = lookup_by_key(world, given.resource.kind, given.key)
-    if subresource(call):
-        live = live or named(world, call, given.resource, given.name)
-        patch = part_replaced(call, given.document)
-        amend(world, session, call, live, patch, "replaced", None, context, given.document)
+    if parse_subresource(call):
+        live = live or get_by_name(world, call, given.resource, given.name)
+        patch = subresource_replace_patch(call, given.document)
+        plan_patch(world, session, call, live, patch, "replaced", None, context, given.document)
         return
-    obj = admitted(world, given.resource, _saved(call, given.document), context, live)
+    obj = admit_manifest(world, given.resource, _saved(call, given.document), context, live)
     if live is not None:
-        _, new = dry_run_update(world, Write("update", obj, ASKED))
+        _, new = dry_run_update(world, Write("update", obj, USER_REQUEST_REASON))
         if isinstance(new, Refused):
-            raise rejected_by(new, context, given.document)
-    perform(world, session, call, "update", given.resource, obj, "replaced", context)
+            raise rejection_error(new, context, given.document)
+    plan_write(world, session, call, "update", given.resource, obj, "replaced", context)
 
 
 def _delete_first(world: "World", session: Session, call: Call) -> None:
     """Plan the deletion of what the manifests name; `recreate` follows when they are gone."""
-    grace = whole_number(call.flag("grace-period", "-1"), "--grace-period")
+    grace = parse_int(call.flag("grace-period", "-1"), "--grace-period")
     orphans = call.flag("cascade", "background") in ("orphan", "false")
-    for given in manifests(session, call):
+    for given in load_manifests(session, call):
         live = lookup_by_key(world, given.resource.kind, given.key)
         if live is not None:
             said = f'{given.resource.typed} "{given.name}" deleted'
@@ -174,37 +182,39 @@ def _delete_first(world: "World", session: Session, call: Call) -> None:
                 )
             )
     session.goal = "recreated"
-    if call.given("timeout") and duration(call.flag("timeout")) > 0:
-        session.deadline = world.now + duration(call.flag("timeout"))
+    if call.given("timeout") and parse_duration(call.flag("timeout")) > 0:
+        session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
 def recreate(world: "World", session: Session, call: Call) -> None:
     """Plan the creation of the manifests of `replace --force`, once what they replace is gone."""
-    for given in manifests(session, call):
+    for given in load_manifests(session, call):
         _each(world, session, call, given, _recreate_one)
 
 
-def _recreate_one(world: "World", session: Session, call: Call, given: Given) -> None:
+def _recreate_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
     context = f'error when creating "{given.document.file}"'
-    obj = admitted(world, given.resource, _saved(call, given.document), context)
-    perform(world, session, call, "create", given.resource, obj, "replaced", context)
+    obj = admit_manifest(world, given.resource, _saved(call, given.document), context)
+    plan_write(world, session, call, "create", given.resource, obj, "replaced", context)
 
 
-def _apply_one(world: "World", session: Session, call: Call, given: Given) -> None:
+def _apply_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
     content = given.document.content
     refuse_nameless(given)
     live = _there(world, call, given)
     planned = _planned(world, session, given, live)
     if planned is not None and planned is not live:
-        _apply_again(world, session, call, given, planned, patch_of(world, given, planned))
+        _apply_again(
+            world, session, call, given, planned, compute_apply_patch(world, given, planned)
+        )
         return
     if live is None or live.metadata.uid == "":
         context = f'error when creating "{given.document.file}"'
         noted = msgspec.structs.replace(
-            given.document, content=remembered(content, given.document.typed)
+            given.document, content=with_last_applied(content, given.document.typed)
         )
-        obj = admitted(world, given.resource, noted, context)
-        perform(world, session, call, "create", given.resource, obj, "created", context)
+        obj = admit_manifest(world, given.resource, noted, context)
+        plan_write(world, session, call, "create", given.resource, obj, "created", context)
         return
     if LAST_APPLIED not in live.metadata.annotations:
         session.say(
@@ -215,19 +225,19 @@ def _apply_one(world: "World", session: Session, call: Call, given: Given) -> No
             "apply. The missing annotation will be patched automatically.",
             STDERR,
         )
-    patch, document = patch_of(world, given, live), given.document
+    patch, document = compute_apply_patch(world, given, live), given.document
     # As kubectl does: a new note of what was applied is a change, too.
     context = (
-        f"error when applying patch:\n{compact(patch.body)}\nto:\n{_named_in_full(given)}\n"
+        f"error when applying patch:\n{compact_json(patch.body)}\nto:\n{_named_in_full(given)}\n"
         f'for: "{document.file}": error when patching "{document.file}"'
     )
     # A client-side dry run can't detect that nothing would change.
     same = "configured" if call.dry_run == "client" else "unchanged"
-    amend(world, session, call, live, patch, "configured", same, context, document)
+    plan_patch(world, session, call, live, patch, "configured", same, context, document)
 
 
 def _planned(
-    world: "World", session: Session, given: Given, live: AnyObject | None
+    world: "World", session: Session, given: Manifest, live: AnyObject | None
 ) -> AnyObject | None:
     """Return what earlier manifests of the same command will have made of an object."""
     for write in (act.write for act in session.acts):
@@ -242,18 +252,18 @@ def _planned(
 
 
 def _apply_again(
-    world: "World", session: Session, call: Call, given: Given, planned: AnyObject, patch: Patch
+    world: "World", session: Session, call: Call, given: Manifest, planned: AnyObject, patch: Patch
 ) -> None:
     """Plan what a second manifest of the same object changes."""
     word = "configured" if patch.body else "unchanged"
-    said = done(world, session, call, given.resource, planned, word)
+    said = format_write_result(world, session, call, given.resource, planned, word)
     session.act("patch", planned, said, word=word, patch=patch)
 
 
-def _there(world: "World", call: Call, given: Given) -> AnyObject | None:
+def _there(world: "World", call: Call, given: Manifest) -> AnyObject | None:
     """Return what a manifest is about, if it is there; raise Denied."""
     resource = given.resource
-    check(
+    authorize(
         world,
         call,
         "get",
@@ -265,12 +275,12 @@ def _there(world: "World", call: Call, given: Given) -> AnyObject | None:
     return lookup_by_key(world, resource.kind, given.key)
 
 
-def _looked_for(given: Given) -> str:
+def _looked_for(given: Manifest) -> str:
     """Return how kubectl tells what it looks for."""
     return f'{_named_in_full(given)}\nfrom server for: "{given.document.file}"'
 
 
-def _named_in_full(given: Given) -> str:
+def _named_in_full(given: Manifest) -> str:
     resource = given.resource
     return (
         f'Resource: "{resource.located}", GroupVersionKind: '
@@ -279,7 +289,7 @@ def _named_in_full(given: Given) -> str:
     )
 
 
-def refuse_nameless(given: Given) -> None:
+def refuse_nameless(given: Manifest) -> None:
     """Raise CommandError about a manifest without a name: apply has to look for what is there."""
     if given.name:
         return
@@ -292,40 +302,47 @@ def refuse_nameless(given: Given) -> None:
     )
 
 
-def _apply_on_the_server(world: "World", session: Session, call: Call, given: Given) -> None:
+def _apply_on_the_server(world: "World", session: Session, call: Call, given: Manifest) -> None:
     """Plan a merge by the API server, which knows who has set what."""
     refuse_nameless(given)
     live = lookup_by_key(world, given.resource.kind, given.key)
     word, context = "serverside-applied", f'error when applying patch to "{given.document.file}"'
-    if subresource(call):
-        live = live or named(world, call, given.resource, given.name)
+    if parse_subresource(call):
+        live = live or get_by_name(world, call, given.resource, given.name)
     manager = call.flag("field-manager") or "kubectl"
     force = call.on("force-conflicts")
-    patch = Patch("apply", given.document.content, True, subresource(call), manager, force)
+    patch = Patch("apply", given.document.content, True, parse_subresource(call), manager, force)
     planned = _planned(world, session, given, live)
     if live is None and planned is not None:
         session.act(
-            "patch", planned, done(world, session, call, given.resource, planned, word), patch=patch
+            "patch",
+            planned,
+            format_write_result(world, session, call, given.resource, planned, word),
+            patch=patch,
         )
         return
     if live is None or live.metadata.uid == "":
-        obj = admitted(world, given.resource, given.document, "")
-        perform(world, session, call, "create", given.resource, obj, word, patch=patch)
+        obj = admit_manifest(world, given.resource, given.document, "")
+        plan_write(world, session, call, "create", given.resource, obj, word, patch=patch)
         return
-    amend(world, session, call, live, patch, word, word, context, given.document)
+    plan_patch(world, session, call, live, patch, word, word, context, given.document)
 
 
-def patch_of(world: "World", given: Given, live: AnyObject, is_noted: bool = True) -> Patch:
+def compute_apply_patch(
+    world: "World", given: Manifest, live: AnyObject, is_noted: bool = True
+) -> Patch:
     """Return the patch that `apply` sends to make a live object match a manifest.
 
     `is_noted` controls whether the patch updates the last-applied annotation, which `diff` doesn't do.
     """
-    last = last_applied(live)
-    before = remembered(last) if last else {}
-    wanted = remembered(given.document.content, given.document.typed)
-    body = three_way(given.resource.kind, before, wanted, to_json(live, world.calendar))
+    last = get_last_applied(live)
+    before = with_last_applied(last) if last else {}
+    wanted = with_last_applied(given.document.content, given.document.typed)
+    body = create_three_way_patch(
+        given.resource.kind, before, wanted, to_json(live, world.calendar)
+    )
     if not is_noted:
         (body.get("metadata", {}).get("annotations") or {}).pop(LAST_APPLIED, None)
         # diff tries again without it when the object has changed since.
         (body.get("metadata") or {}).pop("resourceVersion", None)
-    return merge_of(live, body, is_strict=True)
+    return make_merge_patch(live, body, is_strict=True)

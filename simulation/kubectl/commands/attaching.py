@@ -20,10 +20,10 @@ from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.rules.programs import program_of
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.access import Denied, check
+from simulation.kubectl.access import ForbiddenError, authorize
 from simulation.kubectl.commands.session import INTERRUPTED, STDERR, Aim, Session
 from simulation.kubectl.grammar.errors import CommandError, usage_of
-from simulation.kubectl.grammar.parse import Call, not_here
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.limits import BODIES_MAX
 from simulation.kubectl.shell import inside
@@ -83,7 +83,7 @@ def refuse_shell_within(session: Session, call: Call, container: dict[str, Any])
 def _refuse_within(session: Session, call: Call, container: Container) -> None:
     program = program_of(replace(container, rest={"stdin": True}), Dice(0))
     if session.parent and program.is_shell:
-        raise not_here(
+        raise not_simulated_error(
             phrase("in-longer-line", command=f"kubectl {call.verb} -it"),
             phrase(
                 "either",
@@ -168,8 +168,8 @@ def _begin(
     meta = pod.metadata
     try:
         if runs:
-            check(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, "attach")
-    except Denied as denied:
+            authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, "attach")
+    except ForbiddenError as denied:
         why = denied.text.partition(": ")[2]
         text = f"warning: couldn't attach to pod/{meta.name}, falling back to streaming logs: {why}"
         session.say(world.now, text, STDERR)

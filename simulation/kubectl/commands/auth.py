@@ -4,13 +4,13 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.api.authorization import authorize, request_attributes, rules_for
 from simulation.kube.rules.rbac import Question
-from simulation.kubectl.access import LEARNER, requester
-from simulation.kubectl.describe.roles import rows
+from simulation.kubectl.access import LEARNER, impersonated_user
+from simulation.kubectl.describe.roles import policy_rule_rows
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import Resource, find
-from simulation.kubectl.output.forms import Output, print_content
-from simulation.kubectl.output.tables import layout
+from simulation.kubectl.grammar.resources import Resource, resolve_resource
+from simulation.kubectl.output.forms import Output, format_value
+from simulation.kubectl.output.tables import render_table
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -30,7 +30,7 @@ def can_i(world: "World", call: Call) -> Output:
             "See 'kubectl auth can-i -h' for help and examples."
         )
     warning, asked = _asked(call, *call.args)
-    is_allowed, reason = authorize(world, requester(call) or LEARNER, asked)
+    is_allowed, reason = authorize(world, impersonated_user(call) or LEARNER, asked)
     said = "yes\n" if is_allowed else f"no - {reason}\n" if reason else "no\n"
     return Output("" if call.on("quiet") else said, warning, 0 if is_allowed else 1)
 
@@ -70,7 +70,7 @@ def _asked(call: Call, verb: str, what: str) -> tuple[str, Question]:
 
 def _known(word: str) -> Resource | None:
     try:
-        return find(word)
+        return resolve_resource(word)
     except CommandError:
         return None
 
@@ -87,15 +87,17 @@ def _listed(world: "World", call: Call) -> Output:
             "error: list option can't be specified with neither quiet, all-namespaces nor "
             "subresource options"
         )
-    who = requester(call) or LEARNER
+    who = impersonated_user(call) or LEARNER
     rules, _ = rules_for(world, who, call.namespace)
     listed = [] if call.on("no-headers") else [HEAD]
-    return Output("".join(f"{line}\n" for line in layout([*listed, *rows(rules)])))
+    return Output(
+        "".join(f"{line}\n" for line in render_table([*listed, *policy_rule_rows(rules)]))
+    )
 
 
 def who_am_i(world: "World", call: Call) -> Output:
     """Print who one is to the API server."""
-    who = requester(call) or LEARNER
+    who = impersonated_user(call) or LEARNER
     if call.given("output"):
         content = {
             "apiVersion": "authentication.k8s.io/v1",
@@ -103,10 +105,10 @@ def who_am_i(world: "World", call: Call) -> Output:
             "metadata": {"creationTimestamp": world.calendar.rfc3339(world.now)},
             "status": {"userInfo": {"groups": list(who.groups), "username": who.name}},
         }
-        return Output(print_content(world, call.flag("output"), content, is_declared=True))
+        return Output(format_value(world, call.flag("output"), content, is_declared=True))
     table = [
         ["ATTRIBUTE", "VALUE"],
         ["Username", who.name],
         ["Groups", f"[{' '.join(who.groups)}]"],
     ]
-    return Output("".join(f"{line}\n" for line in layout(table)))
+    return Output("".join(f"{line}\n" for line in render_table(table)))

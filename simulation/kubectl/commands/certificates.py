@@ -12,9 +12,9 @@ from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules import signing
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.commands.requests import try_amend
+from simulation.kubectl.commands.requests import try_plan_patch
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import found_by
+from simulation.kubectl.commands.sources import resolve_objects
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
@@ -34,7 +34,7 @@ SHORT: Duration = 8 * HOUR
 NOTHING = "error: one or more CSRs must be specified as <name> or -f <filename>"
 
 
-def decide(world: "World", session: Session, call: Call) -> None:
+def approve_or_deny(world: "World", session: Session, call: Call) -> None:
     """Plan to approve or deny each CertificateSigningRequest that the command names."""
     approves = call.verb == "certificate approve"
     if not call.args and not call.has_files:
@@ -43,12 +43,12 @@ def decide(world: "World", session: Session, call: Call) -> None:
         named = tuple(f"{RESOURCES[KIND].plural}/{name}" for name in call.args)
         call = call.__class__(call.verb, named, call.flags, call.after, call.usual_namespace)
     word = "approved" if approves else "denied"
-    for _, live in found_by(world, session, call, NOTHING):
+    for _, live in resolve_objects(world, session, call, NOTHING):
         if not isinstance(live, Unsimulated) or live.actual_kind != KIND:
             raise CommandError("error: can only approve or deny a CertificateSigningRequest")
         status = _status(world, live, approves, call.on("force"))
         patch = Patch("merge", {"status": status}, subresource="status")
-        try_amend(world, session, call, live, patch, word, unchanged=word)
+        try_plan_patch(world, session, call, live, patch, word, unchanged=word)
 
 
 def _status(world: "World", live: Unsimulated, approves: bool, forces: bool) -> dict[str, Any]:

@@ -12,22 +12,27 @@ from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod, PodSpec, PodTemplateSpec
 from simulation.kube.objects.wording import format_value, validate_label_key, validate_label_value
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.commands.create.failing import status_text
-from simulation.kubectl.commands.requests import CHANGE_CAUSE, amend, difference, try_amend
+from simulation.kubectl.commands.create.failing import status_message
+from simulation.kubectl.commands.requests import (
+    CHANGE_CAUSE,
+    compute_patch,
+    plan_patch,
+    try_plan_patch,
+)
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import Rejected, found_by, wanted_by
+from simulation.kubectl.commands.sources import RejectedError, resolve_objects, resolve_targets
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required, usage_of
-from simulation.kubectl.grammar.numbers import whole_number
+from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, Target, find
-from simulation.kubectl.output.forms import Found
-from simulation.kubectl.reading import collect
+from simulation.kubectl.grammar.resources import RESOURCES, Target, resolve_resource
+from simulation.kubectl.output.forms import ResourceInfos
+from simulation.kubectl.reading import fetch_targets
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 replace = msgspec.structs.replace
-NAMES_NEEDED = (
+NAMES_REQUIRED_ERROR = (
     "error: one or more resources must be specified as <resource> <name> or <resource>/<name>"
 )
 
@@ -37,7 +42,7 @@ def scale(world: "World", session: Session, call: Call) -> None:
     text = call.flag("replicas")
     if not text:
         raise required("replicas")
-    replicas = whole_number(text, "--replicas")
+    replicas = parse_int(text, "--replicas")
     if not 0 <= replicas <= INT32_MAX:
         raise CommandError(
             "error: The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0"
@@ -51,20 +56,20 @@ def scale(world: "World", session: Session, call: Call) -> None:
             )
             continue
         wanted = call.flag("current-replicas")
-        if wanted and whole_number(wanted, "--current-replicas") not in (-1, scale.wanted):
+        if wanted and parse_int(wanted, "--current-replicas") not in (-1, scale.wanted):
             session.complain(
                 world.now, f"error: Expected replicas to be {wanted}, was {scale.wanted}"
             )
             continue
-        try_amend(world, session, call, obj, replicas_patch(replicas), "scaled")
+        try_plan_patch(world, session, call, obj, replicas_patch(replicas), "scaled")
 
 
-def _to_scale(world: "World", session: Session, call: Call) -> Found:
+def _to_scale(world: "World", session: Session, call: Call) -> ResourceInfos:
     """Return what a call names; raise CommandError if nothing of it is there."""
-    wanted = wanted_by(session, call)
+    wanted = resolve_targets(session, call)
     if not wanted:
         raise CommandError(NO_RESOURCES)
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     if not found:
         why = [each.partition("): ")[2] or each for each in problems]
         listed = f" [{', '.join(why)}]" if len(why) > 1 else "".join(f" {each}" for each in why)
@@ -130,12 +135,12 @@ def _clash(what: str, clash: list[str], old: dict[str, str]) -> str:
 
 def _mark(world: "World", session: Session, call: Call, field: str, what: str, word: str) -> None:
     if not call.args and not call.has_files:
-        raise CommandError(NAMES_NEEDED)
+        raise CommandError(NAMES_REQUIRED_ERROR)
     call, new, removed = _split_changes(call, what)
     may_overwrite = call.on("overwrite")
     if field == "labels":
         _check_values(new)
-    for resource, obj in found_by(world, session, call):
+    for resource, obj in resolve_objects(world, session, call):
         old = getattr(obj.metadata, field)
         if call.on("list") and not new and not removed:
             for key, value in sorted(old.items()):
@@ -159,13 +164,13 @@ def _mark(world: "World", session: Session, call: Call, field: str, what: str, w
         if field == "labels" and removed:
             said = "modified" if new else "unlabeled"
         patch = Patch("merge", {"metadata": {field: changes}})
-        try_amend(world, session, call, obj, patch, said)
+        try_plan_patch(world, session, call, obj, patch, said)
 
 
 # --- nodes
 
 
-def _nodes(world: "World", session: Session, call: Call) -> list[Node]:
+def resolve_nodes(world: "World", session: Session, call: Call) -> list[Node]:
     names = [word.removeprefix("nodes/").removeprefix("node/") for word in call.args]
     if not names and not call.given("selector"):
         raise CommandError(
@@ -173,7 +178,7 @@ def _nodes(world: "World", session: Session, call: Call) -> list[Node]:
         )
     node = RESOURCES["Node"]
     wanted = [Target(node, name) for name in names] or [Target(node)]
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     # As in kubectl, only taint continues after a bad node name.
     for problem in problems if call.verb == "taint" else problems[:1]:
         session.complain(world.now, problem)
@@ -182,7 +187,7 @@ def _nodes(world: "World", session: Session, call: Call) -> list[Node]:
 
 def cordon(world: "World", session: Session, call: Call) -> None:
     """Plan to keep new pods away from nodes, or to let them come again."""
-    for node in _nodes(world, session, call):
+    for node in resolve_nodes(world, session, call):
         if session.failed:
             # As kubectl does: where one name is wrong, nothing happens to the others.
             return
@@ -198,7 +203,7 @@ def set_schedulable(
         session.say(world.now, f"node/{node.metadata.name} already {word}")
         return
     patch = Patch("strategic", {"spec": {"unschedulable": None if schedulable else True}})
-    try_amend(world, session, call, node, patch, word)
+    try_plan_patch(world, session, call, node, patch, word)
 
 
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
@@ -212,7 +217,7 @@ def taint(world: "World", session: Session, call: Call) -> None:
     kind = call.args[0].partition("/")[0]
     if kind not in ("node", "nodes", "no") and call.args[0].isalpha():
         raise CommandError(
-            f"error: invalid resource type {find(kind).plural}, only node types are supported"
+            f"error: invalid resource type {resolve_resource(kind).plural}, only node types are supported"
         )
     words = [w for w in call.args if w not in ("node", "nodes", "no")]
     names = [w for w in words if not (":" in w or "=" in w or w.endswith("-"))]
@@ -229,7 +234,7 @@ def taint(world: "World", session: Session, call: Call) -> None:
     nodes = (
         [each for each in world.store.list(Node) if isinstance(each, Node)]
         if call.on("all") and not names
-        else _nodes(world, session, narrowed)
+        else resolve_nodes(world, session, narrowed)
     )
     problems: list[str] = []
     for node in nodes:
@@ -287,9 +292,9 @@ def _taint_node(
             "--overwrite is false"
         )
     new = replace(node, spec=replace(node.spec, taints=tuple(taints)))
-    patch = difference(world, node, new)
+    patch = compute_patch(world, node, new)
     word = "untainted" if only_removed else "tainted"
-    amend(world, session, call, node, patch, word)
+    plan_patch(world, session, call, node, patch, word)
 
 
 # --- images and rollouts
@@ -303,7 +308,7 @@ def set_image(world: "World", session: Session, call: Call) -> None:
         word.split("=", 1) for word in call.args if "=" in word and not word.startswith("=")
     )
     narrowed = replace(call, args=tuple(word for word in call.args if "=" not in word))
-    found = found_by(world, session, narrowed)
+    found = resolve_objects(world, session, narrowed)
     if not images and not session.failed:
         raise CommandError("error: at least one image update is required")
     for resource, obj in found if images else ():
@@ -339,7 +344,7 @@ def update_template(
     what: str,
 ) -> None:
     """Plan another pod template, or another pod, as all verbs of `kubectl set` do."""
-    patch = difference(world, obj, wanted)
+    patch = compute_patch(world, obj, wanted)
     # As kubectl does: what is so already is passed over without a word.
     if not patch.body:
         return
@@ -348,9 +353,9 @@ def update_template(
         context = "failed to patch ServiceAccountName"
     word = UPDATED.get(what, f"{what} updated")
     try:
-        amend(world, session, call, obj, patch, word)
-    except Rejected as rejected:
-        answer = status_text(RESOURCES[kind_of(obj)], rejected.text)
+        plan_patch(world, session, call, obj, patch, word)
+    except RejectedError as rejected:
+        answer = status_message(RESOURCES[kind_of(obj)], rejected.text)
         session.complain(world.now, f"error: {context} {answer}")
 
 

@@ -16,7 +16,7 @@ OF_ALL: Json = {
 """Fields that a schema need not name."""
 
 
-def custom_explained(resource: Resource, path: Sequence[str]) -> str:
+def explain_custom_resource(resource: Resource, path: Sequence[str]) -> str:
     """Return the explanation of a custom resource or one of its fields. Raise CommandError for an unknown field."""
     schema = (resource.definition.get("schema") or {}).get("openAPIV3Schema") or {}
     schema = {**schema, "properties": {**OF_ALL, **(schema.get("properties") or {})}}

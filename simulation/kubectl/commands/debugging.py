@@ -21,14 +21,14 @@ from simulation.kubectl.commands.profiles import (
     apply_to_container,
     apply_to_copy,
     apply_to_node_pod,
-    profile_of,
+    parse_profile,
 )
-from simulation.kubectl.commands.remembering import named
+from simulation.kubectl.commands.remembering import get_by_name
 from simulation.kubectl.commands.session import STDERR, Session
-from simulation.kubectl.commands.sources import checked, manifests
+from simulation.kubectl.commands.sources import admit_generated, load_manifests
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, Resource, find
+from simulation.kubectl.grammar.resources import RESOURCES, Resource, resolve_resource
 from simulation.kubectl.shell import home
 from simulation.machines.images import parse_reference
 
@@ -59,10 +59,10 @@ def debug(world: "World", session: Session, call: Call) -> None:
     if set(custom) & set(FIXED):
         text = "name, command, image, lifecycle and volume devices are not modifiable via custom profile"
         raise CommandError(f"error: {text}")
-    if profile_of(call) == LEGACY:
+    if parse_profile(call) == LEGACY:
         session.say(world.now, OLD, STDERR)
     for resource, name in _meant(session, call):
-        target = named(world, call, resource, name)
+        target = get_by_name(world, call, resource, name)
         if isinstance(target, Node):
             entered = _beside(world, session, call, target, custom)
         elif not isinstance(target, Pod):
@@ -79,11 +79,13 @@ def debug(world: "World", session: Session, call: Call) -> None:
 def _meant(session: Session, call: Call) -> list[tuple[Resource, str]]:
     """Return the objects that a line names, by files or by names; pods need no type."""
     found = (
-        [(each.resource, each.name) for each in manifests(session, call)] if call.has_files else []
+        [(each.resource, each.name) for each in load_manifests(session, call)]
+        if call.has_files
+        else []
     )
     for each in call.args:
         kind, slash, name = each.rpartition("/")
-        found.append((find(kind) if slash else RESOURCES["Pod"], name))
+        found.append((resolve_resource(kind) if slash else RESOURCES["Pod"], name))
     return found
 
 
@@ -108,7 +110,7 @@ def _custom(session: Session, call: Call) -> Content:
 
 def _check(call: Call) -> None:
     """Raise CommandError about flags that do not go together."""
-    profile_of(call)
+    parse_profile(call)
     wrong = next((text for is_wrong, text in _mistakes(call) if is_wrong), "")
     if wrong:
         raise CommandError(f"error: {wrong}")
@@ -254,4 +256,4 @@ def _copy(world: "World", session: Session, call: Call, pod: Pod, custom: Conten
 
 def _create(world: "World", session: Session, meta: Content, spec: Content) -> None:
     content = {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
-    session.act("create", checked(world, RESOURCES["Pod"], content), "")
+    session.act("create", admit_generated(world, RESOURCES["Pod"], content), "")

@@ -300,7 +300,7 @@ reclaimPolicy: What happens to a volume when its claim is deleted.
 volumeBindingMode: Whether to provision a volume immediately, or wait until a pod that uses it is scheduled.
 """
 
-OF_KINDS = {
+KIND_DESCRIPTIONS = {
     "CertificateSigningRequest": "A request for a certificate, which someone has to approve.",
     "ClusterRole": "A set of permissions that can be granted cluster-wide, or in one namespace by a RoleBinding.",
     "ClusterRoleBinding": "Grants a ClusterRole to users, groups and service accounts across the cluster.",
@@ -343,7 +343,7 @@ OF_KINDS = {
 """The description of each kind."""
 
 
-def described(owner: str, field: str) -> str:
+def field_description(owner: str, field: str) -> str:
     """Return the description of a structure's field, or "" if it has none."""
     table = _table()
     return table.get((owner, field)) or table.get(("*", field)) or ""

@@ -23,12 +23,12 @@ from simulation.kube.api.patches.strategy import (
 Json = dict[str, Any]
 
 
-def two_way(of: str, before: Json, after: Json) -> Json:
+def create_two_way_patch(of: str, before: Json, after: Json) -> Json:
     """Return the patch that turns `before` into `after`. It is empty if they are equal."""
-    return three_way(of, before, after, before)
+    return create_three_way_patch(of, before, after, before)
 
 
-def three_way(of: str, last: Json, new: Json, live: Json) -> Json:
+def create_three_way_patch(of: str, last: Json, new: Json, live: Json) -> Json:
     """Return the patch that `apply` sends to make `live` match the manifest `new`.
 
     Fields that are in `last`, the previously applied manifest, but not in `new` are deleted. Fields in neither
@@ -58,7 +58,7 @@ def _add_structure(patch: Json, of: str, key: str, last: Json, new: Json, live: 
         if new != live:
             patch[key] = new
         return
-    inner = three_way(field_type(of, key), last, new, live)
+    inner = create_three_way_patch(field_type(of, key), last, new, live)
     if inner:
         patch[key] = (
             {RETAIN_KEYS_DIRECTIVE: sorted(new), **inner}
@@ -79,7 +79,7 @@ def _add_list(patch: Json, of: str, field: str, last: list[Any], new: list[Any],
         patch.update({name: items for name, items in parts.items() if items})
     elif key is None:
         patch[field] = new
-    elif not _are_told_apart(key, new, live):
+    elif not _have_unique_keys(key, new, live):
         # Port 53 over TCP and over UDP: such a list can only be sent as a whole.
         patch[field] = [*new, {PATCH_DIRECTIVE: "replace"}]
     else:
@@ -98,7 +98,7 @@ def _add_items(
             items.append(each)
             continue
         old = before.get(each[key], {})
-        inner = three_way(field_type(of, field), old, each, held[each[key]])
+        inner = create_three_way_patch(field_type(of, field), old, each, held[each[key]])
         if inner:
             retained = (
                 {RETAIN_KEYS_DIRECTIVE: sorted(each)} if (of, field) in RETAIN_KEYS_FIELDS else {}
@@ -116,7 +116,7 @@ def _add_items(
         patch[field] = items
 
 
-def _are_told_apart(key: str, *lists: list[Any]) -> bool:
+def _have_unique_keys(key: str, *lists: list[Any]) -> bool:
     """Return whether the items of each list have distinct merge keys."""
     for items in lists:
         names = [each.get(key) if isinstance(each, dict) else None for each in items]

@@ -5,12 +5,12 @@ from typing import TYPE_CHECKING
 from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.access import check
+from simulation.kubectl.access import authorize
 from simulation.kubectl.commands import logs
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call, parse
 from simulation.kubectl.grammar.resources import RESOURCES
-from simulation.kubectl.output.forms import Output, print_content
+from simulation.kubectl.output.forms import Output, format_value
 from simulation.kubectl.shell.home import whole
 
 if TYPE_CHECKING:
@@ -46,14 +46,14 @@ def dumped(world: "World", call: Call) -> dict[str, str]:
 
 
 def _listed(world: "World", call: Call, kind: str, namespace: str) -> str:
-    check(world, call, "list", RESOURCES[kind], namespace)
+    authorize(world, call, "list", RESOURCES[kind], namespace)
     items = [
         to_json(each, world.calendar)
         for each in list_kind(world, kind)
         if each.metadata.namespace == namespace
     ]
     content = {"apiVersion": "v1", "items": items, "kind": f"{kind}List", "metadata": {}}
-    return print_content(world, call.flag("output") or "json", content)
+    return format_value(world, call.flag("output") or "json", content)
 
 
 def _log(world: "World", pod: Pod) -> str:

@@ -6,16 +6,21 @@ from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.manifests.reading import Document, LoadError, load_documents
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.commands.parts import part_replaced, subresource
-from simulation.kubectl.commands.remembering import LAST_APPLIED, named
-from simulation.kubectl.commands.requests import amend, difference, merge_of, would_be
+from simulation.kubectl.commands.parts import parse_subresource, subresource_replace_patch
+from simulation.kubectl.commands.remembering import LAST_APPLIED, get_by_name
+from simulation.kubectl.commands.requests import (
+    compute_patch,
+    dry_run_patch,
+    make_merge_patch,
+    plan_patch,
+)
 from simulation.kubectl.commands.session import STDERR, Session
-from simulation.kubectl.commands.sources import Rejected
+from simulation.kubectl.commands.sources import RejectedError
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError
-from simulation.kubectl.grammar.parse import Call, not_here
-from simulation.kubectl.grammar.resources import Resource, targets
-from simulation.kubectl.output.jsonpath import compact
-from simulation.kubectl.reading import collect
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
+from simulation.kubectl.grammar.resources import Resource, parse_targets
+from simulation.kubectl.output.jsonpath import compact_json
+from simulation.kubectl.reading import fetch_targets
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -25,11 +30,11 @@ UNCHANGED = "Edit cancelled, no changes made."
 
 def edit(world: "World", session: Session, call: Call) -> None:
     """Plan the change of an object to the text that the editor gave back."""
-    plan = part_edited if subresource(call) else _edited
-    wanted = targets(call, names_needed=True)
+    plan = part_edited if parse_subresource(call) else _edited
+    wanted = parse_targets(call, names_needed=True)
     if not wanted:
         raise CommandError(NO_RESOURCES)
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     if problems:
         raise CommandError(problems[0])
     for (resource, live), document in zip(found, written(session), strict=False):
@@ -39,7 +44,7 @@ def edit(world: "World", session: Session, call: Call) -> None:
 def written(session: Session) -> list[Document]:
     """Return what the page's editor gave back; raise CommandError if there is none."""
     if not session.files:
-        raise not_here(
+        raise not_simulated_error(
             phrase("edit-without-editor"),
             phrase("either", first="kubectl patch", second="kubectl apply -f FILE"),
         )
@@ -53,21 +58,21 @@ def written(session: Session) -> list[Document]:
 
 def edit_last_applied(world: "World", session: Session, call: Call) -> None:
     """Plan the change of what apply remembers of an object to the text that the editor gave back."""
-    wanted = [each for each in targets(call, names_needed=True) if each.name]
+    wanted = [each for each in parse_targets(call, names_needed=True) if each.name]
     if not wanted:
         raise CommandError(NO_RESOURCES)
-    live = named(world, call, wanted[0].resource, wanted[0].name)
+    live = get_by_name(world, call, wanted[0].resource, wanted[0].name)
     if LAST_APPLIED not in live.metadata.annotations:
         raise CommandError(
             "error: no last-applied-configuration annotation found on resources, to create the "
             "annotation, use command `kubectl apply set-last-applied --create-annotation`"
         )
-    text = "".join(f"{compact(each.content)}\n" for each in written(session)[:1])
+    text = "".join(f"{compact_json(each.content)}\n" for each in written(session)[:1])
     if text in ("", live.metadata.annotations[LAST_APPLIED]):
         session.say(world.now, UNCHANGED, STDERR)
         return
-    patch = merge_of(live, {"metadata": {"annotations": {LAST_APPLIED: text}}})
-    amend(world, session, call, live, patch, "edited")
+    patch = make_merge_patch(live, {"metadata": {"annotations": {LAST_APPLIED: text}}})
+    plan_patch(world, session, call, live, patch, "edited")
 
 
 def _edited(
@@ -92,13 +97,13 @@ def _edited(
         if name not in meta:
             kept.pop(name, None)
     given = {**given, "metadata": kept, **{k: before[k] for k in ("status",) if k in before}}
-    patch = difference(world, live, given, is_strict=True)
+    patch = compute_patch(world, live, given, is_strict=True)
     if not patch.body:
         session.say(world.now, UNCHANGED, STDERR)
         return
     try:
-        amend(world, session, call, live, patch, "edited", document=document)
-    except Rejected as rejected:
+        plan_patch(world, session, call, live, patch, "edited", document=document)
+    except RejectedError as rejected:
         session.problems += rejected.problems
         raise CommandError(rejected.text) from None
 
@@ -112,8 +117,8 @@ def part_edited(
     document: Document,
 ) -> None:
     """Plan the change of an object's status or scale to what a text says of it."""
-    patch = part_replaced(call, document)
-    if would_be(world, live, patch) == live:
+    patch = subresource_replace_patch(call, document)
+    if dry_run_patch(world, live, patch) == live:
         session.say(world.now, UNCHANGED, STDERR)
         return
-    amend(world, session, call, live, patch, "edited", document=document)
+    plan_patch(world, session, call, live, patch, "edited", document=document)

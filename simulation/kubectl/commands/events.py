@@ -5,21 +5,21 @@ from typing import TYPE_CHECKING
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Event
 from simulation.kube.rules.ages import age
-from simulation.kubectl.access import check
+from simulation.kubectl.access import authorize
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, find
-from simulation.kubectl.output.forms import Output, print_as
-from simulation.kubectl.output.tables import layout
+from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
+from simulation.kubectl.output.forms import Output, format_objects
+from simulation.kubectl.output.tables import render_table
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def chosen(world: "World", call: Call) -> list[Event]:
+def list_events(world: "World", call: Call) -> list[Event]:
     """Return the events that match the namespace, --for and --types."""
     namespace = "" if call.on("all-namespaces") else call.namespace
-    check(world, call, "list", RESOURCES["Event"], namespace)
+    authorize(world, call, "list", RESOURCES["Event"], namespace)
     found = [each for each in list_kind(world, "Event") if isinstance(each, Event)]
     if not call.on("all-namespaces"):
         found = [each for each in found if each.metadata.namespace == call.namespace]
@@ -27,7 +27,7 @@ def chosen(world: "World", call: Call) -> list[Event]:
         kind, slash, name = call.flag("for").partition("/")
         if not slash:
             raise CommandError("error: --for must be in resource/name form")
-        wanted = find(kind).kind
+        wanted = resolve_resource(kind).kind
         found = [
             each
             for each in found
@@ -43,20 +43,22 @@ def chosen(world: "World", call: Call) -> list[Event]:
 
 def events(world: "World", call: Call) -> Output:
     """Print the events."""
-    found = chosen(world, call)
+    found = list_events(world, call)
     if not found:
         where = "" if call.on("all-namespaces") else f" in {call.namespace} namespace."
         return Output("", f"No events found{where}\n")
     form = call.flag("output")
     if form not in ("", "wide"):
-        return Output(print_as(world, form, [(RESOURCES["Event"], each) for each in found], True))
+        return Output(
+            format_objects(world, form, [(RESOURCES["Event"], each) for each in found], True)
+        )
     everywhere = call.on("all-namespaces")
     head = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]
     rows = [] if call.on("no-headers") else [["NAMESPACE", *head] if everywhere else head]
     for each in found:
         row = event_row(each, world.now)
         rows.append([each.metadata.namespace, *row] if everywhere else row)
-    return Output("".join(f"{line}\n" for line in layout(rows)))
+    return Output("".join(f"{line}\n" for line in render_table(rows)))
 
 
 def event_row(event: Event, now: int) -> list[str]:

@@ -7,12 +7,12 @@ import textwrap
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from simulation.kubectl.commands.custom_fields import custom_explained
-from simulation.kubectl.commands.descriptions import OF_KINDS, described
-from simulation.kubectl.commands.shapes import Field, at, shapes
+from simulation.kubectl.commands.custom_fields import explain_custom_resource
+from simulation.kubectl.commands.descriptions import KIND_DESCRIPTIONS, field_description
+from simulation.kubectl.commands.shapes import Field, load_schema, lookup_field
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import Resource, find
+from simulation.kubectl.grammar.resources import Resource, resolve_resource
 from simulation.kubectl.output.forms import Output
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ def explain(world: "World", call: Call) -> Output:
         raise CommandError("error: We accept only this format: explain RESOURCE")
     name, *path = call.args[0].split(".")
     try:
-        resource = find(name)
+        resource = resolve_resource(name)
     except CommandError as problem:
         raise CommandError(problem.text.removeprefix("error: ")) from None
     if call.given("api-version") and call.flag("api-version") != resource.api_version:
@@ -43,16 +43,16 @@ def explain(world: "World", call: Call) -> Output:
         asked = f"{version}, Resource={resource.plural}"
         raise CommandError(f'error: couldn\'t find resource for "{asked}"')
     if resource.definition:
-        return Output(custom_explained(resource, path))
+        return Output(explain_custom_resource(resource, path))
     head = [f"KIND:       {resource.kind}", f"VERSION:    {resource.version}", ""]
     if resource.group:
         head.insert(0, f"GROUP:      {resource.group}")
-    found = at(resource.kind, tuple(path))
+    found = lookup_field(resource.kind, tuple(path))
     if found is None:
         trouble = f'error: field "{path[-1] if path else name}" does not exist'
         return Output("".join(f"{line}\n" for line in head), f"{trouble}\n", 1)
     lines = [*head, *_told(resource, tuple(path), found)]
-    fields = shapes().get(found.below, {})
+    fields = load_schema().get(found.below, {})
     if fields and call.on("recursive"):
         lines += ["FIELDS:", *_below(found.below, 1, (found.below,)), ""]
     elif fields:
@@ -66,13 +66,13 @@ def _told(resource: Resource, path: tuple[str, ...], found: Field) -> list[str]:
     """Return what a kind or a field is for."""
     lines: list[str] = []
     if path:
-        owner = at(resource.kind, path[:-1])
+        owner = lookup_field(resource.kind, path[:-1])
         lines = [f"FIELD: {path[-1]} <{found.shown}>"]
         lines += ["ENUM:", *(f"{MARGIN}{each}" for each in found.values)] if found.values else [""]
         lines.append("")
-        text = described(owner.below if owner else "", path[-1])
+        text = field_description(owner.below if owner else "", path[-1])
     else:
-        text = OF_KINDS.get(resource.kind, "")
+        text = KIND_DESCRIPTIONS.get(resource.kind, "")
     return [*lines, "DESCRIPTION:", *_wrapped(text or "<empty>"), MARGIN]
 
 
@@ -91,9 +91,9 @@ def _line(name: str, field: Field, margin: str) -> Iterator[str]:
 
 def _fields(structure: str) -> Iterator[str]:
     """Yield the fields of a structure and what each is for."""
-    for name, field in sorted(shapes()[structure].items()):
+    for name, field in sorted(load_schema()[structure].items()):
         yield from _line(name, field, "  ")
-        yield from _wrapped(described(structure, name) or "<no description>")
+        yield from _wrapped(field_description(structure, name) or "<no description>")
         yield ""
 
 
@@ -102,7 +102,7 @@ def _below(structure: str, depth: int, above: tuple[str, ...]) -> Iterator[str]:
 
     above: the enclosing structures. A recursive structure isn't expanded a second time.
     """
-    for name, field in sorted(shapes()[structure].items()):
+    for name, field in sorted(load_schema()[structure].items()):
         yield from _line(name, field, "  " * depth)
-        if field.below in shapes() and field.below not in above:
+        if field.below in load_schema() and field.below not in above:
             yield from _below(field.below, depth + 1, (*above, field.below))

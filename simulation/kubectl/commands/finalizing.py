@@ -15,13 +15,13 @@ from simulation.kube.api.manifests.reading import LoadError, load_documents
 from simulation.kube.objects.config import Namespace
 from simulation.kube.store.writes import Write
 from simulation.kubectl.commands.session import Act, Session
-from simulation.kubectl.commands.sources import sources
+from simulation.kubectl.commands.sources import read_files
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import Call, not_here
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.grammar.verbs import APPLY
-from simulation.kubectl.output.jsonpath import compact
-from simulation.kubectl.reading import fetched, missing
+from simulation.kubectl.output.jsonpath import compact_json
+from simulation.kubectl.reading import get_object, lookup_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -30,16 +30,16 @@ replace = msgspec.structs.replace
 PATH = re.compile(r"/?api/v1/namespaces/([^/?]+)/finalize/?")
 
 
-def finalize(world: "World", session: Session, call: Call) -> None:
+def finalize_namespace(world: "World", session: Session, call: Call) -> None:
     """Plan to replace a namespace's finalizers with those in a file."""
     path = PATH.fullmatch(call.flag("raw"))
     if path is None:
-        raise not_here(f"kubectl replace --raw {call.flag('raw')}", APPLY)
+        raise not_simulated_error(f"kubectl replace --raw {call.flag('raw')}", APPLY)
     kind, name = RESOURCES["Namespace"], path[1]
-    live = fetched(world, call, kind, name)
+    live = get_object(world, call, kind, name)
     if not isinstance(live, Namespace):
-        raise missing(world, kind, "", name)
-    texts = sources(call, session.files)
+        raise lookup_error(world, kind, "", name)
+    texts = read_files(call, session.files)
     if len(texts) != 1:
         raise CommandError("error: --raw can only use a single local file or stdin")
     try:
@@ -51,4 +51,4 @@ def finalize(world: "World", session: Session, call: Call) -> None:
     new = replace(live, spec=replace(live.spec, finalizers=kept))
     because = Reason("written-as-asked", {"verb": "replace", "kind": "Namespace", "name": name})
     write = Write("patch", new, because, ("spec.finalizers",), part="finalize")
-    session.acts.append(Act(write, compact(to_json(new, world.calendar))))
+    session.acts.append(Act(write, compact_json(to_json(new, world.calendar))))

@@ -14,13 +14,13 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import is_finished
-from simulation.kubectl.access import check
+from simulation.kubectl.access import authorize
 from simulation.kubectl.commands.remote import pod_meant
 from simulation.kubectl.commands.session import DONE, Aim, Session
 from simulation.kubectl.grammar.errors import CommandError, usage_of
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, find
+from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -37,7 +37,7 @@ def forward(world: "World", session: Session, call: Call) -> None:
         raise usage_of("TYPE/NAME and list of ports are required for port-forward", "port-forward")
     pod = pod_meant(world, call)
     meta = pod.metadata
-    check(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, "portforward")
+    authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, "portforward")
     if pod.status.phase != "Running":
         raise CommandError(
             "error: unable to forward port because pod is not running. "
@@ -88,13 +88,13 @@ def _pair(world: "World", call: Call, pod: Pod, text: str) -> tuple[int, int]:
     number = _remote(world, call, pod, remote)
     if not colon:
         # A Service's port stays what it is on this side.
-        local = remote if is_whole(remote) else str(number)
+        local = remote if is_unsigned_int(remote) else str(number)
     if not local:
         return world.dice.between(RANDOM_FIRST, RANDOM_LAST, "local port", text, world.now), number
-    if not is_whole(local) or int(local) > LAST_PORT:
+    if not is_unsigned_int(local) or int(local) > LAST_PORT:
         raise CommandError(
             f'error: error parsing local port "{local}": strconv.ParseUint: parsing "{local}": '
-            + ("value out of range" if is_whole(local) else "invalid syntax")
+            + ("value out of range" if is_unsigned_int(local) else "invalid syntax")
         )
     return int(local), number
 
@@ -104,7 +104,7 @@ def _remote(world: "World", call: Call, pod: Pod, text: str) -> int:
     kind, slash, name = call.args[0].rpartition("/")
     service = (
         world.store.get(Service, f"{call.namespace}/{name}")
-        if slash and find(kind).kind == "Service"
+        if slash and resolve_resource(kind).kind == "Service"
         else None
     )
     if service is not None:
@@ -112,7 +112,7 @@ def _remote(world: "World", call: Call, pod: Pod, text: str) -> int:
             if text in (port.name, str(port.port)):
                 return target_port(port, pod) or port.port
         raise CommandError(f"error: Service {name} does not have a service port {text}")
-    if is_whole(text):
+    if is_unsigned_int(text):
         if not 0 < int(text) <= LAST_PORT:
             raise CommandError("error: remote port must be > 0" if not int(text) else _range(text))
         return int(text)

@@ -3,15 +3,15 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.commands.parts import parts, refuse_bulk
-from simulation.kubectl.commands.requests import managers_shown
+from simulation.kubectl.commands.parts import get_subresources, reject_bulk_subresource
+from simulation.kubectl.commands.requests import with_managed_fields
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import Resource, Target, targets
-from simulation.kubectl.output.forms import Found, Output, print_as, sorted_by
-from simulation.kubectl.output.notes import notes_about
-from simulation.kubectl.output.tables import layout, table
-from simulation.kubectl.reading import collect, warnings_about
+from simulation.kubectl.grammar.resources import Resource, Target, parse_targets
+from simulation.kubectl.output.forms import Output, ResourceInfos, format_objects, sort_by_jsonpath
+from simulation.kubectl.output.notes import object_notes
+from simulation.kubectl.output.tables import build_table, render_table
+from simulation.kubectl.reading import deprecation_warnings, fetch_targets
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -26,20 +26,20 @@ NO_RESOURCE = (
 
 def get(world: "World", call: Call) -> Output:
     """Print the objects that a call asks for."""
-    wanted = targets(call)
+    wanted = parse_targets(call)
     if not wanted:
         raise CommandError(NO_RESOURCE)
-    refuse_bulk(call, wanted)
-    found, problems = collect(world, call, wanted)
-    found = parts(call, found)
+    reject_bulk_subresource(call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
+    found = get_subresources(call, found)
     if call.flag("output") not in ("", "wide", "name"):
-        found = [(resource, managers_shown(world, call, obj)) for resource, obj in found]
+        found = [(resource, with_managed_fields(world, call, obj)) for resource, obj in found]
     if call.on("ignore-not-found"):
         problems = []
     form = call.flag("output")
     if call.given("sort-by"):
         try:
-            found = sorted_by(world, call.flag("sort-by"), found)
+            found = sort_by_jsonpath(world, call.flag("sort-by"), found)
         except CommandError:
             if form not in ("", "wide"):
                 raise
@@ -47,16 +47,16 @@ def get(world: "World", call: Call) -> Output:
             found = found if len(found) == 1 else []
     exit_code = 1 if problems else 0
     stderr = "".join(f"{text}\n" for text in problems)
-    stderr = warnings_about([each.resource for each in wanted]) + stderr
+    stderr = deprecation_warnings([each.resource for each in wanted]) + stderr
     if form not in ("", "wide"):
         if not found and (problems or (wanted[0].name and call.on("ignore-not-found"))):
             return Output("", stderr, exit_code)
         as_list = len(wanted) > 1 or not wanted[0].name
-        text = print_as(world, form, found, as_list, not call.on("no-headers"))
+        text = format_objects(world, form, found, as_list, not call.on("no-headers"))
         return Output(text, stderr, exit_code)
     if not found and not problems and not call.on("ignore-not-found"):
         return Output("", stderr + nothing_found(call, wanted), 0)
-    notes = "".join(f"{note}\n" for note in notes_about(found))
+    notes = "".join(f"{note}\n" for note in object_notes(found))
     return Output(tables_text(world, call, wanted, found), stderr + notes, exit_code)
 
 
@@ -67,7 +67,7 @@ def nothing_found(call: Call, wanted: list[Target]) -> str:
     return f"No resources found in {call.namespace} namespace.\n"
 
 
-def tables_text(world: "World", call: Call, wanted: list[Target], found: Found) -> str:
+def tables_text(world: "World", call: Call, wanted: list[Target], found: ResourceInfos) -> str:
     """Return a table for each kind, an empty line between them."""
     groups: list[tuple[Resource, list[AnyObject]]] = []
     for resource, obj in found:
@@ -81,7 +81,7 @@ def tables_text(world: "World", call: Call, wanted: list[Target], found: Found) 
     blocks = []
     for resource, objects in groups:
         with_namespace = call.on("all-namespaces") and resource.namespaced
-        rows = table(
+        rows = build_table(
             resource,
             objects,
             world.now,
@@ -93,5 +93,5 @@ def tables_text(world: "World", call: Call, wanted: list[Target], found: Found) 
             no_headers=call.on("no-headers"),
             calendar=world.calendar,
         )
-        blocks.append("".join(f"{line}\n" for line in layout(rows)))
+        blocks.append("".join(f"{line}\n" for line in render_table(rows)))
     return ("" if call.on("no-headers") else "\n").join(blocks)

@@ -8,7 +8,7 @@ HASHED = str.maketrans("013ae", "ghkmt")
 """Letters that stand for some digits, so that no hash is a word."""
 
 
-def hash_of(content: dict[str, Any], name: str = "") -> str:
+def content_hash(content: dict[str, Any], name: str = "") -> str:
     """Return the hash of a manifest (kubectl's pkg/util/hash); kustomize gives no name."""
     nothing: Any = {} if name else ""
     held = {"data": content.get("data") or nothing, "kind": content["kind"], "name": name}

@@ -10,18 +10,18 @@ from simulation.kube.controllers.history import Revised, number_of, revisions_of
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.commands.requests import CHANGE_CAUSE, try_amend
+from simulation.kubectl.commands.requests import CHANGE_CAUSE, try_plan_patch
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.describe.pods import template
+from simulation.kubectl.describe.pods import describe_pod_template
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import whole_number
+from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def overview(rows: list[tuple[int, str]]) -> str:
+def format_revision_table(rows: list[tuple[int, str]]) -> str:
     """Format revisions and their change causes. `rollout history` has its own tab writer, which pads with two
     spaces.
     """
@@ -39,22 +39,22 @@ def _template_of(revision: Unsimulated) -> dict[str, Any]:
     return {name: value for name, value in held.items() if name != "$patch"}
 
 
-def history(world: "World", call: Call, obj: Revised) -> str:
+def format_history(world: "World", call: Call, obj: Revised) -> str:
     """Return the output of `rollout history` for one workload."""
     known, name = revisions_of(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     if call.flag("revision", "0") == "0":
         causes = [each.metadata.annotations.get(CHANGE_CAUSE, "<none>") for each in known]
         rows = list(zip(map(number_of, known), causes, strict=True))
-        return f"{name} \n{overview(rows)}\n\n"
-    wanted = whole_number(call.flag("revision"), "--revision")
+        return f"{name} \n{format_revision_table(rows)}\n\n"
+    wanted = parse_int(call.flag("revision"), "--revision")
     for each in known:
         if number_of(each) == wanted:
-            lines = "\n".join(template(world, _template_of(each)))
+            lines = "\n".join(describe_pod_template(world, _template_of(each)))
             return f"{name} with revision #{wanted}\n{lines}\n\n"
     raise CommandError("error: unable to find the specified revision")
 
 
-def undo(world: "World", session: Session, call: Call, obj: Revised, wanted: int) -> None:
+def roll_back(world: "World", session: Session, call: Call, obj: Revised, wanted: int) -> None:
     """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
     known, name = revisions_of(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     chosen = [each for each in known if number_of(each) == wanted] if wanted else known[-2:-1]
@@ -69,8 +69,8 @@ def undo(world: "World", session: Session, call: Call, obj: Revised, wanted: int
         text = f"skipped rollback (current template already matches revision {number})"
         session.say(world.now, f"{name} {text}")
     elif call.dry_run == "client":
-        lines = "\n".join(template(world, earlier))
+        lines = "\n".join(describe_pod_template(world, earlier))
         session.say(world.now, f"{name} {lines}\n (dry run)")
     else:
         change = [{"op": "replace", "path": "/spec/template", "value": earlier}]
-        try_amend(world, session, call, obj, Patch("json", change), "rolled back")
+        try_plan_patch(world, session, call, obj, Patch("json", change), "rolled back")

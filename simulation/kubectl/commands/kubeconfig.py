@@ -15,10 +15,10 @@ from simulation.kernel.messages import phrase
 from simulation.kube.rules import signing
 from simulation.kubectl.commands.session import STDERR, HomeState, Session
 from simulation.kubectl.grammar.errors import BALANCER, CommandError, Mistyped, refused, usage_of
-from simulation.kubectl.grammar.helping import page_of
-from simulation.kubectl.grammar.parse import Call, not_here
-from simulation.kubectl.output.forms import Output, print_content
-from simulation.kubectl.output.tables import layout
+from simulation.kubectl.grammar.helping import command_help
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
+from simulation.kubectl.output.forms import Output, format_value
+from simulation.kubectl.output.tables import render_table
 from simulation.kubectl.shell.home import FOLDER, named, whole
 from simulation.kubectl.shell.running import Env
 
@@ -114,7 +114,7 @@ def context_of(world: "World", call: Call) -> Json:
     return context
 
 
-def understood(world: "World", call: Call) -> Call:
+def apply_context(world: "World", call: Call) -> Call:
     """Return the call with its context's namespace and user. Raise CommandError if it points to another cluster."""
     if call.verb.startswith("config") or call.on("help"):
         return call
@@ -164,7 +164,7 @@ def _identity(world: "World", user: Json) -> dict[str, tuple[str, ...]]:
     return {"as": (who[0],), **({"as-group": who[1]} if who[1] else {})}
 
 
-def spoken(argv: tuple[str, ...], before: Call, after: Call) -> tuple[str, ...]:
+def argv_with_context_user(argv: tuple[str, ...], before: Call, after: Call) -> tuple[str, ...]:
     """Return the command line with `--as` flags added for the user that its context selects."""
     if before.given("as") or not after.given("as"):
         return argv
@@ -192,10 +192,10 @@ def view(world: "World", call: Call) -> Output:
         held = each["user"]
         held |= {name: "REDACTED" for name in held if name in SECRETS}
         held |= {name: HIDDEN for name in held if name.endswith("-data")}
-    return Output(print_content(world, call.flag("output") or "yaml", config))
+    return Output(format_value(world, call.flag("output") or "yaml", config))
 
 
-def contexts(world: "World", call: Call) -> Output:
+def get_contexts(world: "World", call: Call) -> Output:
     """Print the contexts."""
     config = config_of(world)
     names = [each["name"] for each in config["contexts"]]
@@ -213,10 +213,10 @@ def contexts(world: "World", call: Call) -> Output:
             [mark, name, *(held.get(field, "") for field in ("cluster", "user", "namespace"))]
         )
     said = "".join(f"error: context {name} not found\n" for name in missing)
-    return Output("".join(f"{line}\n" for line in layout(rows)), said, int(bool(missing)))
+    return Output("".join(f"{line}\n" for line in render_table(rows)), said, int(bool(missing)))
 
 
-def names(world: "World", call: Call) -> Output:
+def print_names(world: "World", call: Call) -> Output:
     """Print the current context, or the names of clusters or users."""
     config = config_of(world)
     if call.verb == "config current-context":
@@ -230,16 +230,16 @@ def names(world: "World", call: Call) -> Output:
 # --- changing
 
 
-def change(world: "World", session: Session, call: Call) -> None:
+def modify_config(world: "World", session: Session, call: Call) -> None:
     """Modify the kubeconfig and report the change."""
     config = deepcopy(config_of(world))
     if call.verb in ("config set-cluster", "config set-credentials"):
         files = {**world.outside.files, **session.files}
         call = msgspec.structs.replace(call, flags=_with_files(call, files))
     try:
-        said = CHANGES[call.verb](config, call)
+        said = CONFIG_MODIFIERS[call.verb](config, call)
     except Mistyped:
-        session.say(world.now, page_of(call.verb))
+        session.say(world.now, command_help(call.verb))
         raise
     _keep(world, config)
     session.say(world.now, said)
@@ -330,7 +330,7 @@ def _delete(config: Json, call: Call) -> str:
 def _set_entry(config: Json, call: Call) -> str:
     (name,), part = _only(call), "clusters" if call.verb == "config set-cluster" else "users"
     if any(flag.startswith(("auth-provider", "exec-")) for flag in call.flags):
-        raise not_here(
+        raise not_simulated_error(
             phrase("credential-plugin"),
             phrase("either", first="--token", second="--username --password"),
         )
@@ -370,7 +370,7 @@ def _property(config: Json, call: Call) -> str:
     return f'Property "{path}" {word}.'
 
 
-CHANGES = {
+CONFIG_MODIFIERS = {
     "config delete-cluster": _delete,
     "config delete-context": _delete,
     "config delete-user": _delete,

@@ -9,15 +9,15 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.access import check
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.access import authorize
+from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError, usage_of
-from simulation.kubectl.grammar.numbers import whole_number
+from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, find
+from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.output.notes import note_about
-from simulation.kubectl.reading import chosen, fetched, missing
+from simulation.kubectl.output.notes import object_note
+from simulation.kubectl.reading import get_object, list_objects, lookup_error
 from simulation.machines.logs import LogLine
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ USAGE = (
 def logs(world: "World", call: Call) -> Output:
     """Print the logs of a pod, or of the pods that a selector or a workload means."""
     _check(call)
-    pods = pods_of(world, call)
+    pods = select_pods(world, call)
     if not pods and call.given("selector"):
         return Output("", f"No resources found in {call.namespace} namespace.\n")
     said, several = [], call.given("selector") or call.on("all-pods")
@@ -45,8 +45,8 @@ def logs(world: "World", call: Call) -> Output:
         said.append(f"Found {len(_behind(world, call))} pods, using pod/{pods[0].metadata.name}")
     wanted = [(pod, name) for pod in pods for name in _containers(call, pod)]
     if not several and not call.on("all-containers"):
-        said += [defaulted(pod) for pod in pods if not _named(call)]
-    most = whole_number(call.flag("max-log-requests", str(STREAMS)), "--max-log-requests")
+        said += [default_container_notice(pod) for pod in pods if not _named(call)]
+    most = parse_int(call.flag("max-log-requests", str(STREAMS)), "--max-log-requests")
     if call.on("follow") and len(wanted) > most:
         raise CommandError(
             f"error: you are attempting to follow {len(wanted)} log streams, but maximum allowed "
@@ -56,7 +56,7 @@ def logs(world: "World", call: Call) -> Output:
     for pod, name in wanted:
         try:
             meta = pod.metadata
-            check(world, call, "get", RESOURCES["Pod"], meta.namespace, meta.name, "log")
+            authorize(world, call, "get", RESOURCES["Pod"], meta.namespace, meta.name, "log")
             lines += _shown(world, call, pod, name)
         except CommandError as problem:
             if not call.on("ignore-errors"):
@@ -81,7 +81,7 @@ def _check(call: Call) -> None:
         raise CommandError("error: at most one of `sinceTime` or `sinceSeconds` may be specified")
     if _tail(call, -1) < -1:
         raise CommandError("error: --tail must be greater than or equal to -1")
-    if call.given("limit-bytes") and whole_number(call.flag("limit-bytes"), "--limit-bytes") < 1:
+    if call.given("limit-bytes") and parse_int(call.flag("limit-bytes"), "--limit-bytes") < 1:
         raise CommandError("error: --limit-bytes must be greater than 0")
 
 
@@ -99,7 +99,7 @@ def _shown(world: "World", call: Call, pod: Pod, name: str) -> list[str]:
         lines = [f"{stamp} {line}" for stamp, line in zip(stamps, lines, strict=True)]
     if call.given("limit-bytes"):
         whole_text = "".join(f"{line}\n" for line in lines).encode()
-        cut = whole_text[: whole_number(call.flag("limit-bytes"), "--limit-bytes")].decode(
+        cut = whole_text[: parse_int(call.flag("limit-bytes"), "--limit-bytes")].decode(
             errors="ignore"
         )
         lines = cut.splitlines()
@@ -117,7 +117,7 @@ def _read(world: "World", pod: Pod, name: str, previous: bool) -> list[LogLine]:
 
 
 def _tail(call: Call, default: int) -> int:
-    return whole_number(call.flag("tail", str(default)), "--tail")
+    return parse_int(call.flag("tail", str(default)), "--tail")
 
 
 def _since(world: "World", call: Call) -> Instant:
@@ -130,17 +130,19 @@ def _since(world: "World", call: Call) -> Instant:
             raise CommandError(
                 f'error: parsing time "{text}" as "2006-01-02T15:04:05Z07:00": cannot parse "{text}" as "2006"'
             ) from None
-    past = duration(call.flag("since", "0"), "--since")
+    past = parse_duration(call.flag("since", "0"), "--since")
     return world.now - past if past else 0
 
 
 # --- which pods, and which containers
 
 
-def pods_of(world: "World", call: Call) -> list[Pod]:
+def select_pods(world: "World", call: Call) -> list[Pod]:
     """Return the pods that a call names, by name, workload or selector."""
     if call.given("selector"):
-        return [each for each in chosen(world, call, RESOURCES["Pod"]) if isinstance(each, Pod)]
+        return [
+            each for each in list_objects(world, call, RESOURCES["Pod"]) if isinstance(each, Pod)
+        ]
     found = _behind(world, call)
     return found if call.on("all-pods") else found[:1]
 
@@ -148,10 +150,10 @@ def pods_of(world: "World", call: Call) -> list[Pod]:
 def _behind(world: "World", call: Call) -> list[Pod]:
     """Return all pods behind the name of a pod, a workload or a Service; the first is chosen."""
     kind, slash, name = call.args[0].rpartition("/")
-    resource = find(kind) if slash else RESOURCES["Pod"]
-    found = fetched(world, call, resource, name)
+    resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
+    found = get_object(world, call, resource, name)
     if found is None:
-        said, *notes = missing(world, resource, call.namespace, name).text.split("\n")
+        said, *notes = lookup_error(world, resource, call.namespace, name).text.split("\n")
         told = f'error: {said[:1].lower()}{said[1:]} in namespace "{call.namespace}"'
         raise CommandError("\n".join([told, *notes]))
     if isinstance(found, Pod):
@@ -163,7 +165,7 @@ def _behind(world: "World", call: Call) -> list[Pod]:
         if isinstance(pod, Pod) and labels and labels.items() <= pod.metadata.labels.items()
     ]
     if not pods:
-        note = note_about(resource, found)
+        note = object_note(resource, found)
         raise CommandError(
             "\n".join(["error: timed out waiting for the condition", *filter(None, [note])])
         )
@@ -184,7 +186,7 @@ def _labels_meant(found: AnyObject) -> dict[str, str]:
     return template.metadata.labels if template is not None else {}
 
 
-def names_of(pod: Pod) -> list[str]:
+def container_names(pod: Pod) -> list[str]:
     """Return the names of a pod's containers, init containers first."""
     return [each.name for each in pod.spec.every_container]
 
@@ -196,20 +198,22 @@ def listed(pod: Pod) -> str:
     return ", ".join([*names, *(f"{each.name} (init)" for each in pod.spec.init_containers)])
 
 
-def default_of(pod: Pod) -> str:
+def default_container(pod: Pod) -> str:
     """Return the container to use when the command names none."""
     wanted = pod.metadata.annotations.get(DEFAULT_CONTAINER, "")
-    return wanted if wanted in names_of(pod) else pod.spec.containers[0].name
+    return wanted if wanted in container_names(pod) else pod.spec.containers[0].name
 
 
-def defaulted(pod: Pod) -> str:
+def default_container_notice(pod: Pod) -> str:
     """Return kubectl's "Defaulted container" message, or "" if there was no choice to make."""
-    if len(names_of(pod)) < 2 or pod.metadata.annotations.get(DEFAULT_CONTAINER) in names_of(pod):
+    if len(container_names(pod)) < 2 or pod.metadata.annotations.get(
+        DEFAULT_CONTAINER
+    ) in container_names(pod):
         return ""
-    return f'Defaulted container "{default_of(pod)}" out of: {listed(pod)}'
+    return f'Defaulted container "{default_container(pod)}" out of: {listed(pod)}'
 
 
-def invalid_container(pod: Pod, name: str) -> CommandError:
+def invalid_container_error(pod: Pod, name: str) -> CommandError:
     """Return the error for a container that isn't in the pod."""
     return CommandError(
         f"error: container {name} is not valid for pod {pod.metadata.name} out of: {listed(pod)}"
@@ -222,8 +226,8 @@ def _named(call: Call) -> str:
 
 def _containers(call: Call, pod: Pod) -> list[str]:
     wanted = _named(call)
-    if wanted and wanted not in names_of(pod):
-        raise invalid_container(pod, wanted)
+    if wanted and wanted not in container_names(pod):
+        raise invalid_container_error(pod, wanted)
     if wanted:
         return [wanted]
-    return names_of(pod) if call.on("all-containers") else [default_of(pod)]
+    return container_names(pod) if call.on("all-containers") else [default_container(pod)]

@@ -8,9 +8,9 @@ from simulation.kube.objects.kind import KindInfo
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Patch, Refused
 from simulation.kubectl.grammar.errors import CommandError, refusal_text
-from simulation.kubectl.grammar.parse import Call, not_here
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import Resource, Target
-from simulation.kubectl.output.forms import Found
+from simulation.kubectl.output.forms import ResourceInfos
 
 OF_SCALES = KindInfo("Scale", "autoscaling", "v1", "scales", "scale", (), True, (), Unsimulated)
 """What messages call it: "scale.autoscaling/web"."""
@@ -22,23 +22,23 @@ NOT_SIMULATED: dict[str, Text] = {
 """Subresources that a real API server has besides, and what comes near."""
 
 
-def subresource(call: Call) -> str:
+def parse_subresource(call: Call) -> str:
     """Return the requested subresource, or "" for the whole object. Raise CommandError if it isn't simulated."""
     name = call.flag("subresource")
     if name in NOT_SIMULATED:
-        raise not_here(f"kubectl {call.verb} --subresource={name}", NOT_SIMULATED[name])
+        raise not_simulated_error(f"kubectl {call.verb} --subresource={name}", NOT_SIMULATED[name])
     return name
 
 
-def refuse_bulk(call: Call, wanted: list[Target]) -> None:
+def reject_bulk_subresource(call: Call, wanted: list[Target]) -> None:
     """Raise CommandError if --subresource is used without naming each object."""
-    if subresource(call) and any(not each.name for each in wanted):
+    if parse_subresource(call) and any(not each.name for each in wanted):
         raise CommandError("error: subresource cannot be used when bulk resources are specified")
 
 
-def part(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyObject]:
+def get_subresource(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyObject]:
     """Return the requested subresource of an object. Raise CommandError if the object doesn't have it."""
-    name = subresource(call)
+    name = parse_subresource(call)
     if not name:
         return resource, obj
     found = subresource_view(obj, name)
@@ -47,14 +47,14 @@ def part(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyO
     return (OF_SCALES if name == SCALE else resource), found
 
 
-def parts(call: Call, found: Found) -> Found:
+def get_subresources(call: Call, found: ResourceInfos) -> ResourceInfos:
     """Return the requested subresource of each object."""
-    return [part(call, *each) for each in found]
+    return [get_subresource(call, *each) for each in found]
 
 
-def part_replaced(call: Call, document: Document) -> Patch:
+def subresource_replace_patch(call: Call, document: Document) -> Patch:
     """Return the patch that replaces a subresource with the contents of a document."""
-    name = subresource(call)
+    name = parse_subresource(call)
     field = "status" if name == STATUS else "spec"
     given = {"op": "add", "path": f"/{field}", "value": document.content.get(field) or {}}
     return Patch("json", [given], subresource=name)

@@ -7,10 +7,10 @@ from simulation.kube.api.manifests.json_text import find_json_error
 from simulation.kube.api.manifests.reading import LoadError, load_value
 from simulation.kube.api.patches.merging import apply_patch
 from simulation.kube.store.writes import Patch, Refused
-from simulation.kubectl.commands.parts import subresource
-from simulation.kubectl.commands.requests import try_amend
+from simulation.kubectl.commands.parts import parse_subresource
+from simulation.kubectl.commands.requests import try_plan_patch
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import found_by, tolerated
+from simulation.kubectl.commands.sources import drop_unknown_fields, resolve_objects
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.shell.home import named
@@ -35,7 +35,7 @@ def patch(world: "World", session: Session, call: Call) -> None:
         raise CommandError(f'error: --type must be one of [json merge strategic], not "{sort}"')
     wrong = _no_json(text, sort)
     if wrong:
-        found_by(world, session, call, NO_RESOURCES)
+        resolve_objects(world, session, call, NO_RESOURCES)
         raise CommandError(wrong)
     try:
         body = load_value("patch", text)
@@ -44,18 +44,18 @@ def patch(world: "World", session: Session, call: Call) -> None:
         raise CommandError(
             f'error: unable to parse "{text[:200]}": {unreadable.problem.text}'
         ) from None
-    wanted = Patch(sort, body, subresource=subresource(call))
-    for resource, live in found_by(world, session, call, NO_RESOURCES):
+    wanted = Patch(sort, body, subresource=parse_subresource(call))
+    for resource, live in resolve_objects(world, session, call, NO_RESOURCES):
         if wanted.subresource:
-            try_amend(
+            try_plan_patch(
                 world, session, call, live, wanted, "patched", unchanged="patched (no change)"
             )
             continue
         content = apply_patch(resource.kind, to_json(live, world.calendar), wanted)
         if not isinstance(content, Refused):
-            tolerated(session, world.now, resource.kind, content, True)
+            drop_unknown_fields(session, world.now, resource.kind, content, True)
         same = "patched (no change)"
-        try_amend(world, session, call, live, wanted, "patched", unchanged=same)
+        try_plan_patch(world, session, call, live, wanted, "patched", unchanged=same)
 
 
 def _no_json(text: str, sort: str) -> str:

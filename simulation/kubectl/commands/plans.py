@@ -41,27 +41,27 @@ def _follow(world: "World", session: Session, call: Call) -> None:
     if output.stdout:
         session.say(world.now, output.stdout)
     session.aims = [
-        Aim("Pod", key_of(each), each.metadata.uid) for each in logs.pods_of(world, call)
+        Aim("Pod", key_of(each), each.metadata.uid) for each in logs.select_pods(world, call)
     ]
     session.goal = "followed"
 
 
 def _look_recreated(world: "World", session: Session, call: Call) -> bool:
     """Tell whether what `replace --force` deleted is gone; then plan what comes in its place."""
-    if not waiting.look_deleted(world, session, call):
+    if not waiting.poll_deleted(world, session, call):
         return False
     session.goal = ""
     applying.recreate(world, session, call)
     return True
 
 
-PLANS: dict[str, Plan] = {
+PLANNERS: dict[str, Plan] = {
     "annotate": changing.annotate,
     "apply": applying.apply,
     "attach": remote.attach,
     "auth reconcile": reconciling.reconcile,
-    "certificate approve": certificates.decide,
-    "certificate deny": certificates.decide,
+    "certificate approve": certificates.approve_or_deny,
+    "certificate deny": certificates.approve_or_deny,
     "cordon": changing.cordon,
     "create": applying.create,
     "debug": debugging.debug,
@@ -77,9 +77,9 @@ PLANS: dict[str, Plan] = {
     "port-forward": forwarding.forward,
     "proxy": proxying.proxy,
     "replace": applying.replace,
-    "rollout pause": rollouts.pause,
+    "rollout pause": rollouts.pause_or_resume,
     "rollout restart": rollouts.restart,
-    "rollout resume": rollouts.pause,
+    "rollout resume": rollouts.pause_or_resume,
     "rollout status": waiting.rollout_status,
     "rollout undo": rollouts.undo,
     "scale": changing.scale,
@@ -92,21 +92,21 @@ PLANS: dict[str, Plan] = {
     "taint": changing.taint,
     "uncordon": changing.cordon,
     "wait": waiting.wait,
-    **dict.fromkeys(kubeconfig.CHANGES, kubeconfig.change),
-    **dict.fromkeys(making.MAKERS, making.make),
+    **dict.fromkeys(kubeconfig.CONFIG_MODIFIERS, kubeconfig.modify_config),
+    **dict.fromkeys(making.GENERATORS, making.plan_create),
 }
 
 READING_VERBS = (
-    "attach", "diff", "events", "get", "logs", "port-forward", "proxy", "rollout status", "wait", *kubeconfig.CHANGES,
+    "attach", "diff", "events", "get", "logs", "port-forward", "proxy", "rollout status", "wait", *kubeconfig.CONFIG_MODIFIERS,
 )  # fmt: skip
-CHANGES = tuple(verb for verb in PLANS if verb not in READING_VERBS)
+MUTATING_VERBS = tuple(verb for verb in PLANNERS if verb not in READING_VERBS)
 """Verbs that request a change. The story reports when one is sent and when it fails."""
 
-WRITES_AT_ONCE = ("create", "delete", "run", "scale", "replace")
+WRITE_FIRST_VERBS = ("create", "delete", "run", "scale", "replace")
 """Verbs whose first request is a write: without a quorum they fail after seconds instead of
 hanging for a minute."""
 
-VISITING = ("apply", "create", "replace")
+CONTINUE_ON_ERROR_VERBS = ("apply", "create", "replace")
 """Verbs that go through all manifests and print errors at the end (apply.go: Run,
 resource.ContinueOnErrorVisitor)."""
 
@@ -114,7 +114,7 @@ GOALS = {
     **waiting.GOALS,
     **watching.GOALS,
     attaching.ATTACHED: attaching.look,
-    "drained": removing.look_drained,
+    "drained": removing.poll_drain,
     forwarding.GOAL: forwarding.look_forwarded,
     proxying.GOAL: proxying.look,
     "recreated": _look_recreated,

@@ -7,11 +7,11 @@ import msgspec
 
 from simulation.kube.api.manifests.reading import Document, LoadError, load_documents
 from simulation.kube.api.paths import RequestInfo, parse_request_path
-from simulation.kubectl.access import check
+from simulation.kubectl.access import authorize
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import admitted, sources
+from simulation.kubectl.commands.sources import admit_manifest, read_files
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import Call, not_here
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.grammar.verbs import APPLY
 from simulation.kubectl.shell.home import named
@@ -29,7 +29,7 @@ NOT_ALLOWED = (
 )
 
 
-def post(world: "World", session: Session, call: Call) -> None:
+def post_raw(world: "World", session: Session, call: Call) -> None:
     """Plan to post a file's object to an API path, and print the response unchanged."""
     url = call.flag("raw")
     if call.given("output"):
@@ -42,13 +42,17 @@ def post(world: "World", session: Session, call: Call) -> None:
     place = parse_request_path(url.partition("?")[0])
     if place is None:
         is_real = UNSTORED.search(url) is not None
-        raise not_here(f"kubectl create --raw {url}", APPLY) if is_real else CommandError(NO_PATH)
+        raise (
+            not_simulated_error(f"kubectl create --raw {url}", APPLY)
+            if is_real
+            else CommandError(NO_PATH)
+        )
     if place.name:
         raise CommandError(NOT_ALLOWED)
     document = _sent(session, call, place)
     resource = RESOURCES[place.kind.kind]
-    check(world, call, "create", resource, place.namespace, "")
-    session.act("create", admitted(world, resource, document, ""), "")
+    authorize(world, call, "create", resource, place.namespace, "")
+    session.act("create", admit_manifest(world, resource, document, ""), "")
 
 
 def _sent(session: Session, call: Call, place: RequestInfo) -> Document:
@@ -56,7 +60,7 @@ def _sent(session: Session, call: Call, place: RequestInfo) -> Document:
     name = call.flag("filename")
     if name != "-" and named(name) not in session.files:
         raise CommandError(f"error: open {name}: no such file or directory")
-    texts = sources(call, session.files)
+    texts = read_files(call, session.files)
     if len(texts) != 1:
         raise CommandError(ONE_FILE)
     try:

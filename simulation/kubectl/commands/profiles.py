@@ -29,7 +29,7 @@ WITH_FILES = (DEFAULT, LEGACY, "sysadmin")
 PROBES = {"liveness": "livenessProbe", "readiness": "readinessProbe", "startup": "startupProbe"}
 
 
-def profile_of(call: Call) -> str:
+def parse_profile(call: Call) -> str:
     """Return the requested profile. Raise CommandError if it is unknown."""
     name = call.flag("profile") or DEFAULT
     if name not in CONTEXTS:
@@ -39,14 +39,14 @@ def profile_of(call: Call) -> str:
 
 def apply_to_container(call: Call, container: Content) -> None:
     """Let a container do what the profile says."""
-    context = CONTEXTS[profile_of(call)]
+    context = CONTEXTS[parse_profile(call)]
     if context:
         container["securityContext"] = {**(container.get("securityContext") or {}), **context}
 
 
 def apply_to_node_pod(call: Call, spec: Content) -> None:
     """Let a pod beside a node see of that node what the profile says."""
-    profile, container = profile_of(call), spec["containers"][0]
+    profile, container = parse_profile(call), spec["containers"][0]
     if profile != DEFAULT:
         apply_to_container(call, container)
     if profile in AS_NODE:
@@ -59,9 +59,9 @@ def apply_to_node_pod(call: Call, spec: Content) -> None:
 def apply_to_copy(call: Call, meta: Content, spec: Content, container: Content) -> None:
     """Take from a copy of a pod what would make others take it for the pod itself."""
     for field in ("labels", "annotations"):
-        if not call.on(f"keep-{field}") and (field, profile_of(call)) != ("annotations", LEGACY):
+        if not call.on(f"keep-{field}") and (field, parse_profile(call)) != ("annotations", LEGACY):
             meta.pop(field, None)
-    if profile_of(call) == LEGACY:
+    if parse_profile(call) == LEGACY:
         return
     for each in spec["containers"]:
         for flag, probe in PROBES.items():

@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from simulation.kube.store.writes import Requester
-from simulation.kubectl.access import LEARNER, requester
+from simulation.kubectl.access import LEARNER, impersonated_user
 from simulation.kubectl.commands.forwarding import LAST_PORT, RANDOM_FIRST, RANDOM_LAST
 from simulation.kubectl.commands.session import DONE, Aim, Session
 from simulation.kubectl.grammar.errors import CommandError, usage
-from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.grammar.parse import Call, not_here, parse
+from simulation.kubectl.grammar.numbers import is_unsigned_int
+from simulation.kubectl.grammar.parse import Call, not_simulated_error, parse
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -26,11 +26,11 @@ def proxy(world: "World", session: Session, call: Call) -> None:
     """Open the port that a call specifies, 8001 by default."""
     other = next((name for name in call.flags if name not in SIMULATED), None)
     if other is not None:
-        raise not_here(f"kubectl proxy --{other}", "kubectl proxy --port=8080")
-    requester(call)
+        raise not_simulated_error(f"kubectl proxy --{other}", "kubectl proxy --port=8080")
+    impersonated_user(call)
     given, address = call.flag("port", USUAL_PORT), call.flag("address", "127.0.0.1")
-    if not is_whole(given) or int(given) > LAST_PORT:
-        why = "value out of range" if is_whole(given) else "invalid syntax"
+    if not is_unsigned_int(given) or int(given) > LAST_PORT:
+        why = "value out of range" if is_unsigned_int(given) else "invalid syntax"
         problem = f'strconv.ParseInt: parsing "{given}": {why}'
         raise usage(f'invalid argument "{given}" for "-p, --port" flag: {problem}', "proxy")
     port = int(given) or world.dice.between(RANDOM_FIRST, RANDOM_LAST, "proxy port", world.now)
@@ -49,7 +49,7 @@ def look(world: "World", session: Session, call: Call) -> bool:
 def proxies_of(sessions: Iterable[Session]) -> dict[int, Requester]:
     """Return the identity that each open proxy port forwards requests as."""
     return {
-        int(session.aims[0].key): requester(parse(session.argv)) or LEARNER
+        int(session.aims[0].key): impersonated_user(parse(session.argv)) or LEARNER
         for session in sessions
         if session.goal == GOAL and session.stage != DONE
     }

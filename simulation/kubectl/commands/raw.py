@@ -11,12 +11,12 @@ from simulation.kube.api.manifests.reading import load_value
 from simulation.kube.api.paths import handle_get, parse_request_path
 from simulation.kube.network.hops import Request
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.access import LEARNER, check, check_url, requester
+from simulation.kubectl.access import LEARNER, authorize, authorize_url, impersonated_user
 from simulation.kubectl.grammar.errors import CommandError, refusal_text
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.reading import absent
+from simulation.kubectl.reading import not_found_error
 from simulation.kubectl.shell.api_requests import BEHIND, proxied
 from simulation.kubectl.shell.curl import body_of
 
@@ -50,7 +50,7 @@ def _beyond(world: "World", call: Call, url: str) -> Output:
     """Answer a path behind which a pod or a Service answers."""
     path, mark, query = url.partition("?")
     done = proxied(
-        world, Request("localhost", path, query=mark + query), requester(call) or LEARNER
+        world, Request("localhost", path, query=mark + query), impersonated_user(call) or LEARNER
     )
     if done.code == 200:
         return Output(body_of(done))
@@ -77,15 +77,15 @@ def raw(world: "World", call: Call, server: str) -> Output | None:
         return _beyond(world, call, url)
     place = parse_request_path(path)
     if place is None:
-        check_url(world, call, path)
+        authorize_url(world, call, path)
     else:
         resource, verb = RESOURCES[place.kind.kind], "get" if place.name else "list"
-        check(world, call, verb, resource, place.namespace, place.name)
+        authorize(world, call, verb, resource, place.namespace, place.name)
     answered = handle_get(world, server, url)
     if not isinstance(answered, Refused):
         return None if answered is None else Output(answered)
     if answered.code == 404 and place is not None:
-        raise absent(world, RESOURCES[place.kind.kind], place.namespace, place.name)
+        raise not_found_error(world, RESOURCES[place.kind.kind], place.namespace, place.name)
     is_there = world.aggregated(path) is not None
     if answered.code == 404 and not is_there and path.strip("/").split("/")[0] in ROOTS:
         raise CommandError(not_simulated(f"kubectl get --raw {path}", "/api/v1/nodes"))

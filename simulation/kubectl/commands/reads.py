@@ -27,17 +27,17 @@ from simulation.kubectl.commands import (
 )
 from simulation.kubectl.commands.create import making
 from simulation.kubectl.describe import describe
-from simulation.kubectl.grammar.flags import DEPRECATED, PROCESS
-from simulation.kubectl.grammar.helping import page_of
+from simulation.kubectl.grammar.flags import DEPRECATED_FLAGS, KUBECTL_PID
+from simulation.kubectl.grammar.helping import command_help
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.reading import server_of, unreachable
+from simulation.kubectl.reading import format_connection_error, resolve_server
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-READS: dict[str, Callable[["World", Call], Output]] = {
+READ_HANDLERS: dict[str, Callable[["World", Call], Output]] = {
     "api-resources": api_resources.api_resources,
     "api-versions": api_resources.api_versions,
     "cluster-info": about.cluster_info,
@@ -45,13 +45,13 @@ READS: dict[str, Callable[["World", Call], Output]] = {
     "auth can-i": auth.can_i,
     "auth whoami": auth.who_am_i,
     "completion": remote.completion,
-    "config current-context": kubeconfig.names,
-    "config get-clusters": kubeconfig.names,
-    "config get-contexts": kubeconfig.contexts,
-    "config get-users": kubeconfig.names,
+    "config current-context": kubeconfig.print_names,
+    "config get-clusters": kubeconfig.print_names,
+    "config get-contexts": kubeconfig.get_contexts,
+    "config get-users": kubeconfig.print_names,
     "config view": kubeconfig.view,
     "cp": remote.copy,
-    "create token": tokens.token,
+    "create token": tokens.create_token,
     "describe": describe.describe,
     "events": events.events,
     "exec": remote.execute,
@@ -91,15 +91,15 @@ BY_FILE = ("describe", "get")
 """Reads that may be told what to look at by manifests."""
 
 
-def changes(call: Call) -> bool:
+def needs_session(call: Call) -> bool:
     """Return whether a call must run as a session."""
     if call.on("help") or call.verb == "help":
         return False
-    if call.verb in READS:
+    if call.verb in READ_HANDLERS:
         by_file = call.verb in BY_FILE and (call.given("filename") or call.given("kustomize"))
         return by_file or call.on("watch") or call.on("watch-only") or call.on("follow")
     if (
-        call.verb in making.MAKERS
+        call.verb in making.GENERATORS
         and call.verb not in ("autoscale", "expose")
         and not call.given("from")
     ):
@@ -107,45 +107,47 @@ def changes(call: Call) -> bool:
     return True
 
 
-def answer(world: "World", call: Call, server: str = "") -> Output:
+def run_read(world: "World", call: Call, server: str = "") -> Output:
     """Run a read-only call, printing any warnings about its flags first."""
-    output = read_by(world, call, server)
-    said = "" if output.waits else "".join(f"{each}\n" for each in notices(world, call))
+    output = dispatch_read(world, call, server)
+    said = "" if output.waits else "".join(f"{each}\n" for each in flag_warnings(world, call))
     return msgspec.structs.replace(output, stderr=said + output.stderr)
 
 
-def notices(world: "World", call: Call) -> list[str]:
+def flag_warnings(world: "World", call: Call) -> list[str]:
     """Return the warnings that kubectl prints about deprecated flags before it runs a command."""
-    said = [text for name, text in DEPRECATED.items() if call.given(name)]
+    said = [text for name, text in DEPRECATED_FLAGS.items() if call.given(name)]
     if call.flag("dry-run") == "unchanged":
         date = world.calendar.date_of(world.now)
         said.append(
-            f"W{date:%m%d %H:%M:%S}.{date.microsecond:06d} {PROCESS:>7} helpers.go:719] --dry-run is "
+            f"W{date:%m%d %H:%M:%S}.{date.microsecond:06d} {KUBECTL_PID:>7} helpers.go:719] --dry-run is "
             "deprecated and can be replaced with --dry-run=client."
         )
     return said
 
 
-def read_by(world: "World", call: Call, server: str = "") -> Output:
+def dispatch_read(world: "World", call: Call, server: str = "") -> Output:
     """Run a read-only call without the flag warnings."""
     if call.on("help") or call.verb == "help":
-        return Output(page_of(call.verb, call.args))
-    if changes(call):
+        return Output(command_help(call.verb, call.args))
+    if needs_session(call):
         return Output("", "", 0, waits=True)
-    call = kubeconfig.understood(world, call)
-    if call.verb not in READS:
-        return making.dry_run(world, call)
-    where = server_of(world, call) or server
+    call = kubeconfig.apply_context(world, call)
+    if call.verb not in READ_HANDLERS:
+        return making.client_dry_run(world, call)
+    where = resolve_server(world, call) or server
     client_only = call.verb == "version" and call.on("client")
     if call.verb not in OFFLINE and not client_only:
         picked = world.api.pick(world, "internet", where)
         if not picked:
-            return Output(_known_alone(world, call), f"{unreachable(world, where)}\n", 1)
+            return Output(
+                _known_alone(world, call), f"{format_connection_error(world, where)}\n", 1
+            )
         if call.verb == "get" and call.given("raw"):
             return raw.raw(world, call, picked) or Output("", "", 0, waits=True)
         if not can_read(world, where) and call.verb not in WITHOUT_ETCD:
             return Output("", "", 0, waits=True)
-    return READS[call.verb](world, call)
+    return READ_HANDLERS[call.verb](world, call)
 
 
 def _known_alone(world: "World", call: Call) -> str:
@@ -153,7 +155,7 @@ def _known_alone(world: "World", call: Call) -> str:
     if call.verb == "version":
         alone = msgspec.structs.replace(call, flags={**call.flags, "client": ("true",)})
         return about.version(world, alone).stdout
-    return about.HINT if call.verb == "cluster-info" else ""
+    return about.DUMP_HINT if call.verb == "cluster-info" else ""
 
 
 def can_read(world: "World", server: str) -> bool:

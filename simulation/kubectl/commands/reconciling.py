@@ -9,9 +9,9 @@ from simulation.kube.api.manifests.codec import from_json, to_json
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import Namespace
 from simulation.kube.rules.rbac import allows, single
-from simulation.kubectl.commands.requests import amend, difference, perform
+from simulation.kubectl.commands.requests import compute_patch, plan_patch, plan_write
 from simulation.kubectl.commands.session import STDERR, Session
-from simulation.kubectl.commands.sources import Given, admitted, manifests
+from simulation.kubectl.commands.sources import Manifest, admit_manifest, load_manifests
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
 
@@ -33,20 +33,20 @@ def reconcile(world: "World", session: Session, call: Call) -> None:
         raise CommandError("error: must specify one of -f and -k")
     if call.dry_run == "server":
         raise CommandError("error: --dry-run=server for command reconcile is not supported yet")
-    for given in manifests(session, call):
+    for given in load_manifests(session, call):
         if given.resource.kind in (*ROLES, *BINDINGS):
             _one(world, session, call, given)
 
 
-def _one(world: "World", session: Session, call: Call, given: Given) -> None:
+def _one(world: "World", session: Session, call: Call, given: Manifest) -> None:
     resource = given.resource
-    wanted = admitted(world, resource, given.document, "")
+    wanted = admit_manifest(world, resource, given.document, "")
     live = lookup_by_key(world, resource.kind, given.key)
     field = "rules" if resource.kind in ROLES else "subjects"
     expected = to_json(wanted, world.calendar)
     if live is None:
         _ensure_namespace(world, session, call, given.namespace)
-        perform(world, session, call, "create", resource, wanted, WORD)
+        plan_write(world, session, call, "create", resource, wanted, WORD)
         _tell(world, session, "create", "", {f"missing {field} added": expected.get(field) or []})
         return
     before = to_json(live, world.calendar)
@@ -54,17 +54,17 @@ def _one(world: "World", session: Session, call: Call, given: Given) -> None:
         # What a binding refers to can never be changed.
         if not call.dry_run:
             session.act("delete", live, "")
-        perform(world, session, call, "create", resource, wanted, WORD)
+        plan_write(world, session, call, "create", resource, wanted, WORD)
         _tell(world, session, "recreate", "", {})
         return
     after, missing, extra = _merged(call, field, before, expected)
     is_kept = (before["metadata"].get("annotations") or {}).get(AUTOUPDATE) == "false"
-    amend(
+    plan_patch(
         world,
         session,
         call,
         live,
-        difference(world, live, before if is_kept else after),
+        compute_patch(world, live, before if is_kept else after),
         WORD,
         WORD,
     )

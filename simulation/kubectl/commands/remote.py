@@ -13,25 +13,25 @@ from simulation.kube.kubelet.reaching import exec_error
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished
-from simulation.kubectl.access import check
+from simulation.kubectl.access import authorize
 from simulation.kubectl.commands.attaching import ATTACHED, NO_PROMPT
-from simulation.kubectl.commands.kustomize.building import built
+from simulation.kubectl.commands.kustomize.building import build_kustomization
 from simulation.kubectl.commands.logs import (
-    default_of,
-    defaulted,
-    invalid_container,
-    names_of,
-    pods_of,
+    container_names,
+    default_container,
+    default_container_notice,
+    invalid_container_error,
+    select_pods,
 )
 from simulation.kubectl.commands.session import STDERR, Aim, Session
-from simulation.kubectl.commands.tokens import mounted
+from simulation.kubectl.commands.tokens import service_account_files
 from simulation.kubectl.grammar import flag_words
 from simulation.kubectl.grammar.errors import CommandError, usage_of
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, find
-from simulation.kubectl.grammar.verbs import GLOBAL
+from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
+from simulation.kubectl.grammar.verbs import GLOBAL_FLAGS
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.reading import fetched, missing
+from simulation.kubectl.reading import get_object, lookup_error
 from simulation.kubectl.shell import container, home
 from simulation.machines.listing import is_directory
 from simulation.machines.machines import process_key
@@ -54,12 +54,12 @@ def execute(world: "World", call: Call, may_write: bool = False) -> Output:
     if not call.after:
         raise CommandError("error: you must specify at least one command for the container")
     pod = _entered(world, call)
-    name = call.flag("container") or default_of(pod)
-    entered = container.Container(world, pod, name, mounted(world, pod))
+    name = call.flag("container") or default_container(pod)
+    entered = container.Container(world, pod, name, service_account_files(world, pod))
     output = container.run(entered, (*call.args[1:], *call.after), may_write)
     if output.waits:
         return output
-    said = "" if call.given("container") or call.on("quiet") else defaulted(pod)
+    said = "" if call.given("container") or call.on("quiet") else default_container_notice(pod)
     if said:
         output = Output(output.stdout, f"{said}\n{output.stderr}", output.exit_code)
     if not output.exit_code:
@@ -70,7 +70,7 @@ def execute(world: "World", call: Call, may_write: bool = False) -> Output:
 
 def _entered(world: "World", call: Call) -> Pod:
     """Return the pod whose container a call enters; raise CommandError if none can be."""
-    pod = _reached(world, call) if call.args else pods_of(world, call)[0]
+    pod = _reached(world, call) if call.args else select_pods(world, call)[0]
     if is_finished(pod):
         raise CommandError(
             "error: cannot exec into a container in a completed pod; "
@@ -82,7 +82,7 @@ def _entered(world: "World", call: Call) -> Pod:
 
 def _running(world: "World", call: Call, pod: Pod) -> str:
     """Return the container that a call means; raise CommandError if it does not run."""
-    name = call.flag("container") or default_of(pod)
+    name = call.flag("container") or default_container(pod)
     machine = world.machines.get(pod.spec.node_name)
     key = process_key(pod.metadata.uid, name)
     if not pod.spec.node_name:
@@ -98,7 +98,7 @@ def attach(world: "World", session: Session, call: Call) -> None:
         raise CommandError("error: at least 1 argument is required for attach")
     pod = _entered(world, call)
     session.aims = [Aim("Pod", key_of(pod), pod.metadata.uid)]
-    container = call.flag("container") or default_of(pod)
+    container = call.flag("container") or default_container(pod)
     found = next(each for each in pod.spec.every_container if each.name == container)
     session.shell_in = container
     if call.on("stdin") and not found.rest.get("stdin"):
@@ -136,11 +136,11 @@ def copy(world: "World", call: Call, may_write: bool = False) -> Output:
     namespace = namespace if slash else call.namespace
     pod = lookup_object(world, "Pod", namespace, name)
     if not isinstance(pod, Pod):
-        raise missing(world, RESOURCES["Pod"], namespace, name)
-    check(world, call, "create", RESOURCES["Pod"], namespace, name, "exec")
+        raise lookup_error(world, RESOURCES["Pod"], namespace, name)
+    authorize(world, call, "create", RESOURCES["Pod"], namespace, name, "exec")
     running = _running(world, call, pod)
-    entered = container.Container(world, pod, running, mounted(world, pod))
-    said = "" if call.given("container") else defaulted(pod)
+    entered = container.Container(world, pod, running, service_account_files(world, pod))
+    said = "" if call.given("container") else default_container_notice(pod)
     if call.args[0] == remote:
         there = home.whole(call.args[1]).rstrip("/")
         name = path.rstrip("/").rpartition("/")[2] if is_directory(here.place(), there) else ""
@@ -178,20 +178,20 @@ def _copied(files: Mapping[str, str], source: str, target: str) -> dict[str, str
 def pod_meant(world: "World", call: Call) -> Pod:
     """Return the pod that a call names, or the first pod of its workload or Service; raise CommandError."""
     kind, slash, name = call.args[0].rpartition("/")
-    resource = find(kind) if slash else RESOURCES["Pod"]
-    found = fetched(world, call, resource, name)
+    resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
+    found = get_object(world, call, resource, name)
     if found is None:
-        raise missing(world, resource, call.namespace, name)
-    return found if isinstance(found, Pod) else pods_of(world, call)[0]
+        raise lookup_error(world, resource, call.namespace, name)
+    return found if isinstance(found, Pod) else select_pods(world, call)[0]
 
 
 def _reached(world: "World", call: Call) -> Pod:
     """Return the pod that a call names; raise CommandError if it or its kubelet cannot be reached."""
     found = pod_meant(world, call)
     meta = found.metadata
-    check(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, call.verb)
-    if call.given("container") and call.flag("container") not in names_of(found):
-        raise invalid_container(found, call.flag("container"))
+    authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, call.verb)
+    if call.given("container") and call.flag("container") not in container_names(found):
+        raise invalid_container_error(found, call.flag("container"))
     # The API server passes the stream on to the node's kubelet, which may not answer.
     server = world.api.pick(world, "internet")
     trouble = exec_error(world, server, found.spec.node_name) if found.spec.node_name else ""
@@ -202,7 +202,7 @@ def _reached(world: "World", call: Call) -> Pod:
 
 def kustomize(world: "World", call: Call) -> Output:
     """Run `kubectl kustomize`."""
-    return Output(*built(world.outside.files, call.args[0] if call.args else "."))
+    return Output(*build_kustomization(world.outside.files, call.args[0] if call.args else "."))
 
 
 def completion(world: "World", call: Call) -> Output:
@@ -223,7 +223,9 @@ def plugins(world: "World", call: Call) -> Output:
 
 def options(world: "World", call: Call) -> Output:
     """Print the global flags."""
-    told = "\n".join(flag_words.told("options", word) for word in sorted(GLOBAL.split()))
+    told = "\n".join(
+        flag_words.format_flag_help("options", word) for word in sorted(GLOBAL_FLAGS.split())
+    )
     return Output(f"The following options can be passed to any command:\n\n{told}")
 
 

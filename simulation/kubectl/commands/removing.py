@@ -14,19 +14,19 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished, matches
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.writes import Committed, Refused, Result, Write
-from simulation.kubectl.access import on_behalf
-from simulation.kubectl.commands.changing import _nodes, set_schedulable
-from simulation.kubectl.commands.requests import dry_run_note
+from simulation.kubectl.access import with_impersonation
+from simulation.kubectl.commands.changing import resolve_nodes, set_schedulable
+from simulation.kubectl.commands.requests import dry_run_suffix
 from simulation.kubectl.commands.session import STDERR, Aim, Session
-from simulation.kubectl.commands.sources import Given, manifests
-from simulation.kubectl.grammar.durations import duration, go_duration
+from simulation.kubectl.commands.sources import Manifest, load_manifests
+from simulation.kubectl.grammar.durations import format_go_duration, parse_duration
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, refusal_text
-from simulation.kubectl.grammar.numbers import whole_number
+from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import targets
-from simulation.kubectl.grammar.selectors import label_selector
-from simulation.kubectl.output.forms import Found
-from simulation.kubectl.reading import collect, gone, unreachable
+from simulation.kubectl.grammar.resources import parse_targets
+from simulation.kubectl.grammar.selectors import parse_label_selector
+from simulation.kubectl.output.forms import ResourceInfos
+from simulation.kubectl.reading import deletion_note, fetch_targets, format_connection_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -40,13 +40,13 @@ EVICTION_RETRY = 5 * SECOND
 MIRROR = "kubernetes.io/config.mirror"
 
 
-def _aims(world: "World", session: Session, call: Call) -> Found:
+def _aims(world: "World", session: Session, call: Call) -> ResourceInfos:
     if call.has_files:
-        given = manifests(session, call)
+        given = load_manifests(session, call)
         return _given(world, session, call, given)
     if call.on("all") and call.given("selector"):
         raise CommandError("error: setting 'all' parameter but found a non empty selector. ")
-    wanted = targets(call)
+    wanted = parse_targets(call)
     if not wanted:
         raise CommandError(NO_RESOURCES)
     if any(not each.name for each in wanted) and not (
@@ -59,7 +59,7 @@ def _aims(world: "World", session: Session, call: Call) -> Found:
         if any("/" in each for each in call.args):
             text = "selectors and the all flag cannot be used when passing resource/name arguments"
         raise CommandError(f"error: {text}")
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     for problem in problems:
         if not call.on("ignore-not-found"):
             session.complain(world.now, problem)
@@ -69,8 +69,8 @@ def _aims(world: "World", session: Session, call: Call) -> Found:
     return found
 
 
-def _given(world: "World", session: Session, call: Call, given: list[Given]) -> Found:
-    found: Found = []
+def _given(world: "World", session: Session, call: Call, given: list[Manifest]) -> ResourceInfos:
+    found: ResourceInfos = []
     for each in given:
         live = lookup_by_key(world, each.resource.kind, each.key)
         if call.dry_run == "client":
@@ -90,7 +90,9 @@ def _given(world: "World", session: Session, call: Call, given: list[Given]) -> 
                 f'Error from server (NotFound): error when deleting "{each.document.file}": '
                 f'{each.resource.full} "{each.name}" not found',
             )
-            note = gone(world, each.resource.kind, each.key, f"{each.resource.typed}/{each.name}")
+            note = deletion_note(
+                world, each.resource.kind, each.key, f"{each.resource.typed}/{each.name}"
+            )
             if note:
                 session.say(world.now, note, STDERR)
     return found
@@ -129,7 +131,7 @@ def _check(call: Call, grace: int) -> None:
 
 def _grace(call: Call) -> int:
     """Return the seconds that `delete` asks for; below 0 each pod has its own."""
-    grace = whole_number(call.flag("grace-period", "-1"), "--grace-period")
+    grace = parse_int(call.flag("grace-period", "-1"), "--grace-period")
     _check(call, grace)
     if call.on("now"):
         return 1
@@ -148,7 +150,7 @@ def delete(world: "World", session: Session, call: Call) -> None:
     if not found and not session.failed and not call.on("ignore-not-found"):
         session.say(world.now, "No resources found")
         return
-    dry = dry_run_note(call)
+    dry = dry_run_suffix(call)
     for resource, obj in found:
         meta = obj.metadata
         where = f" from {meta.namespace} namespace" if meta.namespace else ""
@@ -174,8 +176,8 @@ def delete(world: "World", session: Session, call: Call) -> None:
         )
     if call.on("wait", not forced) and not dry:
         session.goal = "deleted"
-        if call.given("timeout") and duration(call.flag("timeout")) > 0:
-            session.deadline = world.now + duration(call.flag("timeout"))
+        if call.given("timeout") and parse_duration(call.flag("timeout")) > 0:
+            session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
 # --- drain
@@ -183,7 +185,7 @@ def delete(world: "World", session: Session, call: Call) -> None:
 
 def drain(world: "World", session: Session, call: Call) -> None:
     """Plan to cordon nodes and evict their pods, or say why that is refused."""
-    nodes = _nodes(world, session, call)
+    nodes = resolve_nodes(world, session, call)
     if session.failed:
         return
     for node in nodes:
@@ -205,7 +207,9 @@ def _sorted_out(world: "World", call: Call, node: str) -> tuple[list[Pod], list[
     groups: dict[str, list[str]] = {"daemon": [], "local": [], "bare": []}
     evicted: list[Pod] = []
     chosen = (
-        label_selector(call.flag("pod-selector")) if call.given("pod-selector") else LabelSelector()
+        parse_label_selector(call.flag("pod-selector"))
+        if call.given("pod-selector")
+        else LabelSelector()
     )
     for key, pod in world.store.by(PODS_BY_NODE, node):
         assert isinstance(pod, Pod), f"{key} is no pod"
@@ -255,7 +259,7 @@ def _sorted_out(world: "World", call: Call, node: str) -> tuple[list[Pod], list[
 
 def _is_not_waited_for(world: "World", call: Call, pod: Pod) -> bool:
     """Tell whether a pod has been terminating for longer than --skip-wait-for-delete-timeout."""
-    patience = whole_number(
+    patience = parse_int(
         call.flag("skip-wait-for-delete-timeout", "0"), "--skip-wait-for-delete-timeout"
     )
     since = pod.metadata.deletion_timestamp
@@ -264,16 +268,16 @@ def _is_not_waited_for(world: "World", call: Call, pod: Pod) -> bool:
 
 def _rehearse(world: "World", session: Session, call: Call, node: str) -> None:
     """Say what a drain would do, and do nothing."""
-    _begin(world, session, call, node)
+    _start_node_drain(world, session, call, node)
     if f"node {node}" not in session.tried:
         return
     for aim in session.aims:
-        session.say(world.now, f"evicting pod {aim.key}{dry_run_note(call)}")
-    session.say(world.now, f"node/{node} drained{dry_run_note(call)}")
+        session.say(world.now, f"evicting pod {aim.key}{dry_run_suffix(call)}")
+    session.say(world.now, f"node/{node} drained{dry_run_suffix(call)}")
     session.aims = []
 
 
-def _begin(world: "World", session: Session, call: Call, node: str) -> None:
+def _start_node_drain(world: "World", session: Session, call: Call, node: str) -> None:
     """Select the pods to evict from a cordoned node when the drain reaches it."""
     evicted, problems, warnings = _sorted_out(world, call, node)
     if problems:
@@ -284,8 +288,8 @@ def _begin(world: "World", session: Session, call: Call, node: str) -> None:
     session.aims += [Aim("Pod", key_of(pod), pod.metadata.uid, node) for pod in evicted]
     session.tried[f"node {node}"] = 0
     # The time that --timeout gives is each node's.
-    if call.given("timeout") and duration(call.flag("timeout")) > 0:
-        session.deadline = world.now + duration(call.flag("timeout"))
+    if call.given("timeout") and parse_duration(call.flag("timeout")) > 0:
+        session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
 def _not_drained(world: "World", session: Session, node: str, errors: list[str]) -> None:
@@ -319,9 +323,9 @@ UNSORTED = -3
 """The node has yet to be looked at."""
 
 
-def look_drained(world: "World", session: Session, call: Call) -> bool:
+def poll_drain(world: "World", session: Session, call: Call) -> bool:
     """Evict the pods that are due, one node at a time. Return whether the drain has finished."""
-    _count_gone(world, session, call)
+    _poll_evictions(world, session, call)
     if session.aims and session.deadline is not None and world.now >= session.deadline:
         _give_node_up(world, session, call)
     while not session.aims:
@@ -333,12 +337,12 @@ def look_drained(world: "World", session: Session, call: Call) -> bool:
         if left is None:
             _conclude(world, session)
             return True
-        _begin(world, session, call, left.removeprefix("node "))
-        _count_gone(world, session, call)
+        _start_node_drain(world, session, call, left.removeprefix("node "))
+        _poll_evictions(world, session, call)
     return False
 
 
-def _count_gone(world: "World", session: Session, call: Call) -> None:
+def _poll_evictions(world: "World", session: Session, call: Call) -> None:
     """Report the pods that are gone, and retry the evictions that are due."""
     done = "deleted" if call.on("disable-eviction") else "evicted"
     waiting: list[Aim] = []
@@ -357,7 +361,7 @@ def _count_gone(world: "World", session: Session, call: Call) -> None:
 
 def _give_node_up(world: "World", session: Session, call: Call) -> None:
     """Say which pods are left when the time of a node is over."""
-    limit = f"global timeout reached: {go_duration(duration(call.flag('timeout')))}"
+    limit = f"global timeout reached: {format_go_duration(parse_duration(call.flag('timeout')))}"
     node, errors = session.aims[0].resource, []
     for aim in session.aims:
         namespace, _, name = aim.key.partition("/")
@@ -389,18 +393,18 @@ def _evict(world: "World", session: Session, call: Call, pod: Pod) -> None:
     if not call.on("disable-eviction"):
         session.say(world.now, f"evicting pod {key}")
     session.tried[key] = -1
-    grace = whole_number(call.flag("grace-period", "-1"), "--grace-period")
+    grace = parse_int(call.flag("grace-period", "-1"), "--grace-period")
     because = Reason("evicted-by-drain", {"pod": key, "node": pod.spec.node_name})
     verb = "delete" if call.on("disable-eviction") else "evict"
     write = Write(
         verb, pod, because, require_uid=pod.metadata.uid, grace_seconds=None if grace < 0 else grace
     )
     reply = Reply("kubectl/answered", session.id, ("evict", key))
-    causes, write = (session.asks(world),), on_behalf(call, write)
+    causes, write = (session.asks(world),), with_impersonation(call, write)
     world.api.send(world, "kubectl", "internet", (write,), reply, causes, session.server)
 
 
-def evict_answered(world: "World", session: Session, key: str, result: Result) -> None:
+def handle_eviction_result(world: "World", session: Session, key: str, result: Result) -> None:
     """Handle the response to an eviction, which can arrive after the drain has given up on the node."""
     namespace, _, name = key.partition("/")
     if not any(aim.key == key for aim in session.aims):
@@ -425,7 +429,7 @@ def evict_answered(world: "World", session: Session, key: str, result: Result) -
         refusal_text(
             result,
             f'error when evicting pods/"{name}" -n "{namespace}"',
-            unreachable(world, session.server),
+            format_connection_error(world, session.server),
         ),
         STDERR,
     )

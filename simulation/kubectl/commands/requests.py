@@ -20,22 +20,27 @@ from simulation.kube.api.patches.merging import apply_patch
 from simulation.kube.api.warnings import collect_warnings
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
-from simulation.kubectl.commands.differences import two_way
+from simulation.kubectl.commands.differences import create_two_way_patch
 from simulation.kubectl.commands.kustomize.objects import pod_specs
-from simulation.kubectl.commands.parts import part
+from simulation.kubectl.commands.parts import get_subresource
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import Rejected, in_given_version, manifests, rejected_by
+from simulation.kubectl.commands.sources import (
+    RejectedError,
+    load_manifests,
+    rejection_error,
+    resource_in_manifest_version,
+)
 from simulation.kubectl.grammar.errors import CommandError, refusal_text
 from simulation.kubectl.grammar.parse import Call, parse
 from simulation.kubectl.grammar.resources import RESOURCES, Resource
-from simulation.kubectl.output.declared import EMPTY, knows_kinds
-from simulation.kubectl.output.forms import print_as, print_content
+from simulation.kubectl.output.declared import EMPTY_STRUCT_FIELDS, prints_typed_objects
+from simulation.kubectl.output.forms import format_objects, format_value
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 CHANGE_CAUSE = "kubernetes.io/change-cause"
-ASKED = Reason("written-as-asked", {})
+USER_REQUEST_REASON = Reason("written-as-asked", {})
 WRITTEN_FORMS = (
     "go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,"
     "templatefile,yaml"
@@ -46,40 +51,40 @@ SAY_NOTHING_OF_DRY_RUNS = ("patch", "taint")
 replace = msgspec.structs.replace
 
 
-def managers_shown(world: "World", call: Call, obj: AnyObject) -> AnyObject:
+def with_managed_fields(world: "World", call: Call, obj: AnyObject) -> AnyObject:
     """Return the object with its managedFields, unless the output format hides them."""
     is_asked_for = call.on("show-managed-fields")
     is_hidden = call.flag("output") in ("yaml", "json", "kyaml") and not is_asked_for
     return obj if is_hidden else expose_managed_fields(obj, world.calendar)
 
 
-def dry_run_note(call: Call) -> str:
+def dry_run_suffix(call: Call) -> str:
     """Return the suffix for each line of output in a dry run."""
     return {"": "", "client": " (dry run)", "server": " (server dry run)"}[call.dry_run]
 
 
-def done(
+def format_write_result(
     world: "World", session: Session, call: Call, resource: Resource, obj: AnyObject, word: str
 ) -> str:
     """Return the output for a completed write, in the format that -o selects."""
     form = call.flag("output")
-    resource, obj = part(call, resource, obj)
-    obj = managers_shown(world, call, obj)
+    resource, obj = get_subresource(call, resource, obj)
+    obj = with_managed_fields(world, call, obj)
     if form == "":
         is_silent = call.verb in SAY_NOTHING_OF_DRY_RUNS or not call.given("dry-run")
-        note = "" if is_silent else dry_run_note(call)
+        note = "" if is_silent else dry_run_suffix(call)
         return f"{resource.typed}/{obj.metadata.name} {word}{note}"
     if form.partition("=")[0] not in WRITTEN_FORMS.split(","):
         raise CommandError(
             f'error: unable to match a printer suitable for the output format "{form}", allowed '
             f"formats are: {WRITTEN_FORMS}"
         )
-    found = [(in_given_version(session, call, resource, obj.metadata.name), obj)]
-    text = print_as(world, form, found, False, is_declared=knows_kinds(call))
+    found = [(resource_in_manifest_version(session, call, resource, obj.metadata.name), obj)]
+    text = format_objects(world, form, found, False, is_declared=prints_typed_objects(call))
     return text.removesuffix("\n")
 
 
-def perform(
+def plan_write(
     world: "World",
     session: Session,
     call: Call,
@@ -101,14 +106,14 @@ def perform(
             raise CommandError(refusal_text(made, context))
         obj = made
         _warn(world, session, made)
-    said = done(world, session, call, resource, obj, word)
+    said = format_write_result(world, session, call, resource, obj, word)
     if call.dry_run:
         session.say(world.now, said)
     else:
         session.act(verb, obj, said, context, word=word, note=verb == "create", patch=patch)
 
 
-def amend(
+def plan_patch(
     world: "World",
     session: Session,
     call: Call,
@@ -128,23 +133,27 @@ def amend(
     if call.on("local"):
         content = apply_patch(resource.kind, _as_written(session, call, live), patch)
         if isinstance(content, Refused):
-            raise rejected_by(content, context, document)
+            raise rejection_error(content, context, document)
         form = call.flag("output")
         session.say(
             world.now,
-            print_content(world, form, content, knows_kinds(call)).removesuffix("\n")
+            format_value(world, form, content, prints_typed_objects(call)).removesuffix("\n")
             if form not in ("", "name")
-            else done(world, session, call, resource, from_json(content, world.calendar), word),
+            else format_write_result(
+                world, session, call, resource, from_json(content, world.calendar), word
+            ),
         )
         return
     if call.on("record"):
         patch = _recorded(session, patch)
-    new = would_be(world, live, patch, context, document)
+    new = dry_run_patch(world, live, patch, context, document)
     if new == live and unchanged is not None:
         if unchanged:
-            session.say(world.now, done(world, session, call, resource, live, unchanged))
+            session.say(
+                world.now, format_write_result(world, session, call, resource, live, unchanged)
+            )
         return
-    said = done(world, session, call, resource, new, word)
+    said = format_write_result(world, session, call, resource, new, word)
     if call.dry_run == "server":
         _warn(world, session, new, live)
     if call.dry_run:
@@ -158,13 +167,13 @@ def _as_written(session: Session, call: Call, live: AnyObject) -> dict[str, Any]
     kind = kind_of(live)
     content = next(
         each.document.content
-        for each in manifests(session, call)
+        for each in load_manifests(session, call)
         if (each.resource.kind, each.name) == (kind, live.metadata.name)
     )
-    if not knows_kinds(call):
+    if not prints_typed_objects(call):
         return content
     # Go prints these structures of a kind that it knows, though nothing is in them.
-    content = {**EMPTY.get(kind, {}), **deepcopy(content)}
+    content = {**EMPTY_STRUCT_FIELDS.get(kind, {}), **deepcopy(content)}
     for spec in pod_specs(content):
         for container in spec.get("containers") or ():
             container.setdefault("resources", {})
@@ -179,7 +188,7 @@ def _warn(
         session.warn(world.now, text)
 
 
-def try_amend(
+def try_plan_patch(
     world: "World",
     session: Session,
     call: Call,
@@ -190,12 +199,12 @@ def try_amend(
 ) -> None:
     """Plan a patch, or print the error so that the command can continue with its other objects."""
     try:
-        amend(world, session, call, live, patch, word, **how)
-    except Rejected as rejected:
+        plan_patch(world, session, call, live, patch, word, **how)
+    except RejectedError as rejected:
         session.complain(world.now, rejected.text)
 
 
-def would_be(
+def dry_run_patch(
     world: "World",
     live: AnyObject,
     patch: Patch,
@@ -203,21 +212,23 @@ def would_be(
     document: Document | None = None,
 ) -> AnyObject:
     """Return the object as the API server would store it after a patch. Raise RejectedError if it wouldn't."""
-    _, new = dry_run_update(world, Write("patch", live, ASKED, patch=patch))
+    _, new = dry_run_update(world, Write("patch", live, USER_REQUEST_REASON, patch=patch))
     if isinstance(new, Refused):
-        raise rejected_by(new, context, document)
+        raise rejection_error(new, context, document)
     return new
 
 
-def difference(
+def compute_patch(
     world: "World", live: AnyObject, wanted: AnyObject | dict[str, Any], is_strict: bool = False
 ) -> Patch:
     """Return the patch that turns the live object into the desired one."""
     after = wanted if isinstance(wanted, dict) else to_json(wanted, world.calendar)
-    return merge_of(live, two_way(kind_of(live), to_json(live, world.calendar), after), is_strict)
+    return make_merge_patch(
+        live, create_two_way_patch(kind_of(live), to_json(live, world.calendar), after), is_strict
+    )
 
 
-def merge_of(live: AnyObject, body: dict[str, Any], is_strict: bool = False) -> Patch:
+def make_merge_patch(live: AnyObject, body: dict[str, Any], is_strict: bool = False) -> Patch:
     """Return a strategic merge patch, or a JSON merge patch for a custom resource."""
     return Patch("merge" if KINDS[kind_of(live)].custom else "strategic", body, is_strict)
 

@@ -1,4 +1,4 @@
-"""`kubectl rollout restart`, `pause`, `resume`, `undo` and `history`.
+"""`kubectl rollout restart`, `pause_or_resume`, `resume`, `undo` and `history`.
 
 Follows kubectl's pkg/polymorphichelpers (rollback.go, history.go, objectrestarter.go).
 """
@@ -23,16 +23,21 @@ from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
 from simulation.kubectl.commands import histories
 from simulation.kubectl.commands.changing import with_template
-from simulation.kubectl.commands.requests import CHANGE_CAUSE, difference, done, try_amend
+from simulation.kubectl.commands.requests import (
+    CHANGE_CAUSE,
+    compute_patch,
+    format_write_result,
+    try_plan_patch,
+)
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import found_by
-from simulation.kubectl.describe.pods import template
+from simulation.kubectl.commands.sources import resolve_objects
+from simulation.kubectl.describe.pods import describe_pod_template
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import whole_number
+from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, targets
-from simulation.kubectl.output.forms import Output, print_as
-from simulation.kubectl.reading import collect
+from simulation.kubectl.grammar.resources import RESOURCES, parse_targets
+from simulation.kubectl.output.forms import Output, format_objects
+from simulation.kubectl.reading import fetch_targets
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -44,7 +49,7 @@ Restartable = Deployment | DaemonSet | StatefulSet
 
 def restart(world: "World", session: Session, call: Call) -> None:
     """Plan a rollout of the same template: an annotation makes it a new one."""
-    for resource, obj in found_by(world, session, call, names_needed=False):
+    for resource, obj in resolve_objects(world, session, call, names_needed=False):
         if not isinstance(obj, Restartable):
             session.complain(
                 world.now,
@@ -65,13 +70,13 @@ def restart(world: "World", session: Session, call: Call) -> None:
         }
         template = replace(template, metadata=replace(template.metadata, annotations=annotations))
         new = with_template(obj, template)
-        try_amend(world, session, call, obj, difference(world, obj, new), "restarted")
+        try_plan_patch(world, session, call, obj, compute_patch(world, obj, new), "restarted")
 
 
-def pause(world: "World", session: Session, call: Call) -> None:
+def pause_or_resume(world: "World", session: Session, call: Call) -> None:
     """Plan to pause or resume a Deployment's rollout."""
     wanted = call.verb == "rollout pause"
-    for resource, obj in found_by(world, session, call, names_needed=False):
+    for resource, obj in resolve_objects(world, session, call, names_needed=False):
         name = obj.metadata.name
         if not isinstance(obj, Deployment):
             session.complain(world.now, f'error: {resource.full} "{name}" pausing is not supported')
@@ -80,7 +85,7 @@ def pause(world: "World", session: Session, call: Call) -> None:
             session.complain(world.now, f'error: {resource.full} "{name}" is {state}')
         else:
             patch = Patch("strategic", {"spec": {"paused": wanted or None}})
-            try_amend(world, session, call, obj, patch, "paused" if wanted else "resumed")
+            try_plan_patch(world, session, call, obj, patch, "paused" if wanted else "resumed")
 
 
 def _revisions(world: "World", obj: Deployment) -> list[ReplicaSet]:
@@ -94,13 +99,13 @@ def _revisions(world: "World", obj: Deployment) -> list[ReplicaSet]:
 
 def undo(world: "World", session: Session, call: Call) -> None:
     """Plan to go back to the template of an earlier revision."""
-    wanted = whole_number(call.flag("to-revision", "0"), "--to-revision")
-    found = found_by(world, session, call, names_needed=False)
+    wanted = parse_int(call.flag("to-revision", "0"), "--to-revision")
+    found = resolve_objects(world, session, call, names_needed=False)
     several = len(found) > 1
     for resource, obj in found:
         name = obj.metadata.name
         if isinstance(obj, Revised):
-            histories.undo(world, session, call, obj, wanted)
+            histories.roll_back(world, session, call, obj, wanted)
             continue
         if not isinstance(obj, Deployment):
             none = f'error: no rollbacker has been implemented for "{resource.kind}"'
@@ -138,11 +143,11 @@ def undo(world: "World", session: Session, call: Call) -> None:
             continue
         if call.dry_run == "client":
             shown = f"deployment.apps/{name} {_template(world, chosen[0])}\n (dry run)"
-            in_form = done(world, session, call, resource, obj, "")
+            in_form = format_write_result(world, session, call, resource, obj, "")
             session.say(world.now, in_form if call.given("output") else shown)
             continue
         patch = _back_to(world, obj, chosen[0])
-        try_amend(world, session, call, obj, patch, "rolled back")
+        try_plan_patch(world, session, call, obj, patch, "rolled back")
 
 
 def _back_to(world: "World", obj: Deployment, to: ReplicaSet) -> Patch:
@@ -161,10 +166,10 @@ def _back_to(world: "World", obj: Deployment, to: ReplicaSet) -> Patch:
 
 def history(world: "World", call: Call) -> Output:
     """Print the revisions of Deployments, DaemonSets and StatefulSets."""
-    found, problems = collect(world, call, targets(call))
+    found, problems = fetch_targets(world, call, parse_targets(call))
     if not found and not problems:
         raise CommandError("error: required resource not specified")
-    number = whole_number(call.flag("revision", "0"), "--revision")
+    number = parse_int(call.flag("revision", "0"), "--revision")
     if number < 0:
         raise CommandError(f"error: revision must be a positive integer: {number}")
     text = []
@@ -173,7 +178,7 @@ def history(world: "World", call: Call) -> Output:
             text.append(_printed(world, call, obj, number))
             continue
         if isinstance(obj, Revised):
-            text.append(histories.history(world, call, obj))
+            text.append(histories.format_history(world, call, obj))
             continue
         if not isinstance(obj, Deployment):
             raise CommandError(
@@ -184,7 +189,9 @@ def history(world: "World", call: Call) -> Output:
             text.append(_revision(world, call, obj, known) + "\n")
             continue
         causes = [each.metadata.annotations.get(CHANGE_CAUSE, "<none>") for each in known]
-        lines = histories.overview(list(zip(map(revision_of, known), causes, strict=True)))
+        lines = histories.format_revision_table(
+            list(zip(map(revision_of, known), causes, strict=True))
+        )
         text.append(f"deployment.apps/{obj.metadata.name} \n{lines}\n\n")
     stderr = "".join(f"{problem}\n" for problem in problems)
     return Output("".join(text), stderr, 1 if problems else 0)
@@ -200,11 +207,11 @@ def _printed(world: "World", call: Call, obj: AnyObject, number: int) -> str:
     if number not in known:
         raise CommandError("error: unable to find the specified revision")
     found = [(RESOURCES[kind_of(known[number])], known[number])]
-    return print_as(world, call.flag("output"), found, False, is_declared=True)
+    return format_objects(world, call.flag("output"), found, False, is_declared=True)
 
 
 def _revision(world: "World", call: Call, obj: Deployment, known: list[ReplicaSet]) -> str:
-    wanted = whole_number(call.flag("revision"), "--revision")
+    wanted = parse_int(call.flag("revision"), "--revision")
     for each in known:
         if revision_of(each) == wanted:
             return f"deployment.apps/{obj.metadata.name} with revision #{wanted}\n{_template(world, each)}\n"
@@ -220,4 +227,4 @@ def _template(world: "World", replicaset: ReplicaSet) -> str:
         meta = given["metadata"]
         marked = {**meta, "annotations": {**meta.get("annotations", {}), CHANGE_CAUSE: cause}}
         given = {**given, "metadata": marked}
-    return "\n".join(template(world, given))
+    return "\n".join(describe_pod_template(world, given))

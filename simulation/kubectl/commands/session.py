@@ -23,7 +23,7 @@ from simulation.kubectl.limits import (
     SESSION_BYTES_MAX,
     STORY_COMMAND_MAX,
 )
-from simulation.kubectl.output.sizes import fitting, size_of
+from simulation.kubectl.output.sizes import encoded_size, truncate_to_bytes
 from simulation.kubectl.shell import filters
 from simulation.kubectl.shell.lines import SHELL, without_status
 from simulation.kubectl.shell.progress import Progress
@@ -171,12 +171,12 @@ class Session(State):
         charge(len(lines) * 4)
         self.dropped += skipped.count("\n")
         for line in (skipped.rpartition("\n")[2], *lines):
-            line = fitting(line, LINE_BYTES_MAX)
+            line = truncate_to_bytes(line, LINE_BYTES_MAX)
             self.lines.append(Line(now, stream, line))
-            self.held_bytes += size_of(line)
+            self.held_bytes += encoded_size(line)
         extra = 0
         while len(self.lines) - extra > OUTPUT_LINES_MAX or self.held_bytes > SESSION_BYTES_MAX:
-            self.held_bytes -= size_of(self.lines[extra].text)
+            self.held_bytes -= encoded_size(self.lines[extra].text)
             extra += 1
         del self.lines[:extra]
         self.dropped += extra

@@ -14,21 +14,27 @@ from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Patch, Refused
-from simulation.kubectl.commands.applying import needs_files, patch_of
-from simulation.kubectl.commands.changing import NAMES_NEEDED, update_template
-from simulation.kubectl.commands.requests import try_amend, would_be
+from simulation.kubectl.commands.applying import compute_apply_patch, require_files
+from simulation.kubectl.commands.changing import NAMES_REQUIRED_ERROR, update_template
+from simulation.kubectl.commands.requests import dry_run_patch, try_plan_patch
 from simulation.kubectl.commands.session import STDERR, Session
-from simulation.kubectl.commands.sources import Given, Rejected, admitted, found_by, manifests
+from simulation.kubectl.commands.sources import (
+    Manifest,
+    RejectedError,
+    admit_manifest,
+    load_manifests,
+    resolve_objects,
+)
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, refusal_text
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import Resource, find
+from simulation.kubectl.grammar.resources import Resource, resolve_resource
 from simulation.machines import quantities
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 Content = dict[str, Any]
-UNUSUAL = re.compile(r"[^a-zA-Z0-9_]")
+INVALID_ENV_CHARACTERS = re.compile(r"[^a-zA-Z0-9_]")
 """Characters that are allowed in keys but not in environment variable names."""
 FAILED = 2
 """The status of `diff` when it could not compare."""
@@ -39,7 +45,7 @@ def set_env(world: "World", session: Session, call: Call) -> None:
     given = [each for each in (*call.args, *call.values("env")) if _is_variable(each)]
     names = tuple(each for each in call.args if not _is_variable(each))
     if not names and not call.has_files:
-        raise CommandError(NAMES_NEEDED)
+        raise CommandError(NAMES_REQUIRED_ERROR)
     taken = _taken_from(world, call) if call.given("from") else []
     for each in taken:
         (chosen,) = each["valueFrom"].values()
@@ -47,7 +53,7 @@ def set_env(world: "World", session: Session, call: Call) -> None:
         if chosen["key"] != name:
             session.say(world.now, f"Warning: key {chosen['key']} transferred to {name}", STDERR)
     listed: list[str] = []
-    for resource, obj in found_by(world, session, msgspec.structs.replace(call, args=names)):
+    for resource, obj in resolve_objects(world, session, msgspec.structs.replace(call, args=names)):
         content = to_json(obj, world.calendar)
         for container in _containers(session, world, call, resource, obj, content):
             _set_variables(container, given)
@@ -101,7 +107,7 @@ def _taken_from(world: "World", call: Call) -> list[Content]:
     """Return a variable for each key of the ConfigMap or Secret that --from names."""
     word = call.flag("from")
     sort, slash, name = word.partition("/")
-    resource = find(sort) if slash else None
+    resource = resolve_resource(sort) if slash else None
     if resource is None or resource.kind not in ("ConfigMap", "Secret"):
         raise CommandError(f'error: unsupported resource specified in --from: "{word}"')
     found = lookup_by_key(world, resource.kind, f"{call.namespace}/{name}")
@@ -111,7 +117,7 @@ def _taken_from(world: "World", call: Call) -> list[Content]:
     wanted, prefix = call.every("keys"), call.flag("prefix")
     return [
         {
-            "name": prefix + UNUSUAL.sub("_", key).upper(),
+            "name": prefix + INVALID_ENV_CHARACTERS.sub("_", key).upper(),
             "valueFrom": {field: {"key": key, "name": name}},
         }
         for key in sorted(found.data)
@@ -149,7 +155,7 @@ def set_resources(world: "World", session: Session, call: Call) -> None:
             "error: you must specify an update to requests or limits (in the form of --requests/--limits)"
         )
     wanted = {field: _amounts(call, field) for field in ("limits", "requests") if call.given(field)}
-    for resource, obj in found_by(world, session, call):
+    for resource, obj in resolve_objects(world, session, call):
         content = to_json(obj, world.calendar)
         for container in _containers(session, world, call, resource, obj, content):
             held = container.setdefault("resources", {})
@@ -207,7 +213,9 @@ def set_service_account(world: "World", session: Session, call: Call) -> None:
     *names, account = call.args
     if not names and not call.has_files:
         raise CommandError(NO_RESOURCES)
-    for resource, obj in found_by(world, session, msgspec.structs.replace(call, args=tuple(names))):
+    for resource, obj in resolve_objects(
+        world, session, msgspec.structs.replace(call, args=tuple(names))
+    ):
         content = to_json(obj, world.calendar)
         spec = (content.get("spec", {}).get("template") or {}).get("spec")
         if resource.kind == "Pod":
@@ -227,13 +235,15 @@ def set_selector(world: "World", session: Session, call: Call) -> None:
     if "=" not in text:
         raise CommandError("error: one or more selectors must be specified as a key=value pair")
     pairs = dict(each.split("=", 1) for each in text.split(",") if "=" in each)
-    for resource, obj in found_by(world, session, msgspec.structs.replace(call, args=tuple(names))):
+    for resource, obj in resolve_objects(
+        world, session, msgspec.structs.replace(call, args=tuple(names))
+    ):
         if resource.kind != "Service":
             session.complain(world.now, "error: setting a selector is only supported for Services")
             continue
         # A strategic merge would keep the keys that are not named.
         patch = Patch("json", [{"op": "add", "path": "/spec/selector", "value": pairs}])
-        try_amend(world, session, call, obj, patch, "selector updated")
+        try_plan_patch(world, session, call, obj, patch, "selector updated")
 
 
 def set_subject(world: "World", session: Session, call: Call) -> None:
@@ -252,7 +262,7 @@ def set_subject(world: "World", session: Session, call: Call) -> None:
         raise CommandError(
             "error: you must specify at least one value of user, group or serviceaccount"
         )
-    for resource, obj in found_by(world, session, call):
+    for resource, obj in resolve_objects(world, session, call):
         if not resource.kind.endswith("RoleBinding"):
             session.complain(
                 world.now,
@@ -262,7 +272,7 @@ def set_subject(world: "World", session: Session, call: Call) -> None:
         held = to_json(obj, world.calendar).get("subjects") or []
         new = [*held, *(each for each in wanted if each not in held)]
         patch = Patch("merge", {"subjects": new})
-        try_amend(world, session, call, obj, patch, "subjects updated")
+        try_plan_patch(world, session, call, obj, patch, "subjects updated")
 
 
 # --- diff
@@ -271,10 +281,12 @@ def set_subject(world: "World", session: Session, call: Call) -> None:
 def diff(world: "World", session: Session, call: Call) -> None:
     """Show what `apply` of the same files would change; the status is 1 if it is anything."""
     try:
-        needs_files(call)
-        compared = [(given, _before_and_after(world, given)) for given in manifests(session, call)]
+        require_files(call)
+        compared = [
+            (given, _before_and_after(world, given)) for given in load_manifests(session, call)
+        ]
     except CommandError as problem:
-        if isinstance(problem, Rejected):
+        if isinstance(problem, RejectedError):
             session.problems += problem.problems
         raise CommandError(problem.text, FAILED) from None
     for given, (before, after) in compared:
@@ -293,17 +305,17 @@ def diff(world: "World", session: Session, call: Call) -> None:
             session.say(world.now, line)
 
 
-def _before_and_after(world: "World", given: Given) -> tuple[str, str]:
+def _before_and_after(world: "World", given: Manifest) -> tuple[str, str]:
     live, version = lookup_by_key(world, given.resource.kind, given.key), given.resource.api_version
     if live is None:
         # What a dry run of the creation on the server gives back.
-        made = dry_run_create(world, admitted(world, given.resource, given.document, ""))
+        made = dry_run_create(world, admit_manifest(world, given.resource, given.document, ""))
         if isinstance(made, Refused):
             raise CommandError(refusal_text(made))
         return "", to_yaml(convert_to_version(to_json(made, world.calendar), version))
     before = to_json(live, world.calendar)
-    patch = patch_of(world, given, live, is_noted=False)
-    after = to_json(would_be(world, live, patch, document=given.document), world.calendar)
+    patch = compute_apply_patch(world, given, live, is_noted=False)
+    after = to_json(dry_run_patch(world, live, patch, document=given.document), world.calendar)
     texts = (to_yaml(convert_to_version(_shown(each), version)) for each in (before, after))
     return next(texts), next(texts)
 

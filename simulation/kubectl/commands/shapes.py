@@ -6,7 +6,7 @@ from functools import cache
 from simulation.kernel.records import Record
 from simulation.kube.api.manifests.known_fields import element_type, struct_fields
 from simulation.kube.api.manifests.known_fields import format_type as usually_printed
-from simulation.kubectl.commands.api_shapes import SHAPES
+from simulation.kubectl.commands.api_shapes import OPENAPI_FIELDS
 
 FIELD = re.compile(r"([^!=(]+)(!?)(?:=([^(]+))?(?:\((.*)\))?")
 
@@ -30,13 +30,13 @@ class Field(Record):
 
 
 @cache
-def shapes() -> dict[str, dict[str, Field]]:
+def load_schema() -> dict[str, dict[str, Field]]:
     """Return the fields of each structure, by structure name."""
     found = {
         name: {field: Field(type) for field, type in fields.items()}
         for name, fields in struct_fields().items()
     }
-    for line in SHAPES.replace("\n  ", " ").strip().splitlines():
+    for line in OPENAPI_FIELDS.replace("\n  ", " ").strip().splitlines():
         name, *words = line.split(" ")
         fields = found.setdefault(name.removesuffix(":"), {})
         for part in filter(None, map(FIELD.fullmatch, words)):
@@ -47,12 +47,12 @@ def shapes() -> dict[str, dict[str, Field]]:
     return found
 
 
-def at(kind: str, path: tuple[str, ...]) -> Field | None:
+def lookup_field(kind: str, path: tuple[str, ...]) -> Field | None:
     """Return the field at a path under a kind, or None. An empty path returns the kind itself."""
     found = Field(kind)
     for name in path:
-        fields = shapes().get(found.below, {})
+        fields = load_schema().get(found.below, {})
         if name not in fields:
             return None
         found = fields[name]
-    return found if found.below in shapes() or path else None
+    return found if found.below in load_schema() or path else None

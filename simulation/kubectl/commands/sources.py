@@ -28,15 +28,21 @@ from simulation.kube.api.updating import decode_manifest
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.pods import matches
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.commands.kustomize.building import built
+from simulation.kubectl.commands.kustomize.building import build_kustomization
 from simulation.kubectl.commands.session import STDERR, Session
 from simulation.kubectl.grammar.errors import CommandError, NotHere, refusal_text
-from simulation.kubectl.grammar.parse import Call, not_here
-from simulation.kubectl.grammar.resources import RESOURCES, Resource, Target, of_kind, targets
-from simulation.kubectl.grammar.selectors import label_selector
-from simulation.kubectl.output.forms import Found
-from simulation.kubectl.output.jsonpath import compact
-from simulation.kubectl.reading import collect
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
+from simulation.kubectl.grammar.resources import (
+    RESOURCES,
+    Resource,
+    Target,
+    parse_targets,
+    resource_for_kind,
+)
+from simulation.kubectl.grammar.selectors import parse_label_selector
+from simulation.kubectl.output.forms import ResourceInfos
+from simulation.kubectl.output.jsonpath import compact_json
+from simulation.kubectl.reading import fetch_targets
 from simulation.kubectl.shell.home import named
 
 if TYPE_CHECKING:
@@ -45,7 +51,7 @@ if TYPE_CHECKING:
 ENDINGS = (".yaml", ".yml", ".json")
 
 
-class Given(Record):
+class Manifest(Record):
     """A manifest whose kind is known, with its namespace filled in."""
 
     resource: Resource
@@ -67,7 +73,7 @@ class Given(Record):
         return f"{self.namespace}/{self.name}" if self.resource.namespaced else self.name
 
 
-def sources(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
+def read_files(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
     """Return (name, text) for each file that -f selects. Raise CommandError if one is missing."""
     found: list[tuple[str, str]] = []
     missing: list[CommandError] = []
@@ -104,21 +110,21 @@ def sources(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
 
 def _missing(name: str) -> CommandError:
     if name.startswith(("http://", "https://")):
-        return not_here(phrase("download", url=name), phrase("paste-manifest"))
+        return not_simulated_error(phrase("download", url=name), phrase("paste-manifest"))
     if name == "-":
         return CommandError("error: no objects passed to apply")
     return CommandError(f'error: the path "{name}" does not exist')
 
 
-def manifests(session: Session, call: Call) -> list[Given]:
+def load_manifests(session: Session, call: Call) -> list[Manifest]:
     """Return all of a call's manifests. Raise CommandError for the first that can't be parsed."""
-    found: list[Given] = []
+    found: list[Manifest] = []
     troubles: list[str] = []
     if call.given("kustomize") and call.given("filename"):
         raise CommandError("error: only one of -f or -k can be specified")
-    given = sources(call, session.files)
+    given = read_files(call, session.files)
     if call.given("kustomize"):
-        text, warnings = built(session.files, call.flag("kustomize"))
+        text, warnings = build_kustomization(session.files, call.flag("kustomize"))
         given = [(call.flag("kustomize"), text)]
         if warnings:
             session.say(session.started, warnings, STDERR)
@@ -138,9 +144,9 @@ def manifests(session: Session, call: Call) -> list[Given]:
 
 def _understood(
     session: Session, call: Call, name: str, text: str, troubles: list[str]
-) -> list[Given]:
+) -> list[Manifest]:
     """Return the manifests of a file up to the first that is wrong, and note the troubles."""
-    found: list[Given] = []
+    found: list[Manifest] = []
     read, broken = _read(session, name, text)
     for each in read:
         try:
@@ -217,11 +223,11 @@ def _is_chosen(call: Call, document: Document) -> bool:
     meta = document.content.get("metadata")
     labels = meta.get("labels") if isinstance(meta, dict) else None
     return matches(
-        label_selector(call.flag("selector")), labels if isinstance(labels, dict) else {}
+        parse_label_selector(call.flag("selector")), labels if isinstance(labels, dict) else {}
     )
 
 
-def _given(session: Session, call: Call, document: Document) -> Given:
+def _given(session: Session, call: Call, document: Document) -> Manifest:
     content, file = document.content, document.file
     kind, version = content.get("kind"), content.get("apiVersion")
     given = {"apiVersion": version, "kind": kind}
@@ -230,14 +236,14 @@ def _given(session: Session, call: Call, document: Document) -> Given:
         session.problems += [document.problem(name, f"{name} not set") for name in unset]
         is_validated = call.verb in VALIDATING and STRICTNESS.get(call.flag("validate")) != "drop"
         if not is_validated and "kind" in unset:
-            without = f"Object 'Kind' is missing in '{compact(content)[:300]}'"
+            without = f"Object 'Kind' is missing in '{compact_json(content)[:300]}'"
             raise CommandError(f'error: unable to decode "{file}": {without}')
         listed = ", ".join(f"{name} not set" for name in unset)
         raise CommandError(_not_validated(file, listed if len(unset) == 1 else f"[{listed}]"))
     assert isinstance(kind, str) and isinstance(version, str)
     meta = content.get("metadata")
     meta = meta if isinstance(meta, dict) else {}
-    resource = of_kind(kind, version) or _in_small_letters(kind, version)
+    resource = resource_for_kind(kind, version) or _in_small_letters(kind, version)
     if resource is None:
         text = f'no matches for kind "{kind}" in version "{version}"'
         session.problems.append(document.problem("kind", text))
@@ -246,7 +252,7 @@ def _given(session: Session, call: Call, document: Document) -> Given:
             f'"{meta.get("namespace") or ""}" from "{file}": {text}\nensure CRDs are installed first'
         )
     if call.on("local"):
-        return Given(resource, document)
+        return Manifest(resource, document)
     document = _with_namespace(call, resource, document, meta)
     content = to_storage_version(document.content)
     if resource.simulated and resource.kind != "Node" and "subresource" not in call.flags:
@@ -255,13 +261,13 @@ def _given(session: Session, call: Call, document: Document) -> Given:
     # What apply remembers is the manifest as it was written.
     is_other = content.get("apiVersion") != version or "status" in document.content
     typed = document.content if is_other else {}
-    return Given(resource, msgspec.structs.replace(document, content=content, typed=typed))
+    return Manifest(resource, msgspec.structs.replace(document, content=content, typed=typed))
 
 
 def _in_small_letters(kind: str, version: str) -> Resource | None:
     """Return the resource whose kind was written in small letters: kubectl finds it, the API server does not."""
     named = [each for each in RESOURCES if each.lower() == kind]
-    return of_kind(named[0], version) if named else None
+    return resource_for_kind(named[0], version) if named else None
 
 
 def _with_namespace(
@@ -281,11 +287,11 @@ def _with_namespace(
     return msgspec.structs.replace(document, content={**content, "metadata": meta})
 
 
-def by_names(session: Session, call: Call) -> Call:
+def replace_files_with_names(session: Session, call: Call) -> Call:
     """Return the call with its manifests replaced by TYPE/NAME arguments for their objects."""
     if not call.given("filename") and not call.given("kustomize"):
         return call
-    found = manifests(session, call)
+    found = load_manifests(session, call)
     flags = {
         name: given
         for name, given in call.flags.items()
@@ -304,41 +310,43 @@ def _versioned(resource: Resource) -> str:
     return resource.full if is_usual else f"{resource.plural}.{resource.version}.{resource.group}"
 
 
-def in_given_version(session: Session, call: Call, resource: Resource, name: str) -> Resource:
+def resource_in_manifest_version(
+    session: Session, call: Call, resource: Resource, name: str
+) -> Resource:
     """Return the resource in the API version that the object's manifest uses."""
     if resource.kind not in READABLE_VERSIONS or not call.has_files:
         return resource
-    given = ((each.resource, each.name) for each in manifests(session, call))
+    given = ((each.resource, each.name) for each in load_manifests(session, call))
     return next(
         (each for each, own in given if (each.kind, own) == (resource.kind, name)), resource
     )
 
 
-def wanted_by(session: Session, call: Call, names_needed: bool = True) -> list[Target]:
+def resolve_targets(session: Session, call: Call, names_needed: bool = True) -> list[Target]:
     """Return the targets that the arguments or -f name."""
     if call.given("filename") or call.given("kustomize"):
-        return [Target(each.resource, each.name) for each in manifests(session, call)]
-    return targets(call, names_needed)
+        return [Target(each.resource, each.name) for each in load_manifests(session, call)]
+    return parse_targets(call, names_needed)
 
 
-def found_by(
+def resolve_objects(
     world: "World",
     session: Session,
     call: Call,
     nothing: str = "error: required resource not specified",
     names_needed: bool = True,
-) -> Found:
+) -> ResourceInfos:
     """Return the objects that the arguments or -f name, and print any errors to the session.
 
     `nothing` is the error message if the command names no objects. Without `names_needed`, a bare resource type
     selects all objects of that type.
     """
     if call.on("local"):
-        return [_as_it_stands(world, each) for each in manifests(session, call)]
-    wanted = wanted_by(session, call, names_needed)
+        return [_as_it_stands(world, each) for each in load_manifests(session, call)]
+    wanted = resolve_targets(session, call, names_needed)
     if not wanted:
         raise CommandError(nothing)
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     for problem in problems:
         session.complain(world.now, problem)
     if not names_needed and not found and not problems:
@@ -347,7 +355,7 @@ def found_by(
     return found
 
 
-def _as_it_stands(world: "World", given: Given) -> tuple[Resource, AnyObject]:
+def _as_it_stands(world: "World", given: Manifest) -> tuple[Resource, AnyObject]:
     """Return the object of a manifest without asking the API server what it says of it."""
     try:
         return given.resource, from_json(given.document.content, world.calendar)
@@ -355,7 +363,7 @@ def _as_it_stands(world: "World", given: Given) -> tuple[Resource, AnyObject]:
         raise CommandError(f"error: {malformed.path}: {malformed.text}") from None
 
 
-class Rejected(CommandError):
+class RejectedError(CommandError):
     """The API server rejected a manifest. The text is its response."""
 
     def __init__(self, text: str, problems: list[ManifestProblem]) -> None:
@@ -363,7 +371,7 @@ class Rejected(CommandError):
         self.problems = problems
 
 
-def admitted(
+def admit_manifest(
     world: "World",
     resource: Resource,
     document: Document,
@@ -377,25 +385,25 @@ def admitted(
     """
     answer = decode_manifest(world, resource.kind, document.content, live)
     if isinstance(answer, Refused):
-        raise rejected_by(answer, context, document)
+        raise rejection_error(answer, context, document)
     return answer
 
 
 OF_CLIENT = "into Go struct field ObjectMeta.metadata."
 
 
-def rejected_by(refused: Refused, context: str, document: Document | None) -> Rejected:
+def rejection_error(refused: Refused, context: str, document: Document | None) -> RejectedError:
     """Return kubectl's error for a rejection, with the location of each cause in the manifest."""
     causes = refused.causes if document is not None else ()
     places = [document.problem(path, text) for path, text in causes] if document else []
     if document is not None and OF_CLIENT in refused.message:
         # Names, labels and annotations are read by kubectl itself, which sends nothing then.
         why = refused.message.partition("cannot be handled as a ")[2].partition(": ")[2]
-        return Rejected(f'error: unable to decode "{document.file}": {why}', places)
-    return Rejected(refusal_text(refused, context), places)
+        return RejectedError(f'error: unable to decode "{document.file}": {why}', places)
+    return RejectedError(refusal_text(refused, context), places)
 
 
-def tolerated(
+def drop_unknown_fields(
     session: Session, now: Instant, kind: str, content: dict[str, Any], warn: bool
 ) -> dict[str, Any]:
     """Return the content without unknown fields. With `warn`, print a warning for each."""
@@ -408,7 +416,7 @@ def tolerated(
 STRICTNESS = {"true": "", "strict": "", "warn": "warn", "false": "drop", "ignore": "drop"}
 
 
-def as_validated(world: "World", session: Session, call: Call, given: Given) -> Given:
+def apply_validate_flag(world: "World", session: Session, call: Call, given: Manifest) -> Manifest:
     """Return the manifest unchanged or without its unknown fields, depending on --validate."""
     mode = call.flag("validate", "strict")
     if mode not in STRICTNESS:
@@ -426,14 +434,16 @@ def as_validated(world: "World", session: Session, call: Call, given: Given) -> 
     if not STRICTNESS[mode]:
         return given
     warn = STRICTNESS[mode] == "warn"
-    content = tolerated(session, world.now, given.resource.kind, given.document.content, warn)
+    content = drop_unknown_fields(
+        session, world.now, given.resource.kind, given.document.content, warn
+    )
     document = msgspec.structs.replace(given.document, content=content)
     return msgspec.structs.replace(given, document=document)
 
 
-def checked(world: "World", resource: Resource, content: dict[str, Any]) -> AnyObject:
+def admit_generated(world: "World", resource: Resource, content: dict[str, Any]) -> AnyObject:
     """Return the object for a manifest that a command generated. Raise CommandError if it is invalid."""
     try:
-        return admitted(world, resource, Document("", content, {}), "")
-    except Rejected as rejected:
+        return admit_manifest(world, resource, Document("", content, {}), "")
+    except RejectedError as rejected:
         raise CommandError(rejected.text) from None

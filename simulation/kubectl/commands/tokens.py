@@ -10,12 +10,12 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import uid
 from simulation.kube.rules.tokens import AUTHORITY, signed
-from simulation.kubectl.access import check
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.access import authorize
+from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError, usage_of
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
-from simulation.kubectl.output.forms import Output, print_content
+from simulation.kubectl.output.forms import Output, format_value
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -25,19 +25,19 @@ LASTS_S, SHORTEST_S = 3_600, 600
 BOUND_TO = ("Node", "Pod", "Secret")
 
 
-def token(world: "World", call: Call) -> Output:
+def create_token(world: "World", call: Call) -> Output:
     """Print a token of a ServiceAccount."""
     if len(call.args) != 1:
         raise usage_of(f"exactly one NAME is required, got {len(call.args)}", "create token")
     name, namespace = call.args[0], call.namespace
-    check(world, call, "create", RESOURCES["ServiceAccount"], namespace, name, "token")
+    authorize(world, call, "create", RESOURCES["ServiceAccount"], namespace, name, "token")
     account = lookup_object(world, "ServiceAccount", namespace, name)
     if account is None:
         lacks = f'serviceaccounts "{name}"'
         if lookup_object(world, "Namespace", "", namespace) is None:
             lacks = f'namespaces "{namespace}"'
         raise CommandError(f"error: failed to create token: {lacks} not found")
-    lasts = duration(call.flag("duration")) // SECOND if call.given("duration") else 0
+    lasts = parse_duration(call.flag("duration")) // SECOND if call.given("duration") else 0
     if 0 < lasts < SHORTEST_S:
         raise CommandError(
             'error: failed to create token: TokenRequest.authentication.k8s.io "" is invalid: '
@@ -80,10 +80,10 @@ def token(world: "World", call: Call) -> Output:
             "token": made,
         },
     }
-    return Output(print_content(world, call.flag("output"), content, is_declared=True))
+    return Output(format_value(world, call.flag("output"), content, is_declared=True))
 
 
-def mounted(world: "World", pod: Pod) -> dict[str, str]:
+def service_account_files(world: "World", pod: Pod) -> dict[str, str]:
     """Return the files that a program in a pod uses to call the API server."""
     spec, meta = pod.spec, pod.metadata
     account = lookup_object(

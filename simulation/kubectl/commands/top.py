@@ -15,8 +15,8 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.output.tables import layout
-from simulation.kubectl.reading import chosen, missing
+from simulation.kubectl.output.tables import render_table
+from simulation.kubectl.reading import list_objects, lookup_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -43,11 +43,13 @@ def _check(call: Call) -> None:
 def top_node(world: "World", call: Call) -> Output:
     """Print what each node used; one that cannot be asked shows <unknown>."""
     _check(call)
-    nodes = [each for each in chosen(world, call, RESOURCES["Node"]) if isinstance(each, Node)]
+    nodes = [
+        each for each in list_objects(world, call, RESOURCES["Node"]) if isinstance(each, Node)
+    ]
     if call.args:
         nodes = [each for each in nodes if each.metadata.name == call.args[0]]
         if not nodes:
-            raise missing(world, RESOURCES["Node"], call.namespace, call.args[0])
+            raise lookup_error(world, RESOURCES["Node"], call.namespace, call.args[0])
     measured = [_node(world, node) for node in nodes]
     if not any(each.cpu >= 0 for each in measured):
         raise CommandError(NOT_YET)
@@ -68,11 +70,11 @@ def _node(world: "World", node: Node) -> Measured:
 def top_pod(world: "World", call: Call) -> Output:
     """Print what each pod used; a new one has no figures yet."""
     _check(call)
-    pods = [each for each in chosen(world, call, RESOURCES["Pod"]) if isinstance(each, Pod)]
+    pods = [each for each in list_objects(world, call, RESOURCES["Pod"]) if isinstance(each, Pod)]
     if call.args:
         pods = [each for each in pods if each.metadata.name == call.args[0]]
         if not pods:
-            raise missing(world, RESOURCES["Pod"], call.namespace, call.args[0])
+            raise lookup_error(world, RESOURCES["Pod"], call.namespace, call.args[0])
     everywhere = call.on("all-namespaces")
     measured: list[Measured] = []
     for pod in pods:
@@ -141,5 +143,7 @@ def _print(
         measured.sort(key=lambda each: -each.memory)
     rows = [*(each.cells for each in measured), *below]
     return Output(
-        "".join(f"{line}\n" for line in layout(rows if call.on("no-headers") else [head, *rows]))
+        "".join(
+            f"{line}\n" for line in render_table(rows if call.on("no-headers") else [head, *rows])
+        )
     )

@@ -17,15 +17,15 @@ from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.rules.pods import condition
 from simulation.kube.rules.revisions import REVISION, annotated
 from simulation.kubectl.commands.session import STDERR, Aim, Session
-from simulation.kubectl.commands.sources import wanted_by
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.commands.sources import resolve_targets
+from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import whole_number
-from simulation.kubectl.grammar.parse import Call, not_here
+from simulation.kubectl.grammar.numbers import parse_int
+from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import RESOURCES, Target
-from simulation.kubectl.output.jsonpath import steps_of, text_of, values_at
-from simulation.kubectl.output.notes import notes_about
-from simulation.kubectl.reading import collect, gone, namespace_of
+from simulation.kubectl.output.jsonpath import find_values, format_result, parse_jsonpath
+from simulation.kubectl.output.notes import object_notes
+from simulation.kubectl.reading import deletion_note, fetch_targets, namespace_of
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -38,7 +38,7 @@ FOREVER = 7 * 24 * HOUR
 # --- deletion
 
 
-def look_deleted(world: "World", session: Session, call: Call) -> bool:
+def poll_deleted(world: "World", session: Session, call: Call) -> bool:
     """Return whether all deleted objects are gone."""
     session.aims = [
         aim
@@ -54,10 +54,10 @@ def look_deleted(world: "World", session: Session, call: Call) -> bool:
 
 def rollout_status(world: "World", session: Session, call: Call) -> None:
     """Begin to follow a rollout."""
-    wanted = wanted_by(session, call, names_needed=False)
+    wanted = resolve_targets(session, call, names_needed=False)
     if not wanted:
         raise CommandError("error: required resource not specified")
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     if problems:
         raise CommandError(problems[0])
     if not found:
@@ -68,12 +68,14 @@ def rollout_status(world: "World", session: Session, call: Call) -> None:
         if not isinstance(obj, Deployment | DaemonSet | StatefulSet):
             raise CommandError(f"error: no status viewer has been implemented for {resource.kind}")
         if not resource.simulated:
-            raise not_here(f"kubectl rollout status {resource.kind.lower()}", "kubectl get -o yaml")
+            raise not_simulated_error(
+                f"kubectl rollout status {resource.kind.lower()}", "kubectl get -o yaml"
+            )
         session.aims.append(Aim(resource.kind, key_of(obj), obj.metadata.uid))
-    whole_number(call.flag("revision", "0"), "--revision")
+    parse_int(call.flag("revision", "0"), "--revision")
     session.goal = "rolled-out"
-    if call.given("timeout") and duration(call.flag("timeout")) > 0:
-        session.deadline = world.now + duration(call.flag("timeout"))
+    if call.given("timeout") and parse_duration(call.flag("timeout")) > 0:
+        session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
 def look_rolled_out(world: "World", session: Session, call: Call) -> bool:
@@ -89,7 +91,7 @@ def look_rolled_out(world: "World", session: Session, call: Call) -> bool:
             text, over = STATUS_VIEWERS[aim.kind](obj)
             if aim.kind == "Deployment" and call.given("revision"):
                 text, over = _of_revision(
-                    obj, whole_number(call.flag("revision"), "--revision"), text, over
+                    obj, parse_int(call.flag("revision"), "--revision"), text, over
                 )
             if over is None:
                 session.complain(world.now, text)
@@ -220,7 +222,7 @@ def wait(world: "World", session: Session, call: Call) -> None:
         raise CommandError(f'error: unrecognized condition: "{wanted}"')
     if sort == "jsonpath":
         _jsonpath(wanted)
-    meant = wanted_by(session, call)
+    meant = resolve_targets(session, call)
     if not meant:
         raise CommandError("error: no matching resources found")
     if sort.lower() == "create":
@@ -228,7 +230,7 @@ def wait(world: "World", session: Session, call: Call) -> None:
     else:
         _aim_at_found(world, session, call, meant, is_deletion=sort.lower() == "delete")
     session.goal = "waited"
-    timeout = duration(call.flag("timeout")) if call.given("timeout") else WAIT_DEFAULT
+    timeout = parse_duration(call.flag("timeout")) if call.given("timeout") else WAIT_DEFAULT
     session.deadline = world.now + (FOREVER if timeout < 0 else timeout)
 
 
@@ -243,7 +245,7 @@ def _aim_at_found(
     world: "World", session: Session, call: Call, meant: list[Target], is_deletion: bool
 ) -> None:
     """Aim at the objects that are there; whose deletion is awaited may be gone already."""
-    found, problems = collect(world, call, meant)
+    found, problems = fetch_targets(world, call, meant)
     for problem in problems if not is_deletion else ():
         session.complain(world.now, problem)
     if not found and not problems and not is_deletion:
@@ -254,7 +256,7 @@ def _aim_at_found(
         session.aims.append(
             Aim(resource.kind, key_of(obj), obj.metadata.uid, f"{resource.plural}/{name}", typed)
         )
-    for note in notes_about(found):
+    for note in object_notes(found):
         session.say(world.now, note, STDERR)
 
 
@@ -282,7 +284,7 @@ def look_waited(world: "World", session: Session, call: Call) -> bool:
                 world.now,
                 f"Error from server (NotFound): {aim.resource.replace('/', ' ', 1)} not found",
             )
-            note = gone(world, aim.kind, aim.key, _typed(aim))
+            note = deletion_note(world, aim.kind, aim.key, _typed(aim))
             if note:
                 session.say(world.now, note, STDERR)
         else:
@@ -305,8 +307,8 @@ def _is_met(world: "World", wanted: str, obj: AnyObject | None, aim: Aim) -> boo
         return True
     if wanted.startswith("jsonpath"):
         path, value = _jsonpath(wanted)
-        found = values_at(steps_of(path), to_json(obj, world.calendar))
-        return bool(found) and (value is None or text_of(found[0]) == value)
+        found = find_values(parse_jsonpath(path), to_json(obj, world.calendar))
+        return bool(found) and (value is None or format_result(found[0]) == value)
     _, _, rest = wanted.partition("=")
     name, _, status = rest.partition("=")
     states = {sort.lower(): state.lower() for sort, state in _conditions_of(obj)}
@@ -323,7 +325,7 @@ def _conditions_of(obj: AnyObject) -> list[tuple[str, str]]:
 
 
 GOALS: dict[str, Callable[["World", Session, Call], bool]] = {
-    "deleted": look_deleted,
+    "deleted": poll_deleted,
     "rolled-out": look_rolled_out,
     "waited": look_waited,
 }

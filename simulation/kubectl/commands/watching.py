@@ -5,17 +5,17 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.commands.events import chosen as events_chosen
 from simulation.kubectl.commands.events import event_row
+from simulation.kubectl.commands.events import list_events as events_chosen
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.waiting import look_deleted
+from simulation.kubectl.commands.waiting import poll_deleted
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import targets
-from simulation.kubectl.grammar.selectors import select
-from simulation.kubectl.output.forms import print_as
-from simulation.kubectl.output.tables import cells, headers, layout
-from simulation.kubectl.reading import collect, namespace_of
+from simulation.kubectl.grammar.resources import parse_targets
+from simulation.kubectl.grammar.selectors import filter_by_selectors
+from simulation.kubectl.output.forms import format_objects
+from simulation.kubectl.output.tables import column_headers, render_table, row_cells
+from simulation.kubectl.reading import fetch_targets, namespace_of
 from simulation.machines.cables import INTERNET
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ PING_UNANSWERED = 45 * SECOND
 
 def watch(world: "World", session: Session, call: Call) -> None:
     """Print what is there, and begin to follow it."""
-    wanted = targets(call)
+    wanted = parse_targets(call)
     if len({each.resource.kind for each in wanted}) != 1:
         raise CommandError(
             "error: you may only specify a single resource type"
@@ -35,7 +35,7 @@ def watch(world: "World", session: Session, call: Call) -> None:
             else "error: Required resource not specified."
         )
     resource = wanted[0].resource
-    found, problems = collect(world, call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
     if problems:
         raise CommandError(problems[0])
     session.seen = world.store.version
@@ -51,20 +51,20 @@ def _print(
     world: "World", session: Session, call: Call, objects: list[AnyObject], head: bool = False
 ) -> None:
     form = call.flag("output")
-    resource = targets(call)[0].resource
+    resource = parse_targets(call)[0].resource
     if form not in ("", "wide"):
         for each in objects:
-            session.say(world.now, print_as(world, form, [(resource, each)], False))
+            session.say(world.now, format_objects(world, form, [(resource, each)], False))
         return
     everywhere = call.on("all-namespaces") and resource.namespaced
     rows = []
     if head and objects:
-        names = headers(resource.kind, form == "wide")
+        names = column_headers(resource.kind, form == "wide")
         rows.append(["NAMESPACE", *names] if everywhere else names)
     for each in objects:
-        row = cells(each, world.now, form == "wide", world.calendar)
+        row = row_cells(each, world.now, form == "wide", world.calendar)
         rows.append([each.metadata.namespace, *row] if everywhere else row)
-    for line in layout(rows, session.widths):
+    for line in render_table(rows, session.widths):
         session.say(world.now, line)
 
 
@@ -79,7 +79,7 @@ def look_watched(world: "World", session: Session, call: Call) -> bool:
         return True
     if session.silent_since >= 0:
         return False
-    target = targets(call)[0]
+    target = parse_targets(call)[0]
     changes = world.store.changes_since(session.seen) or ()
     first = not session.widths and not call.on("no-headers")
     for change in changes:
@@ -89,12 +89,12 @@ def look_watched(world: "World", session: Session, call: Call) -> bool:
         obj = change.new or change.old
         if change.kind != target.resource.kind or obj is None:
             continue
-        if target.name and obj.metadata.name not in [each.name for each in targets(call)]:
+        if target.name and obj.metadata.name not in [each.name for each in parse_targets(call)]:
             continue
         namespace = namespace_of(target.resource, call)
         if namespace and not call.on("all-namespaces") and obj.metadata.namespace != namespace:
             continue
-        chosen_ones = select(call, target.resource.kind, [obj])
+        chosen_ones = filter_by_selectors(call, target.resource.kind, [obj])
         _print(world, session, call, chosen_ones, first)
         first = first and not chosen_ones
     return not world.server_health.has_cache(session.fed_by)
@@ -122,7 +122,7 @@ def watch_events(world: "World", session: Session, call: Call) -> None:
     session.last_said = ""
     rows = [["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]]
     rows += [event_row(each, world.now) for each in events_chosen(world, call)]
-    for line in layout(rows, session.widths):
+    for line in render_table(rows, session.widths):
         session.say(world.now, line)
     session.seen = world.now
 
@@ -131,14 +131,14 @@ def look_events(world: "World", session: Session, call: Call) -> bool:
     """Print the events since the last look."""
     new = [each for each in events_chosen(world, call) if (each.last_timestamp or 0) > session.seen]
     session.seen = world.now
-    for line in layout([event_row(each, world.now) for each in new], session.widths):
+    for line in render_table([event_row(each, world.now) for each in new], session.widths):
         session.say(world.now, line)
     return False
 
 
 def look_log(world: "World", session: Session, call: Call) -> bool:
     """Follow logs until their pods are gone."""
-    return look_deleted(world, session, call)
+    return poll_deleted(world, session, call)
 
 
 GOALS: dict[str, Callable[["World", Session, Call], bool]] = {

@@ -2,8 +2,8 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.kubectl.describe.pods import date
-from simulation.kubectl.describe.text import UNSET, Json, Lines, annotations, labels
+from simulation.kubectl.describe.pods import format_timestamp
+from simulation.kubectl.describe.text import UNSET, Json, Lines, format_annotations, format_labels
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -11,15 +11,17 @@ if TYPE_CHECKING:
 UNKNOWN = "<unknown>"
 
 
-def autoscaler(world: "World", content: Json) -> Lines:
+def describe_autoscaler(world: "World", content: Json) -> Lines:
     """Describe a HorizontalPodAutoscaler."""
     spec, status = content.get("spec") or {}, content.get("status") or {}
     target = spec.get("scaleTargetRef") or {}
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
-    lines.append(f"CreationTimestamp:\t{date(world, content['metadata'].get('creationTimestamp'))}")
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
+    lines.append(
+        f"CreationTimestamp:\t{format_timestamp(world, content['metadata'].get('creationTimestamp'))}"
+    )
     lines.append(f"Reference:\t{target.get('kind')}/{target.get('name')}")
     lines.append("Metrics:\t( current / target )")
     current = status.get("currentMetrics") or ()

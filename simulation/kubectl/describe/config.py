@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Secret
-from simulation.kubectl.describe.pods import date
+from simulation.kubectl.describe.pods import format_timestamp
 from simulation.kubectl.describe.text import (
     NONE,
     UNSET,
     Json,
     Lines,
-    annotations,
-    labels,
-    selector,
-    truth,
+    format_annotations,
+    format_bool,
+    format_labels,
+    format_selector,
 )
 
 if TYPE_CHECKING:
@@ -31,11 +31,11 @@ def _head(content: Json, namespace: bool = True) -> Lines:
     lines = [f"Name:\t{meta['name']}"]
     if namespace:
         lines.append(f"Namespace:\t{meta.get('namespace', '')}")
-    lines += labels("Labels", meta.get("labels"))
-    return lines + annotations("Annotations", meta.get("annotations"))
+    lines += format_labels("Labels", meta.get("labels"))
+    return lines + format_annotations("Annotations", meta.get("annotations"))
 
 
-def configmap(world: "World", content: Json) -> Lines:
+def describe_configmap(world: "World", content: Json) -> Lines:
     """Describe a ConfigMap."""
     lines = [*_head(content), "", "Data", "===="]
     data = content.get("data") or {}
@@ -50,7 +50,7 @@ def _bytes(text: Any) -> bytes:
     return base64.b64decode(str(text))
 
 
-def secret(world: "World", content: Json) -> Lines:
+def describe_secret(world: "World", content: Json) -> Lines:
     """Describe a Secret, showing the size of each value instead of its contents."""
     data = content.get("data") or {}
     lines = [*_head(content), "", f"Type:\t{content.get('type', '')}", "", "Data", "===="]
@@ -60,7 +60,7 @@ def secret(world: "World", content: Json) -> Lines:
     return [*lines, *(f"{key}:\t{text}" for key, text in shown.items())]
 
 
-def namespace(world: "World", content: Json) -> Lines:
+def describe_namespace(world: "World", content: Json) -> Lines:
     """Describe a Namespace with its quotas and limits."""
     name = content["metadata"]["name"]
     lines = _head(content, namespace=False)
@@ -97,7 +97,7 @@ def _conditions(world: "World", given: Any) -> Lines:
     if not given:
         return []
     names = ("type", "status", "lastTransitionTime", "reason", "message")
-    rows = [{**each, names[2]: date(world, each[names[2]])} for each in given]
+    rows = [{**each, names[2]: format_timestamp(world, each[names[2]])} for each in given]
     return [
         "Conditions:",
         "  Type\tStatus\tLastTransitionTime\tReason\tMessage",
@@ -143,14 +143,14 @@ def _limits(items: Any, before: str = "") -> Lines:
     return lines
 
 
-def limit_range(world: "World", content: Json) -> Lines:
+def describe_limit_range(world: "World", content: Json) -> Lines:
     """Describe a LimitRange."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
     return [*lines, *_limits_head(), *_limits((content.get("spec") or {}).get("limits") or ())]
 
 
-def quota(world: "World", content: Json) -> Lines:
+def describe_resource_quota(world: "World", content: Json) -> Lines:
     """Describe a ResourceQuota."""
     meta, status = content["metadata"], content.get("status") or {}
     hard = status.get("hard") or (content.get("spec") or {}).get("hard") or {}
@@ -161,14 +161,16 @@ def quota(world: "World", content: Json) -> Lines:
     return [*lines, *(f"{each}\t{used.get(each, 0)}\t{hard[each]}" for each in sorted(hard))]
 
 
-def budget(world: "World", content: Json) -> Lines:
+def describe_pod_disruption_budget(world: "World", content: Json) -> Lines:
     """Describe a PodDisruptionBudget."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
     for title, field in (("Min available", "minAvailable"), ("Max unavailable", "maxUnavailable")):
         if spec.get(field) is not None:
             lines.append(f"{title}:\t{spec[field]}")
-    lines.append(f"Selector:\t{selector(spec['selector']) if spec.get('selector') else UNSET}")
+    lines.append(
+        f"Selector:\t{format_selector(spec['selector']) if spec.get('selector') else UNSET}"
+    )
     return [
         *lines,
         "Status:",
@@ -179,7 +181,7 @@ def budget(world: "World", content: Json) -> Lines:
     ]
 
 
-def endpoints(world: "World", content: Json) -> Lines:
+def describe_endpoints(world: "World", content: Json) -> Lines:
     """Describe Endpoints."""
     lines = [*_head(content), "Subsets:"]
     for subset in content.get("subsets") or ():
@@ -200,7 +202,7 @@ def endpoints(world: "World", content: Json) -> Lines:
     return lines
 
 
-def account(world: "World", content: Json) -> Lines:
+def describe_service_account(world: "World", content: Json) -> Lines:
     """Describe a ServiceAccount."""
     meta, lines = content["metadata"], _head(content)
     near = [
@@ -227,7 +229,7 @@ def account(world: "World", content: Json) -> Lines:
     return lines
 
 
-def priority_class(world: "World", content: Json) -> Lines:
+def describe_priority_class(world: "World", content: Json) -> Lines:
     """Describe a PriorityClass."""
     meta = content["metadata"]
     noted = ",".join(
@@ -236,7 +238,7 @@ def priority_class(world: "World", content: Json) -> Lines:
     return [
         f"Name:\t{meta['name']}",
         f"Value:\t{content.get('value', 0)}",
-        f"GlobalDefault:\t{truth(content.get('globalDefault'))}",
+        f"GlobalDefault:\t{format_bool(content.get('globalDefault'))}",
         f"PreemptionPolicy:\t{content.get('preemptionPolicy', UNSET)}",
         f"Description:\t{content.get('description', '')}",
         f"Annotations:\t{noted or NONE}",
@@ -246,17 +248,17 @@ def priority_class(world: "World", content: Json) -> Lines:
 # --- any other kind
 
 
-def generic(world: "World", content: Json) -> Lines:
+def describe_generic(world: "World", content: Json) -> Lines:
     """Describe an object whose kind has no dedicated describer, by listing all its fields."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
-    others = {key: value for key, value in meta.items() if key not in SAID}
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
+    others = {key: value for key, value in meta.items() if key not in SKIPPED_METADATA}
     return lines + _fields({**content, "metadata": others}, "")
 
 
-SAID = ("annotations", "labels", "managedFields", "name", "namespace")
+SKIPPED_METADATA = ("annotations", "labels", "managedFields", "name", "namespace")
 """Metadata fields that are already printed in the header, or never printed."""
 WORDS = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-")
 ACRONYMS = ("api", "guid", "osb", "uid", "url")
@@ -289,6 +291,6 @@ def _fields(content: Json, before: str) -> Lines:
         elif isinstance(value, list):
             lines += [title, *(f"{before}  {each}" for each in value)]
         else:
-            text = truth(value) if isinstance(value, bool) else value
+            text = format_bool(value) if isinstance(value, bool) else value
             lines.append(f"{title}\t{text}")
     return lines

@@ -24,13 +24,13 @@ from simulation.kubectl.describe import (
     storage,
     workloads,
 )
-from simulation.kubectl.describe.text import Json, Lines, aligned
+from simulation.kubectl.describe.text import Json, Lines, align_columns
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import Target, targets
-from simulation.kubectl.output.forms import Found, Output, joined
-from simulation.kubectl.output.notes import note_about, notes_about
-from simulation.kubectl.reading import collect, namespace_of, warnings_about
+from simulation.kubectl.grammar.resources import Target, parse_targets
+from simulation.kubectl.output.forms import Output, ResourceInfos, join_up_to_limit
+from simulation.kubectl.output.notes import object_note, object_notes
+from simulation.kubectl.reading import deprecation_warnings, fetch_targets, namespace_of
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -44,7 +44,7 @@ WITHOUT_EVENTS = (
 
 def describe(world: "World", call: Call) -> Output:
     """Print the objects that a call means, two empty lines between them."""
-    wanted = targets(call)
+    wanted = parse_targets(call)
     if not wanted:
         raise CommandError(
             "error: You must specify the type of resource to describe. "
@@ -53,26 +53,26 @@ def describe(world: "World", call: Call) -> Output:
     # The beginning of a name is enough behind a type, and nowhere else (describe.go, RunDescribe).
     is_plain = len(call.args) == 2 and "/" not in "".join(call.args)
     meant = _meant(world, call, wanted[0]) if is_plain and len(wanted) == 1 else wanted
-    found, problems = collect(world, call, meant)
+    found, problems = fetch_targets(world, call, meant)
     # Events of several objects, and of what a prefix means, are only shown if asked for.
     alone = len(found) == 1 and meant == wanted and not problems
     blocks = (
         text_of(world, obj, call.on("show-events", alone)) for _, obj in charge_each(found, 1_000)
     )
-    said = [*problems, *notes_about(found), *_remarks(found)]
-    stderr = warnings_about(each.resource for each in meant)
+    said = [*problems, *object_notes(found), *_remarks(found)]
+    stderr = deprecation_warnings(each.resource for each in meant)
     stderr += "".join(f"{text}\n" for text in said)
     if not found and not problems:
         where = "" if call.on("all-namespaces") else f" in {call.namespace} namespace."
         stderr += f"No resources found{where}\n"
     if meant != wanted:
-        return Output(joined((f"{block}\n" for block in blocks), ""), stderr)
-    return Output(joined(blocks, "\n\n"), stderr, 1 if problems else 0)
+        return Output(join_up_to_limit((f"{block}\n" for block in blocks), ""), stderr)
+    return Output(join_up_to_limit(blocks, "\n\n"), stderr, 1 if problems else 0)
 
 
-def _remarks(found: Found) -> list[str]:
+def _remarks(found: ResourceInfos) -> list[str]:
     """Return what there is to say about annotations and fields that nothing comes of."""
-    notes = [note_about(resource, obj) for resource, obj in found if resource.simulated]
+    notes = [object_note(resource, obj) for resource, obj in found if resource.simulated]
     return [note for note in dict.fromkeys(notes) if note]
 
 
@@ -92,11 +92,11 @@ def _meant(world: "World", call: Call, target: Target) -> list[Target]:
 def text_of(world: "World", obj: AnyObject, with_events: bool) -> str:
     """Return the description of an object."""
     kind = kind_of(obj)
-    usual = workloads.replicaset if KINDS[kind].templated else config.generic
+    usual = workloads.describe_replicaset if KINDS[kind].templated else config.describe_generic
     lines = _DESCRIBERS.get(kind, usual)(world, to_json(obj, world.calendar))
     if with_events and kind not in WITHOUT_EVENTS:
         lines += _events(world, obj)
-    return aligned(lines)
+    return align_columns(lines)
 
 
 def _events(world: "World", obj: AnyObject) -> Lines:
@@ -123,34 +123,34 @@ def _seen(event: Event, now: int) -> str:
 
 
 _DESCRIBERS: dict[str, Callable[["World", Json], Lines]] = {
-    "ClusterRole": roles.role,
-    "ClusterRoleBinding": roles.binding,
-    "ConfigMap": config.configmap,
-    "CronJob": workloads.cronjob,
-    "DaemonSet": workloads.daemonset,
-    "Deployment": workloads.deployment,
-    "Endpoints": config.endpoints,
-    "EndpointSlice": network.endpoint_slice,
-    "HorizontalPodAutoscaler": autoscaling.autoscaler,
-    "Ingress": services.ingress,
-    "IngressClass": services.ingress_class,
-    "Job": workloads.job,
-    "LimitRange": config.limit_range,
-    "Namespace": config.namespace,
-    "NetworkPolicy": network.network_policy,
-    "Node": nodes.node,
-    "PersistentVolume": storage.volume,
-    "PersistentVolumeClaim": storage.claim,
-    "Pod": pods.pod,
-    "PodDisruptionBudget": config.budget,
-    "PriorityClass": config.priority_class,
-    "ReplicaSet": workloads.replicaset,
-    "ResourceQuota": config.quota,
-    "Role": roles.role,
-    "RoleBinding": roles.binding,
-    "Secret": config.secret,
-    "Service": services.service,
-    "ServiceAccount": config.account,
-    "StatefulSet": workloads.statefulset,
-    "StorageClass": storage.storage_class,
+    "ClusterRole": roles.describe_role,
+    "ClusterRoleBinding": roles.describe_role_binding,
+    "ConfigMap": config.describe_configmap,
+    "CronJob": workloads.describe_cronjob,
+    "DaemonSet": workloads.describe_daemonset,
+    "Deployment": workloads.describe_deployment,
+    "Endpoints": config.describe_endpoints,
+    "EndpointSlice": network.describe_endpoint_slice,
+    "HorizontalPodAutoscaler": autoscaling.describe_autoscaler,
+    "Ingress": services.describe_ingress,
+    "IngressClass": services.describe_ingress_class,
+    "Job": workloads.describe_job,
+    "LimitRange": config.describe_limit_range,
+    "Namespace": config.describe_namespace,
+    "NetworkPolicy": network.describe_network_policy,
+    "Node": nodes.describe_node,
+    "PersistentVolume": storage.describe_persistent_volume,
+    "PersistentVolumeClaim": storage.describe_persistent_volume_claim,
+    "Pod": pods.describe_pod,
+    "PodDisruptionBudget": config.describe_pod_disruption_budget,
+    "PriorityClass": config.describe_priority_class,
+    "ReplicaSet": workloads.describe_replicaset,
+    "ResourceQuota": config.describe_resource_quota,
+    "Role": roles.describe_role,
+    "RoleBinding": roles.describe_role_binding,
+    "Secret": config.describe_secret,
+    "Service": services.describe_service,
+    "ServiceAccount": config.describe_service_account,
+    "StatefulSet": workloads.describe_statefulset,
+    "StorageClass": storage.describe_storage_class,
 }

@@ -6,22 +6,22 @@ from simulation.kubectl.describe.text import (
     UNSET,
     Json,
     Lines,
-    annotations,
-    labels,
-    selector,
-    truth,
+    format_annotations,
+    format_bool,
+    format_labels,
+    format_selector,
 )
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def endpoint_slice(world: "World", content: Json) -> Lines:
+def describe_endpoint_slice(world: "World", content: Json) -> Lines:
     """Describe an EndpointSlice: each address, and which pod it is."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
     lines.append(f"AddressType:\t{content.get('addressType', '')}")
     ports = content.get("ports") or ()
     lines += (
@@ -45,7 +45,7 @@ def _endpoint(each: Json) -> Lines:
     return [
         f"  - Addresses:\t{', '.join(each.get('addresses') or ()) or '<none>'}",
         "    Conditions:",
-        f"      Ready:\t{UNSET if ready is None else truth(ready)}",
+        f"      Ready:\t{UNSET if ready is None else format_bool(ready)}",
         f"    Hostname:\t{each.get('hostname', UNSET)}",
         *([f"    TargetRef:\t{target.get('kind')}/{target.get('name')}"] if target else []),
         f"    NodeName:\t{each.get('nodeName', UNSET)}",
@@ -53,7 +53,7 @@ def _endpoint(each: Json) -> Lines:
     ]
 
 
-def network_policy(world: "World", content: Json) -> Lines:
+def describe_network_policy(world: "World", content: Json) -> Lines:
     """Describe a NetworkPolicy: what it lets in and out."""
     meta, spec = content["metadata"], content.get("spec") or {}
     born = world.calendar.date_of(world.calendar.instant_of(meta["creationTimestamp"]))
@@ -61,13 +61,13 @@ def network_policy(world: "World", content: Json) -> Lines:
         f"Name:\t{meta['name']}",
         f"Namespace:\t{meta.get('namespace', '')}",
         f"Created on:\t{born:%Y-%m-%d %H:%M:%S} +0000 UTC",
-        *labels("Labels", meta.get("labels")),
-        *annotations("Annotations", meta.get("annotations")),
+        *format_labels("Labels", meta.get("labels")),
+        *format_annotations("Annotations", meta.get("annotations")),
         "Spec:",
     ]
     chosen, sorts = spec.get("podSelector") or {}, spec.get("policyTypes") or ()
     all_pods = "<none> (Allowing the specific traffic to all pods in this namespace)"
-    lines.append(f"  PodSelector:     {selector(chosen) if chosen else all_pods}")
+    lines.append(f"  PodSelector:     {format_selector(chosen) if chosen else all_pods}")
     for sort, way in (("Ingress", "From"), ("Egress", "To")):
         if sort in sorts:
             lines.append(f"  Allowing {sort.lower()} traffic:")
@@ -109,7 +109,7 @@ def _peer(each: Json) -> Lines:
         lines = ["      IPBlock:", f"        CIDR: {block.get('cidr', '')}"]
         return [*lines, f"        Except: {', '.join(block.get('except') or ())}"]
     return [
-        f"      {title}: {selector(each[field])}"
+        f"      {title}: {format_selector(each[field])}"
         for title, field in (
             ("NamespaceSelector", "namespaceSelector"),
             ("PodSelector", "podSelector"),

@@ -9,8 +9,16 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ages import age
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
-from simulation.kubectl.describe.pods import date
-from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, annotations, labels, truth
+from simulation.kubectl.describe.pods import format_timestamp
+from simulation.kubectl.describe.text import (
+    NONE,
+    UNSET,
+    Json,
+    Lines,
+    format_annotations,
+    format_bool,
+    format_labels,
+)
 from simulation.machines import quantities
 
 if TYPE_CHECKING:
@@ -31,7 +39,7 @@ FACTS = (
 )
 
 
-def node(world: "World", content: Json) -> Lines:
+def describe_node(world: "World", content: Json) -> Lines:
     """Describe a Node."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     name = meta["name"]
@@ -41,15 +49,15 @@ def node(world: "World", content: Json) -> Lines:
     if name in world.heartbeats.state.leases:
         renewed = world.heartbeats.last_renewal(world, name)
     lines = [f"Name:\t{name}", f"Roles:\t{','.join(node_roles(stored)) or NONE}"]
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
-    lines.append(f"CreationTimestamp:\t{date(world, meta.get('creationTimestamp'))}")
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
+    lines.append(f"CreationTimestamp:\t{format_timestamp(world, meta.get('creationTimestamp'))}")
     taints = [_taint(each) for each in sorted(spec.get("taints") or (), key=_rank)] or [NONE]
     lines += [f"Taints:\t{taints[0]}", *(f"\t{each}" for each in taints[1:])]
-    lines.append(f"Unschedulable:\t{truth(spec.get('unschedulable'))}")
+    lines.append(f"Unschedulable:\t{format_bool(spec.get('unschedulable'))}")
     if renewed is not None:
         lines += ["Lease:", f"  HolderIdentity:\t{name}", f"  AcquireTime:\t{UNSET}"]
-        lines.append(f"  RenewTime:\t{date(world, world.calendar.rfc3339(renewed))}")
+        lines.append(f"  RenewTime:\t{format_timestamp(world, world.calendar.rfc3339(renewed))}")
     lines += _conditions(world, status.get("conditions") or (), renewed)
     lines.append("Addresses:")
     lines += [f"  {each['type']}:\t{each['address']}" for each in status.get("addresses") or ()]
@@ -84,7 +92,7 @@ def _conditions(world: "World", given: Any, renewed: int | None) -> Lines:
     ]
     for each in given:
         seen = _posted(world, each.get("lastHeartbeatTime"), renewed)
-        since = date(world, each.get("lastTransitionTime"))
+        since = format_timestamp(world, each.get("lastTransitionTime"))
         lines.append(
             f"  {each['type']} \t{each.get('status', '')} \t{seen} \t{since} "
             f"\t{each.get('reason', '')} \t{each.get('message', '')}"
@@ -95,10 +103,10 @@ def _conditions(world: "World", given: Any, renewed: int | None) -> Lines:
 def _posted(world: "World", stored: Any, renewed: int | None) -> str:
     """Return when the kubelet last posted a condition: posts that change nothing are not stored."""
     if not stored or renewed is None:
-        return date(world, stored)
+        return format_timestamp(world, stored)
     posted = world.calendar.instant_of(str(stored))
     posted += max(renewed - posted, 0) // STATUS_REPORT * STATUS_REPORT
-    return date(world, world.calendar.rfc3339(posted))
+    return format_timestamp(world, world.calendar.rfc3339(posted))
 
 
 # --- pods

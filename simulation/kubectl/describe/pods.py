@@ -10,19 +10,19 @@ from simulation.kubectl.describe.text import (
     UNSET,
     Json,
     Lines,
-    annotations,
-    labels,
-    selector,
-    truth,
+    format_annotations,
+    format_bool,
+    format_labels,
+    format_selector,
 )
-from simulation.kubectl.describe.volumes import volumes
+from simulation.kubectl.describe.volumes import describe_volumes
 from simulation.machines.quantities import parse_quantity, round_up
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def date(world: "World", text: Any) -> str:
+def format_timestamp(world: "World", text: Any) -> str:
     """Return an RFC 3339 time as describe prints it."""
     if not text:
         return UNSET
@@ -30,7 +30,7 @@ def date(world: "World", text: Any) -> str:
     return world.calendar.date_of(instant).strftime("%a, %d %b %Y %H:%M:%S +0000")
 
 
-def controlled_by(meta: Json) -> Lines:
+def describe_controller(meta: Json) -> Lines:
     """Return the controller that owns an object."""
     owner = next(
         (each for each in meta.get("ownerReferences") or () if each.get("controller")), None
@@ -38,7 +38,7 @@ def controlled_by(meta: Json) -> Lines:
     return [] if owner is None else [f"Controlled By:\t{owner['kind']}/{owner['name']}"]
 
 
-def pod(world: "World", content: Json) -> Lines:
+def describe_pod(world: "World", content: Json) -> Lines:
     """Describe a Pod."""
     meta, spec, status = content["metadata"], content["spec"], content.get("status") or {}
     is_static = MIRROR in (meta.get("annotations") or {})
@@ -54,14 +54,14 @@ def pod(world: "World", content: Json) -> Lines:
         lines.append(f"Service Account:\t{spec['serviceAccountName']}")
     lines.append(f"Node:\t{node}/{status.get('hostIP', '')}" if node else f"Node:\t{NONE}")
     if status.get("startTime"):
-        lines.append(f"Start Time:\t{date(world, status['startTime'])}")
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
+        lines.append(f"Start Time:\t{format_timestamp(world, status['startTime'])}")
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
     lines += _phase(world, meta, status)
     lines.append(f"IP:\t{status.get('podIP', '')}")
     addresses = [f"  IP:\t{each.get('ip')}" for each in status.get("podIPs") or ()]
     lines += ["IPs:", *addresses] if addresses else [f"IPs:\t{NONE}"]
-    lines += controlled_by(meta)
+    lines += describe_controller(meta)
     if status.get("nominatedNodeName"):
         lines.append(f"Nominated Node Name:\t{status['nominatedNodeName']}")
     for title, field in (
@@ -73,7 +73,7 @@ def pod(world: "World", content: Json) -> Lines:
             known = status.get(f"{field}Statuses") or ()
             lines += containers(world, title, spec[f"{field}s"], known, meta)
     lines += _conditions(spec, status)
-    lines += volumes(spec.get("volumes") or ())
+    lines += describe_volumes(spec.get("volumes") or ())
     lines.append(f"QoS Class:\t{status.get('qosClass') or _quality(world, meta)}")
     return lines + placement(spec) + spreading(spec)
 
@@ -117,7 +117,7 @@ def _conditions(spec: Json, status: Json) -> Lines:
 
 def placement(spec: Json, before: str = "") -> Lines:
     """Return where a pod may run: selectors and tolerations."""
-    lines = labels("Node-Selectors", spec.get("nodeSelector"), before)
+    lines = format_labels("Node-Selectors", spec.get("nodeSelector"), before)
     by_key = sorted(spec.get("tolerations") or (), key=lambda each: str(each.get("key") or ""))
     tolerations = [_toleration(each) for each in by_key] or [NONE]
     lines.append(f"{before}Tolerations:\t{tolerations[0]}")
@@ -133,7 +133,7 @@ def spreading(spec: Json, before: str = "") -> Lines:
             f"{each.get('maxSkew')} is exceeded"
         )
         if each.get("labelSelector") is not None:
-            text += f" for selector {selector(each['labelSelector'])}"
+            text += f" for selector {format_selector(each['labelSelector'])}"
         spread.append(text)
     if not spread:
         return []
@@ -154,18 +154,18 @@ def _toleration(each: Json) -> str:
     return text
 
 
-def template(world: "World", given: Json) -> Lines:
+def describe_pod_template(world: "World", given: Json) -> Lines:
     """Describe a workload's pod template."""
     meta, spec = given.get("metadata") or {}, given.get("spec") or {}
-    lines = ["Pod Template:", *labels("Labels", meta.get("labels"), "  ")]
+    lines = ["Pod Template:", *format_labels("Labels", meta.get("labels"), "  ")]
     if meta.get("annotations"):
-        lines += annotations("Annotations", meta["annotations"], "  ")
+        lines += format_annotations("Annotations", meta["annotations"], "  ")
     if spec.get("serviceAccountName"):
         lines.append(f"  Service Account:\t{spec['serviceAccountName']}")
     if spec.get("initContainers"):
         lines += containers(world, "Init Containers", spec["initContainers"], (), None)
     lines += containers(world, "Containers", spec.get("containers") or (), (), None)
-    lines += volumes(spec.get("volumes") or (), "  ") + spreading(spec, "  ")
+    lines += describe_volumes(spec.get("volumes") or (), "  ") + spreading(spec, "  ")
     if spec.get("priorityClassName"):
         lines.append(f"  Priority Class Name:\t{spec['priorityClassName']}")
     return lines + placement(spec, "  ")
@@ -247,7 +247,7 @@ def _ports(ports: Any) -> Lines:
 
 def _state(world: "World", title: str, state: Json) -> Lines:
     if "running" in state:
-        started = date(world, (state["running"] or {}).get("startedAt"))
+        started = format_timestamp(world, (state["running"] or {}).get("startedAt"))
         return [f"    {title}:\tRunning", f"      Started:\t{started}"]
     ended = state.get("terminated")
     if ended is not None:
@@ -260,8 +260,8 @@ def _state(world: "World", title: str, state: Json) -> Lines:
             lines.append(f"      Signal:\t{ended['signal']}")
         return [
             *lines,
-            f"      Started:\t{date(world, ended.get('startedAt'))}",
-            f"      Finished:\t{date(world, ended.get('finishedAt'))}",
+            f"      Started:\t{format_timestamp(world, ended.get('startedAt'))}",
+            f"      Finished:\t{format_timestamp(world, ended.get('finishedAt'))}",
         ]
     reason = (state.get("waiting") or {}).get("reason")
     return [f"    {title}:\tWaiting", *([f"      Reason:\t{reason}"] if reason else [])]
@@ -305,7 +305,7 @@ def _environment(each: Json, pod_meta: Json) -> Lines:
             source = one.get(field) or {}
             kind += f" with prefix '{one['prefix']}'" if one.get("prefix") else ""
             lines.append(
-                f"      {source.get('name', '')}\t{kind}\tOptional: {truth(source.get('optional'))}"
+                f"      {source.get('name', '')}\t{kind}\tOptional: {format_bool(source.get('optional'))}"
             )
     variables = each.get("env") or ()
     lines.append("    Environment:" if variables else f"    Environment:\t{NONE}")
@@ -342,5 +342,5 @@ def _variable(one: Json, pod_meta: Json, resources: Json) -> Lines:
             text = (
                 f"<set to the key '{reference.get('key')}' {words} '{reference.get('name', '')}'>"
             )
-            return [f"      {name}:\t{text}\tOptional: {truth(reference.get('optional'))}"]
+            return [f"      {name}:\t{text}\tOptional: {format_bool(reference.get('optional'))}"]
     return [f"      {name}:\t"]

@@ -7,7 +7,7 @@ for each resource, with all verbs allowed on it.
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from simulation.kubectl.describe.text import Json, Lines, annotations, labels
+from simulation.kubectl.describe.text import Json, Lines, format_annotations, format_labels
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -20,23 +20,23 @@ def _headed(stored: Json) -> Lines:
     meta = stored["metadata"]
     return [
         f"Name:\t{meta['name']}",
-        *labels("Labels", meta.get("labels")),
-        *annotations("Annotations", meta.get("annotations")),
+        *format_labels("Labels", meta.get("labels")),
+        *format_annotations("Annotations", meta.get("annotations")),
     ]
 
 
-def role(world: "World", stored: Json) -> Lines:
+def describe_role(world: "World", stored: Json) -> Lines:
     """Describe a Role or a ClusterRole."""
     return [
         *_headed(stored),
         "PolicyRule:",
         "  Resources\tNon-Resource URLs\tResource Names\tVerbs",
         "  ---------\t-----------------\t--------------\t-----",
-        *("  " + "\t".join(cells) for cells in rows(stored.get("rules") or ())),
+        *("  " + "\t".join(cells) for cells in policy_rule_rows(stored.get("rules") or ())),
     ]
 
 
-def rows(rules: Iterable[Json]) -> list[Lines]:
+def policy_rule_rows(rules: Iterable[Json]) -> list[Lines]:
     """Return table rows for policy rules: resource, non-resource URL, resource name and verbs.
 
     As in kubectl, rules for the same resource are merged into one row, but each rule for a URL gets its own.
@@ -80,7 +80,7 @@ def _combined(place: Place) -> str:
     return f"{name}.{group}{slash}{inner}" if group else resource
 
 
-def binding(world: "World", stored: Json) -> Lines:
+def describe_role_binding(world: "World", stored: Json) -> Lines:
     """Describe a RoleBinding or a ClusterRoleBinding."""
     given = stored.get("roleRef") or {}
     return [

@@ -5,7 +5,14 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.api.reads import lookup_object
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
-from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, annotations, labels
+from simulation.kubectl.describe.text import (
+    NONE,
+    UNSET,
+    Json,
+    Lines,
+    format_annotations,
+    format_labels,
+)
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -14,14 +21,14 @@ SHOWN = 3
 """How many addresses are named before they are only counted."""
 
 
-def service(world: "World", content: Json) -> Lines:
+def describe_service(world: "World", content: Json) -> Lines:
     """Describe a Service."""
     meta, spec = content["metadata"], content["spec"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
     lines += (
-        labels("Selector", spec.get("selector"))[:1]
+        format_labels("Selector", spec.get("selector"))[:1]
         if not spec.get("selector")
         else [
             "Selector:\t"
@@ -89,13 +96,13 @@ def endpoints(world: "World", key: str, port_name: str) -> str:
     return f"{shown} + {len(found) - SHOWN} more..." if len(found) > SHOWN else shown
 
 
-def ingress(world: "World", content: Json) -> Lines:
+def describe_ingress(world: "World", content: Json) -> Lines:
     """Describe an Ingress."""
     meta, spec = content["metadata"], content.get("spec") or {}
     namespace = meta.get("namespace", "")
     given = (content.get("status") or {}).get("loadBalancer", {}).get("ingress") or ()
     addresses = ",".join(each.get("ip") or each.get("hostname", "") for each in given)
-    lines = [f"Name:\t{meta['name']}", *labels("Labels", meta.get("labels"))]
+    lines = [f"Name:\t{meta['name']}", *format_labels("Labels", meta.get("labels"))]
     default = _backend(world, namespace, spec.get("defaultBackend"))
     lines += [
         f"Namespace:\t{namespace}",
@@ -117,7 +124,7 @@ def ingress(world: "World", content: Json) -> Lines:
             lines.append(f"    \t{path.get('path', '')} \t{text}")
     if not spec.get("rules"):
         lines.append(f"  *\t*\t{default}")
-    return lines + annotations("Annotations", meta.get("annotations"))
+    return lines + format_annotations("Annotations", meta.get("annotations"))
 
 
 def _backend(world: "World", namespace: str, backend: Any) -> str:
@@ -138,11 +145,11 @@ def _backend(world: "World", namespace: str, backend: Any) -> str:
     return f"{named['name']}:{port} ({endpoints(world, key, names[0] if names else '')})"
 
 
-def ingress_class(world: "World", content: Json) -> Lines:
+def describe_ingress_class(world: "World", content: Json) -> Lines:
     """Describe an IngressClass."""
     meta, spec = content["metadata"], content.get("spec") or {}
-    lines = [f"Name:\t{meta['name']}", *labels("Labels", meta.get("labels"))]
-    lines += annotations("Annotations", meta.get("annotations"))
+    lines = [f"Name:\t{meta['name']}", *format_labels("Labels", meta.get("labels"))]
+    lines += format_annotations("Annotations", meta.get("annotations"))
     lines.append(f"Controller:\t{spec.get('controller', '')}")
     given = spec.get("parameters")
     if given:

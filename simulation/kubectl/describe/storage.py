@@ -11,16 +11,16 @@ from simulation.kubectl.describe.text import (
     UNSET,
     Json,
     Lines,
-    annotations,
-    labels,
+    format_annotations,
+    format_labels,
 )
-from simulation.kubectl.describe.volumes import source
+from simulation.kubectl.describe.volumes import describe_volume_source
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def claim(world: "World", content: Json) -> Lines:
+def describe_persistent_volume_claim(world: "World", content: Json) -> Lines:
     """Describe a PersistentVolumeClaim."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     lines = [
@@ -30,8 +30,8 @@ def claim(world: "World", content: Json) -> Lines:
         _status(world, meta, status),
         f"Volume:\t{spec.get('volumeName', '')}",
     ]
-    lines += labels("Labels", meta.get("labels"))
-    lines += annotations("Annotations", meta.get("annotations"))
+    lines += format_labels("Labels", meta.get("labels"))
+    lines += format_annotations("Annotations", meta.get("annotations"))
     bound = bool(spec.get("volumeName"))
     lines += [
         f"Finalizers:\t[{' '.join(meta.get('finalizers') or ())}]",
@@ -59,11 +59,11 @@ def _status(world: "World", meta: Json, status: Json) -> str:
     return f"Status:\tTerminating (lasts {age(began, world.now)})"
 
 
-def volume(world: "World", content: Json) -> Lines:
+def describe_persistent_volume(world: "World", content: Json) -> Lines:
     """Describe a PersistentVolume."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
-    lines = [f"Name:\t{meta['name']}", *labels("Labels", meta.get("labels"))]
-    lines += annotations("Annotations", meta.get("annotations"))
+    lines = [f"Name:\t{meta['name']}", *format_labels("Labels", meta.get("labels"))]
+    lines += format_annotations("Annotations", meta.get("annotations"))
     kept = spec.get("claimRef") or {}
     lines += [
         f"Finalizers:\t[{' '.join(meta.get('finalizers') or ())}]",
@@ -79,7 +79,7 @@ def volume(world: "World", content: Json) -> Lines:
         "Source:",
     ]
     sources = {name: spec[name] for name in spec if name not in volumes.COMMON_FIELDS}
-    return lines + source(sources)
+    return lines + describe_volume_source(sources)
 
 
 def _affinity(required: Json | None) -> Lines:
@@ -98,7 +98,7 @@ def _expression(given: Json) -> str:
     return f"{text} [{', '.join(map(str, given['values']))}]" if given.get("values") else text
 
 
-def storage_class(world: "World", content: Json) -> Lines:
+def describe_storage_class(world: "World", content: Json) -> Lines:
     """Describe a StorageClass."""
     meta = content["metadata"]
     notes = meta.get("annotations") or {}

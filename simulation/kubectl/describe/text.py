@@ -12,7 +12,7 @@ Json = dict[str, Any]
 Lines = list[str]
 
 
-def aligned(lines: Lines) -> str:
+def align_columns(lines: Lines) -> str:
     """Align the tab-terminated cells of the lines, column by column.
 
     A column spans only adjacent lines: a line without that cell ends the column.
@@ -49,13 +49,13 @@ def _measured(rows: list[Lines]) -> list[list[int]]:
     return widths
 
 
-def labels(title: str, values: dict[str, str] | None, before: str = "") -> Lines:
+def format_labels(title: str, values: dict[str, str] | None, before: str = "") -> Lines:
     """Return one label per line, or <none> if there are no labels."""
     texts = [f"{key}={value}" for key, value in sorted((values or {}).items())] or [NONE]
     return _several(f"{before}{title}:", texts, before)
 
 
-def annotations(title: str, values: dict[str, str] | None, before: str = "") -> Lines:
+def format_annotations(title: str, values: dict[str, str] | None, before: str = "") -> Lines:
     """Return one annotation per line, omitting the last-applied annotation."""
     texts: Lines = []
     for key, value in sorted((values or {}).items()):
@@ -79,7 +79,7 @@ def _several(head: str, texts: Lines, before: str) -> Lines:
     return [f"{head}\t{texts[0]}", *(f"\t{text}" for text in texts[1:])]
 
 
-def selector(given: Json | None) -> str:
+def format_selector(given: Json | None) -> str:
     """Return a label selector on one line."""
     if given is None:
         return NONE
@@ -97,6 +97,6 @@ def selector(given: Json | None) -> str:
     return ",".join(text for _, text in sorted(words)) or NONE
 
 
-def truth(value: Any) -> str:
+def format_bool(value: Any) -> str:
     """Return a boolean as Go prints it."""
     return "true" if value else "false"

@@ -4,23 +4,23 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.kube.api.printing.config import format_access_modes
-from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, truth
+from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, format_bool
 
 Told = list[tuple[str, Any]]
 
 
-def volumes(given: Any, before: str = "") -> Lines:
+def describe_volumes(given: Any, before: str = "") -> Lines:
     """Describe the volumes of a pod or of a template."""
     if not given:
         return [f"{before}Volumes:\t{NONE}"]
     lines = [f"{before}Volumes:"]
     for each in given:
         indent = "   " if before else "  "
-        lines += [f"{indent}{each.get('name')}:", *source(each)]
+        lines += [f"{indent}{each.get('name')}:", *describe_volume_source(each)]
     return lines
 
 
-def source(volume: Json) -> Lines:
+def describe_volume_source(volume: Json) -> Lines:
     """Describe a volume's source."""
     name = next((each for each in volume if each != "name"), "")
     inside = volume.get(name) or {}
@@ -74,12 +74,12 @@ def _secret(given: Json) -> Told:
 
 
 def _optional(given: Json) -> tuple[str, Any]:
-    return "Optional", truth(given.get("optional"))
+    return "Optional", format_bool(given.get("optional"))
 
 
 def _claim(given: Json) -> Told:
     kind = "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)"
-    read_only = truth(given.get("readOnly"))
+    read_only = format_bool(given.get("readOnly"))
     return [("Type", kind), ("ClaimName", given.get("claimName", "")), ("ReadOnly", read_only)]
 
 
@@ -108,7 +108,7 @@ def _nfs(given: Json) -> Told:
         ("Type", "NFS (an NFS mount that lasts the lifetime of a pod)"),
         ("Server", given.get("server", "")),
         ("Path", given.get("path", "")),
-        ("ReadOnly", truth(given.get("readOnly"))),
+        ("ReadOnly", format_bool(given.get("readOnly"))),
     ]
 
 
@@ -139,7 +139,7 @@ def _csi(given: Json) -> Told:
         ("Driver", given.get("driver", "")),
         ("FSType", given.get("fsType", "")),
         *([("VolumeHandle", given["volumeHandle"])] if "volumeHandle" in given else []),
-        ("ReadOnly", truth(given.get("readOnly"))),
+        ("ReadOnly", format_bool(given.get("readOnly"))),
     ]
 
 

@@ -10,16 +10,20 @@ from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.rules.ages import human_duration
 from simulation.kube.rules.revisions import revision_of, same_template
 from simulation.kube.store.indexes import PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
-from simulation.kubectl.describe.pods import controlled_by, date, template
+from simulation.kubectl.describe.pods import (
+    describe_controller,
+    describe_pod_template,
+    format_timestamp,
+)
 from simulation.kubectl.describe.text import (
     NONE,
     UNSET,
     Json,
     Lines,
-    annotations,
-    labels,
-    selector,
-    truth,
+    format_annotations,
+    format_bool,
+    format_labels,
+    format_selector,
 )
 
 if TYPE_CHECKING:
@@ -30,12 +34,12 @@ def _head(content: Json, *between: str) -> Lines:
     """Return name, namespace, some lines of the kind's own, labels and annotations."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}", *between]
-    lines += labels("Labels", meta.get("labels"))
-    return lines + annotations("Annotations", meta.get("annotations"))
+    lines += format_labels("Labels", meta.get("labels"))
+    return lines + format_annotations("Annotations", meta.get("annotations"))
 
 
 def _created(world: "World", content: Json) -> str:
-    return f"CreationTimestamp:\t{date(world, content['metadata'].get('creationTimestamp'))}"
+    return f"CreationTimestamp:\t{format_timestamp(world, content['metadata'].get('creationTimestamp'))}"
 
 
 def _conditions(given: Any) -> Lines:
@@ -63,7 +67,7 @@ def _pods_status(world: "World", content: Json) -> str:
     )
 
 
-def deployment(world: "World", content: Json) -> Lines:
+def describe_deployment(world: "World", content: Json) -> Lines:
     """Describe a Deployment."""
     spec, status = content["spec"], content.get("status") or {}
     lines = _head(content, _created(world, content))
@@ -71,7 +75,7 @@ def deployment(world: "World", content: Json) -> Lines:
         name: status.get(f"{name}Replicas", 0) for name in ("updated", "available", "unavailable")
     }
     lines += [
-        f"Selector:\t{selector(spec.get('selector'))}",
+        f"Selector:\t{format_selector(spec.get('selector'))}",
         f"Replicas:\t{spec.get('replicas', 1)} desired | {number['updated']} updated | "
         f"{status.get('replicas', 0)} total | {number['available']} available | "
         f"{number['unavailable']} unavailable",
@@ -84,7 +88,7 @@ def deployment(world: "World", content: Json) -> Lines:
             f"RollingUpdateStrategy:\t{rolling.get('maxUnavailable')} max unavailable, "
             f"{rolling.get('maxSurge')} max surge"
         )
-    lines += template(world, spec.get("template") or {})
+    lines += describe_pod_template(world, spec.get("template") or {})
     return lines + _conditions(status.get("conditions")) + _replicasets(world, content)
 
 
@@ -114,26 +118,26 @@ def _counts(replicasets: list[ReplicaSet]) -> str:
     )
 
 
-def replicaset(world: "World", content: Json) -> Lines:
+def describe_replicaset(world: "World", content: Json) -> Lines:
     """Describe a ReplicaSet, or whatever else keeps pods of a template."""
     spec, status = content["spec"], content.get("status") or {}
     chosen = spec.get("selector")
     # Kinds of the core group select by plain labels.
     chosen = chosen if KINDS[content["kind"]].group else {"matchLabels": chosen}
-    lines = _head(content, f"Selector:\t{selector(chosen)}")
-    lines += controlled_by(content["metadata"])
+    lines = _head(content, f"Selector:\t{format_selector(chosen)}")
+    lines += describe_controller(content["metadata"])
     lines += [
         f"Replicas:\t{status.get('replicas', 0)} current / {spec.get('replicas', 1)} desired",
         _pods_status(world, content),
     ]
-    lines += template(world, spec.get("template") or {})
+    lines += describe_pod_template(world, spec.get("template") or {})
     return lines + _conditions(status.get("conditions"))
 
 
-def statefulset(world: "World", content: Json) -> Lines:
+def describe_statefulset(world: "World", content: Json) -> Lines:
     """Describe a StatefulSet."""
     spec, status = content["spec"], content.get("status") or {}
-    selected = f"Selector:\t{selector(spec.get('selector'))}"
+    selected = f"Selector:\t{format_selector(spec.get('selector'))}"
     lines = _head(content, _created(world, content), selected)
     wanted = spec.get("replicas", 1)
     lines.append(f"Replicas:\t{wanted} desired | {status.get('replicas', 0)} total")
@@ -143,7 +147,7 @@ def statefulset(world: "World", content: Json) -> Lines:
     if partition is not None:
         lines.append(f"  Partition:\t{partition}")
     lines.append(_pods_status(world, content))
-    lines += template(world, spec.get("template") or {})
+    lines += describe_pod_template(world, spec.get("template") or {})
     return lines + _claims(spec.get("volumeClaimTemplates") or ())
 
 
@@ -156,20 +160,20 @@ def _claims(given: Any) -> Lines:
         asked = (spec.get("resources") or {}).get("requests") or {}
         lines += [f"  Name:\t{meta.get('name', '')}"]
         lines.append(f"  StorageClass:\t{spec.get('storageClassName') or ''}")
-        lines += labels("Labels", meta.get("labels"), "  ")
-        lines += annotations("Annotations", meta.get("annotations"), "  ")
+        lines += format_labels("Labels", meta.get("labels"), "  ")
+        lines += format_annotations("Annotations", meta.get("annotations"), "  ")
         lines.append(f"  Capacity:\t{asked.get('storage', '<default>')}")
         lines.append(f"  Access Modes:\t[{' '.join(spec.get('accessModes') or ())}]")
     return lines
 
 
-def daemonset(world: "World", content: Json) -> Lines:
+def describe_daemonset(world: "World", content: Json) -> Lines:
     """Describe a DaemonSet."""
     spec, status = content["spec"], content.get("status") or {}
     nodes = (spec.get("template", {}).get("spec") or {}).get("nodeSelector") or {}
     lines = _head(
         content,
-        f"Selector:\t{selector(spec.get('selector'))}",
+        f"Selector:\t{format_selector(spec.get('selector'))}",
         f"Node-Selector:\t{format_label_map(nodes)}",
     )
     for title, field in (
@@ -181,14 +185,14 @@ def daemonset(world: "World", content: Json) -> Lines:
     ):
         lines.append(f"{title}: {status.get(field, 0)}")
     lines.append(_pods_status(world, content))
-    return lines + template(world, spec.get("template") or {})
+    return lines + describe_pod_template(world, spec.get("template") or {})
 
 
-def job(world: "World", content: Json) -> Lines:
+def describe_job(world: "World", content: Json) -> Lines:
     """Describe a Job."""
     spec, status = content["spec"], content.get("status") or {}
-    chosen = selector(spec["selector"]) if spec.get("selector") else ""
-    lines = _head(content, f"Selector:\t{chosen}") + controlled_by(content["metadata"])
+    chosen = format_selector(spec["selector"]) if spec.get("selector") else ""
+    lines = _head(content, f"Selector:\t{chosen}") + describe_controller(content["metadata"])
     lines.append(f"Parallelism:\t{spec.get('parallelism', NONE)}")
     lines.append(f"Completions:\t{spec.get('completions', UNSET)}")
     for title, field in (
@@ -198,13 +202,13 @@ def job(world: "World", content: Json) -> Lines:
         ("TTL Seconds After Finished", "ttlSecondsAfterFinished"),
     ):
         if spec.get(field) is not None:
-            text = truth(spec[field]) if field == "suspend" else spec[field]
+            text = format_bool(spec[field]) if field == "suspend" else spec[field]
             lines.append(f"{title}:\t{text}")
     began, ended = status.get("startTime"), status.get("completionTime")
     if began:
-        lines.append(f"Start Time:\t{date(world, began)}")
+        lines.append(f"Start Time:\t{format_timestamp(world, began)}")
     if ended:
-        lines.append(f"Completed At:\t{date(world, ended)}")
+        lines.append(f"Completed At:\t{format_timestamp(world, ended)}")
     if began and ended:
         took = world.calendar.instant_of(ended) - world.calendar.instant_of(began)
         lines.append(f"Duration:\t{human_duration(took // SECOND)}")
@@ -217,7 +221,7 @@ def job(world: "World", content: Json) -> Lines:
     )
     if spec.get("completionMode") == "Indexed":
         lines.append(f"Completed Indexes:\t{_capped(status.get('completedIndexes') or NONE)}")
-    return lines + template(world, spec.get("template") or {})
+    return lines + describe_pod_template(world, spec.get("template") or {})
 
 
 INDEXES_SHOWN = 50
@@ -230,7 +234,7 @@ def _capped(indexes: str) -> str:
     return indexes if end < 0 else f"{indexes[: end + 1]}..."
 
 
-def cronjob(world: "World", content: Json) -> Lines:
+def describe_cronjob(world: "World", content: Json) -> Lines:
     """Describe a CronJob."""
     spec, status = content["spec"], content.get("status") or {}
     inner = (spec.get("jobTemplate") or {}).get("spec") or {}
@@ -244,13 +248,13 @@ def cronjob(world: "World", content: Json) -> Lines:
         f"Successful Job History Limit:\t{spec.get('successfulJobsHistoryLimit', 0)}",
         f"Failed Job History Limit:\t{spec.get('failedJobsHistoryLimit', 0)}",
         f"Starting Deadline Seconds:\t{UNSET if late is None else f'{late}s'}",
-        f"Selector:\t{selector(inner['selector']) if inner.get('selector') else UNSET}",
+        f"Selector:\t{format_selector(inner['selector']) if inner.get('selector') else UNSET}",
         f"Parallelism:\t{inner.get('parallelism', UNSET)}",
         f"Completions:\t{inner.get('completions', UNSET)}",
     ]
-    lines += template(world, inner.get("template") or {})
+    lines += describe_pod_template(world, inner.get("template") or {})
     last = status.get("lastScheduleTime")
-    lines.append(f"Last Schedule Time:\t{date(world, last) if last else UNSET}")
+    lines.append(f"Last Schedule Time:\t{format_timestamp(world, last) if last else UNSET}")
     active = ", ".join(str(each.get("name")) for each in status.get("active") or ())
     lines.append(f"Active Jobs:\t{active or NONE}")
     return lines

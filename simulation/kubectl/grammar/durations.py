@@ -10,16 +10,16 @@ LONGEST = (2**63 - 1) // 1_000_000
 """Go counts nanoseconds in 64 bits: 292 years."""
 
 
-def duration(text: str, flag: str = "--timeout") -> Duration:
+def parse_duration(text: str, flag: str = "--timeout") -> Duration:
     """Return the milliseconds of a duration; raise CommandError as pflag does."""
-    trouble = duration_trouble(text)
+    trouble = duration_error(text)
     if trouble:
         raise CommandError(f'error: invalid argument "{text}" for "{flag}" flag: {trouble}')
     total = sum(round(float(number) * UNITS[unit]) for number, unit in _parts(text))
     return -total if text.startswith("-") else total
 
 
-def duration_trouble(text: str) -> str:
+def duration_error(text: str) -> str:
     """Return Go's error message for an invalid duration, or "" if it is valid."""
     plain = text.removeprefix("-")
     parts = _parts(plain)
@@ -40,7 +40,7 @@ def _parts(text: str) -> list[tuple[str, str]]:
     return re.findall(r"([0-9]{1,19}(?:\.[0-9]{1,19})?)(ms|h|m|s)", text)
 
 
-def go_duration(given: Duration) -> str:
+def format_go_duration(given: Duration) -> str:
     """Return a duration as Go prints it: 12s, 1m30s, 1h0m0s."""
     hours, rest = divmod(given, HOUR)
     minutes, rest = divmod(rest, MINUTE)

@@ -198,7 +198,7 @@ USUAL = {"": "false", "=": "''", "=*": "[]", "=?": "true"}
 """What a flag of a sort is without being given."""
 
 
-def told(verb: str, word: str) -> str:
+def format_flag_help(verb: str, word: str) -> str:
     """Return the help text for a flag. `word` is the flag's entry in the verb table."""
     name, equals, mark = word.partition("=")
     long, _, short = name.partition(":")

@@ -8,14 +8,14 @@ A key names a flag for all verbs ("chunk-size") or for one verb ("replace wait")
 """
 
 from simulation.kernel.messages import Text, phrase
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.verbs import APPLY
 
 ONLY_WITH_RM = "the program has ended when --rm deletes its pod, so that takes no time"
 ONLY_WITH_FORCE = "it is about the deletion that apply --force asks for, which is refused"
 UNMANAGED = "nobody manages fields of what it prints"
 
-HARMLESS: dict[str, str] = {
+IGNORED_FLAGS: dict[str, str] = {
     "allow-missing-template-keys": "what is missing is printed as such",
     "as-uid": "no binding names somebody by uid",
     "as-user-extra": "no binding looks at it",
@@ -94,7 +94,7 @@ HARMLESS: dict[str, str] = {
 }
 """Flags that may be ignored, and why."""
 
-ELSEWHERE: dict[str, Text] = {
+UNSUPPORTED_FLAGS: dict[str, Text] = {
     "certificate-authority": "",
     "client-certificate": "",
     "client-key": "",
@@ -146,7 +146,7 @@ ELSEWHERE: dict[str, Text] = {
 }
 """Flags that are real and not simulated, and what comes near."""
 
-ALWAYS_ELSEWHERE = (
+FLAG_CHECK_EXEMPT_VERBS = (
     "attach",
     "completion",
     "config set",
@@ -162,7 +162,7 @@ ALWAYS_ELSEWHERE = (
 )
 """Verbs that are not simulated themselves, know no flags, or write theirs down as they are."""
 
-NUMBERS = (
+INTEGER_FLAGS = (
     "chunk-size",
     "cpu-percent",
     "current-replicas",
@@ -179,36 +179,36 @@ NUMBERS = (
     "to-revision",
     "value",
 )
-DURATIONS = ("duration", "pod-running-timeout", "since", "timeout")
+DURATION_FLAGS = ("duration", "pod-running-timeout", "since", "timeout")
 """Flags whose values are checked before anything else happens."""
 
-WITHOUT_VALUE = {"cascade": "background", "dry-run": "unchanged", "validate": "strict"}
+NO_OPT_DEFAULTS = {"cascade": "background", "dry-run": "unchanged", "validate": "strict"}
 """Flags that take a value only after "=", and their value without one (pflag's NoOptDefVal)."""
 
-DEPRECATED = {
+DEPRECATED_FLAGS = {
     "cpu-percent": "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource "
     "quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
     "record": "Flag --record has been deprecated, --record will be removed in the future",
 }
 """The warning that kubectl prints first for each deprecated flag."""
 
-PROCESS = 4711
+KUBECTL_PID = 4711
 """The process ID in kubectl's own log lines."""
 
 LOGGED_FROM = 6
 """From this level on kubectl logs its requests, which a learner would wait for in vain."""
 
 
-def refused(verb: str, flags: dict[str, tuple[str, ...]]) -> tuple[str, Text] | None:
+def find_unsupported_flag(verb: str, flags: dict[str, tuple[str, ...]]) -> tuple[str, Text] | None:
     """Return the first flag that isn't simulated and its closest alternative, or None."""
-    if verb in ALWAYS_ELSEWHERE:
+    if verb in FLAG_CHECK_EXEMPT_VERBS:
         return None
     for name, values in flags.items():
-        if name == "v" and is_whole(values[-1]) and int(values[-1]) >= LOGGED_FROM:
+        if name == "v" and is_unsigned_int(values[-1]) and int(values[-1]) >= LOGGED_FROM:
             return f"-v={values[-1]}", "kubectl get --raw PATH"
         for key in (f"{verb} {name}", name):
-            if key in HARMLESS:
+            if key in IGNORED_FLAGS:
                 break
-            if key in ELSEWHERE:
-                return f"--{name}", ELSEWHERE[key]
+            if key in UNSUPPORTED_FLAGS:
+                return f"--{name}", UNSUPPORTED_FLAGS[key]
     return None

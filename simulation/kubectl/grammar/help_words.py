@@ -3,7 +3,7 @@
 Every example works in the default lab. Some need a rollout first.
 """
 
-DOES: dict[str, str] = {
+SUMMARIES: dict[str, str] = {
     "annotate": "Add or change the annotations on a resource",
     "api-resources": "List the supported resource types and their short names",
     "api-versions": "List the supported API groups and versions",
@@ -106,7 +106,7 @@ DOES: dict[str, str] = {
 DEPLOYMENT = "https://k8s.io/examples/application/deployment.yaml"
 """A manifest from the Kubernetes documentation that is bundled with every lab."""
 
-TRY: dict[str, tuple[tuple[str, str], ...]] = {
+EXAMPLES: dict[str, tuple[tuple[str, str], ...]] = {
     "annotate": (("Record who owns a deployment", "annotate deployment web owner=shop"),),
     "api-resources": (("List all resource types", "api-resources"),),
     "api-versions": (("List all API versions", "api-versions"),),
@@ -316,7 +316,7 @@ TRY: dict[str, tuple[tuple[str, str], ...]] = {
 """Examples: a description, and the command without its leading "kubectl"."""
 
 OF_DATA = "append-hash dry-run from-env-file from-file from-literal output type"
-SORTS: dict[str, tuple[str, str, str]] = {
+SUBTYPE_HELP: dict[str, tuple[str, str, str]] = {
     "create secret docker-registry": (
         "Create a secret for an image registry",
         "regcred --docker-server=a.example --docker-username=me --docker-password=s3cret",
@@ -355,7 +355,7 @@ SORTS: dict[str, tuple[str, str, str]] = {
 }
 """Secret and Service types that have their own help page: a description, an example and flags."""
 
-GROUPED: tuple[tuple[str, str], ...] = (
+COMMAND_GROUPS: tuple[tuple[str, str], ...] = (
     ("Basic Commands (Beginner)", "create expose run set"),
     ("Basic Commands (Intermediate)", "explain get edit delete"),
     ("Deploy Commands", "rollout scale autoscale"),

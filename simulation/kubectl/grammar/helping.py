@@ -5,13 +5,13 @@ k8s.io/kubectl/pkg/util/templates, plus one line that lists the commands that ar
 """
 
 from simulation.kernel.messages import message, not_simulated
-from simulation.kubectl.grammar.flag_words import told
-from simulation.kubectl.grammar.help_words import DOES, GROUPED, SORTS, TRY
-from simulation.kubectl.grammar.usage_lines import usage_of
-from simulation.kubectl.grammar.verbs import NOT_HERE, VERBS
+from simulation.kubectl.grammar.flag_words import format_flag_help
+from simulation.kubectl.grammar.help_words import COMMAND_GROUPS, EXAMPLES, SUBTYPE_HELP, SUMMARIES
+from simulation.kubectl.grammar.usage_lines import usage_arguments
+from simulation.kubectl.grammar.verbs import UNSUPPORTED_COMMANDS, VERBS
 
 DOCUMENTATION = "https://kubernetes.io/docs/reference/kubectl/generated/"
-ABSENT = sorted(each for each in NOT_HERE if " " not in each)
+UNSUPPORTED_TOP_LEVEL_COMMANDS = sorted(each for each in UNSUPPORTED_COMMANDS if " " not in each)
 """Real kubectl commands that aren't simulated at all."""
 OPTIONS = (
     'Use "kubectl options" for a list of global command-line options (applies to all commands).'
@@ -66,16 +66,16 @@ def docker_help() -> str:
     return "".join(f"{row}\n" for row in rows)
 
 
-def overview() -> str:
+def kubectl_help() -> str:
     """Return what `kubectl` prints without arguments."""
-    width = max(len(name) for _, names in GROUPED for name in names.split()) + NAME_GAP
-    groups = [f"{title}:\n{_listed(names.split(), width)}" for title, names in GROUPED]
+    width = max(len(name) for _, names in COMMAND_GROUPS for name in names.split()) + NAME_GAP
+    groups = [f"{title}:\n{_listed(names.split(), width)}" for title, names in COMMAND_GROUPS]
     return "\n".join(
         [
             "kubectl controls the Kubernetes cluster manager.\n",
             " Find more information at: https://kubernetes.io/docs/reference/kubectl/\n",
             *groups,
-            message("not-simulated-list", names=", ".join(ABSENT)) + "\n",
+            message("not-simulated-list", names=", ".join(UNSUPPORTED_TOP_LEVEL_COMMANDS)) + "\n",
             "Usage:\n  kubectl [flags] [options]\n",
             'Use "kubectl <command> --help" for more information about a given command.',
             f"{OPTIONS}\n",
@@ -83,29 +83,29 @@ def overview() -> str:
     )
 
 
-def page_of(verb: str, words: tuple[str, ...] = ()) -> str:
+def command_help(verb: str, words: tuple[str, ...] = ()) -> str:
     """Return the output of `kubectl VERB --help`: summary, examples, options and usage.
 
     `words` are the arguments after the verb, because a subcommand such as `create secret tls` has its own page.
     """
     if verb not in VERBS:
-        return overview()
-    if words and f"{verb} {words[0]}" in SORTS:
+        return kubectl_help()
+    if words and f"{verb} {words[0]}" in SUBTYPE_HELP:
         return _page_of_sort(f"{verb} {words[0]}")
-    parts = [f"{DOES[verb]}.\n"]
-    if verb in ABSENT:
+    parts = [f"{SUMMARIES[verb]}.\n"]
+    if verb in UNSUPPORTED_TOP_LEVEL_COMMANDS:
         parts.append(not_simulated(f"kubectl {verb}") + "\n")
     inner = [each for each in VERBS if each.startswith(f"{verb} ")]
-    examples = TRY.get(verb) or [tried for each in inner for tried in TRY.get(each, ())]
+    examples = EXAMPLES.get(verb) or [tried for each in inner for tried in EXAMPLES.get(each, ())]
     if examples:
         shown = [f"  # {what}\n  kubectl {line}\n" for what, line in examples[:EXAMPLES_SHOWN]]
         parts.append("Examples:\n" + "\n".join(shown))
     if inner:
         width = max(NAME_MIN, *(len(each.split()[1]) for each in inner)) + NAME_GAP
         parts.append(f"Available Commands:\n{_listed(inner, width)}")
-    sorts = [] if inner else [each for each in SORTS if each.startswith(f"{verb} ")]
+    sorts = [] if inner else [each for each in SUBTYPE_HELP if each.startswith(f"{verb} ")]
     if sorts:
-        rows = (f"  {each.split()[-1]:<18}{SORTS[each][0]}\n" for each in sorts)
+        rows = (f"  {each.split()[-1]:<18}{SUBTYPE_HELP[each][0]}\n" for each in sorts)
         parts.append(f"Available Commands:\n{''.join(rows)}")
     elif VERBS[verb]:
         parts.append(_options(verb))
@@ -118,27 +118,29 @@ def page_of(verb: str, words: tuple[str, ...] = ()) -> str:
 
 
 def _usage(verb: str) -> str:
-    before, after = usage_of(verb), "[options]"
+    before, after = usage_arguments(verb), "[options]"
     # One command has [options] in the middle of its usage line.
     return f"Usage:\n  kubectl {verb} {before}{'' if after in before else f' {after}'}\n"
 
 
 def _page_of_sort(name: str) -> str:
     """Return the page of one sort of Secret or Service."""
-    does, line, flags = SORTS[name]
+    does, line, flags = SUBTYPE_HELP[name]
     verb = name.rpartition(" ")[0]
     known = {word.partition("=")[0].partition(":")[0]: word for word in VERBS[verb].split()}
-    options = "\n".join(told(name, known[each]) for each in flags.split())
+    options = "\n".join(format_flag_help(name, known[each]) for each in flags.split())
     example = f"Examples:\n  kubectl {name} {line}\n"
     return "\n".join([f"{does}.\n", example, f"Options:\n{options}", _usage(name), f"{OPTIONS}\n"])
 
 
 def _listed(verbs: list[str], width: int) -> str:
-    return "".join(f"  {each.split()[-1]:<{width}}{DOES[each]}\n" for each in verbs)
+    return "".join(f"  {each.split()[-1]:<{width}}{SUMMARIES[each]}\n" for each in verbs)
 
 
 def _options(verb: str) -> str:
-    return "Options:\n" + "\n".join(told(verb, word) for word in sorted(VERBS[verb].split()))
+    return "Options:\n" + "\n".join(
+        format_flag_help(verb, word) for word in sorted(VERBS[verb].split())
+    )
 
 
 def _address(verb: str) -> str:

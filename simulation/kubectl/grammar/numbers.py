@@ -10,17 +10,17 @@ from simulation.kubectl.grammar.errors import CommandError
 DIGITS = re.compile(r"[0-9]{1,19}")
 """As many as 2⁶³-1 has."""
 INTEGER = re.compile(r"[+-]?[0-9]+")
-LARGEST = 2**63 - 1
+INT64_MAX = 2**63 - 1
 SIGNED, UNSIGNED, DECIMAL = "ParseInt", "ParseUint", "Atoi"
 """Who reads a number in Go, which its complaint names."""
 
 
-def whole_number(text: str, flag: str = "", reader: str = SIGNED) -> int:
+def parse_int(text: str, flag: str = "", reader: str = SIGNED) -> int:
     """Parse a flag's integer value. Raise CommandError with pflag's message if it is invalid.
 
     `flag` is empty if the number is part of a longer value that kubectl parses itself.
     """
-    problem = number_trouble(text, reader)
+    problem = int_error(text, reader)
     if problem:
         raise CommandError(
             f'error: invalid argument "{text}" for "{flag}" flag: {problem}'
@@ -31,19 +31,19 @@ def whole_number(text: str, flag: str = "", reader: str = SIGNED) -> int:
     return -number if text.startswith("-") else number
 
 
-def number_trouble(text: str, reader: str = SIGNED) -> str:
+def int_error(text: str, reader: str = SIGNED) -> str:
     """Return strconv's error message for an invalid integer, or "" if it is valid."""
     problem = ""
     if INTEGER.fullmatch(text) is None or (reader == UNSIGNED and text[0] in "+-"):
         problem = "invalid syntax"
-    elif not is_whole(_digits(text)):
+    elif not is_unsigned_int(_digits(text)):
         problem = "value out of range"
     return f'strconv.{reader}: parsing "{text}": {problem}' if problem else ""
 
 
-def is_whole(text: str) -> bool:
+def is_unsigned_int(text: str) -> bool:
     """Return whether the text is an unsigned integer that fits in 64 bits."""
-    return DIGITS.fullmatch(text) is not None and int(text) <= LARGEST
+    return DIGITS.fullmatch(text) is not None and int(text) <= INT64_MAX
 
 
 def _digits(text: str) -> str:

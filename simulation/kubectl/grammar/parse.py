@@ -8,12 +8,23 @@ from functools import partial
 
 from simulation.kernel.messages import Text, not_simulated
 from simulation.kernel.records import Record
-from simulation.kubectl.grammar.durations import duration_trouble
+from simulation.kubectl.grammar.durations import duration_error
 from simulation.kubectl.grammar.errors import CommandError, NotHere, usage, usage_of
-from simulation.kubectl.grammar.flags import DURATIONS, NUMBERS, WITHOUT_VALUE, refused
-from simulation.kubectl.grammar.helping import overview, page_of
-from simulation.kubectl.grammar.numbers import number_trouble
-from simulation.kubectl.grammar.verbs import ALIASES, GLOBAL, GROUPS, NOT_HERE, VERBS
+from simulation.kubectl.grammar.flags import (
+    DURATION_FLAGS,
+    INTEGER_FLAGS,
+    NO_OPT_DEFAULTS,
+    find_unsupported_flag,
+)
+from simulation.kubectl.grammar.helping import command_help, kubectl_help
+from simulation.kubectl.grammar.numbers import int_error
+from simulation.kubectl.grammar.verbs import (
+    ALIASES,
+    GLOBAL_FLAGS,
+    GROUPS,
+    UNSUPPORTED_COMMANDS,
+    VERBS,
+)
 
 SUGGESTED_UP_TO = 2
 """Edits between a typo and what cobra suggests for it."""
@@ -92,13 +103,13 @@ def parse(argv: tuple[str, ...]) -> Call:
     flags: dict[str, tuple[str, ...]] = {}
     # Global flags may stand before the verb: kubectl -n shop get pods.
     while words and words[0].startswith("-") and words[0] != "--":
-        _flag(words, _known(GLOBAL), flags, "")
+        _flag(words, _known(GLOBAL_FLAGS), flags, "")
     if not words:
         if "help" in flags:
             return Call("help")
-        raise CommandError(overview().rstrip("\n"), 0)
+        raise CommandError(kubectl_help().rstrip("\n"), 0)
     verb = _verb(words)
-    known = _known(f"{VERBS[verb]} {GLOBAL}")
+    known = _known(f"{VERBS[verb]} {GLOBAL_FLAGS}")
     args: list[str] = []
     after: tuple[str, ...] = ()
     while words:
@@ -115,9 +126,9 @@ def parse(argv: tuple[str, ...]) -> Call:
         flags["output"] = (f"{form}={flags['template'][-1]}",)
     for name, values in flags.items():
         _check(name, values[-1], known, verb)
-    problem = refused(verb, flags) if "help" not in flags else None
+    problem = find_unsupported_flag(verb, flags) if "help" not in flags else None
     if problem is not None:
-        raise not_here(f"kubectl {verb} {problem[0]}", problem[1])
+        raise not_simulated_error(f"kubectl {verb} {problem[0]}", problem[1])
     return Call(verb, tuple(args), flags, after)
 
 
@@ -125,7 +136,7 @@ NO_TIMEOUT = (
     "error: Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a "
     "corresponding time unit (e.g. 1s | 2m | 3h)"
 )
-COMMANDS = sorted({each.split()[0] for each in (*VERBS, *NOT_HERE)})
+COMMANDS = sorted({each.split()[0] for each in (*VERBS, *UNSUPPORTED_COMMANDS)})
 
 TAKES_WORDS = ("cluster-info",)
 """Groups that also stand alone, and take no notice of words that they do not know."""
@@ -189,7 +200,7 @@ def _verb(words: list[str]) -> str:
     verb = words.pop(0)
     if verb == "help":
         if not words:
-            raise CommandError(overview().rstrip("\n"), 0)
+            raise CommandError(kubectl_help().rstrip("\n"), 0)
         # `kubectl help get pods` is `kubectl get --help`.
         verb = _verb(words)
         words[:] = ["--help"]
@@ -199,17 +210,17 @@ def _verb(words: list[str]) -> str:
         if pair in VERBS:
             words.pop(0)
             return pair
-        if pair in NOT_HERE:
-            raise not_here(f"kubectl {pair}", NOT_HERE[pair])
+        if pair in UNSUPPORTED_COMMANDS:
+            raise not_simulated_error(f"kubectl {pair}", UNSUPPORTED_COMMANDS[pair])
         if verb in TAKES_WORDS:
             return verb
         if verb in WITHOUT_WORDS:
-            raise CommandError(page_of(verb).rstrip("\n"), 0)
+            raise CommandError(command_help(verb).rstrip("\n"), 0)
         said = " ".join(_without_flags(verb, words))
         text = f"Unexpected args: [{said}]" if verb == "create" else f'unknown command "{said}"'
         raise usage_of(text, verb)
-    if verb in NOT_HERE:
-        raise not_here(f"kubectl {verb}", NOT_HERE[verb])
+    if verb in UNSUPPORTED_COMMANDS:
+        raise not_simulated_error(f"kubectl {verb}", UNSUPPORTED_COMMANDS[verb])
     if verb not in VERBS:
         near = sorted(filter(partial(_is_near, typed=verb), COMMANDS), key=_place)
         hint = "\n\nDid you mean this?\n\t" + "\n\t".join(near) if near else ""
@@ -219,7 +230,7 @@ def _verb(words: list[str]) -> str:
         and verb not in ("cluster-info", "create")
         and not {"-h", "--help"} & set(words)
     ):
-        raise CommandError(page_of(verb).rstrip("\n"), int(verb not in WITHOUT_WORDS))
+        raise CommandError(command_help(verb).rstrip("\n"), int(verb not in WITHOUT_WORDS))
     return verb
 
 
@@ -228,7 +239,7 @@ def _without_flags(verb: str, words: list[str]) -> list[str]:
 
     cobra reads the flags first: `create pod web --image=nginx` fails for --image, not for "pod".
     """
-    rest, known, plain = list(words), _known(f"{VERBS.get(verb, '')} {GLOBAL}"), []
+    rest, known, plain = list(words), _known(f"{VERBS.get(verb, '')} {GLOBAL_FLAGS}"), []
     while rest and rest[0] != "--":
         if rest[0].startswith("-") and len(rest[0]) > 1:
             _flag(rest, known, {}, verb)
@@ -237,11 +248,11 @@ def _without_flags(verb: str, words: list[str]) -> list[str]:
     return plain
 
 
-def sort_of(call: Call, sorts: tuple[str, ...]) -> str:
+def parse_subtype(call: Call, sorts: tuple[str, ...]) -> str:
     """Return the type of Secret or Service that the command creates. Raise CommandError if it names none."""
     sort = call.args[0] if call.args else ""
     if sort and sort not in sorts:
-        common = _known(GLOBAL)
+        common = _known(GLOBAL_FLAGS)
         strange = [each for each in call.flags if f"--{each}" not in common]
         if strange:
             raise usage(f"unknown flag: --{strange[0]}", call.verb)
@@ -249,7 +260,7 @@ def sort_of(call: Call, sorts: tuple[str, ...]) -> str:
     return sort
 
 
-def not_here(command: Text, instead: Text = "") -> CommandError:
+def not_simulated_error(command: Text, instead: Text = "") -> CommandError:
     """Return the error for a real command that ClusterLab doesn't simulate."""
     return NotHere(not_simulated(command, instead))
 
@@ -308,8 +319,8 @@ def _long_flag(words: list[str], known: Known, flags: Flags, verb: str) -> None:
     if not equals:
         if sort == "switch":
             value = "true"
-        elif long in WITHOUT_VALUE:
-            value = WITHOUT_VALUE[long]
+        elif long in NO_OPT_DEFAULTS:
+            value = NO_OPT_DEFAULTS[long]
         elif not words:
             raise usage(f"flag needs an argument: {name}", verb)
         else:
@@ -342,12 +353,12 @@ def _short_flags(words: list[str], known: Known, flags: Flags, verb: str) -> Non
 def _check(name: str, value: str, known: dict[str, tuple[str, str]], verb: str) -> None:
     """Raise CommandError about a value that is no number, duration or truth value where one belongs."""
     problem = ""
-    if name == "request-timeout" and not value.isdigit() and duration_trouble(value):
+    if name == "request-timeout" and not value.isdigit() and duration_error(value):
         raise CommandError(NO_TIMEOUT)
-    if name in NUMBERS:
-        problem = number_trouble(value)
-    if name in DURATIONS:
-        problem = duration_trouble(value)
+    if name in INTEGER_FLAGS:
+        problem = int_error(value)
+    if name in DURATION_FLAGS:
+        problem = duration_error(value)
     if known[f"--{name}"][1] == "switch" and value not in TRUTHS:
         problem = f'strconv.ParseBool: parsing "{value}": invalid syntax'
     if problem:

@@ -28,7 +28,7 @@ for _each in in_order():
         BY_NAME.setdefault(_name, _each)
 
 
-def find(word: str) -> Resource:
+def resolve_resource(word: str) -> Resource:
     """Return the resource for a name or short name. Raise CommandError if it is unknown."""
     name, dot, group = word.lower().partition(".")
     named = [BY_NAME[name]] if name in BY_NAME else []
@@ -53,7 +53,7 @@ def in_version(resource: Resource, version: str) -> Resource:
     return resource if version == resource.version else replace(resource, version=version)
 
 
-def of_kind(kind: str, api_version: str = "") -> Resource | None:
+def resource_for_kind(kind: str, api_version: str = "") -> Resource | None:
     """Return the resource for a manifest's kind, or None if the kind is unknown."""
     found = RESOURCES.get(kind)
     if found is None or not api_version:
@@ -70,7 +70,7 @@ class Target(Record):
     name: str = ""
 
 
-def targets(call: Call, names_needed: bool = False) -> list[Target]:
+def parse_targets(call: Call, names_needed: bool = False) -> list[Target]:
     """Parse a call's TYPE NAME…, TYPE/NAME… or TYPE,TYPE arguments into targets."""
     words = list(call.args)
     if not words:
@@ -102,12 +102,14 @@ def _slashed(word: str, words: list[str]) -> Target:
             if "/" in name
             else "error: arguments in resource/name form must have a single resource and name"
         )
-    return Target(find(kind), name)
+    return Target(resolve_resource(kind), name)
 
 
 def _kinds(word: str) -> list[Resource]:
     found: list[Resource] = []
     for each in word.split(","):
-        meant = [one for one in in_order() if one.in_all] if each == "all" else [find(each)]
+        meant = (
+            [one for one in in_order() if one.in_all] if each == "all" else [resolve_resource(each)]
+        )
         found += [one for one in meant if one not in found]
     return found

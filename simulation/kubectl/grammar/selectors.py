@@ -7,7 +7,7 @@ from simulation.kubectl.grammar.errors import CommandError, refusal_text
 from simulation.kubectl.grammar.parse import Call
 
 
-def label_selector(text: str) -> LabelSelector:
+def parse_label_selector(text: str) -> LabelSelector:
     """Parse a label selector. Raise CommandError if it is invalid."""
     try:
         return selectors.parse_label_selector(text)
@@ -15,7 +15,7 @@ def label_selector(text: str) -> LabelSelector:
         raise CommandError(refusal_text(bad.refused)) from None
 
 
-def select(call: Call, kind: str, objects: list[AnyObject]) -> list[AnyObject]:
+def filter_by_selectors(call: Call, kind: str, objects: list[AnyObject]) -> list[AnyObject]:
     """Return the objects that match the call's -l and --field-selector."""
     try:
         return selectors.select_objects(

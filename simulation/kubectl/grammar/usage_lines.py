@@ -88,7 +88,7 @@ wait: ([-f FILENAME] | resource.group/resource.name | resource.group [(-l label 
 """
 
 
-def usage_of(verb: str) -> str:
+def usage_arguments(verb: str) -> str:
     """Return the arguments in a command's usage line, `[flags]` by default."""
     start = f"{verb}: "
     lines = (line for line in USAGE.splitlines() if line.startswith(start))

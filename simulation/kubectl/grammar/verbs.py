@@ -1,6 +1,6 @@
 """Tables of kubectl's verbs and the flags that each accepts."""
 
-GLOBAL = (
+GLOBAL_FLAGS = (
     "namespace:n= server:s= context= cluster= user= kubeconfig= request-timeout= v:v= help:h as= "
     "as-group=* as-uid= as-user-extra=* token= insecure-skip-tls-verify warnings-as-errors match-server-version "
     "certificate-authority= client-certificate= client-key= tls-server-name= cache-dir= profile= profile-output= "
@@ -157,7 +157,7 @@ ALIASES = {
 }
 
 APPLY, EDIT = "kubectl apply -f FILE", "kubectl edit"
-NOT_HERE = {
+UNSUPPORTED_COMMANDS = {
     "alpha": "",
 }
 """Real kubectl commands that aren't simulated, each with its closest alternative."""

@@ -35,14 +35,14 @@ StatefulSetStatus: observedGeneration replicas readyReplicas currentReplicas upd
 """
 """Structures that nobody writes, and of which the API's table says nothing."""
 
-UNKNOWN = "a"
+ANY_TYPE = "a"
 """The API field table's type for a value that can be anything."""
 MAKING = ("autoscale", "expose", "run")
 GROUPS = ("create", "rollout", "set")
 """Verbs and groups of verbs that know the kind of what they hold; `create -f` does not."""
 
 
-EMPTY: dict[str, dict[str, Any]] = {
+EMPTY_STRUCT_FIELDS: dict[str, dict[str, Any]] = {
     "CronJob": {"status": {}},
     "HorizontalPodAutoscaler": {"status": {"currentMetrics": None, "desiredReplicas": 0}},
     "Deployment": {"status": {}},
@@ -64,7 +64,7 @@ EMPTY: dict[str, dict[str, Any]] = {
 """What Go prints of the fields that were not set, in `--dry-run=client -o yaml`."""
 
 
-def knows_kinds(call: Call) -> bool:
+def prints_typed_objects(call: Call) -> bool:
     """Return whether the verb prints fields in declaration order."""
     group, space, _ = call.verb.partition(" ")
     return call.verb in MAKING or (bool(space) and group in GROUPS)
@@ -77,18 +77,20 @@ def _fields(structure: str) -> dict[str, str]:
         name, _, fields = line.partition(": ")
         if name == structure:
             pairs = (each.partition("=") for each in fields.split())
-            return {field: type or UNKNOWN for field, _, type in pairs}
+            return {field: type or ANY_TYPE for field, _, type in pairs}
     found = struct_fields().get(structure, {})
     return {"kind": "s", **found} if "kind" in found and "metadata" in found else found
 
 
-def in_order(content: Any, type: str = "") -> Any:
+def order_fields(content: Any, type: str = "") -> Any:
     """Return a JSON value with struct fields in declaration order and other keys sorted."""
     if isinstance(content, list):
-        return [in_order(each, element_type(type)) for each in content]
+        return [order_fields(each, element_type(type)) for each in content]
     if not isinstance(content, dict):
         return content
     fields = {} if type.startswith("{") else _fields(type or str(content.get("kind", "")))
     known = [each for each in fields if each in content]
     others = sorted(each for each in content if each not in fields)
-    return {each: in_order(content[each], fields.get(each, UNKNOWN)) for each in (*known, *others)}
+    return {
+        each: order_fields(content[each], fields.get(each, ANY_TYPE)) for each in (*known, *others)
+    }

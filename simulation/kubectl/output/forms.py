@@ -13,27 +13,27 @@ from simulation.kube.api.manifests.versions import convert_to_version
 from simulation.kube.api.manifests.yaml_text import to_yaml_truncated
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.resources import Resource
 from simulation.kubectl.limits import PRINTED_CHARACTERS_MAX
 from simulation.kubectl.output import kyaml
-from simulation.kubectl.output.declared import UNKNOWN, in_order
-from simulation.kubectl.output.go_template import rendered
+from simulation.kubectl.output.declared import ANY_TYPE, order_fields
+from simulation.kubectl.output.go_template import render_template
 from simulation.kubectl.output.jsonpath import (
-    FOR_PAGES,
-    Walk,
-    column_text,
-    custom_columns,
-    render,
-    steps_of,
-    values_at,
+    HTML_ESCAPES,
+    EvaluationCost,
+    find_values,
+    format_column,
+    parse_custom_columns,
+    parse_jsonpath,
+    render_jsonpath,
 )
-from simulation.kubectl.output.tables import layout
+from simulation.kubectl.output.tables import render_table
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
-Found = list[tuple[Resource, AnyObject]]
+ResourceInfos = list[tuple[Resource, AnyObject]]
 FORMS = (
     "custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,"
     "jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml"
@@ -60,7 +60,7 @@ EARLY = ("Warning: ", "Defaulted container ", "Found ", "Flag --")
 """How lines on stderr begin that kubectl prints before what it found; its complaints come after."""
 
 
-def apart(output: Output) -> tuple[str, str]:
+def split_stderr(output: Output) -> tuple[str, str]:
     """Split stderr into the lines printed before stdout and the lines printed after it."""
     lines = output.stderr.splitlines(keepends=True)
     count = next((n for n, line in enumerate(lines) if not line.startswith(EARLY)), len(lines))
@@ -71,19 +71,21 @@ ENCODER = json.JSONEncoder(indent=4, sort_keys=True, ensure_ascii=False)
 DECLARED = json.JSONEncoder(indent=4, ensure_ascii=False)
 
 
-def json_text(content: Any, is_declared: bool = False) -> str:
+def format_json(content: Any, is_declared: bool = False) -> str:
     """Return JSON as kubectl prints it, indented by four spaces. Long output is truncated.
 
     With `is_declared`, fields are in declaration order instead of sorted.
     """
-    pieces = DECLARED.iterencode(in_order(content)) if is_declared else ENCODER.iterencode(content)
-    return "".join(_up_to_enough(pieces)).translate(FOR_PAGES) + "\n"
+    pieces = (
+        DECLARED.iterencode(order_fields(content)) if is_declared else ENCODER.iterencode(content)
+    )
+    return "".join(_up_to_enough(pieces)).translate(HTML_ESCAPES) + "\n"
 
 
-def kyaml_text(content: Any, is_declared: bool = False) -> str:
+def format_kyaml(content: Any, is_declared: bool = False) -> str:
     """Return KYAML as kubectl prints it, in the order of its JSON."""
-    ordered = in_order(content) if is_declared else in_order(content, UNKNOWN)
-    return "".join(_up_to_enough(kyaml.pieces(ordered)))
+    ordered = order_fields(content) if is_declared else order_fields(content, ANY_TYPE)
+    return "".join(_up_to_enough(kyaml.encode_kyaml(ordered)))
 
 
 def _up_to_enough(pieces: Iterable[str]) -> Iterator[str]:
@@ -97,7 +99,7 @@ def _up_to_enough(pieces: Iterable[str]) -> Iterator[str]:
         yield piece
 
 
-def joined(blocks: Iterable[str], between: str) -> str:
+def join_up_to_limit(blocks: Iterable[str], between: str) -> str:
     """Join blocks of text until the output limit is reached. Later blocks are never generated."""
     return between.join(_up_to_enough(blocks))
 
@@ -114,7 +116,7 @@ def charged_json(world: "World", obj: AnyObject) -> Any:
     return content
 
 
-def content_of(world: "World", found: Found, as_list: bool) -> Any:
+def content_of(world: "World", found: ResourceInfos, as_list: bool) -> Any:
     """Return the JSON of what was found: one object, or a List."""
     items = [_content(world, resource, obj) for resource, obj in found]
     if not as_list and len(items) == 1:
@@ -125,7 +127,7 @@ def content_of(world: "World", found: Found, as_list: bool) -> Any:
 LIST = {"apiVersion": "v1", "items": [], "kind": "List", "metadata": {"resourceVersion": ""}}
 
 
-def _yaml(world: "World", found: Found, as_list: bool) -> str:
+def _yaml(world: "World", found: ResourceInfos, as_list: bool) -> str:
     """Return what was found as YAML, object by object until it is too long."""
     if not found or (not as_list and len(found) == 1):
         return to_yaml_truncated(content_of(world, found, as_list), PRINTED_CHARACTERS_MAX)
@@ -134,32 +136,32 @@ def _yaml(world: "World", found: Found, as_list: bool) -> str:
         for resource, obj in found
     )
     head, _, foot = to_yaml(LIST).partition(" []\n")
-    return f"{head}\n{joined(items, '')}{foot}"
+    return f"{head}\n{join_up_to_limit(items, '')}{foot}"
 
 
-def print_content(world: "World", form: str, content: Any, is_declared: bool = False) -> str:
+def format_value(world: "World", form: str, content: Any, is_declared: bool = False) -> str:
     """Format a value that isn't an API object in an -o format. Raise CommandError on failure."""
     name, _, argument = form.partition("=")
     if name == "yaml":
         return to_yaml(content)
     if name == "json":
-        return json_text(content, is_declared)
+        return format_json(content, is_declared)
     if name == "kyaml":
-        return kyaml_text(content, is_declared)
+        return format_kyaml(content, is_declared)
     if name in ("jsonpath", "jsonpath-as-json") and argument:
         return _jsonpath(name, argument, content)
     if name in ("go-template", "template") and argument:
-        return rendered(argument, content)
+        return render_template(argument, content)
     raise CommandError(
         f'error: unable to match a printer suitable for the output format "{form}", allowed '
         f"formats are: {FORMS}"
     )
 
 
-def print_as(
+def format_objects(
     world: "World",
     form: str,
-    found: Found,
+    found: ResourceInfos,
     as_list: bool,
     headers: bool = True,
     is_declared: bool = False,
@@ -171,9 +173,9 @@ def print_as(
     if name == "name":
         return "".join(f"{resource.typed}/{obj.metadata.name}\n" for resource, obj in found)
     if name == "json":
-        return json_text(content_of(world, found, as_list), is_declared)
+        return format_json(content_of(world, found, as_list), is_declared)
     if name == "kyaml":
-        return kyaml_text(content_of(world, found, as_list), is_declared)
+        return format_kyaml(content_of(world, found, as_list), is_declared)
     if name == "yaml":
         return _yaml(world, found, as_list)
     if name in ("jsonpath", "jsonpath-as-json"):
@@ -183,7 +185,7 @@ def print_as(
     if name in ("go-template", "template"):
         if not argument:
             raise CommandError("error: template format specified but no template given")
-        return rendered(argument, content_of(world, found, as_list))
+        return render_template(argument, content_of(world, found, as_list))
     if name == "custom-columns":
         return _columns(world, argument, found, headers)
     raise CommandError(
@@ -228,29 +230,29 @@ def _in_columns(text: str) -> str:
 
 def _jsonpath(name: str, argument: str, content: Any) -> str:
     if name == "jsonpath":
-        return render(argument, content)
-    walk = Walk()
-    values = values_at(steps_of(argument.strip("{}")), content, walk)
+        return render_jsonpath(argument, content)
+    walk = EvaluationCost()
+    values = find_values(parse_jsonpath(argument.strip("{}")), content, walk)
     # Piece by piece: one value may be found below another many times over.
     text = "".join(walk.print(piece) for piece in ENCODER.iterencode(values))
-    return text.translate(FOR_PAGES) + "\n"
+    return text.translate(HTML_ESCAPES) + "\n"
 
 
-def _columns(world: "World", argument: str, found: Found, headers: bool) -> str:
-    wanted = custom_columns(argument)
+def _columns(world: "World", argument: str, found: ResourceInfos, headers: bool) -> str:
+    wanted = parse_custom_columns(argument)
     rows = [[header for header, _ in wanted]] if headers else []
-    walk = Walk()
+    walk = EvaluationCost()
     for resource, obj in found:
         content = _content(world, resource, obj)
-        rows.append([column_text(steps, content, walk) for _, steps in wanted])
-    return "".join(f"{line}\n" for line in layout(rows))
+        rows.append([format_column(steps, content, walk) for _, steps in wanted])
+    return "".join(f"{line}\n" for line in render_table(rows))
 
 
-def sorted_by(world: "World", path: str, found: Found) -> Found:
+def sort_by_jsonpath(world: "World", path: str, found: ResourceInfos) -> ResourceInfos:
     """Return the objects ordered by a JSONPath; raise CommandError if no object has it."""
-    steps, walk = steps_of(path.strip("{}")), Walk()
+    steps, walk = parse_jsonpath(path.strip("{}")), EvaluationCost()
     keyed = [
-        (values_at(steps, charged_json(world, obj), walk), number)
+        (find_values(steps, charged_json(world, obj), walk), number)
         for number, (_, obj) in enumerate(found)
     ]
     if found and not any(values for values, _ in keyed):
@@ -270,4 +272,4 @@ def _order(values: list[Any]) -> tuple[int, int, list[Any]]:
     if isinstance(value, bool | int | float):
         return (1, int(value), [])
     parts = re.split(r"([0-9]+)", str(value))
-    return (2, 0, [(int(part), "") if is_whole(part) else (-1, part) for part in parts])
+    return (2, 0, [(int(part), "") if is_unsigned_int(part) else (-1, part) for part in parts])

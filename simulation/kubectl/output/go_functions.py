@@ -17,7 +17,7 @@ PLACE = re.compile(r"%([-+# 0]*)([0-9]{0,3})(?:\.([0-9]{1,3}))?([a-zA-Z%])")
 NUMBER_DIGITS = 17
 
 
-class Failed(Exception):
+class ExecError(Exception):
     """A value isn't what the template expects."""
 
     def __init__(self, why: str, node: str = "", at: int = -1) -> None:
@@ -25,12 +25,12 @@ class Failed(Exception):
         self.why, self.node, self.at = why, node, at
 
 
-def truth(value: Any) -> bool:
+def is_true(value: Any) -> bool:
     """Return whether a value counts as true. Empty values are false."""
     return value is not MISSING and bool(value)
 
 
-def shown(value: Any) -> str:
+def format_go_value(value: Any) -> str:
     """Return a value as Go's %v prints it."""
     charge_text(value if isinstance(value, str) else "", 2)
     if value is MISSING:
@@ -42,22 +42,26 @@ def shown(value: Any) -> str:
     if isinstance(value, int | float):
         return number(value)
     if isinstance(value, dict):
-        return "map[" + " ".join(f"{key}:{shown(value[key])}" for key in sorted(value)) + "]"
+        return (
+            "map[" + " ".join(f"{key}:{format_go_value(value[key])}" for key in sorted(value)) + "]"
+        )
     if isinstance(value, list):
-        return "[" + " ".join(map(shown, value)) + "]"
+        return "[" + " ".join(map(format_go_value, value)) + "]"
     return str(value)
 
 
-def written(value: Any) -> str:
+def format_go_syntax(value: Any) -> str:
     """Return a value in Go syntax, as %#v prints it."""
     if isinstance(value, dict):
-        pairs = (f"{written(key)}:{written(value[key])}" for key in sorted(value))
+        pairs = (f"{format_go_syntax(key)}:{format_go_syntax(value[key])}" for key in sorted(value))
         return f"{kind_of(value)}{{{', '.join(pairs)}}}"
     if isinstance(value, list):
-        return f"{kind_of(value)}{{{', '.join(map(written, value))}}}"
+        return f"{kind_of(value)}{{{', '.join(map(format_go_syntax, value))}}}"
     if value is None:
         return "interface {}(nil)"
-    return json.dumps(value, ensure_ascii=False) if isinstance(value, str) else shown(value)
+    return (
+        json.dumps(value, ensure_ascii=False) if isinstance(value, str) else format_go_value(value)
+    )
 
 
 KINDS = {
@@ -78,21 +82,21 @@ def number(value: float) -> str:
 def _index(value: Any, *keys: Any) -> Any:
     for key in keys:
         if value is None or value is MISSING:
-            raise Failed("index of untyped nil")
+            raise ExecError("index of untyped nil")
         if isinstance(value, dict):
             if not isinstance(key, str):
-                raise Failed(
+                raise ExecError(
                     f"value has type {'int' if isinstance(key, int) else 'float64'}; should be string"
                 )
             value = value.get(key, MISSING)
         elif isinstance(value, list | str):
             if not isinstance(key, int) or isinstance(key, bool):
-                raise Failed("cannot index slice/array with type string")
+                raise ExecError("cannot index slice/array with type string")
             if not 0 <= key < len(value):
-                raise Failed(f"index out of range: {key}")
+                raise ExecError(f"index out of range: {key}")
             value = value[key] if isinstance(value, list) else ord(value[key])
         else:
-            raise Failed(
+            raise ExecError(
                 "can't index item of type "
                 + ("float64" if isinstance(value, int | float) else "bool")
             )
@@ -102,7 +106,7 @@ def _index(value: Any, *keys: Any) -> Any:
 def _exists(value: Any, *keys: Any) -> bool:
     try:
         return _index(value, *keys) not in (None, MISSING)
-    except Failed:
+    except ExecError:
         return False
 
 
@@ -110,7 +114,7 @@ def _decoded(text: Any) -> str:
     try:
         return base64.b64decode(str(text), validate=True).decode("utf-8", "replace")
     except binascii.Error:
-        raise Failed("base64 decode failed: illegal base64 data at input byte 0") from None
+        raise ExecError("base64 decode failed: illegal base64 data at input byte 0") from None
 
 
 def _length(value: Any) -> int:
@@ -118,8 +122,8 @@ def _length(value: Any) -> int:
         return len(value.encode())
     if not isinstance(value, list | dict):
         if value is None or value is MISSING:
-            raise Failed("reflect: call of reflect.Value.Type on zero Value")
-        raise Failed(f"len of type {kind_of(value)}")
+            raise ExecError("reflect: call of reflect.Value.Type on zero Value")
+        raise ExecError(f"len of type {kind_of(value)}")
     return len(value)
 
 
@@ -135,17 +139,17 @@ def _printf(form: Any, *given: Any) -> str:
             return f"%!{sort}(MISSING)"
         value = values.pop(0)
         if sort == "d" and kind_of(value) not in ("int", "int64"):
-            text = f"%!d({kind_of(value)}={shown(value)})"
+            text = f"%!d({kind_of(value)}={format_go_value(value)})"
         elif sort == "q":
-            text = json.dumps(shown(value), ensure_ascii=False)
+            text = json.dumps(format_go_value(value), ensure_ascii=False)
         elif sort == "f":
             text = f"{float(value):.{exact or 6}f}"
         elif sort == "T":
             text = kind_of(value)
         elif sort == "s" and isinstance(value, int | float):
-            text = f"%!s({kind_of(value)}={shown(value)})"
+            text = f"%!s({kind_of(value)}={format_go_value(value)})"
         else:
-            text = shown(value)
+            text = format_go_value(value)
         size = int(width or 0)
         return text.ljust(size) if "-" in flags else text.rjust(size, "0" if "0" in flags else " ")
 
@@ -157,37 +161,37 @@ def _printed(*given: Any) -> str:
     text = ""
     for place, value in enumerate(given):
         apart = place and not isinstance(value, str) and not isinstance(given[place - 1], str)
-        text += (" " if apart else "") + shown(value)
+        text += (" " if apart else "") + format_go_value(value)
     return text
 
 
 def _same(one: Any, *others: Any) -> bool:
     if not others:
-        raise Failed("missing argument for comparison")
+        raise ExecError("missing argument for comparison")
     charge_value([one, *others])
     for other in others:
         if one is MISSING or other is MISSING or None in (one, other):
             continue
         if kind_of(one) != kind_of(other):
-            raise Failed("incompatible types for comparison")
+            raise ExecError("incompatible types for comparison")
     return any(one == other for other in others)
 
 
 def _compared(compare: Callable[[Any, Any], bool]) -> Callable[[Any, Any], bool]:
     def run(one: Any, other: Any) -> bool:
         if kind_of(one) != kind_of(other) or kind_of(one) not in ("int64", "float64", "string"):
-            raise Failed("incompatible types for comparison")
+            raise ExecError("incompatible types for comparison")
         return compare(one, other)
 
     return run
 
 
 def _all(*given: Any) -> Any:
-    return next((each for each in given if not truth(each)), given[-1])
+    return next((each for each in given if not is_true(each)), given[-1])
 
 
 def _any(*given: Any) -> Any:
-    return next((each for each in given if truth(each)), given[-1])
+    return next((each for each in given if is_true(each)), given[-1])
 
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {
@@ -206,11 +210,11 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "len": _length,
     "lt": _compared(lambda one, other: bool(one < other)),
     "ne": lambda one, other: not _same(one, other),
-    "not": lambda value: not truth(value),
+    "not": lambda value: not is_true(value),
     "or": _any,
     "print": _printed,
     "printf": _printf,
-    "println": lambda *given: " ".join(map(shown, given)) + "\n",
+    "println": lambda *given: " ".join(map(format_go_value, given)) + "\n",
     "slice": lambda value, begin=0, end=None: value[begin:end],
     "urlquery": lambda *given: quote_plus(_printed(*given)),
 }

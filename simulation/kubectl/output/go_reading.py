@@ -6,7 +6,7 @@ from typing import Any
 
 from simulation.kernel.messages import message, phrase
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import PROGRAM_DEPTH_MAX
 from simulation.kubectl.output.go_functions import FUNCTIONS, NUMBER_DIGITS
 
@@ -22,7 +22,7 @@ TOKEN = re.compile(
 )
 
 
-class Reader:
+class Parser:
     """Parses a Go template."""
 
     def __init__(self, template: str) -> None:
@@ -64,7 +64,9 @@ class Reader:
         if word in ("break", "continue"):
             return (word,)
         if word in ("define", "template", "block"):
-            raise not_here(phrase("in-template", action=f"{{{{{word}}}}}"), phrase("plain-text"))
+            raise not_simulated_error(
+                phrase("in-template", action=f"{{{{{word}}}}}"), phrase("plain-text")
+            )
         return ("print", _Action(text, self, begun).pipeline("command"))
 
     def block(self, word: str, text: str, begun: int) -> Node:
@@ -113,7 +115,7 @@ def _parts(template: str) -> list[tuple[bool, str, int]]:
 class _Action:
     """Reads what stands between {{ and }}."""
 
-    def __init__(self, text: str, reader: Reader, begun: int) -> None:
+    def __init__(self, text: str, reader: Parser, begun: int) -> None:
         self.reader, self.begun = reader, begun
         self.tokens: list[tuple[str, str, int]] = []
         at = 0

@@ -15,29 +15,35 @@ from simulation.kubectl.limits import (
     RENDER_CHARACTERS_MAX,
     TEMPLATE_CHARACTERS_MAX,
 )
-from simulation.kubectl.output.go_functions import FUNCTIONS, MISSING, Failed, shown, truth
-from simulation.kubectl.output.go_reading import Node, Reader
+from simulation.kubectl.output.go_functions import (
+    FUNCTIONS,
+    MISSING,
+    ExecError,
+    format_go_value,
+    is_true,
+)
+from simulation.kubectl.output.go_reading import Node, Parser
 
 
 class _Leaving(Exception):
     """`break` and `continue`."""
 
 
-def rendered(template: str, value: Any) -> str:
+def render_template(template: str, value: Any) -> str:
     """Render a template with a value. Raise CommandError with kubectl's message on failure."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
         raise CommandError(message("template-too-long"))
     writer = _Writer(value, template)
     try:
-        writer.body(Reader(template).body(()), value, {"$": value})
-    except Failed as problem:
+        writer.body(Parser(template).body(()), value, {"$": value})
+    except ExecError as problem:
         raise CommandError("".join(writer.out) + _explained(template, value, problem)) from None
     except _Leaving:
         pass
     return "".join(writer.out)
 
 
-def _explained(template: str, value: Any, problem: Failed) -> str:
+def _explained(template: str, value: Any, problem: ExecError) -> str:
     """Return kubectl's words about a template that broke off, and what it prints to help."""
     line = template.count("\n", 0, problem.at) + 1
     column = problem.at - template.rfind("\n", 0, problem.at) - 1
@@ -48,7 +54,7 @@ def _explained(template: str, value: Any, problem: Failed) -> str:
     return (
         f"Error executing template: {where}. Printing more information for debugging the template:\n"
         f"\ttemplate was:\n\t\t{template}\n\traw data was:\n\t\t{raw[:EXPLAINED_CHARACTERS_MAX]}\n"
-        f"\tobject given to template engine was:\n\t\t{shown(value)[:EXPLAINED_CHARACTERS_MAX]}\n\n"
+        f"\tobject given to template engine was:\n\t\t{format_go_value(value)[:EXPLAINED_CHARACTERS_MAX]}\n\n"
         f"error: error executing template {json.dumps(template, ensure_ascii=False)}: {where}"
     )
 
@@ -77,15 +83,15 @@ class _Writer:
             elif each[0] == "print":
                 value = self.pipeline(each[1], here, names)
                 if not each[1][1]:
-                    self.say(shown(value))
+                    self.say(format_go_value(value))
             elif each[0] in ("break", "continue"):
                 raise _Leaving(each[0])
             elif each[0] == "range":
                 self.range(each, here, names)
             else:
                 value = self.pipeline(each[1], here, names)
-                inside = value if each[0] == "with" and truth(value) else here
-                self.body(each[2] if truth(value) else each[3], inside, names)
+                inside = value if each[0] == "with" and is_true(value) else here
+                self.body(each[2] if is_true(value) else each[3], inside, names)
 
     def range(self, node: Node, here: Any, names: dict[str, Any]) -> None:
         """Write the inner part once for each value."""
@@ -102,7 +108,7 @@ class _Writer:
             pairs = []
         else:
             _, source, place = commands[-1][0]
-            raise Failed(f"range can't iterate over {shown(value)}", source, place)
+            raise ExecError(f"range can't iterate over {format_go_value(value)}", source, place)
         if not pairs:
             self.body(node[3], here, names)
         charge(len(pairs) // 4)
@@ -127,11 +133,11 @@ class _Writer:
                     value = self.call(first[1], [*values, *given])
                 elif rest or given:
                     name = first[2][-1] if first[0] == "field" and first[2] else "nil"
-                    raise Failed(f"{name} is not a method but has arguments")
+                    raise ExecError(f"{name} is not a method but has arguments")
                 else:
                     value = self.operand(first, here, names)
-            except Failed as problem:
-                raise (problem if problem.node else Failed(problem.why, source, place)) from None
+            except ExecError as problem:
+                raise (problem if problem.node else ExecError(problem.why, source, place)) from None
             given = (value,)
         for name in node[1]:
             names[name] = value
@@ -150,8 +156,8 @@ class _Writer:
             raise CommandError(f"error: error parsing template {self.template}, {why}")
         try:
             return self.below(names[node[1]] if node[1] else here, node[2])
-        except Failed as problem:
-            raise Failed(problem.why, node[4], node[3]) from None
+        except ExecError as problem:
+            raise ExecError(problem.why, node[4], node[3]) from None
 
     def below(self, value: Any, path: tuple[str, ...]) -> Any:
         """Return what lies at a path of fields; below nothing there is nothing."""
@@ -159,7 +165,7 @@ class _Writer:
             if value is None or value is MISSING:
                 return MISSING
             if not isinstance(value, dict):
-                raise Failed(f"can't evaluate field {name} in type interface {{}}")
+                raise ExecError(f"can't evaluate field {name} in type interface {{}}")
             value = value.get(name, MISSING)
         return value
 
@@ -168,7 +174,7 @@ class _Writer:
         charge(3 + sum(len(each) for each in given if isinstance(each, str | list)) // 4)
         try:
             return FUNCTIONS[name](*given)
-        except Failed as problem:
-            raise Failed(f"error calling {name}: {problem.why}") from None
+        except ExecError as problem:
+            raise ExecError(f"error calling {name}: {problem.why}") from None
         except (AttributeError, TypeError, ValueError, IndexError, OverflowError):
-            raise Failed(f"wrong number or type of args for {name}") from None
+            raise ExecError(f"wrong number or type of args for {name}") from None

@@ -19,7 +19,7 @@ from simulation.kubectl.limits import (
     RENDER_CHARACTERS_MAX,
     TEMPLATE_CHARACTERS_MAX,
 )
-from simulation.kubectl.output.go_functions import written
+from simulation.kubectl.output.go_functions import format_go_syntax
 
 
 class Step(Record):
@@ -35,7 +35,7 @@ class Step(Record):
     inner: tuple["Step", ...] = ()
 
 
-class Walk(State):
+class EvaluationCost(State):
     """The steps and output that a command has used so far."""
 
     characters: int = 0
@@ -53,7 +53,7 @@ class Walk(State):
     def steps_of(self, path: str) -> tuple[Step, ...]:
         """Return the steps of a path, which is read once."""
         if path not in self.read:
-            self.read[path] = steps_of(path)
+            self.read[path] = parse_jsonpath(path)
         return self.read[path]
 
 
@@ -76,7 +76,7 @@ NO_INDEX = re.compile(r'\[\s*("[^"]*"|[A-Za-z_][\w.-]*)')
 FILTER = re.compile(r"^@?(?P<path>.*?)\s*(?:(?P<op>==|!=|<=|>=|<|>)\s*(?P<value>.+))?$")
 
 
-def steps_of(path: str) -> tuple[Step, ...]:
+def parse_jsonpath(path: str) -> tuple[Step, ...]:
     """Parse a path such as ".items[*].metadata.name" into steps. Raise CommandError if it is malformed."""
     if len(path) > TEMPLATE_CHARACTERS_MAX or BLANKS.search(path):
         raise CommandError(message("template-too-long"))
@@ -118,7 +118,9 @@ def _step(found: re.Match[str]) -> Step | None:
         return Step("field", re.sub(r"\\(.)", r"\1", group["quoted"][1:-1]))
     if group["union"]:
         paths = re.findall(r"'([^']*)'", group["union"])
-        return Step("union", inner=tuple(Step("path", inner=steps_of(each)) for each in paths))
+        return Step(
+            "union", inner=tuple(Step("path", inner=parse_jsonpath(each)) for each in paths)
+        )
     if group["star"] is not None:
         return Step("star")
     if group["filter"] is not None:
@@ -146,18 +148,24 @@ def _filter(text: str) -> Step:
             wanted = wanted == "true"
         elif re.fullmatch(r"-?[0-9]{1,18}", wanted):
             wanted = int(wanted)
-    return Step("filter", operator=found["op"] or "", wanted=wanted, inner=steps_of(found["path"]))
+    return Step(
+        "filter", operator=found["op"] or "", wanted=wanted, inner=parse_jsonpath(found["path"])
+    )
 
 
-def values_at(steps: tuple[Step, ...], value: Any, walk: Walk | None = None) -> list[Any]:
+def find_values(
+    steps: tuple[Step, ...], value: Any, walk: EvaluationCost | None = None
+) -> list[Any]:
     """Return all values that a path matches. A missing field matches nothing."""
-    walk = walk or Walk()
+    walk = walk or EvaluationCost()
     found = [value]
     for step in steps:
         if step.sort == "union":
             # All that the first path leads to, then all that the second does.
             paths = [each.inner for each in step.inner]
-            found = [one for path in paths for each in found for one in values_at(path, each, walk)]
+            found = [
+                one for path in paths for each in found for one in find_values(path, each, walk)
+            ]
             continue
         further: list[Any] = []
         for each in found:
@@ -168,13 +176,13 @@ def values_at(steps: tuple[Step, ...], value: Any, walk: Walk | None = None) -> 
     return found
 
 
-def _field(step: Step, value: Any, walk: Walk) -> list[Any]:
+def _field(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     if isinstance(value, dict) and step.name in value:
         return [value[step.name]]
     return []
 
 
-def _star(step: Step, value: Any, walk: Walk) -> list[Any]:
+def _star(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     if isinstance(value, list):
         return value
     return [value[key] for key in sorted(value)] if isinstance(value, dict) else []
@@ -188,7 +196,7 @@ class Broken(CommandError):
         self.why = why
 
 
-def _index(step: Step, value: Any, walk: Walk) -> list[Any]:
+def _index(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     if not isinstance(value, list):
         return []
     assert step.low is not None
@@ -197,11 +205,11 @@ def _index(step: Step, value: Any, walk: Walk) -> list[Any]:
     return [value[step.low]]
 
 
-def _slice(step: Step, value: Any, walk: Walk) -> list[Any]:
+def _slice(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     return value[step.low : step.high : step.stride] if isinstance(value, list) else []
 
 
-def _deep(step: Step, value: Any, walk: Walk) -> list[Any]:
+def _deep(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     found: list[Any] = []
     waiting = [value]
     while waiting:
@@ -219,13 +227,13 @@ def _deep(step: Step, value: Any, walk: Walk) -> list[Any]:
     return found
 
 
-def _matching(step: Step, value: Any, walk: Walk) -> list[Any]:
+def _matching(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     items = value if isinstance(value, list) else [value]
     return [each for each in items if _holds(step, each, walk)]
 
 
-def _holds(step: Step, each: Any, walk: Walk) -> bool:
-    values = values_at(step.inner, each, walk)
+def _holds(step: Step, each: Any, walk: EvaluationCost) -> bool:
+    values = find_values(step.inner, each, walk)
     if not step.operator:
         return bool(values)
     if not values:
@@ -250,7 +258,7 @@ _WALK = {
 }
 
 
-def text_of(value: Any) -> str:
+def format_result(value: Any) -> str:
     """Return a value as kubectl prints it inside a template."""
     if isinstance(value, str):
         return value
@@ -259,25 +267,25 @@ def text_of(value: Any) -> str:
     if value is None:
         return ""
     if isinstance(value, dict | list):
-        return compact(value)
+        return compact_json(value)
     return str(value)
 
 
-def compact(value: Any) -> str:
+def compact_json(value: Any) -> str:
     """Return JSON without spaces, keys sorted, as Go's encoder prints maps."""
     if isinstance(value, dict):
-        inner = ",".join(f"{_quoted(key)}:{compact(value[key])}" for key in sorted(value))
+        inner = ",".join(f"{_quoted(key)}:{compact_json(value[key])}" for key in sorted(value))
         return "{" + inner + "}"
     if isinstance(value, list):
-        return "[" + ",".join(map(compact, value)) + "]"
+        return "[" + ",".join(map(compact_json, value)) + "]"
     if isinstance(value, str):
         return _quoted(value)
     if value is None:
         return "null"
-    return text_of(value)
+    return format_result(value)
 
 
-FOR_PAGES = str.maketrans({each: f"\\u{ord(each):04x}" for each in "&<>\u2028\u2029"})
+HTML_ESCAPES = str.maketrans({each: f"\\u{ord(each):04x}" for each in "&<>\u2028\u2029"})
 """Characters that Go's JSON encoder escapes so that its output is safe to embed in HTML."""
 
 
@@ -285,10 +293,10 @@ def _quoted(text: str) -> str:
     escaped = (
         text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n").replace("\t", "\\t")
     )
-    return f'"{escaped.translate(FOR_PAGES)}"'
+    return f'"{escaped.translate(HTML_ESCAPES)}"'
 
 
-def render(template: str, value: Any) -> str:
+def render_jsonpath(template: str, value: Any) -> str:
     """Render a JSONPath template with a value. Raise CommandError if it is malformed."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
         raise CommandError(message("template-too-long"))
@@ -302,7 +310,7 @@ def render(template: str, value: Any) -> str:
                 f"error: error parsing jsonpath {template}, not in range, nothing to end"
             )
     try:
-        return _render(parts, 0, value, value, Walk())[0]
+        return _render(parts, 0, value, value, EvaluationCost())[0]
     except Broken as trouble:
         raise CommandError(_explained(template, value, trouble.why)) from None
 
@@ -313,7 +321,7 @@ def _explained(template: str, value: Any, why: str) -> str:
     return (
         f"error: error executing jsonpath {quoted}: Error executing template: {why}. Printing more "
         f"information for debugging the template:\n\ttemplate was:\n\t\t{template}\n\tobject given "
-        f"to jsonpath engine was:\n\t\t{written(value)[:EXPLAINED_CHARACTERS_MAX]}\n\n"
+        f"to jsonpath engine was:\n\t\t{format_go_syntax(value)[:EXPLAINED_CHARACTERS_MAX]}\n\n"
     )
 
 
@@ -353,7 +361,7 @@ def _closing(template: str, begin: int) -> int:
 
 
 def _render(
-    parts: list[tuple[bool, str]], at: int, root: Any, here: Any, walk: Walk
+    parts: list[tuple[bool, str]], at: int, root: Any, here: Any, walk: EvaluationCost
 ) -> tuple[str, int]:
     out: list[str] = []
     while at < len(parts):
@@ -367,7 +375,7 @@ def _render(
         elif text.startswith("range"):
             end = at
             _refuse_identifier(text[5:].strip())
-            items = values_at(walk.steps_of(text[5:]), _base(text[5:], root, here), walk)
+            items = find_values(walk.steps_of(text[5:]), _base(text[5:], root, here), walk)
             for item in items:
                 inner, end = _render(parts, at, root, item, walk)
                 out.append(inner)
@@ -378,8 +386,8 @@ def _render(
             out.append(walk.print(_literal(text)))
         else:
             _refuse_identifier(text)
-            values = values_at(walk.steps_of(text), _base(text, root, here), walk)
-            out.append(" ".join(walk.print(text_of(each)) for each in values))
+            values = find_values(walk.steps_of(text), _base(text, root, here), walk)
+            out.append(" ".join(walk.print(format_result(each)) for each in values))
     return "".join(out), at
 
 
@@ -410,7 +418,7 @@ def _literal(text: str) -> str:
     return body.replace("\\n", "\n").replace("\\t", "\t").replace('\\"', '"').replace("\\\\", "\\")
 
 
-def custom_columns(specification: str) -> list[tuple[str, tuple[Step, ...]]]:
+def parse_custom_columns(specification: str) -> list[tuple[str, tuple[Step, ...]]]:
     """Return (header, path) of "-o custom-columns=NAME:.metadata.name,…"."""
     if not specification:
         raise CommandError("error: custom-columns format specified but no custom columns given")
@@ -426,14 +434,14 @@ def custom_columns(specification: str) -> list[tuple[str, tuple[Step, ...]]]:
             raise CommandError(
                 f"error: unexpected custom-columns spec: {part}, expected <header>:<json-path-expr>"
             )
-        found.append((header, steps_of(path.strip().strip("{}"))))
+        found.append((header, parse_jsonpath(path.strip().strip("{}"))))
     return found
 
 
-def column_text(steps: tuple[Step, ...], value: Any, walk: Walk | None = None) -> str:
+def format_column(steps: tuple[Step, ...], value: Any, walk: EvaluationCost | None = None) -> str:
     """Return the cell of a custom column."""
-    walk = walk or Walk()
-    values = values_at(steps, value, walk)
+    walk = walk or EvaluationCost()
+    values = find_values(steps, value, walk)
     cells = (walk.print("<nil>" if each is None else _go(each)) for each in values)
     return ",".join(cells) or "<none>"
 
@@ -444,4 +452,4 @@ def _go(value: Any) -> str:
         return "map[" + " ".join(f"{key}:{_go(value[key])}" for key in sorted(value)) + "]"
     if isinstance(value, list):
         return "[" + " ".join(map(_go, value)) + "]"
-    return text_of(value)
+    return format_result(value)

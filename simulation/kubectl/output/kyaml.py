@@ -17,7 +17,7 @@ TRUTHS = ("t", "f", "T", "F")
 INDENT = "  "
 
 
-def pieces(value: Any) -> Iterator[str]:
+def encode_kyaml(value: Any) -> Iterator[str]:
     """Yield a JSON value as chunks of KYAML."""
     yield "---\n"
     yield from _value(value, 0)

@@ -16,27 +16,27 @@ from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import Ingress
 from simulation.kube.rules.ingress.annotations import remarks
 from simulation.kubectl.grammar.resources import Resource
-from simulation.kubectl.output.forms import Found
-from simulation.kubectl.output.partly import partly
+from simulation.kubectl.output.forms import ResourceInfos
+from simulation.kubectl.output.partly import ignored_field_notes
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def note_about(resource: Resource, obj: AnyObject, name: str = "") -> str:
+def object_note(resource: Resource, obj: AnyObject, name: str = "") -> str:
     """Return the note for an object, or "". `name` is used if the object has no name yet."""
     what = f"{resource.typed}/{name or obj.metadata.name}"
     if _is_only_stored(resource, obj):
         return _stored_only(resource, what)
-    said = remarks(obj) if isinstance(obj, Ingress) else partly(obj)
+    said = remarks(obj) if isinstance(obj, Ingress) else ignored_field_notes(obj)
     if isinstance(obj, Unsimulated) and obj.actual_kind == CRD_KIND:
         said = _about_definition(obj)
     return "\n".join(said)
 
 
-def notes_about(found: Found) -> list[str]:
+def object_notes(found: ResourceInfos) -> list[str]:
     """Return the notes for a list of objects, once for each kind."""
-    concerned: dict[str, Found] = {}
+    concerned: dict[str, ResourceInfos] = {}
     for resource, obj in found:
         if _is_only_stored(resource, obj):
             concerned.setdefault(resource.kind, []).append((resource, obj))
@@ -49,11 +49,11 @@ def _is_only_stored(resource: Resource, obj: AnyObject) -> bool:
     return not resource.simulated and not is_enforced
 
 
-def _note_about_all(those: Found) -> str:
+def _note_about_all(those: ResourceInfos) -> str:
     """Return one note about objects of one kind."""
     resource, first = those[0]
     if len(those) == 1:
-        return note_about(resource, first)
+        return object_note(resource, first)
     return _stored_only(resource, resource.full)
 
 
@@ -74,7 +74,7 @@ def _about_definition(obj: Unsimulated) -> list[str]:
     ]
 
 
-def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
+def quota_note(world: "World", resource: Resource, obj: AnyObject) -> str:
     """Return the note for a workload that has more replicas than its namespace's pod quota allows."""
     wanted = getattr(getattr(obj, "spec", None), "replicas", 0)
     _, limit = pod_usage(world, obj.metadata.namespace)
@@ -92,7 +92,7 @@ def beyond_quota(world: "World", resource: Resource, obj: AnyObject) -> str:
     )
 
 
-def places_of(problems: list[ManifestProblem]) -> list[str]:
+def format_problem_locations(problems: list[ManifestProblem]) -> list[str]:
     """Return a note with file:line:column for each invalid field."""
     named = [each for each in problems if each.file and each.path]
     return [

@@ -15,7 +15,7 @@ from simulation.kube.objects.workload import CronJob
 
 SCHEDULER = "default-scheduler"
 SOURCES = ("clusterTrustBundle", "podCertificate")
-OF_POD: tuple[tuple[str, str, Callable[[PodSpec], Any]], ...] = (
+IGNORED_POD_FIELDS: tuple[tuple[str, str, Callable[[PodSpec], Any]], ...] = (
     (
         "schedulerName",
         "field-scheduler",
@@ -48,25 +48,27 @@ OF_POD: tuple[tuple[str, str, Callable[[PodSpec], Any]], ...] = (
     ),
 )
 """A pod spec field, the message key of its note, and a test for whether it is set."""
-OF_CONTAINER: tuple[tuple[str, str, Callable[[Container], Any]], ...] = (
+IGNORED_CONTAINER_FIELDS: tuple[tuple[str, str, Callable[[Container], Any]], ...] = (
     (
         "restartPolicyRules",
         "field-restart-rules",
         lambda each: each.rest.get("restartPolicyRules"),
     ),
 )
-PROFILES = ("appArmorProfile", "seccompProfile")
-OF_CLAIM = (
+IGNORED_SECURITY_PROFILES = ("appArmorProfile", "seccompProfile")
+IGNORED_CLAIM_FIELDS = (
     ("dataSource", "field-data-source"),
     ("dataSourceRef", "field-data-source"),
     ("volumeAttributesClassName", "field-volume-attributes"),
 )
 
 
-def partly(obj: AnyObject) -> list[str]:
+def ignored_field_notes(obj: AnyObject) -> list[str]:
     """Return a note for each field of the object that the simulator ignores."""
     if isinstance(obj, PersistentVolumeClaim):
-        return [_note(f"spec.{name}", key) for name, key in OF_CLAIM if obj.spec.get(name)]
+        return [
+            _note(f"spec.{name}", key) for name, key in IGNORED_CLAIM_FIELDS if obj.spec.get(name)
+        ]
     found = _pod_of(obj)
     return list(_of_pod(*found)) if found is not None else []
 
@@ -86,18 +88,18 @@ def _pod_of(obj: AnyObject) -> tuple[str, PodSpec] | None:
 
 
 def _of_pod(where: str, spec: PodSpec) -> Iterator[str]:
-    for name, key, is_set in OF_POD:
+    for name, key, is_set in IGNORED_POD_FIELDS:
         if is_set(spec):
             yield _note(f"{where}.{name}", key)
     profiles = {
         name
         for given in (spec.rest, *(each.rest for each in (*spec.init_containers, *spec.containers)))
-        for name in PROFILES
+        for name in IGNORED_SECURITY_PROFILES
         if ((given.get("securityContext") or {}).get(name) or {}).get("type") == "Localhost"
     }
     for name in sorted(profiles):
         yield _note(f"{where}.securityContext.{name}", "field-profiles")
-    for name, key, has_it in OF_CONTAINER:
+    for name, key, has_it in IGNORED_CONTAINER_FIELDS:
         if any(map(has_it, (*spec.init_containers, *spec.containers))):
             yield _note(f"{where}.containers.{name}", key)
 

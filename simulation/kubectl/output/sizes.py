@@ -7,15 +7,15 @@ takes six.
 import msgspec
 
 
-def size_of(text: str) -> int:
+def encoded_size(text: str) -> int:
     """Return the size of a string in a message, in bytes and including its quotes."""
     return len(msgspec.json.encode(text))
 
 
-def fitting(text: str, bytes_max: int) -> str:
+def truncate_to_bytes(text: str, bytes_max: int) -> str:
     """Return the longest prefix of the text that fits in `bytes_max`."""
     # Each round keeps the share that would fit if all characters took the same room.
     text = text[:bytes_max]
-    while (size := size_of(text)) > bytes_max:
+    while (size := encoded_size(text)) > bytes_max:
         text = text[: min(len(text) - 1, len(text) * bytes_max // size)]
     return text

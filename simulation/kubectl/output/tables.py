@@ -11,7 +11,7 @@ PADDING = 3
 WIDTH_MIN = 6
 
 
-def layout(rows: list[list[str]], widths: list[int] | None = None) -> list[str]:
+def render_table(rows: list[list[str]], widths: list[int] | None = None) -> list[str]:
     """Return rows as aligned lines, without padding the last column.
 
     `widths` holds the column widths of a watch's earlier lines, and is updated in place.
@@ -32,18 +32,20 @@ def layout(rows: list[list[str]], widths: list[int] | None = None) -> list[str]:
     ]
 
 
-def headers(kind: str, wide: bool) -> list[str]:
+def column_headers(kind: str, wide: bool) -> list[str]:
     """Return the column names of a kind, upper-cased."""
     return [each.name.upper() for each in table_columns(kind) if wide or not each.wide]
 
 
-def cells(obj: AnyObject, now: Instant, wide: bool, calendar: Calendar | None = None) -> list[str]:
+def row_cells(
+    obj: AnyObject, now: Instant, wide: bool, calendar: Calendar | None = None
+) -> list[str]:
     """Return the texts of an object's row."""
     shown = zip(table_columns(kind_of(obj)), table_row(obj, now, calendar, wide), strict=True)
     return [str(cell) for each, cell in shown if wide or not each.wide]
 
 
-def table(
+def build_table(
     resource: Resource,
     objects: list[AnyObject],
     now: Instant,
@@ -59,12 +61,12 @@ def table(
     """Return the rows of one kind's table, its header first."""
     rows: list[list[str]] = []
     if not no_headers:
-        head = headers(resource.kind, wide)
+        head = column_headers(resource.kind, wide)
         head += [each.rpartition("/")[2].upper() for each in label_columns]
         head += ["LABELS"] if with_labels else []
         rows.append(["NAMESPACE", *head] if with_namespace else head)
     for obj in charge_each(objects, 30 + len(label_columns)):
-        found = cells(obj, now, wide, calendar)
+        found = row_cells(obj, now, wide, calendar)
         if with_kind and resource.kind != "Event":
             found[0] = f"{resource.typed}/{found[0]}"
         labels = obj.metadata.labels

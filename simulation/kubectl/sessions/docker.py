@@ -9,7 +9,7 @@ from simulation.kernel.units import Duration
 from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.session import STDERR, WAITING, Session
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.pipes import pipeline
 from simulation.kubectl.shell import filters
 
@@ -31,7 +31,9 @@ def begin(world: "World", session: Session) -> Duration | None:
         first, *pipes = pipeline(words)
         for part in pipes:
             if part[0] not in filters.BY_LINE:
-                raise not_here(phrase("piped-from-slow-command", filter=part[0]), "| grep")
+                raise not_simulated_error(
+                    phrase("piped-from-slow-command", filter=part[0]), "| grep"
+                )
             filters.apply(list(part), "")
         files.put(world, {name: text for name, text in session.files.items() if name != "-"})
         session.invocation = client.create_invocation(tuple(first))

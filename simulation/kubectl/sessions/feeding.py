@@ -10,11 +10,11 @@ from simulation.kernel.messages import phrase
 from simulation.kernel.units import Instant
 from simulation.kube.limits import MANIFEST_BYTES_MAX
 from simulation.kubectl.commands import kubeconfig
-from simulation.kubectl.commands.plans import PLANS
-from simulation.kubectl.commands.reads import read_by
+from simulation.kubectl.commands.plans import PLANNERS
+from simulation.kubectl.commands.reads import dispatch_read
 from simulation.kubectl.commands.session import STDOUT, Session
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import Call, not_here, parse
+from simulation.kubectl.grammar.parse import Call, not_simulated_error, parse
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.pipes import NAMES
 from simulation.kubectl.shell import filters
@@ -53,10 +53,10 @@ def fed(world: "World", session: Session) -> Output:
 
 def _one(world: "World", session: Session, words: list[str], text: str, place: int) -> Output:
     if words[0] in NAMES:
-        call = kubeconfig.understood(world, parse(tuple(words)))
-        if call.dry_run and call.verb in PLANS:
+        call = kubeconfig.apply_context(world, parse(tuple(words)))
+        if call.dry_run and call.verb in PLANNERS:
             return _tried(world, session, call, words, text)
-        return read_by(world, call, session.server)
+        return dispatch_read(world, call, session.server)
     if place == 0 and words[0] != "cat":
         return first(world, words, session.server)
     if words[0] == "cat" and words[1:] not in ([], ["-"]):
@@ -82,11 +82,11 @@ def _tried(world: "World", session: Session, call: Call, words: list[str], text:
     """Return what a dry run prints."""
     heard = Overheard("", tuple(words), {**session.files, "-": text}, world.now)
     try:
-        PLANS[call.verb](world, heard, call)
+        PLANNERS[call.verb](world, heard, call)
     except CommandError as problem:
         heard.complain(world.now, problem.text)
     if heard.acts:
-        raise not_here(
+        raise not_simulated_error(
             phrase("piped-to-kubectl", command=f"kubectl {call.verb}"),
             phrase("own-line", command=f"kubectl {call.verb}"),
         )

@@ -14,14 +14,19 @@ from simulation.kube.api.servers import Reply
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Committed, Result
 from simulation.kube.store.writes import Refused as RefusedWrite
-from simulation.kubectl.access import managed, on_behalf
+from simulation.kubectl.access import with_field_manager, with_impersonation
 from simulation.kubectl.commands import forwarding, kubeconfig, proxying, remote, removing
-from simulation.kubectl.commands.create.failing import wrapped
-from simulation.kubectl.commands.plans import GOALS, PLANS, VISITING, WRITES_AT_ONCE
-from simulation.kubectl.commands.reads import can_read, notices, read_by
-from simulation.kubectl.commands.requests import done
+from simulation.kubectl.commands.create.failing import wrap_create_error
+from simulation.kubectl.commands.plans import (
+    CONTINUE_ON_ERROR_VERBS,
+    GOALS,
+    PLANNERS,
+    WRITE_FIRST_VERBS,
+)
+from simulation.kubectl.commands.reads import can_read, dispatch_read, flag_warnings
+from simulation.kubectl.commands.requests import format_write_result
 from simulation.kubectl.commands.session import READING, STDERR, WAITING, WRITING, Act, Session
-from simulation.kubectl.commands.sources import by_names
+from simulation.kubectl.commands.sources import replace_files_with_names
 from simulation.kubectl.grammar.errors import (
     CLIENT_TIMED_OUT,
     TIMED_OUT,
@@ -31,8 +36,8 @@ from simulation.kubectl.grammar.errors import (
 )
 from simulation.kubectl.grammar.parse import Call, parse
 from simulation.kubectl.grammar.resources import RESOURCES
-from simulation.kubectl.output.notes import beyond_quota, note_about, places_of
-from simulation.kubectl.reading import server_of, unreachable
+from simulation.kubectl.output.notes import format_problem_locations, object_note, quota_note
+from simulation.kubectl.reading import format_connection_error, resolve_server
 from simulation.kubectl.sessions import feeding
 from simulation.kubectl.sessions.understanding import READ_TIMEOUT, is_long, patience, understood
 from simulation.kubectl.shell.home import kept
@@ -54,15 +59,15 @@ def begin(world: "World", session: Session) -> None:
         world.sessions.end(world, session, call.exit_code)
         return
     try:
-        typed, call = call, kubeconfig.understood(world, call)
-        session.argv = kubeconfig.spoken(session.argv, typed, call)
+        typed, call = call, kubeconfig.apply_context(world, call)
+        session.argv = kubeconfig.argv_with_context_user(session.argv, typed, call)
     except CommandError as problem:
         session.say(world.now, problem.text, STDERR)
         world.sessions.end(world, session, problem.exit_code)
         return
-    session.server = server_of(world, call)
+    session.server = resolve_server(world, call)
     session.namespace = call.usual_namespace if call.usual_namespace != kubeconfig.DEFAULT else ""
-    for text in notices(world, call):
+    for text in flag_warnings(world, call):
         session.say(world.now, text, STDERR)
     _read_upstream(world, session, call)
 
@@ -93,13 +98,13 @@ def _read_upstream(world: "World", session: Session, call: Call) -> None:
 
 def _read(world: "World", session: Session, call: Call) -> None:
     """Do the first read, or wait for an API server that can answer it."""
-    if call.verb in kubeconfig.CHANGES:
+    if call.verb in kubeconfig.CONFIG_MODIFIERS:
         _plan(world, session, call)
     elif not world.api.pick(world, "internet", session.server):
-        session.complain(world.now, unreachable(world, session.server))
+        session.complain(world.now, format_connection_error(world, session.server))
         world.sessions.end(world, session, 1)
     elif (
-        call.verb in WRITES_AT_ONCE
+        call.verb in WRITE_FIRST_VERBS
         or call.verb.startswith("create")
         or can_read(world, session.server)
     ):
@@ -116,14 +121,14 @@ def _read(world: "World", session: Session, call: Call) -> None:
 def _plan(world: "World", session: Session, call: Call) -> None:
     session.stage = WRITING
     try:
-        plan = PLANS.get(call.verb)
+        plan = PLANNERS.get(call.verb)
         if plan is None or not is_long(call):
             _print(world, session, call)
             return
         plan(world, session, call)
     except CommandError as problem:
         session.complain(world.now, problem.text)
-        for place in places_of(session.problems):
+        for place in format_problem_locations(session.problems):
             session.say(world.now, place, STDERR)
         session.acts, session.goal = [], ""
         session.mistyped = isinstance(problem, Mistyped)
@@ -134,8 +139,8 @@ def _plan(world: "World", session: Session, call: Call) -> None:
 
 def _print(world: "World", session: Session, call: Call) -> None:
     """Answer a read that had to wait for a quorum."""
-    named = by_names(session, call)
-    output = read_by(world, named, session.server)
+    named = replace_files_with_names(session, call)
+    output = dispatch_read(world, named, session.server)
     if output.waits and call.verb in remote.WRITING:
         output = remote.WRITING[call.verb](world, named, may_write=True)
     if output.written:
@@ -154,7 +159,7 @@ def _next(world: "World", session: Session, call: Call) -> None:
         reply = Reply("kubectl/answered", session.id, ("act", session.acted))
         causes = (session.asks(world),)
         session.without_quorum = not can_read(world, session.server)
-        write = on_behalf(call, managed(call, act.write))
+        write = with_impersonation(call, with_field_manager(call, act.write))
         world.api.send(world, "kubectl", "internet", (write,), reply, causes, session.server)
         return
     if session.goal:
@@ -173,7 +178,7 @@ def hear(
     """Handle the response to a write or an eviction."""
     call = call_of(session)
     if data[0] == "evict":
-        removing.evict_answered(world, session, str(data[1]), results[0])
+        removing.handle_eviction_result(world, session, str(data[1]), results[0])
         world.sessions.look_in(world, session, 0)
         return
     if data[1] != session.acted:
@@ -185,9 +190,9 @@ def hear(
             session.warn(world.now, each)
         _tell(world, session, call, act, result.object)
     elif not (act.if_gone == "ignore" and isinstance(result, RefusedWrite) and result.code == 404):
-        text = refusal_text(result, act.context, unreachable(world, session.server))
-        text = wrapped(call, RESOURCES[kind_of(act.write.object)], text)
-        if call.verb in VISITING:
+        text = refusal_text(result, act.context, format_connection_error(world, session.server))
+        text = wrap_create_error(call, RESOURCES[kind_of(act.write.object)], text)
+        if call.verb in CONTINUE_ON_ERROR_VERBS:
             session.complain_at_end(session.acted, text)
         else:
             session.complain(world.now, text)
@@ -201,15 +206,15 @@ def _tell(world: "World", session: Session, call: Call, act: Act, obj: AnyObject
     """Print what was done; names and the rest of an object are those the API server gave it."""
     resource, said = RESOURCES[kind_of(obj)], act.said
     if act.word and (call.given("output") or not act.write.object.metadata.name):
-        said = done(world, session, call, resource, obj, act.word)
+        said = format_write_result(world, session, call, resource, obj, act.word)
     if call.given("raw"):
         said = to_json_line(world, obj, resource.api_version)
     if said:
         session.say(world.now, said)
-    if act.note and note_about(resource, obj):
-        session.say(world.now, note_about(resource, obj), STDERR)
-    if call.verb == "scale" and beyond_quota(world, resource, obj):
-        session.say(world.now, beyond_quota(world, resource, obj), STDERR)
+    if act.note and object_note(resource, obj):
+        session.say(world.now, object_note(resource, obj), STDERR)
+    if call.verb == "scale" and quota_note(world, resource, obj):
+        session.say(world.now, quota_note(world, resource, obj), STDERR)
 
 
 def _look(world: "World", session: Session, call: Call) -> None:

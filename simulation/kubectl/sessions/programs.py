@@ -14,7 +14,7 @@ from simulation.kube.kubelet.stages import Answer, Played
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError, fault_of, internal
 from simulation.kubectl.limits import ANSWER_BYTES_MAX
-from simulation.kubectl.output.sizes import fitting
+from simulation.kubectl.output.sizes import truncate_to_bytes
 from simulation.kubectl.shell import entrypoint, inside
 from simulation.kubectl.shell.urls import split_url
 
@@ -40,7 +40,7 @@ def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None
         raise
     except Exception as problem:
         return Answer(f"{internal(fault_of(problem))}\n", 1, 0)
-    text = fitting(output.stderr + output.stdout, ANSWER_BYTES_MAX)
+    text = truncate_to_bytes(output.stderr + output.stdout, ANSWER_BYTES_MAX)
     saved = {path: text or "" for path, text in output.written.items()}
     return Answer(text, output.exit_code, output.took_ms, saved=saved)
 

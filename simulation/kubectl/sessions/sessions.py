@@ -22,7 +22,7 @@ from simulation.kernel.units import Duration, Instant
 from simulation.kube.store.writes import Requester, Result
 from simulation.kubectl.commands import attaching, docker, forwarding, proxying
 from simulation.kubectl.commands.attaching import ATTACHED
-from simulation.kubectl.commands.plans import CHANGES
+from simulation.kubectl.commands.plans import MUTATING_VERBS
 from simulation.kubectl.commands.session import DONE, INTERRUPTED, Session, SessionsState, clipped
 from simulation.kubectl.grammar.errors import CommandError, fault_of, internal, over_limit
 from simulation.kubectl.grammar.parse import parse
@@ -220,7 +220,7 @@ class Sessions:
         if exit_code != INTERRUPTED:
             session.tell_complaints(world.now)
         session.stage, session.exit_code, session.ended = DONE, exit_code, world.now
-        if session.failed and session.argv and _verb(session) in CHANGES:
+        if session.failed and session.argv and _verb(session) in MUTATING_VERBS:
             causes = (session.cause,)
             params = {"command": clipped(session.typed), "text": session.trouble}
             world.story("asked-in-vain", f"Session/{session.id}", causes, **params)

@@ -2,11 +2,11 @@
 
 from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.units import SECOND, Duration
-from simulation.kubectl.commands.reads import READS
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.commands.reads import READ_HANDLERS
+from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.grammar.parse import Call, not_here, parse
+from simulation.kubectl.grammar.numbers import is_unsigned_int
+from simulation.kubectl.grammar.parse import Call, not_simulated_error, parse
 from simulation.kubectl.pipes import pipeline, receiver, refuse_upstream
 from simulation.kubectl.shell import filters
 
@@ -30,7 +30,9 @@ def understood(
         call = parse(tuple(words))
         for part in pipes:
             if part[0] not in filters.BY_LINE and is_long(call):
-                raise not_here(phrase("piped-from-slow-command", filter=part[0]), "| grep")
+                raise not_simulated_error(
+                    phrase("piped-from-slow-command", filter=part[0]), "| grep"
+                )
             filters.apply(list(part), "")
         upstream = [tuple(part) for part in parts[:place]]
         return tuple(words), upstream, [tuple(part) for part in pipes], call
@@ -55,7 +57,7 @@ def _watched(words: list[str]) -> list[str]:
 
 def is_long(call: Call) -> bool:
     """Return whether a verb that can also be a plain read needs a session for this call."""
-    if call.verb not in READS:
+    if call.verb not in READ_HANDLERS:
         return True
     return call.on("watch") or call.on("watch-only") or call.on("follow")
 
@@ -63,5 +65,5 @@ def is_long(call: Call) -> bool:
 def patience(call: Call) -> Duration:
     """Return how long a call's initial read can block. --request-timeout=0 sets no client-side limit."""
     text = call.flag("request-timeout")
-    wanted = duration(f"{text}s" if is_whole(text) else text) if text else 0
+    wanted = parse_duration(f"{text}s" if is_unsigned_int(text) else text) if text else 0
     return min(wanted, READ_TIMEOUT) if wanted > 0 else READ_TIMEOUT

@@ -17,10 +17,10 @@ from simulation.kube.network.trace import from_machine
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.rbac import Question
 from simulation.kube.store.writes import Refused, Requester, not_found
-from simulation.kubectl.access import service_account
+from simulation.kubectl.access import service_account_user
 from simulation.kubectl.grammar.errors import BALANCER
-from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.reading import unreachable
+from simulation.kubectl.grammar.numbers import is_unsigned_int
+from simulation.kubectl.reading import format_connection_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -59,7 +59,7 @@ def proxied(world: "World", request: Request, who: Requester) -> Trace:
     first = Hop(0, f"localhost:{request.port}", phrase("hop-proxy", user=who.name))
     server = world.api.pick(world, "internet")
     if not server:
-        return Trace(500, "", 1, (first,), body=unreachable(world, ""))
+        return Trace(500, "", 1, (first,), body=format_connection_error(world, ""))
     hops = (first, Hop(1, server, phrase("hop-api-responded")))
     beyond = BEHIND.fullmatch(request.path)
     if beyond is None:
@@ -90,9 +90,9 @@ def _place(found: Any, port: str) -> tuple[str, int]:
     if isinstance(found, Pod):
         listed = [each for one in found.spec.containers for each in one.ports]
         number = next((each.container_port for each in listed if port in ("", each.name)), 80)
-        return found.status.pod_ip, int(port) if is_whole(port) else number
+        return found.status.pod_ip, int(port) if is_unsigned_int(port) else number
     number = next((each.port for each in found.spec.ports if port in ("", each.name)), 80)
-    return found.spec.cluster_ip, int(port) if is_whole(port) else number
+    return found.spec.cluster_ip, int(port) if is_unsigned_int(port) else number
 
 
 def _refused(done: Trace, why: Refused, asked: Question) -> Trace:
@@ -144,7 +144,7 @@ def _sender(world: "World", header: str) -> Requester | None:
     is_over = not isinstance(ends, int) or ends <= world.calendar.date_of(world.now).timestamp()
     if found is None or found.metadata.uid != account.get("uid") or is_over:
         return None
-    return service_account(namespace, name)
+    return service_account_user(namespace, name)
 
 
 def _claims(token: str) -> dict[str, Any]:

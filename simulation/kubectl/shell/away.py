@@ -13,7 +13,7 @@ import msgspec
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.grammar.errors import CommandError, NotHere
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import SHELL_ROUNDS_AT_ONCE_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import filtering, filters, inside
@@ -69,7 +69,7 @@ class Away:
 
     def start(self, words: tuple[str, ...]) -> Ran:
         """Refuse a program that nobody waits for."""
-        raise not_here(
+        raise not_simulated_error(
             phrase(self.where, command=f"{words[0]} &"),
             phrase("without", command=words[0], option="&"),
         )
@@ -168,7 +168,7 @@ def typed(host: Away, line: str, own: Mapping[str, Builtin]) -> Output:
     while came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX:
         came = go_on(progress, host, say, own)
     if came != DONE:
-        raise not_here(
+        raise not_simulated_error(
             phrase(host.where, command=phrase("long-running-line")), phrase("container-command")
         )
     return Output(said["stdout"], said["stderr"], progress.status)

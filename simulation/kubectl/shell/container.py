@@ -15,7 +15,7 @@ from simulation.kube.kubelet.stages import definition_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.programs import program_of
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import away, filters, inside, killing, lookups, node_files
 from simulation.kubectl.shell.away import Acting, Away, typed
@@ -143,7 +143,9 @@ class Container(Away):
             written = {self.whole(path): text for path, text in output.written.items()}
             return self.changed(msgspec.structs.replace(output, written=written))
         if name == "tail" and {"-f", "-F", "--follow"} & set(words):
-            raise not_here(phrase("in-container", command="tail -f"), "kubectl logs -f POD")
+            raise not_simulated_error(
+                phrase("in-container", command="tail -f"), "kubectl logs -f POD"
+            )
         if name in filters.NAMES:
             return self.filtered((name, *words[1:]), stdin)
         if name in killing.NAMES:
@@ -181,9 +183,9 @@ class Container(Away):
 
     def _missing(self, name: str) -> CommandError:
         if name.rpartition("/")[2] in ON_NODES:
-            return not_here(name, ON_NODES[name.rpartition("/")[2]])
+            return not_simulated_error(name, ON_NODES[name.rpartition("/")[2]])
         if name.rpartition("/")[2] in NOT_HERE:
-            return not_here(f"kubectl exec -- {name}", inside.INSIDE)
+            return not_simulated_error(f"kubectl exec -- {name}", inside.INSIDE)
         return CommandError(f"sh: {name}: not found", 127)
 
     def put(self, path: str, text: str | None) -> str:

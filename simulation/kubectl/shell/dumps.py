@@ -5,8 +5,8 @@ from collections.abc import Callable
 
 from simulation.kernel.budget import charge, charge_each
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.numbers import is_unsigned_int
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.shell.octets import octets, text_of
 from simulation.kubectl.shell.texts import options_of
 
@@ -39,7 +39,7 @@ def _seen(row: bytes) -> str:
 
 def _number(program: str, options: dict[str, str], letter: str, usual: int) -> int:
     text = options.get(letter, str(usual))
-    if not is_whole(text):
+    if not is_unsigned_int(text):
         raise CommandError(f"{program}: invalid number ‘{text}’")
     return int(text)
 
@@ -92,7 +92,7 @@ def od(words: list[str], text: str) -> tuple[str, int]:
     form, seen, _ = asked.partition("z")
     form = {"x": "x4", "o": "o4", "d": "d4", "u": "u4"}.get(form, form)
     if form not in FORMS:
-        raise not_here(f"od -t {asked}", "od -t x1")
+        raise not_simulated_error(f"od -t {asked}", "od -t x1")
     place = {"x": "{:06x}", "d": "{:07d}", "n": ""}.get(options.get("A", "o"), "{:07o}")
     return _dumped(_part("od", options, text, "j", "N"), form, place, seen=bool(seen)), 0
 

@@ -11,7 +11,7 @@ from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kube.kubelet.static_pods import ETCD_VERSION
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 
 if TYPE_CHECKING:
@@ -61,7 +61,7 @@ def etcdctl(world: "World", words: list[str]) -> Output:
         return Output(f"etcdctl version: {ETCD_VERSION}\nAPI version: 3.6\n")
     if not what:
         raise CommandError(message("etcdctl-needs-command"))
-    raise not_here(f"etcdctl {what}", "etcdctl endpoint status -w table")
+    raise not_simulated_error(f"etcdctl {what}", "etcdctl endpoint status -w table")
 
 
 def _understood(words: list[str]) -> Asked:
@@ -86,7 +86,7 @@ def _understood(words: list[str]) -> Asked:
             flags[name] = value if equals else rest.pop(0)
     form = flags.get("-w") or flags.get("--write-out") or "simple"
     if form not in FORMS:
-        raise not_here(f"etcdctl -w {form}", "-w table, -w json, -w simple")
+        raise not_simulated_error(f"etcdctl -w {form}", "-w table, -w json, -w simple")
     endpoints = tuple(each for each in flags.get("--endpoints", "").split(",") if each)
     return Asked(tuple(plain), form, endpoints, tuple(unknown))
 

@@ -8,7 +8,7 @@ from simulation.kernel.budget import charge, charge_each, charge_text, use_budge
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import LARGEST, is_whole, whole_number
+from simulation.kubectl.grammar.numbers import INT64_MAX, is_unsigned_int, parse_int
 from simulation.kubectl.limits import PATTERN_CHARACTERS_MAX
 from simulation.kubectl.shell import digests, dumps, operands, packing, texts
 from simulation.kubectl.shell.awk.command import awk
@@ -121,7 +121,7 @@ def _asked(words: list[str]) -> _Search:
             raise CommandError(f"grep: {value}: invalid context length argument", 2)
         elif letter in WITH_VALUE:
             # As grep does: what no number of lines can be is the largest that can.
-            numbers[letter] = int(value) if is_whole(value) else LARGEST
+            numbers[letter] = int(value) if is_unsigned_int(value) else INT64_MAX
         elif letter not in GREP_LETTERS:
             raise CommandError(f"grep: invalid option -- '{letter}'\n{GREP_USAGE}", 2)
         else:
@@ -261,7 +261,7 @@ def _wc(words: list[str], text: str) -> tuple[str, int]:
 def _count(words: list[str]) -> int:
     text = "".join(words).removeprefix("--lines=").removeprefix("-n").removeprefix("-")
     try:
-        return whole_number(text) if text else LINES_DEFAULT
+        return parse_int(text) if text else LINES_DEFAULT
     except CommandError:
         raise CommandError(f"head: invalid number of lines: ‘{text}’") from None
 

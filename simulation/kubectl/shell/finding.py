@@ -6,7 +6,7 @@ from functools import partial
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Input, Streams
 
@@ -70,7 +70,7 @@ class Finder:
             return ACTIONS[word](self)
         if word in self.depths:
             given = self.value(word)
-            if not is_whole(given):
+            if not is_unsigned_int(given):
                 raise CommandError(
                     f"find: Expected a positive decimal integer argument to {word}", 1
                 )

@@ -12,7 +12,7 @@ import msgspec
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import HOME_BYTES_MAX, HOME_FILES_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import dates, filtering, filters
@@ -112,7 +112,7 @@ class Home:
     def enter(self, folder: str) -> None:
         """Go to a folder that is there."""
         if folder != FOLDER and self.world.servers():
-            raise not_here(f"cd {folder}", phrase("stay-in-folder", folder=FOLDER))
+            raise not_simulated_error(f"cd {folder}", phrase("stay-in-folder", folder=FOLDER))
         self.folder = folder
 
     def handed(self, words: tuple[str, ...]) -> tuple[tuple[str, ...], dict[str, str]]:

@@ -13,7 +13,7 @@ from simulation.kube.network.resolver import hosts_of, resolver_of
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.hostnames import hostname_of
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import lookups, reaching
 from simulation.kubectl.shell.curl import curl
@@ -39,7 +39,7 @@ def run(world: "World", pod: Pod, words: tuple[str, ...]) -> Output:
         words = tuple(words[2].split())
     program = _PROGRAMS.get(words[0].rpartition("/")[2])
     if program is None:
-        raise not_here(f"kubectl exec -- {words[0]}", INSIDE)
+        raise not_simulated_error(f"kubectl exec -- {words[0]}", INSIDE)
     return program(world, pod, list(words))
 
 
@@ -73,7 +73,7 @@ def _cat(world: "World", pod: Pod, words: list[str]) -> Output:
     }
     text = files.get(words[1]) if len(words) == 2 else None
     if text is None:
-        raise not_here(" ".join(words), INSIDE)
+        raise not_simulated_error(" ".join(words), INSIDE)
     return Output(text(world, pod))
 
 

@@ -15,7 +15,7 @@ from simulation.kube.network.knowledge import services_known
 from simulation.kube.network.resolver import NAMESERVER, NONE, alias_of, resolver_of
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.dates import date
 
@@ -108,7 +108,9 @@ def nslookup(world: "World", pod: Pod, words: list[str]) -> Output:
     """Answer `nslookup [-type=SORT] NAME [SERVER]`."""
     names = [word for word in words[1:] if not word.startswith("-")]
     if not names:
-        raise not_here(phrase("without", command="nslookup", option="NAME"), "nslookup NAME")
+        raise not_simulated_error(
+            phrase("without", command="nslookup", option="NAME"), "nslookup NAME"
+        )
     asked = re.search(r" -(?:type|query|q|querytype)=(\w+)", " ".join(words))
     sort = asked[1].upper() if asked else "A"
     name = names[0]
@@ -202,7 +204,7 @@ def host(world: "World", pod: Pod, words: list[str]) -> Output:
     sort = words[words.index("-t") + 1].upper() if "-t" in words[:-1] else "A"
     names = [word for word in words[1:] if not word.startswith("-") and word.upper() != sort]
     if not names:
-        raise not_here(phrase("without", command="host", option="NAME"), "host NAME")
+        raise not_simulated_error(phrase("without", command="host", option="NAME"), "host NAME")
     name = names[0]
     if ADDRESS.fullmatch(name):
         name, sort = f"{reversed_name(name)}.", "PTR"
@@ -224,7 +226,7 @@ def host(world: "World", pod: Pod, words: list[str]) -> Output:
 def getent(world: "World", pod: Pod, words: list[str]) -> Output:
     """Answer `getent hosts NAME`: what a program gets that asks the C library."""
     if len(words) != 3 or words[1] not in ("ahosts", "ahostsv4", "hosts"):
-        raise not_here(" ".join(words), "getent hosts NAME")
+        raise not_simulated_error(" ".join(words), "getent hosts NAME")
     address = alias_of(pod, words[2])
     if address:
         return Output(f"{address:<15} {words[2]}\n")

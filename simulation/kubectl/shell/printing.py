@@ -5,7 +5,7 @@ import re
 from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell.running import Runner
 from simulation.kubectl.shell.streams import Streams
@@ -31,7 +31,7 @@ def echo(shell: Runner, words: list[str], streams: Streams) -> int:
 def printf(shell: Runner, words: list[str], streams: Streams) -> int:
     """Print formatted arguments, reusing the format until all are consumed."""
     if words[:1] == ["-v"]:
-        raise not_here("printf -v", "NAME=$(printf …)")
+        raise not_simulated_error("printf -v", "NAME=$(printf …)")
     if not words:
         streams.err.write("printf: usage: printf [-v var] format [arguments]\n")
         return 2

@@ -17,8 +17,8 @@ from simulation.kube.network.knowledge import services_known
 from simulation.kube.network.trace import from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.wording import PORT_MAX
-from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.numbers import is_unsigned_int
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import PINGS_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.machines.machines import process_pod_ip
@@ -43,7 +43,7 @@ def _tried(world: "World", pod: Pod, host: str, port: int) -> Trace:
 
 def _no_port(program: str, port: str) -> Output | None:
     """Return what BusyBox says of a number that is no port (bb_lookup_port), None if it is one."""
-    if is_whole(port) and int(port) <= PORT_MAX:
+    if is_unsigned_int(port) and int(port) <= PORT_MAX:
         return None
     return Output("", f"{program}: bad port '{port}'\n", 1)
 
@@ -56,7 +56,7 @@ def nc(world: "World", pod: Pod, words: list[str]) -> Output:
         # What follows -w is how long it waits.
         plain = plain[1:] if plain[0].isdecimal() else plain
     if "z" not in flags or len(plain) != 2 or not plain[1].isdecimal():
-        raise not_here(" ".join(words), "nc -zv HOST PORT")
+        raise not_simulated_error(" ".join(words), "nc -zv HOST PORT")
     host, port = plain
     if refused := _no_port("nc", port):
         return refused
@@ -78,7 +78,7 @@ def telnet(world: "World", pod: Pod, words: list[str]) -> Output:
     plain = [word for word in words[1:] if not word.startswith("-")]
     host, port = (*plain, "23")[:2] if plain else ("", "")
     if not port.isdecimal():
-        raise not_here(" ".join(words), "telnet HOST PORT")
+        raise not_simulated_error(" ".join(words), "telnet HOST PORT")
     if refused := _no_port("telnet", port):
         return refused
     done = _tried(world, pod, host, int(port))
@@ -96,7 +96,7 @@ def ping(world: "World", pod: Pod, words: list[str]) -> Output:
     plain = re.sub(r" -[cwWis] ?[0-9.]+", "", " ".join(words)).split()[1:]
     names = [each for each in plain if not each.startswith("-")]
     if count is None or len(names) != 1:
-        raise not_here(" ".join(words), "ping -c 3 HOST")
+        raise not_simulated_error(" ".join(words), "ping -c 3 HOST")
     host, sent = names[0], min(int(count[1]), PINGS_MAX)
     done = _tried(world, pod, host, DISCARD)
     if done.trouble == NO_NAME and not done.code:
@@ -122,13 +122,13 @@ def ip(world: "World", pod: Pod, words: list[str]) -> Output:
     asked = next((word for word in words[1:] if not word.startswith("-")), "")
     address = ip_of(world, pod)
     if pod.spec.host_network or not asked or not address:
-        raise not_here(" ".join(words), "ip addr, ip route")
+        raise not_simulated_error(" ".join(words), "ip addr, ip route")
     network = address.rpartition(".")[0]
     if "route".startswith(asked):
         way = f"{network}.0/24 dev eth0 scope link  src {address} "
         return Output(f"default via {network}.1 dev eth0 \n{way}\n")
     if not "address".startswith(asked):
-        raise not_here(" ".join(words), "ip addr, ip route")
+        raise not_simulated_error(" ".join(words), "ip addr, ip route")
     hardware = ":".join(f"{int(part):02x}" for part in address.split("."))
     lasts = "       valid_lft forever preferred_lft forever\n"
     loopback = (

@@ -13,7 +13,7 @@ from simulation.kube.network.trace import from_outside, from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.reading import gone
+from simulation.kubectl.reading import deletion_note
 from simulation.kubectl.shell.urls import split_url
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ def request(world: "World", words: list[str]) -> Output:
     key = pod_called(world, sender)
     pod = world.store.get(Pod, key)
     if pod is None:
-        note = gone(world, "Pod", key, f"pod {key.rpartition('/')[2]}")
+        note = deletion_note(world, "Pod", key, f"pod {key.rpartition('/')[2]}")
         raise CommandError(
             message("request-pod-not-found", name=sender) + (f"\n{note}" if note else "")
         )

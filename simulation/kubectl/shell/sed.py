@@ -11,7 +11,7 @@ from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
 from simulation.kubectl.shell.patterns import extended
 from simulation.kubectl.shell.texts import options_of
@@ -132,7 +132,7 @@ def _order(reader: _Reader) -> Order:
         text, reader.at = reader.text[reader.at : end].lstrip(" \\"), end
         return Order(verb, text=text, **where)  # type: ignore[arg-type]
     if verb != "s" or reader.at >= len(reader.text):
-        raise not_here(f"sed {verb or reader.text!r}", INSTEAD)
+        raise not_simulated_error(f"sed {verb or reader.text!r}", INSTEAD)
     sign = reader.text[reader.at]
     reader.at += 1
     pattern = extended(reader.until(sign), reader.is_extended)

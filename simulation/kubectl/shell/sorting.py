@@ -6,7 +6,7 @@ from typing import Any
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 
 KEY = re.compile(
     r"([0-9]{1,4})(?:\.([0-9]{1,4}))?([a-zA-Z]*)(?:,([0-9]{1,4})(?:\.[0-9]+)?([a-zA-Z]*))?"
@@ -89,7 +89,7 @@ def _value(text: str, letters: str) -> Any:
         return float(size[1]) * SIZES[size[2]] if size is not None else 0.0
     if "V" in letters:
         parts = re.split(r"([0-9]{1,18})", text)
-        return [(int(part), "") if is_whole(part) else (-1, part) for part in parts]
+        return [(int(part), "") if is_unsigned_int(part) else (-1, part) for part in parts]
     if {"n", "g"} & set(letters):
         found = NUMBER.match(text)
         return float(found[1]) if found else 0.0

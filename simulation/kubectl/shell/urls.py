@@ -5,7 +5,7 @@ import re
 from simulation.kube.network.hops import Request
 from simulation.kubectl import limits
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 
 PORTS = {"http": 80, "https": 443}
 RANGE = re.compile(r"\[([0-9]{1,4})-([0-9]{1,4})\]")
@@ -25,7 +25,7 @@ def split_url(url: str) -> Request:
     host, colon, port = place.rpartition("@")[2].partition(":")
     if not host:
         raise CommandError("curl: (3) URL rejected: No host part in the URL", 3)
-    if colon and not (is_whole(port) and 0 < int(port) < 65_536):
+    if colon and not (is_unsigned_int(port) and 0 < int(port) < 65_536):
         raise CommandError(
             "curl: (3) URL rejected: Port number was not a decimal number between 0 and 65535", 3
         )

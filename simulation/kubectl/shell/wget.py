@@ -9,7 +9,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.network.hops import NO_NAME, REFUSED, Request, Trace
 from simulation.kube.network.trace import from_pod
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.grammar.numbers import is_whole
+from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.curl import body_of, saved_in
 from simulation.kubectl.shell.urls import split_url
@@ -108,7 +108,7 @@ def _trouble(done: Trace, request: Request, wait: str) -> str:
     """Return what wget says of a request without an answer; it looks at no certificate."""
     if done.trouble == NO_NAME and done.code == 0:
         return f"bad address '{request.host}'"
-    if is_whole(wait) and int(wait) and done.duration_ms >= int(wait) * SECOND:
+    if is_unsigned_int(wait) and int(wait) and done.duration_ms >= int(wait) * SECOND:
         return "download timed out"
     if done.code:
         return ""

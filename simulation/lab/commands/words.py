@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND
-from simulation.kubectl.grammar.durations import duration
+from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.shell.request import pod_called
 from simulation.kubectl.shell.urls import split_url
@@ -105,7 +105,7 @@ def _load(words: list[str]) -> Act:
         word, equals, time = words.pop(0).partition("=")
         if word in SHAPES and (equals or words) and not shape:
             time = time if equals else words.pop(0)
-            shape, over = word.removeprefix("--"), duration(time, word) // SECOND
+            shape, over = word.removeprefix("--"), parse_duration(time, word) // SECOND
         elif word == KEEP:
             keeps = True
         elif word.startswith("-"):

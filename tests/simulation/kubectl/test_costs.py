@@ -34,27 +34,32 @@ WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}
 )
 def test_a_template_that_multiplies_is_refused(template: str):
     with pytest.raises((CommandError, BudgetExceeded)), use_budget():
-        jsonpath.render(template, WIDE)
+        jsonpath.render_jsonpath(template, WIDE)
 
 
 def test_nested_ranges_that_print_nothing_still_use_up_the_budget():
     with pytest.raises(BudgetExceeded), use_budget():
-        jsonpath.render("{range $..}{range $..}{range $..}{end}{end}{end}", WIDE)
+        jsonpath.render_jsonpath("{range $..}{range $..}{range $..}{end}{end}{end}", WIDE)
 
 
 def test_an_expression_within_a_range_is_read_once(monkeypatch: pytest.MonkeyPatch):
     read: list[str] = []
-    steps_of = jsonpath.steps_of
-    monkeypatch.setattr(jsonpath, "steps_of", lambda path: read.append(path) or steps_of(path))
+    steps_of = jsonpath.parse_jsonpath
+    monkeypatch.setattr(
+        jsonpath, "parse_jsonpath", lambda path: read.append(path) or steps_of(path)
+    )
 
-    jsonpath.render("{range .items[*]}{.a}{.b.c}{end}", WIDE)
+    jsonpath.render_jsonpath("{range .items[*]}{.a}{.b.c}{end}", WIDE)
 
     assert read == [" .items[*]", ".a", ".b.c"]
 
 
 def test_a_thousand_pods_are_not_too_many_to_look_everywhere():
-    assert len(jsonpath.render("{..c}", WIDE).split()) == 1_000
-    assert jsonpath.render('{range .items[*]}{.a}{"\\n"}{end}', WIDE).splitlines()[-1] == "999"
+    assert len(jsonpath.render_jsonpath("{..c}", WIDE).split()) == 1_000
+    assert (
+        jsonpath.render_jsonpath('{range .items[*]}{.a}{"\\n"}{end}', WIDE).splitlines()[-1]
+        == "999"
+    )
 
 
 @pytest.mark.parametrize(

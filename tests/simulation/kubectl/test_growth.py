@@ -23,7 +23,7 @@ from simulation.kubectl.limits import (
     STORY_COMMAND_MAX,
 )
 from simulation.kubectl.output import forms
-from simulation.kubectl.output.sizes import fitting, size_of
+from simulation.kubectl.output.sizes import encoded_size, truncate_to_bytes
 from simulation.lab import commands, queries
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.lab.limits import COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
@@ -73,7 +73,9 @@ def test_a_session_keeps_so_many_bytes_and_says_what_it_left_out():
         session.say(lab.now, f"{number} {'한' * 300}")
 
     assert (
-        session.held_bytes == sum(size_of(line.text) for line in session.lines) <= SESSION_BYTES_MAX
+        session.held_bytes
+        == sum(encoded_size(line.text) for line in session.lines)
+        <= SESSION_BYTES_MAX
     )
     first = lab.sessions.output_since("watch", 0)["lines"]
     assert first[0]["text"] == f"… earlier output was discarded (lines: {session.dropped})"
@@ -104,9 +106,9 @@ def test_finished_sessions_make_room_for_new_ones():
 
 @pytest.mark.parametrize("letter", ["x", "한", "\x01", "😀"])
 def test_an_answer_fits_a_frame_whatever_letters_it_is_written_in(letter: str):
-    text = fitting(letter * OUTPUT_BYTES_MAX, OUTPUT_BYTES_MAX)
+    text = truncate_to_bytes(letter * OUTPUT_BYTES_MAX, OUTPUT_BYTES_MAX)
 
-    assert OUTPUT_BYTES_MAX - 20 < size_of(text) <= OUTPUT_BYTES_MAX
+    assert OUTPUT_BYTES_MAX - 20 < encoded_size(text) <= OUTPUT_BYTES_MAX
 
 
 def test_what_is_too_large_for_a_message_is_cut_and_the_answer_says_so():
@@ -120,7 +122,7 @@ def test_what_is_too_large_for_a_message_is_cut_and_the_answer_says_so():
         lab, {"ask": "kubectl", "argv": ["kubectl", "get", "cm", "c", "-o", "json"]}
     )
 
-    assert size_of(body["stdout"]) <= OUTPUT_BYTES_MAX
+    assert encoded_size(body["stdout"]) <= OUTPUT_BYTES_MAX
     assert "Output truncated" in body["stderr"]
 
 

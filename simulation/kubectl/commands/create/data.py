@@ -7,10 +7,15 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.objects.wording import CONFIG_KEY_MESSAGE
 from simulation.kube.rules.ingress.certificates import Unreadable, pair_of
-from simulation.kubectl.commands.create.manifests import Content, headed, only_name, registry_secret
+from simulation.kubectl.commands.create.manifests import (
+    Content,
+    build_registry_secret,
+    name_from_args,
+    new_manifest,
+)
 from simulation.kubectl.commands.session import Session
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import Call, sort_of
+from simulation.kubectl.grammar.parse import Call, parse_subtype
 from simulation.kubectl.shell.home import named
 
 if TYPE_CHECKING:
@@ -112,26 +117,26 @@ def _variables(text: str) -> Iterator[tuple[str, str]]:
         yield key, value
 
 
-def configmap(world: "World", session: Session, call: Call) -> Content:
+def build_configmap(world: "World", session: Session, call: Call) -> Content:
     """Return the ConfigMap of `create configmap`."""
-    content = headed("v1", "ConfigMap", only_name(call))
+    content = new_manifest("v1", "ConfigMap", name_from_args(call))
     data = _literals(session, call)
     return {**content, "data": data} if data else content
 
 
-def secret(world: "World", session: Session, call: Call) -> Content:
+def build_secret(world: "World", session: Session, call: Call) -> Content:
     """Return the Secret of `create secret generic`, `tls` or `docker-registry`."""
-    sort = sort_of(call, ("generic", "tls", "docker-registry"))
+    sort = parse_subtype(call, ("generic", "tls", "docker-registry"))
     if not sort:
         listed = "  docker-registry\n  generic\n  tls\n"
         raise CommandError(
             f"Available Commands:\n{listed}\nUsage:\n  kubectl create secret (docker-registry | generic | tls) [options]"
         )
     if sort == "docker-registry" and not call.given("from-file"):
-        return registry_secret(call)
+        return build_registry_secret(call)
     if sort == "tls":
         return _tls_secret(session, call)
-    name = only_name(call, 1)
+    name = name_from_args(call, 1)
     data = {
         key: base64.b64encode(value.encode()).decode()
         for key, value in _literals(session, call).items()
@@ -147,7 +152,7 @@ def secret(world: "World", session: Session, call: Call) -> Content:
 
 def _tls_secret(session: Session, call: Call) -> Content:
     """Return the Secret of `create secret tls`: a certificate and the key that belongs to it."""
-    name = only_name(call, 1)
+    name = name_from_args(call, 1)
     if not call.flag("key") or not call.flag("cert"):
         raise CommandError("error: key and cert must be specified")
     texts = {}
@@ -162,4 +167,4 @@ def _tls_secret(session: Session, call: Call) -> Content:
     except Unreadable as problem:
         raise CommandError(f"error: {problem}") from None
     data = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()}
-    return headed("v1", "Secret", name, data=data, type="kubernetes.io/tls")
+    return new_manifest("v1", "Secret", name, data=data, type="kubernetes.io/tls")

@@ -29,7 +29,7 @@ WRAPPED = {
 FROM_SERVER = "Error from server"
 
 
-def wrapped(call: Call, resource: Resource, text: str) -> str:
+def wrap_create_error(call: Call, resource: Resource, text: str) -> str:
     """Return the error message that a command prints, given kubectl's usual message for the rejection."""
     what = WRAPPED.get(call.verb)
     is_invalid = text.startswith(f"The {resource.kind} ")
@@ -37,10 +37,10 @@ def wrapped(call: Call, resource: Resource, text: str) -> str:
         return text
     if call.verb == "create service":
         what = what.format(type=SERVICE_TYPES[call.args[0]])
-    return f"error: failed to create {what}{status_text(resource, text)}"
+    return f"error: failed to create {what}{status_message(resource, text)}"
 
 
-def status_text(resource: Resource, text: str) -> str:
+def status_message(resource: Resource, text: str) -> str:
     """Recover the API server's original message from kubectl's reformatted one."""
     if not text.startswith(f"The {resource.kind} "):
         return text.partition(": ")[2]

@@ -2,18 +2,18 @@
 
 from simulation.kubectl.commands.create.manifests import (
     Content,
-    headed,
-    number_or_name,
-    only_name,
-    pairs,
+    backend_port,
+    name_from_args,
+    new_manifest,
+    parse_key_values,
 )
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
 
 
-def ingress(call: Call) -> Content:
+def build_ingress(call: Call) -> Content:
     """Return the Ingress of `create ingress`."""
-    name = only_name(call)
+    name = name_from_args(call)
     rules: dict[str, list[Content]] = {}
     tls: dict[str, list[str]] = {}
     for rule in call.values("rule"):
@@ -28,7 +28,7 @@ def ingress(call: Call) -> Content:
         if comma:
             _secure(tls, rule, host, secure)
         sort = "Prefix" if path.endswith("*") else "Exact"
-        number = number_or_name(port)
+        number = backend_port(port)
         rules.setdefault(host, []).append(
             {
                 "backend": {"service": {"name": service, "port": number}},
@@ -43,7 +43,7 @@ def ingress(call: Call) -> Content:
         service, colon, port = call.flag("default-backend").partition(":")
         if not colon or not service or not port:
             raise CommandError("error: default-backend should be in format servicename:serviceport")
-        spec["defaultBackend"] = {"service": {"name": service, "port": number_or_name(port)}}
+        spec["defaultBackend"] = {"service": {"name": service, "port": backend_port(port)}}
     elif not rules:
         raise CommandError(
             "error: not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)"
@@ -58,7 +58,7 @@ def ingress(call: Call) -> Content:
             {"hosts": hosts, **({"secretName": secret} if secret else {})}
             for secret, hosts in tls.items()
         ]
-    content = headed("networking.k8s.io/v1", "Ingress", name, spec=spec)
+    content = new_manifest("networking.k8s.io/v1", "Ingress", name, spec=spec)
     if call.given("annotation"):
         content["metadata"]["annotations"] = _annotations(call)
     return content
@@ -69,7 +69,7 @@ def _annotations(call: Call) -> dict[str, str]:
         if "=" not in each:
             text = f"annotation {each} is invalid and should be in format key=[value]"
             raise CommandError(f"error: {text}")
-    return pairs(call, "annotation")
+    return parse_key_values(call, "annotation")
 
 
 def _secure(tls: dict[str, list[str]], rule: str, host: str, secure: str) -> None:

@@ -1,44 +1,53 @@
-"""Entry point for the commands that generate a manifest, such as `create deployment`, `run` and `expose`."""
+"""Entry point for the commands that generate a manifest, such as `create deployment`, `build_pod` and `build_expose_service`."""
 
 from typing import TYPE_CHECKING
 
 from simulation.kube.api.manifests.codec import to_json, to_yaml
 from simulation.kubectl.commands.attaching import attach_to, wants_terminal
-from simulation.kubectl.commands.create.data import configmap, secret
-from simulation.kubectl.commands.create.failing import wrapped
-from simulation.kubectl.commands.create.ingress import ingress
+from simulation.kubectl.commands.create.data import build_configmap, build_secret
+from simulation.kubectl.commands.create.failing import wrap_create_error
+from simulation.kubectl.commands.create.ingress import build_ingress
 from simulation.kubectl.commands.create.manifests import (
-    MADE,
+    SIMPLE_GENERATORS,
     Content,
-    autoscaler,
-    headed,
-    job,
-    only_name,
+    build_autoscaler,
+    build_job,
+    name_from_args,
+    new_manifest,
 )
-from simulation.kubectl.commands.create.overrides import overridden
-from simulation.kubectl.commands.create.pods import deployment, run
-from simulation.kubectl.commands.create.roles import MADE as ROLES
-from simulation.kubectl.commands.create.roles import unusual_verbs
-from simulation.kubectl.commands.create.services import expose, service, service_of_run
-from simulation.kubectl.commands.hashes import hash_of
-from simulation.kubectl.commands.remembering import named, remembered
-from simulation.kubectl.commands.requests import done, dry_run_note, perform
+from simulation.kubectl.commands.create.overrides import apply_overrides
+from simulation.kubectl.commands.create.pods import build_deployment, build_pod
+from simulation.kubectl.commands.create.roles import RBAC_GENERATORS as ROLES
+from simulation.kubectl.commands.create.roles import nonstandard_verbs
+from simulation.kubectl.commands.create.services import (
+    build_expose_service,
+    build_run_service,
+    build_service,
+)
+from simulation.kubectl.commands.hashes import content_hash
+from simulation.kubectl.commands.remembering import get_by_name, with_last_applied
+from simulation.kubectl.commands.requests import dry_run_suffix, format_write_result, plan_write
 from simulation.kubectl.commands.session import STDERR, STDOUT, Session
-from simulation.kubectl.commands.sources import checked
+from simulation.kubectl.commands.sources import admit_generated
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import RESOURCES, Resource, find, targets
-from simulation.kubectl.output.declared import EMPTY
-from simulation.kubectl.output.forms import Output, json_text, kyaml_text, print_content
+from simulation.kubectl.grammar.resources import (
+    RESOURCES,
+    Resource,
+    parse_targets,
+    resolve_resource,
+)
+from simulation.kubectl.output.declared import EMPTY_STRUCT_FIELDS
+from simulation.kubectl.output.forms import Output, format_json, format_kyaml, format_value
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def dry_run(world: "World", call: Call) -> Output:
+def client_dry_run(world: "World", call: Call) -> Output:
     """Print what the command would create, without sending a request (`--dry-run=client`)."""
     session = Session("", (), {}, world.now)
-    make(world, session, call)
+    plan_create(world, session, call)
     out = "".join(f"{line.text}\n" for line in session.lines if line.stream == STDOUT)
     err = "".join(f"{line.text}\n" for line in session.lines if line.stream != STDOUT)
     return Output(out, err, 1 if session.failed else 0)
@@ -48,16 +57,16 @@ TEMPLATED = ("go-template", "jsonpath", "jsonpath-as-json", "template")
 """Forms that show a part of what would be sent."""
 
 
-def make(world: "World", session: Session, call: Call) -> None:
+def plan_create(world: "World", session: Session, call: Call) -> None:
     """Plan to create the object that the command generates."""
-    content = MAKERS[call.verb](world, session, call)
+    content = GENERATORS[call.verb](world, session, call)
     if call.given("overrides"):
-        content = overridden(call, content)
+        content = apply_overrides(call, content)
     if call.on("append-hash"):
         name = content["metadata"]["name"]
-        content["metadata"]["name"] = f"{name}-{hash_of(content, name)}"
+        content["metadata"]["name"] = f"{name}-{content_hash(content, name)}"
     if call.on("save-config"):
-        content = remembered(content)
+        content = with_last_applied(content)
     resource = RESOURCES[content["kind"]]
     if resource.namespaced:
         content["metadata"]["namespace"] = call.namespace
@@ -75,13 +84,13 @@ def make(world: "World", session: Session, call: Call) -> None:
         if call.verb == "run" and wants_terminal(call):
             attach_to(session, call)
         return
-    bare = {**content, **EMPTY.get(resource.kind, {})}
+    bare = {**content, **EMPTY_STRUCT_FIELDS.get(resource.kind, {})}
     if not call.given("namespace"):
         bare["metadata"] = {k: v for k, v in content["metadata"].items() if k != "namespace"}
     if call.verb == "run" and call.on("expose"):
         session.say(world.now, _dry_service(call, content, form))
-    text = _in_form(world, form, bare) or done(
-        world, session, call, resource, checked(world, resource, content), "created"
+    text = _in_form(world, form, bare) or format_write_result(
+        world, session, call, resource, admit_generated(world, resource, content), "created"
     )
     session.say(world.now, text)
 
@@ -91,12 +100,14 @@ def _send(
 ) -> None:
     """Plan the write; what is refused before it is sent is printed as if the server had answered."""
     try:
-        obj = checked(world, resource, content)
+        obj = admit_generated(world, resource, content)
         if call.verb == "run" and call.on("expose"):
             _expose_run(world, session, call, content)
-        perform(world, session, call, "create", resource, obj, word)
+        plan_write(world, session, call, "create", resource, obj, word)
     except CommandError as problem:
-        raise CommandError(wrapped(call, resource, problem.text), problem.exit_code) from None
+        raise CommandError(
+            wrap_create_error(call, resource, problem.text), problem.exit_code
+        ) from None
 
 
 def _say_dry(
@@ -105,10 +116,10 @@ def _say_dry(
     """Say what `--dry-run=client` would make."""
     names = [f"{resource.typed}/{content['metadata']['name']}"]
     if call.verb == "run" and call.on("expose"):
-        names.insert(0, f"service/{service_of_run(call, content)['metadata']['name']}")
+        names.insert(0, f"service/{build_run_service(call, content)['metadata']['name']}")
     for name in names:
         session.say(
-            world.now, name if call.given("output") else f"{name} {word}{dry_run_note(call)}"
+            world.now, name if call.given("output") else f"{name} {word}{dry_run_suffix(call)}"
         )
 
 
@@ -116,7 +127,7 @@ def _in_form(world: "World", form: str, content: Content) -> str:
     """Return a manifest, or the part of it that a template names, as it would be sent."""
     name, _, template = form.partition("=")
     if name in TEMPLATED and template:
-        return print_content(world, form, content).removesuffix("\n")
+        return format_value(world, form, content).removesuffix("\n")
     return _as(form, content)
 
 
@@ -124,35 +135,43 @@ def _as(form: str, content: Content) -> str:
     """Return a manifest as YAML, KYAML or JSON, and nothing in any other form."""
     if form == "yaml":
         return to_yaml(content)
-    printer = {"json": json_text, "kyaml": kyaml_text}.get(form)
+    printer = {"json": format_json, "kyaml": format_kyaml}.get(form)
     return printer(content, is_declared=True) if printer else ""
 
 
 def _dry_service(call: Call, pod: Content, form: str) -> str:
     """Return the Service of `run --expose` in a form of -o, with what kubectl puts between two."""
-    text = _as(form, {**service_of_run(call, pod), **EMPTY["Service"]})
+    text = _as(form, {**build_run_service(call, pod), **EMPTY_STRUCT_FIELDS["Service"]})
     return f"{text}---\n---\n" if form == "yaml" else text or f"service/{pod['metadata']['name']}"
 
 
 def _expose_run(world: "World", session: Session, call: Call, pod: Content) -> None:
     """Plan the Service of `run --expose`."""
-    content = service_of_run(call, pod)
+    content = build_run_service(call, pod)
     content["metadata"]["namespace"] = call.namespace
     resource = RESOURCES["Service"]
-    perform(world, session, call, "create", resource, checked(world, resource, content), "created")
+    plan_write(
+        world,
+        session,
+        call,
+        "create",
+        resource,
+        admit_generated(world, resource, content),
+        "created",
+    )
 
 
 def _namespace(world: "World", session: Session, call: Call) -> Content:
-    return headed("v1", "Namespace", only_name(call))
+    return new_manifest("v1", "Namespace", name_from_args(call))
 
 
 def _autoscale(world: "World", session: Session, call: Call) -> Content:
     if not call.given("max"):
         raise required("max")
-    wanted = targets(call, names_needed=True)
+    wanted = parse_targets(call, names_needed=True)
     if not wanted:
         raise CommandError(NO_RESOURCES)
-    obj = named(world, call, wanted[0].resource, wanted[0].name)
+    obj = get_by_name(world, call, wanted[0].resource, wanted[0].name)
     if not hasattr(getattr(obj, "spec", None), "replicas"):
         found = wanted[0].resource
         raise CommandError(
@@ -161,41 +180,41 @@ def _autoscale(world: "World", session: Session, call: Call) -> Content:
         )
     kind = wanted[0].resource
     target = {"apiVersion": kind.api_version, "kind": kind.kind, "name": wanted[0].name}
-    return autoscaler(call, target, wanted[0].name)
+    return build_autoscaler(call, target, wanted[0].name)
 
 
 def _ingress(world: "World", session: Session, call: Call) -> Content:
-    return ingress(call)
+    return build_ingress(call)
 
 
 def _made(world: "World", session: Session, call: Call) -> Content:
-    return MADE[call.verb](call)
+    return SIMPLE_GENERATORS[call.verb](call)
 
 
 def _role(world: "World", session: Session, call: Call) -> Content:
-    for verb in unusual_verbs(call):
+    for verb in nonstandard_verbs(call):
         session.say(world.now, f"Warning: '{verb}' is not a standard resource verb", STDERR)
     return ROLES[call.verb](call)
 
 
 def _job(world: "World", session: Session, call: Call) -> Content:
     """Return the Job of `create job`, from an image or from a CronJob."""
-    name = only_name(call)
+    name = name_from_args(call)
     if call.given("from") == call.given("image"):
         raise CommandError("error: either --image or --from must be specified")
     if call.given("image"):
-        return job(call)
+        return build_job(call)
     kind, slash, source = call.flag("from").partition("/")
     if not slash:
         raise CommandError("error: from must be in the form of RESOURCE/NAME")
-    resource = find(kind)
-    found = named(world, call, resource, source)
+    resource = resolve_resource(kind)
+    found = get_by_name(world, call, resource, source)
     if resource.kind != "CronJob":
         raise CommandError("error: from must be an existing cronjob")
     cron = to_json(found, world.calendar)
     made, template = cron["metadata"], cron["spec"]["jobTemplate"]
     given = template.get("metadata") or {}
-    content = headed("batch/v1", "Job", name, spec=template["spec"])
+    content = new_manifest("batch/v1", "Job", name, spec=template["spec"])
     content["metadata"]["annotations"] = {
         **(given.get("annotations") or {}),
         "cronjob.kubernetes.io/instantiate": "manual",
@@ -214,17 +233,17 @@ def _job(world: "World", session: Session, call: Call) -> Content:
     return content
 
 
-MAKERS = {
-    **dict.fromkeys(MADE, _made),
+GENERATORS = {
+    **dict.fromkeys(SIMPLE_GENERATORS, _made),
     **dict.fromkeys(ROLES, _role),
     "autoscale": _autoscale,
     "create ingress": _ingress,
     "create job": _job,
-    "create configmap": configmap,
-    "create deployment": deployment,
+    "create configmap": build_configmap,
+    "create deployment": build_deployment,
     "create namespace": _namespace,
-    "create secret": secret,
-    "create service": service,
-    "expose": expose,
-    "run": run,
+    "create secret": build_secret,
+    "create service": build_service,
+    "expose": build_expose_service,
+    "run": build_pod,
 }

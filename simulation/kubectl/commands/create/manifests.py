@@ -9,7 +9,7 @@ import re
 from typing import Any
 
 from simulation.kubectl.grammar.errors import CommandError, required, usage_of
-from simulation.kubectl.grammar.numbers import is_whole, whole_number
+from simulation.kubectl.grammar.numbers import is_unsigned_int, parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.machines import quantities
 from simulation.machines.quantities import parse_quantity
@@ -17,7 +17,7 @@ from simulation.machines.quantities import parse_quantity
 Content = dict[str, Any]
 
 
-def only_name(call: Call, skip: int = 0) -> str:
+def name_from_args(call: Call, skip: int = 0) -> str:
     """Return the NAME argument that follows `skip` words. Raise CommandError unless there is exactly one."""
     names = call.args[skip:]
     if len(names) != 1:
@@ -26,17 +26,17 @@ def only_name(call: Call, skip: int = 0) -> str:
     return names[0]
 
 
-def headed(api_version: str, kind: str, name: str, **rest: Any) -> Content:
+def new_manifest(api_version: str, kind: str, name: str, **rest: Any) -> Content:
     """Return a manifest with its apiVersion, kind and name."""
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **rest}
 
 
-def number_or_name(port: str) -> Content:
+def backend_port(port: str) -> Content:
     """Return the port of an Ingress backend, by number or by name."""
-    return {"number": int(port)} if is_whole(port) else {"name": port}
+    return {"number": int(port)} if is_unsigned_int(port) else {"name": port}
 
 
-def pairs(call: Call, flag: str) -> dict[str, str]:
+def parse_key_values(call: Call, flag: str) -> dict[str, str]:
     """Return a flag's KEY=VALUE pairs. Raise CommandError if one is malformed."""
     found: dict[str, str] = {}
     for each in call.every(flag):
@@ -57,10 +57,10 @@ def _job_spec(call: Call, name: str) -> Content:
     }
 
 
-def job(call: Call) -> Content:
+def build_job(call: Call) -> Content:
     """Return the Job that `create job` makes from an image."""
-    name = only_name(call)
-    return headed("batch/v1", "Job", name, spec=_job_spec(call, name))
+    name = name_from_args(call)
+    return new_manifest("batch/v1", "Job", name, spec=_job_spec(call, name))
 
 
 def cronjob(call: Call) -> Content:
@@ -68,15 +68,15 @@ def cronjob(call: Call) -> Content:
     missing = [each for each in ("image", "schedule") if not call.given(each)]
     if missing:
         raise required(*missing)
-    name = only_name(call)
+    name = name_from_args(call)
     template = {"metadata": {"name": name}, "spec": _job_spec(call, name)}
     spec = {"jobTemplate": template, "schedule": call.flag("schedule")}
-    return headed("batch/v1", "CronJob", name, spec=spec)
+    return new_manifest("batch/v1", "CronJob", name, spec=spec)
 
 
 def quota(call: Call) -> Content:
     """Return the ResourceQuota of `create quota`."""
-    name = only_name(call)
+    name = name_from_args(call)
     hard: dict[str, str] = {}
     for each in call.every("hard"):
         key, equals, value = each.partition("=")
@@ -94,17 +94,17 @@ def quota(call: Call) -> Content:
     spec: Content = {"hard": hard} if hard else {}
     if call.every("scopes"):
         spec["scopes"] = list(call.every("scopes"))
-    return headed("v1", "ResourceQuota", name, spec=spec)
+    return new_manifest("v1", "ResourceQuota", name, spec=spec)
 
 
 def service_account(call: Call) -> Content:
     """Return the ServiceAccount of `create serviceaccount`."""
-    return headed("v1", "ServiceAccount", only_name(call))
+    return new_manifest("v1", "ServiceAccount", name_from_args(call))
 
 
-def registry_secret(call: Call) -> Content:
+def build_registry_secret(call: Call) -> Content:
     """Return the Secret of `create secret docker-registry`: a ~/.docker/config.json."""
-    name = only_name(call, 1)
+    name = name_from_args(call, 1)
     user, password = call.flag("docker-username"), call.flag("docker-password")
     server = call.flag("docker-server", "https://index.docker.io/v1/")
     if not (user and password and server):
@@ -118,12 +118,12 @@ def registry_secret(call: Call) -> Content:
     entry["auth"] = base64.b64encode(f"{user}:{password}".encode()).decode()
     config = json.dumps({"auths": {server: entry}}, separators=(",", ":"), ensure_ascii=False)
     data = {".dockerconfigjson": base64.b64encode(config.encode()).decode()}
-    return headed("v1", "Secret", name, data=data, type="kubernetes.io/dockerconfigjson")
+    return new_manifest("v1", "Secret", name, data=data, type="kubernetes.io/dockerconfigjson")
 
 
 def disruption_budget(call: Call) -> Content:
     """Return the PodDisruptionBudget of `create poddisruptionbudget`."""
-    name = only_name(call)
+    name = name_from_args(call)
     if not call.given("selector"):
         raise CommandError("error: a selector must be specified")
     sides = [each for each in ("min-available", "max-unavailable") if call.given(each)]
@@ -137,18 +137,21 @@ def disruption_budget(call: Call) -> Content:
         raise CommandError(f"error: invalid format specified for {sides[0]}")
     field = "minAvailable" if sides[0] == "min-available" else "maxUnavailable"
     labels = dict(each.split("=", 1) for each in call.every("selector") if "=" in each)
-    spec = {field: int(value) if is_whole(value) else value, "selector": {"matchLabels": labels}}
-    return headed("policy/v1", "PodDisruptionBudget", name, spec=spec)
+    spec = {
+        field: int(value) if is_unsigned_int(value) else value,
+        "selector": {"matchLabels": labels},
+    }
+    return new_manifest("policy/v1", "PodDisruptionBudget", name, spec=spec)
 
 
 def priority_class(call: Call) -> Content:
     """Return the PriorityClass of `create priorityclass`."""
-    name = only_name(call)
-    content = headed(
+    name = name_from_args(call)
+    content = new_manifest(
         "scheduling.k8s.io/v1",
         "PriorityClass",
         name,
-        value=whole_number(call.flag("value", "0"), "--value"),
+        value=parse_int(call.flag("value", "0"), "--value"),
         preemptionPolicy=call.flag("preemption-policy") or "PreemptLowerPriority",
     )
     if call.given("description"):
@@ -163,7 +166,7 @@ def _metric(name: str, text: str) -> Content:
     goal: Content = {"averageValue": _amount(name, text), "type": "AverageValue"}
     if text.endswith("%"):
         percent = text.removesuffix("%")
-        if not is_whole(percent):
+        if not is_unsigned_int(percent):
             raise CommandError(f"error: invalid percentage value: {percent}")
         goal = {"averageUtilization": int(percent), "type": "Utilization"}
     return {"resource": {"name": name, "target": goal}, "type": "Resource"}
@@ -181,10 +184,10 @@ def _amount(name: str, text: str) -> str:
         raise CommandError(f"error: invalid resource {name} value: {text}") from None
 
 
-def autoscaler(call: Call, target: Content, name: str) -> Content:
+def build_autoscaler(call: Call, target: Content, name: str) -> Content:
     """Return the HorizontalPodAutoscaler of `autoscale` for a workload."""
-    highest = whole_number(call.flag("max"), "--max")
-    lowest = whole_number(call.flag("min", "-1"), "--min")
+    highest = parse_int(call.flag("max"), "--max")
+    lowest = parse_int(call.flag("min", "-1"), "--min")
     if highest < 1:
         raise CommandError(
             f"error: --max=MAXPODS is required and must be at least 1, max: {highest}"
@@ -198,7 +201,7 @@ def autoscaler(call: Call, target: Content, name: str) -> Content:
     spec: Content = {"maxReplicas": highest, "scaleTargetRef": target}
     if lowest > 0:
         spec["minReplicas"] = lowest
-    percent = whole_number(call.flag("cpu-percent", "-1"), "--cpu-percent")
+    percent = parse_int(call.flag("cpu-percent", "-1"), "--cpu-percent")
     wanted = {
         "cpu": f"{percent}%" if percent > 0 else call.flag("cpu"),
         "memory": call.flag("memory"),
@@ -206,10 +209,12 @@ def autoscaler(call: Call, target: Content, name: str) -> Content:
     metrics = [_metric(name, text) for name, text in wanted.items() if text]
     if metrics:
         spec["metrics"] = metrics
-    return headed("autoscaling/v2", "HorizontalPodAutoscaler", call.flag("name") or name, spec=spec)
+    return new_manifest(
+        "autoscaling/v2", "HorizontalPodAutoscaler", call.flag("name") or name, spec=spec
+    )
 
 
-MADE = {
+SIMPLE_GENERATORS = {
     "create cronjob": cronjob,
     "create poddisruptionbudget": disruption_budget,
     "create priorityclass": priority_class,

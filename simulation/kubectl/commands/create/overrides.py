@@ -11,7 +11,7 @@ from simulation.kubectl.grammar.parse import Call
 WAYS = ("json", "merge", "strategic")
 
 
-def overridden(call: Call, content: dict[str, Any]) -> dict[str, Any]:
+def apply_overrides(call: Call, content: dict[str, Any]) -> dict[str, Any]:
     """Return the manifest with --overrides applied. Raise CommandError if the value can't be parsed."""
     way = call.flag("override-type", "merge")
     if way not in WAYS:

@@ -6,14 +6,10 @@ import msgspec
 
 from simulation.kube.rules.names import suffix
 from simulation.kubectl.commands.attaching import refuse_shell
-from simulation.kubectl.commands.create.manifests import (
-    Content,
-    only_name,
-    pairs,
-)
+from simulation.kubectl.commands.create.manifests import Content, name_from_args, parse_key_values
 from simulation.kubectl.commands.session import Session
 from simulation.kubectl.grammar.errors import CommandError, required, usage_of
-from simulation.kubectl.grammar.numbers import DECIMAL, whole_number
+from simulation.kubectl.grammar.numbers import DECIMAL, parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.machines.images import parse_reference
 
@@ -21,7 +17,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def labels_of(call: Call, default: dict[str, str]) -> dict[str, str]:
+def labels_from_flag(call: Call, default: dict[str, str]) -> dict[str, str]:
     """Return the labels from --labels, or the default without that flag."""
     given = call.every("labels")
     for each in given:
@@ -40,9 +36,7 @@ def _containers(call: Call, name: str) -> list[Content]:
         container: Content = {"name": base if call.verb != "run" else name, "image": image}
         container["resources"] = {}
         if call.given("port") and not containers:
-            container["ports"] = [
-                {"containerPort": whole_number(call.flag("port"), reader=DECIMAL)}
-            ]
+            container["ports"] = [{"containerPort": parse_int(call.flag("port"), reader=DECIMAL)}]
         if call.after:
             container["command" if call.on("command") or call.verb != "run" else "args"] = list(
                 call.after
@@ -72,18 +66,18 @@ def _named_well(world: "World", containers: list[Content]) -> list[Content]:
     return containers
 
 
-def deployment(world: "World", session: Session, call: Call) -> Content:
+def build_deployment(world: "World", session: Session, call: Call) -> Content:
     """Return the manifest of `create deployment`."""
     if not call.every("image"):
         raise required("image")
-    name = only_name(call)
+    name = name_from_args(call)
     labels = {"app": name}
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
         "metadata": {"labels": dict(labels), "name": name},
         "spec": {
-            "replicas": whole_number(call.flag("replicas", "1"), "--replicas"),
+            "replicas": parse_int(call.flag("replicas", "1"), "--replicas"),
             "selector": {"matchLabels": dict(labels)},
             "strategy": {},
             "template": {
@@ -94,7 +88,7 @@ def deployment(world: "World", session: Session, call: Call) -> Content:
     }
 
 
-def run(world: "World", session: Session, call: Call) -> Content:
+def build_pod(world: "World", session: Session, call: Call) -> Content:
     """Return the manifest of `kubectl run`."""
     if not call.values("image"):
         raise required("image")
@@ -118,9 +112,9 @@ def run(world: "World", session: Session, call: Call) -> Content:
         spec["containers"][0]["imagePullPolicy"] = call.flag("image-pull-policy")
     if call.on("privileged"):
         spec["containers"][0]["securityContext"] = {"privileged": True}
-    meta: Content = {"labels": labels_of(call, {"run": name}), "name": name}
+    meta: Content = {"labels": labels_from_flag(call, {"run": name}), "name": name}
     if call.given("annotations"):
-        meta["annotations"] = pairs(call, "annotations")
+        meta["annotations"] = parse_key_values(call, "annotations")
     return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
 
 

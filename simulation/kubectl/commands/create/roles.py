@@ -6,10 +6,10 @@ create_rolebinding.go.
 
 from typing import Any
 
-from simulation.kubectl.commands.create.manifests import Content, headed, only_name
+from simulation.kubectl.commands.create.manifests import Content, name_from_args, new_manifest
 from simulation.kubectl.grammar.errors import CommandError, required
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import find
+from simulation.kubectl.grammar.resources import resolve_resource
 
 GROUP = "rbac.authorization.k8s.io"
 API_VERSION = f"{GROUP}/v1"
@@ -22,18 +22,18 @@ STANDARD_VERBS = (
 
 def role(call: Call) -> Content:
     """Return the Role of `create role`, one rule for each group of the API."""
-    name = only_name(call)
+    name = name_from_args(call)
     verbs = _verbs(call)
     if not verbs:
         raise CommandError("error: at least one verb must be specified")
     if not call.every("resource"):
         raise CommandError("error: at least one resource must be specified")
-    return headed(API_VERSION, "Role", name, rules=_rules(call, verbs))
+    return new_manifest(API_VERSION, "Role", name, rules=_rules(call, verbs))
 
 
 def cluster_role(call: Call) -> Content:
     """Return the ClusterRole of `create clusterrole`: rules, or whose rules it gathers."""
-    name = only_name(call)
+    name = name_from_args(call)
     verbs, places = _verbs(call), list(dict.fromkeys(call.every("non-resource-url")))
     if call.given("aggregation-rule"):
         if verbs or places or call.every("resource") or call.values("resource-name"):
@@ -43,7 +43,7 @@ def cluster_role(call: Call) -> Content:
             )
         labels = dict(each.partition("=")[::2] for each in call.every("aggregation-rule"))
         gathered = {"clusterRoleSelectors": [{"matchLabels": labels}]}
-        return headed(API_VERSION, "ClusterRole", name, aggregationRule=gathered, rules=None)
+        return new_manifest(API_VERSION, "ClusterRole", name, aggregationRule=gathered, rules=None)
     if not verbs:
         raise CommandError("error: at least one verb must be specified")
     if not call.every("resource") and not places:
@@ -51,10 +51,10 @@ def cluster_role(call: Call) -> Content:
     rules = _rules(call, verbs)
     if places:
         rules.append({"nonResourceURLs": places, "verbs": verbs})
-    return headed(API_VERSION, "ClusterRole", name, rules=rules)
+    return new_manifest(API_VERSION, "ClusterRole", name, rules=rules)
 
 
-def unusual_verbs(call: Call) -> list[str]:
+def nonstandard_verbs(call: Call) -> list[str]:
     """Return the command's RBAC verbs that no built-in resource supports."""
     asked = _verbs(call) if call.every("resource") else []
     return [each for each in asked if each not in STANDARD_VERBS]
@@ -97,7 +97,7 @@ def _meant(word: str) -> tuple[str, str]:
     if name == ANY:
         return group, ANY
     try:
-        found = find(word)
+        found = resolve_resource(word)
     except CommandError as unknown:
         raise CommandError(unknown.text.removeprefix("error: ")) from None
     return found.group, found.plural
@@ -105,7 +105,7 @@ def _meant(word: str) -> tuple[str, str]:
 
 def binding(call: Call) -> Content:
     """Return the RoleBinding or ClusterRoleBinding of a line: the role and its subjects."""
-    name = only_name(call)
+    name = name_from_args(call)
     if call.verb == "create clusterrolebinding":
         if not call.given("clusterrole"):
             raise required("clusterrole")
@@ -128,11 +128,11 @@ def binding(call: Call) -> Content:
             raise CommandError("error: serviceaccount must be <namespace>:<name>")
         subjects.append({"kind": "ServiceAccount", "name": of, "namespace": namespace})
     made = "ClusterRoleBinding" if call.verb == "create clusterrolebinding" else "RoleBinding"
-    content = headed(API_VERSION, made, name, roleRef=referred)
+    content = new_manifest(API_VERSION, made, name, roleRef=referred)
     return {**content, "subjects": subjects} if subjects else content
 
 
-MADE = {
+RBAC_GENERATORS = {
     "create clusterrole": cluster_role,
     "create clusterrolebinding": binding,
     "create role": role,

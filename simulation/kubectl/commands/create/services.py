@@ -1,4 +1,4 @@
-"""Service manifest generators for `create service`, `expose` and `run --expose`."""
+"""Service manifest generators for `create service`, `build_expose_service` and `run --expose`."""
 
 from typing import TYPE_CHECKING
 
@@ -10,31 +10,31 @@ from simulation.kube.objects.service import Service
 from simulation.kubectl.commands.create.manifests import (
     SERVICE_TYPES,
     Content,
-    headed,
-    only_name,
+    name_from_args,
+    new_manifest,
 )
-from simulation.kubectl.commands.create.pods import labels_of
-from simulation.kubectl.commands.remembering import named
+from simulation.kubectl.commands.create.pods import labels_from_flag
+from simulation.kubectl.commands.remembering import get_by_name
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.commands.sources import manifests
+from simulation.kubectl.commands.sources import load_manifests
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required, usage_of
-from simulation.kubectl.grammar.numbers import DECIMAL, UNSIGNED, is_whole, whole_number
-from simulation.kubectl.grammar.parse import Call, sort_of
-from simulation.kubectl.grammar.resources import targets
+from simulation.kubectl.grammar.numbers import DECIMAL, UNSIGNED, is_unsigned_int, parse_int
+from simulation.kubectl.grammar.parse import Call, parse_subtype
+from simulation.kubectl.grammar.resources import parse_targets
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def service(world: "World", session: Session, call: Call) -> Content:
+def build_service(world: "World", session: Session, call: Call) -> Content:
     """Return the manifest of `create service`."""
-    sort = SERVICE_TYPES.get(sort_of(call, tuple(SERVICE_TYPES)))
+    sort = SERVICE_TYPES.get(parse_subtype(call, tuple(SERVICE_TYPES)))
     if sort is None:
         listed = "".join(f"  {each}\n" for each in sorted(SERVICE_TYPES))
         raise CommandError(
             f"Available Commands:\n{listed}\nUsage:\n  kubectl create service [flags] [options]"
         )
-    name = only_name(call, 1)
+    name = name_from_args(call, 1)
     spec: Content = {"selector": {"app": name}, "type": sort}
     if sort == "ExternalName":
         if not call.given("external-name"):
@@ -45,7 +45,7 @@ def service(world: "World", session: Session, call: Call) -> Content:
         # What follows a second colon is passed over (parsePorts).
         port, colon, target = each.partition(":")
         target = target.partition(":")[0]
-        whole_number(port, reader=UNSIGNED)
+        parse_int(port, reader=UNSIGNED)
         ports.append(_port(f"{port}-{target}" if colon else port, port, target if colon else port))
     if ports:
         spec["ports"] = ports
@@ -54,7 +54,7 @@ def service(world: "World", session: Session, call: Call) -> Content:
     if call.given("clusterip"):
         spec["clusterIP"] = call.flag("clusterip")
     if call.given("node-port") and ports:
-        ports[0]["nodePort"] = whole_number(call.flag("node-port"), "--node-port")
+        ports[0]["nodePort"] = parse_int(call.flag("node-port"), "--node-port")
     return {
         "apiVersion": "v1",
         "kind": "Service",
@@ -64,9 +64,9 @@ def service(world: "World", session: Session, call: Call) -> Content:
 
 
 def _port(name: str, port: str, target: str, protocol: str = "TCP") -> Content:
-    target_port: int | str = int(target) if is_whole(target) else target
+    target_port: int | str = int(target) if is_unsigned_int(target) else target
     content: Content = {
-        "port": whole_number(port, reader=DECIMAL),
+        "port": parse_int(port, reader=DECIMAL),
         "protocol": protocol,
         "targetPort": target_port,
     }
@@ -77,21 +77,21 @@ NOT_EXPOSED = ("DaemonSet", "Job", "StatefulSet")
 """Kinds with a template that `kubectl expose` does not take (polymorphichelpers/canbeexposed.go)."""
 
 
-def expose(world: "World", session: Session, call: Call) -> Content:
+def build_expose_service(world: "World", session: Session, call: Call) -> Content:
     """Return the manifest of `kubectl expose`."""
     chosen = _exact_labels(call.flag("selector")) if call.given("selector") else {}
     # Here the flag says what the Service chooses, not what is exposed.
     others = {name: values for name, values in call.flags.items() if name != "selector"}
     call = msgspec.structs.replace(call, flags=others)
     if call.given("filename"):
-        given = manifests(session, call)[0]
+        given = load_manifests(session, call)[0]
         resource, name = given.resource, given.name
     else:
-        wanted = targets(call, names_needed=True)
+        wanted = parse_targets(call, names_needed=True)
         if not wanted:
             raise CommandError(NO_RESOURCES)
         resource, name = wanted[0].resource, wanted[0].name
-    obj = named(world, call, resource, name)
+    obj = get_by_name(world, call, resource, name)
     content = to_json(obj, world.calendar)
     spec = content.get("spec", {})
     if resource.kind == "Pod":
@@ -134,7 +134,7 @@ def expose(world: "World", session: Session, call: Call) -> Content:
     ]
     service = _exposing(call, made, dict(selector))
     meta: Content = {"name": call.flag("name") or name}
-    labels = labels_of(call, dict(obj.metadata.labels))
+    labels = labels_from_flag(call, dict(obj.metadata.labels))
     if labels:
         meta["labels"] = labels
     return {"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": service}
@@ -151,7 +151,7 @@ def _exact_labels(text: str) -> dict[str, str]:
 
 
 def _exposing(call: Call, made: list[Content], selector: dict[str, str]) -> Content:
-    """Return the specification of the Service that `expose` creates."""
+    """Return the specification of the Service that `build_expose_service` creates."""
     service: Content = {"ports": made, "selector": selector}
     if call.given("type"):
         service["type"] = call.flag("type")
@@ -166,7 +166,7 @@ def _exposing(call: Call, made: list[Content], selector: dict[str, str]) -> Cont
     return service
 
 
-def service_of_run(call: Call, pod: Content) -> Content:
+def build_run_service(call: Call, pod: Content) -> Content:
     """Return the manifest of the Service that `run --expose` adds."""
     if not call.given("port"):
         raise usage_of("--port must be set when exposing a service", "run")
@@ -174,7 +174,7 @@ def service_of_run(call: Call, pod: Content) -> Content:
         "ports": [_port("", call.flag("port"), call.flag("port"))],
         "selector": pod["metadata"]["labels"],
     }
-    service = headed("v1", "Service", pod["metadata"]["name"], spec=spec)
+    service = new_manifest("v1", "Service", pod["metadata"]["name"], spec=spec)
     if call.given("labels"):
         service["metadata"]["labels"] = pod["metadata"]["labels"]
     return service

@@ -15,14 +15,14 @@ from simulation.kernel.messages import phrase
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.api.manifests.reading import LoadError, load_values
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.commands.hashes import hash_of
-from simulation.kubectl.commands.kustomize.changing import annotate, label, set_image
-from simulation.kubectl.commands.kustomize.objects import Json, called
-from simulation.kubectl.commands.kustomize.patching import patch
-from simulation.kubectl.commands.kustomize.referring import refer
-from simulation.kubectl.commands.kustomize.replacing import replace
+from simulation.kubectl.commands.hashes import content_hash
+from simulation.kubectl.commands.kustomize.changing import add_annotations, add_labels, set_image
+from simulation.kubectl.commands.kustomize.objects import Json, object_name
+from simulation.kubectl.commands.kustomize.patching import apply_patch
+from simulation.kubectl.commands.kustomize.referring import update_name_references
+from simulation.kubectl.commands.kustomize.replacing import apply_replacements
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import KUSTOMIZE_DEPTH_MAX
 from simulation.kubectl.shell.home import FOLDER, named
 
@@ -54,7 +54,7 @@ DEPRECATED = {
 """Fields that kustomize warns of, and what takes their place."""
 
 
-def built(files: Files, folder: str) -> tuple[str, str]:
+def build_kustomization(files: Files, folder: str) -> tuple[str, str]:
     """Return a folder's rendered manifests and any warnings. Raise CommandError with kustomize's message."""
     if not folder:
         raise CommandError("error: must build at directory: directory path cannot be empty")
@@ -112,7 +112,7 @@ class _Build:
         self.deprecated = [each for each in DEPRECATED.items() if self.said.get(each[0])]
         other = next((key for key, value in self.said.items() if value and key not in KNOWN), None)
         if other in ELSEWHERE:
-            raise not_here(
+            raise not_simulated_error(
                 phrase("with", command="kustomize", option=other),
                 "resources, patches, images, labels",
             )
@@ -178,14 +178,16 @@ class _Build:
                 self.generate(found, kind, given)
         for body, target in self.patches():
             charge_value(found)
-            patch(found, body, target)
+            apply_patch(found, body, target)
         charge_value(found, 2)
         self.transform(found)
-        before = [called(each) for each in found]
+        before = [object_name(each) for each in found]
         self.rename(found, renamed)
-        replace(list(zip(found, before, strict=True)), self.said.get("replacements"), self.beside)
+        apply_replacements(
+            list(zip(found, before, strict=True)), self.said.get("replacements"), self.beside
+        )
         for each in charge_each(found, 50):
-            refer(each, renamed)
+            update_name_references(each, renamed)
         return found
 
     def refuse_twins(self, found: list[Json], added: list[Json], name: str) -> None:
@@ -233,7 +235,11 @@ class _Build:
             data = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
         options = {**(self.said.get("generatorOptions") or {}), **(given.get("options") or {})}
         old = next(
-            (each for each in found if each["kind"] == kind and called(each) == given.get("name")),
+            (
+                each
+                for each in found
+                if each["kind"] == kind and object_name(each) == given.get("name")
+            ),
             None,
         )
         if given.get("behavior") in ("merge", "replace") and old is not None:
@@ -286,12 +292,12 @@ class _Build:
             if said.get("namespace") and (info is None or info.namespaced):
                 each["metadata"]["namespace"] = said["namespace"]
             for pairs, in_selectors, in_templates in labels:
-                label(each, pairs, in_selectors, in_templates)
-            annotate(each, said.get("commonAnnotations") or {})
+                add_labels(each, pairs, in_selectors, in_templates)
+            add_annotations(each, said.get("commonAnnotations") or {})
             for image in self.listed("images"):
                 set_image(each, image)
             for replicas in self.listed("replicas"):
-                if called(each) == replicas.get("name") and each["kind"] in (
+                if object_name(each) == replicas.get("name") and each["kind"] in (
                     "Deployment",
                     "ReplicaSet",
                     "StatefulSet",
@@ -302,8 +308,8 @@ class _Build:
         """Put prefix, suffix and hash into the names; a hash comes last, when all is said."""
         before, after = self.said.get("namePrefix") or "", self.said.get("nameSuffix") or ""
         for each in found:
-            old = each.get("origin") or called(each)
-            new = called(each)
+            old = each.get("origin") or object_name(each)
+            new = object_name(each)
             if each["kind"] not in ("Namespace", "CustomResourceDefinition"):
                 new = f"{before}{new}{after}"
             each["metadata"]["name"] = new
@@ -311,7 +317,7 @@ class _Build:
             charge_text(new, 5)
             if self.depth == 0 and each.pop("hashed", False):
                 # The name that is hashed is the one without the hash.
-                new = f"{new}-{hash_of(each)}"
+                new = f"{new}-{content_hash(each)}"
                 each["metadata"]["name"] = new
             if self.depth == 0:
                 each.pop("origin")
@@ -335,4 +341,4 @@ def _id_of(each: Json) -> str:
     group, _, version = str(each.get("apiVersion")).rpartition("/")
     namespace = (each.get("metadata") or {}).get("namespace") or "[noNs]"
     kind = ".".join((str(each.get("kind")), version, group or "[noGrp]"))
-    return f"{kind}/{called(each)}.{namespace}"
+    return f"{kind}/{object_name(each)}.{namespace}"

@@ -1,9 +1,9 @@
 """Kustomize transformers for labels, annotations and images."""
 
-from simulation.kubectl.commands.kustomize.objects import Json, pod_specs, templates
+from simulation.kubectl.commands.kustomize.objects import Json, pod_specs, pod_templates
 
 
-def label(each: Json, pairs: Json, in_selectors: bool, in_templates: bool) -> None:
+def add_labels(each: Json, pairs: Json, in_selectors: bool, in_templates: bool) -> None:
     """Add labels to an object, and optionally to its selectors and templates."""
     if not pairs:
         return
@@ -14,14 +14,14 @@ def label(each: Json, pairs: Json, in_selectors: bool, in_templates: bool) -> No
         spec["selector"] = {**spec["selector"], **pairs}
     elif in_selectors and isinstance((spec.get("selector") or {}).get("matchLabels"), dict):
         spec["selector"]["matchLabels"] = {**spec["selector"]["matchLabels"], **pairs}
-    for template in templates(each) if in_selectors or in_templates else ():
+    for template in pod_templates(each) if in_selectors or in_templates else ():
         inner = template.setdefault("metadata", {})
         inner["labels"] = {**(inner.get("labels") or {}), **pairs}
 
 
-def annotate(each: Json, pairs: Json) -> None:
+def add_annotations(each: Json, pairs: Json) -> None:
     """Add annotations to an object and its pods."""
-    for holder in (each, *templates(each)) if pairs else ():
+    for holder in (each, *pod_templates(each)) if pairs else ():
         meta = holder.setdefault("metadata", {})
         meta["annotations"] = {**(meta.get("annotations") or {}), **pairs}
 

@@ -6,23 +6,23 @@ from typing import Any
 Json = dict[str, Any]
 
 
-def called(each: Json) -> str:
+def object_name(each: Json) -> str:
     """Return the name of an object."""
     return str((each.get("metadata") or {}).get("name") or "")
 
 
-def templates(each: Json) -> Iterator[Json]:
+def pod_templates(each: Json) -> Iterator[Json]:
     """Return the pod templates of an object."""
     spec = each.get("spec") or {}
     if isinstance(spec.get("template"), dict):
         yield spec["template"]
     if isinstance(spec.get("jobTemplate"), dict):
-        yield from templates(spec["jobTemplate"])
+        yield from pod_templates(spec["jobTemplate"])
 
 
 def pod_specs(each: Json) -> Iterator[Json]:
     """Return the specifications of pods in an object."""
     if each["kind"] == "Pod":
         yield each.get("spec") or {}
-    for template in templates(each):
+    for template in pod_templates(each):
         yield template.get("spec") or {}

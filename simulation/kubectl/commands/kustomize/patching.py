@@ -6,14 +6,14 @@ from simulation.kernel.budget import charge_value
 from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
 from simulation.kube.api.patches.strategic import apply_strategic_patch
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.commands.kustomize.objects import Json, called
+from simulation.kubectl.commands.kustomize.objects import Json, object_name
 from simulation.kubectl.grammar.errors import CommandError
 
 
-def patch(found: list[Json], body: Any, target: Json) -> None:
+def apply_patch(found: list[Json], body: Any, target: Json) -> None:
     """Apply a patch to every object that it targets."""
     is_merge = isinstance(body, dict)
-    about = target or ({"kind": body.get("kind"), "name": called(body)} if is_merge else {})
+    about = target or ({"kind": body.get("kind"), "name": object_name(body)} if is_merge else {})
     if not about.get("kind") and not about.get("name") and not about.get("labelSelector"):
         raise CommandError("error: must specify a target for JSON patch")
     meant = [place for place, each in enumerate(found) if _is_meant(each, about)]
@@ -35,7 +35,10 @@ def patch(found: list[Json], body: Any, target: Json) -> None:
                 **apply_strategic_patch(
                     each["kind"],
                     each,
-                    {**body, "metadata": {**(body.get("metadata") or {}), "name": called(each)}},
+                    {
+                        **body,
+                        "metadata": {**(body.get("metadata") or {}), "name": object_name(each)},
+                    },
                 )
             }
         else:
@@ -50,6 +53,6 @@ def _is_meant(each: Json, about: Json) -> bool:
     ]
     return (
         about.get("kind") in (None, "", each.get("kind"))
-        and about.get("name") in (None, "", called(each))
+        and about.get("name") in (None, "", object_name(each))
         and all(labels.get(key) == value for key, value in pairs)
     )

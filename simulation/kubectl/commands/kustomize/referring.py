@@ -17,11 +17,13 @@ PLAIN = {
 """Fields that are a name."""
 
 
-def refer(value: Any, renamed: Mapping[tuple[str, str], str], field: str = "") -> None:
+def update_name_references(
+    value: Any, renamed: Mapping[tuple[str, str], str], field: str = ""
+) -> None:
     """Rewrite references to renamed objects."""
     if isinstance(value, list):
         for each in value:
-            refer(each, renamed, field)
+            update_name_references(each, renamed, field)
         return
     if not isinstance(value, dict):
         return
@@ -34,4 +36,4 @@ def refer(value: Any, renamed: Mapping[tuple[str, str], str], field: str = "") -
         if key in PLAIN and isinstance(inner, str):
             value[key] = renamed.get((PLAIN[key], inner), inner)
         elif field != "data":
-            refer(inner, renamed, key)
+            update_name_references(inner, renamed, key)

@@ -40,7 +40,7 @@ _PLAIN = {"string": str, "int": int, "bool": bool}
 _SORTS = {bool: "bool", int: "number", float: "number", list: "array", dict: "object"}
 
 
-def trouble_with(value: Any, go_type: str, field: str, takes_unknown: bool = False) -> str:
+def unmarshal_error(value: Any, go_type: str, field: str, takes_unknown: bool = False) -> str:
     """Return Go's error for the first value that doesn't match its type, or "" if all match.
 
     `field` is the enclosing struct and the path to the value, such as "Kustomization.replacements".
@@ -56,7 +56,7 @@ def trouble_with(value: Any, go_type: str, field: str, takes_unknown: bool = Fal
         return f"json: cannot unmarshal {sort} into Go struct field {field} of type {go_type}"
     if isinstance(value, list):
         inner = go_type.removeprefix("[]").removeprefix("*")
-        found = (trouble_with(one, inner, field, takes_unknown) for one in value)
+        found = (unmarshal_error(one, inner, field, takes_unknown) for one in value)
         return next(filter(None, found), "")
     if not isinstance(value, dict):
         return ""
@@ -64,7 +64,7 @@ def trouble_with(value: Any, go_type: str, field: str, takes_unknown: bool = Fal
     for key, one in value.items():
         if key in _STRUCTS[struct]:
             way = f"{path}.{_EMBEDDED.get(struct, {}).get(key, '')}{key}".removeprefix(".")
-            text = trouble_with(one, _STRUCTS[struct][key], f"{struct}.{way}", takes_unknown)
+            text = unmarshal_error(one, _STRUCTS[struct][key], f"{struct}.{way}", takes_unknown)
         else:
             text = "" if takes_unknown else f'json: unknown field "{key}"'
         if text:

@@ -12,10 +12,10 @@ from typing import Any
 from simulation.kernel.budget import charge
 from simulation.kube.api.manifests.codec import to_yaml
 from simulation.kube.rules.pods import matches
-from simulation.kubectl.commands.kustomize.replacement_fields import trouble_with
+from simulation.kubectl.commands.kustomize.replacement_fields import unmarshal_error
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.numbers import is_whole
-from simulation.kubectl.grammar.selectors import label_selector
+from simulation.kubectl.grammar.numbers import is_unsigned_int
+from simulation.kubectl.grammar.selectors import parse_label_selector
 
 Json = dict[str, Any]
 Named = list[tuple[Json, str]]
@@ -26,9 +26,9 @@ SELECTORS = {"labelSelector": "labels", "annotationSelector": "annotations"}
 STEP = re.compile(r"(?:\\.|\[[^\]]*\]|[^.\[])+")
 
 
-def replace(objects: Named, listed: Any, read: Reader) -> None:
+def apply_replacements(objects: Named, listed: Any, read: Reader) -> None:
     """Apply a kustomization's replacements. Raise CommandError with kustomize's message."""
-    trouble = trouble_with(listed, "[]types.ReplacementField", "Kustomization.replacements")
+    trouble = unmarshal_error(listed, "[]types.ReplacementField", "Kustomization.replacements")
     if trouble:
         raise CommandError(f"error: invalid Kustomization: {trouble}")
     found: list[Json] = []
@@ -53,7 +53,7 @@ def _of_file(given: Json, read: Reader) -> list[Json]:
         text = f"unsupported replacement type encountered within replacement path: {sort}"
         raise CommandError(text)
     found = content if isinstance(content, list) else [content]
-    trouble = trouble_with(found, "[]types.Replacement", "Replacement", takes_unknown=True)
+    trouble = unmarshal_error(found, "[]types.Replacement", "Replacement", takes_unknown=True)
     if trouble:
         raise CommandError(f"error unmarshaling JSON: while decoding JSON: {trouble}")
     return [each or {} for each in found]
@@ -113,7 +113,7 @@ def _is_meant(each: Json, name: str, about: Json) -> bool:
         ("version", (version,)),
     )
     chosen = all(
-        matches(label_selector(about[selector]), meta.get(field) or {})
+        matches(parse_label_selector(about[selector]), meta.get(field) or {})
         for selector, field in SELECTORS.items()
         if about.get(selector)
     )
@@ -151,14 +151,14 @@ def _holders(value: Any, steps: list[str], makes: bool) -> Iterator[tuple[Any, A
             yield value, key
             continue
         if makes and (value.get(key) if isinstance(value, dict) else value[key]) is None:
-            value[key] = [] if rest[0].startswith("[") or is_whole(rest[0]) else {}
+            value[key] = [] if rest[0].startswith("[") or is_unsigned_int(rest[0]) else {}
         if value[key] is not None:
             yield from _holders(value[key], rest, makes)
 
 
 def _keys(value: Any, step: str, makes: bool) -> list[Any]:
     """Return which fields of a map, or elements of a list, a step means."""
-    if step != "*" and not step.startswith("[") and not is_whole(step):
+    if step != "*" and not step.startswith("[") and not is_unsigned_int(step):
         _expect("MappingNode", value)
         return [step] if makes or step in value else []
     _expect("SequenceNode", value)
@@ -237,10 +237,10 @@ def _put(each: Json, path: str, value: Any, options: Json) -> None:
         raise CommandError(f"error: {text}")
     for holder, key in found:
         before = holder.get(key) if isinstance(holder, dict) else holder[key]
-        holder[key] = _copied(before, _mixed(before, value, options))
+        holder[key] = _copied(before, _splice_value(before, value, options))
 
 
-def _mixed(before: Any, value: Any, options: Json) -> Any:
+def _splice_value(before: Any, value: Any, options: Json) -> Any:
     """Return the new field value. With a delimiter, only the part at the given index changes."""
     if not options.get("delimiter"):
         return value

@@ -12,7 +12,7 @@ from simulation.kube.kubelet.stages import ContainerRun, PodRun, definition_of
 from simulation.kube.kubelet.state import RUNTIME
 from simulation.kube.kubelet.status import container_id
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.nodes.options import Asked, asked
 from simulation.machines.machines import Machine
@@ -35,7 +35,7 @@ def crictl(world: "World", machine: Machine, words: list[str]) -> Output:
     verb = line.words[0] if line.words else ""
     answer = _VERBS.get(verb)
     if answer is None:
-        raise not_here(
+        raise not_simulated_error(
             f"crictl {verb}".strip(), "crictl ps -a, crictl pods, crictl images, crictl logs ID"
         )
     if RUNTIME in machine.stopped:

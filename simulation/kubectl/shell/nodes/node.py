@@ -13,7 +13,7 @@ from simulation.kube.kubelet.manifest_folder import FOLDER
 from simulation.kube.kubelet.sharing import node_processes
 from simulation.kube.reasons import REASONS
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import filters, inside, node_files
 from simulation.kubectl.shell.away import OWN, Acting, Away
@@ -92,12 +92,14 @@ class Node(Away):
         """Shut the machine down, and start it again if that is asked for."""
         world, name = self.world, self.machine.name
         if any((word.startswith("+") and word != "+0") or ":" in word for word in words[1:]):
-            raise not_here(phrase("scheduled-shutdown", command=words[0]), f"{words[0]} now")
+            raise not_simulated_error(
+                phrase("scheduled-shutdown", command=words[0]), f"{words[0]} now"
+            )
         self.act()
         power.shut_down(world, name)
         if words[0] == "reboot" or "-r" in words or "--reboot" in words:
             if self.machine.power != OFF:
-                raise not_here(phrase("graceful-reboot"), phrase("power-on-later"))
+                raise not_simulated_error(phrase("graceful-reboot"), phrase("power-on-later"))
             power.power_on(world, name)
         return Output()
 
@@ -105,7 +107,7 @@ class Node(Away):
         said = machines.run(self.place, words)
         if said is None and words[0] in (*NOT_HERE, *machines.UNKNOWN):
             known = "systemctl, journalctl, crictl, df, ps"
-            raise not_here(words[0], NOT_HERE.get(words[0], known))
+            raise not_simulated_error(words[0], NOT_HERE.get(words[0], known))
         if said is None:
             raise CommandError(f"bash: {words[0]}: command not found", machines.NOT_FOUND)
         return self.changed(Output(said.stdout, said.stderr, said.exit_code, written=said.written))
@@ -120,7 +122,7 @@ class Node(Away):
             # A line that consists of only this command is delegated to a separate session.
             self.act()
             verb = " ".join(words[:2])
-            raise not_here(
+            raise not_simulated_error(
                 phrase("in-longer-line", command=phrase(self.where, command=verb)),
                 phrase("own-line", command=verb),
             )
@@ -131,7 +133,9 @@ class Node(Away):
         pods = (run.pod for run in self.world.kubelets.get(self.machine.name).pods.values())
         pod = next((each for each in pods if each.spec.host_network), None)
         if pod is None:
-            raise not_here(phrase(self.where, command=words[0]), phrase("in-pod", command=words[0]))
+            raise not_simulated_error(
+                phrase(self.where, command=words[0]), phrase("in-pod", command=words[0])
+            )
         return inside.run(self.world, pod, words)
 
     def refusal(self, path: str) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 
 
 class Asked(Record):
@@ -37,7 +37,7 @@ def asked(program: str, words: list[str], known: Mapping[str, str]) -> Asked:
             letter = letters.pop(0)
             meant = known.get(letter)
             if meant is None:
-                raise not_here(
+                raise not_simulated_error(
                     f"{program} {letter}", phrase("without", command=program, option=letter)
                 )
             if not meant.endswith("="):

@@ -8,7 +8,7 @@ from simulation.kube.faults import processes
 from simulation.kube.kubelet.sharing import SYSTEM
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.nodes.journal import Line, in_order, lines_of, shown, since
 from simulation.kubectl.shell.nodes.options import asked
@@ -49,7 +49,9 @@ def systemctl(node: Node, words: list[str]) -> Output:
     if verb == "list-units":
         return Output("".join(_row(node, name) for name in UNITS))
     if verb not in _VERBS:
-        raise not_here(f"systemctl {verb}", "systemctl status|start|stop|restart|is-active")
+        raise not_simulated_error(
+            f"systemctl {verb}", "systemctl status|start|stop|restart|is-active"
+        )
     if not names and verb == "status":
         began = node.world.calendar.date_of(max(0, node.machine.since))
         name = node.machine.name

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.away import Acting, typed
 from simulation.kubectl.shell.home import Answer
@@ -43,7 +43,7 @@ def machine_of(world: "World", host: str) -> Machine:
         text = f"ssh: Could not resolve hostname {host}: Name or service not known"
         raise CommandError(text, FAILED)
     if found.role in (SERVER, VIRTUAL):
-        raise not_here(f"ssh {host}", "docker -c SERVER ps")
+        raise not_simulated_error(f"ssh {host}", "docker -c SERVER ps")
     if found.power != ON:
         why = "No route to host" if found.power == OFF else "Connection refused"
         raise CommandError(f"ssh: connect to host {host} port 22: {why}", FAILED)

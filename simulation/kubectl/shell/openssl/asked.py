@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.machines import keys, x509
 from simulation.machines.keys import PrivateKey
@@ -56,7 +56,7 @@ def private_key(asked: Asked, name: str) -> PrivateKey:
     found = keys.decode_private_key(bytes_of(asked, name, "private key", "PRIVATE KEY"))
     if found is None or found.modulus.bit_length() > max(keys.KEY_SIZES):
         # To sign with a longer one takes seconds.
-        raise not_here(phrase("unsupported-key"), "openssl genrsa")
+        raise not_simulated_error(phrase("unsupported-key"), "openssl genrsa")
     return found
 
 

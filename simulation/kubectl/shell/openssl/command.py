@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message, phrase
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.openssl.asked import Asked
 from simulation.kubectl.shell.openssl.octets import digest, rand
@@ -84,7 +84,7 @@ def openssl(
     verb = words[1] if len(words) > 1 else ""
     if verb not in VALUES:
         if verb in REAL:
-            raise not_here(f"openssl {verb}", f"openssl {', '.join(VALUES)}")
+            raise not_simulated_error(f"openssl {verb}", f"openssl {', '.join(VALUES)}")
         text = f"Invalid command '{verb}'; type \"help\" for a list.\n"
         return Output("", text, 1)
     flags: dict[str, str] = {}
@@ -103,7 +103,7 @@ def openssl(
         elif flag in SWITCHES[verb]:
             flags[flag] = ""
         else:
-            raise not_here(
+            raise not_simulated_error(
                 f"openssl {verb} {word}", phrase("without", command=f"openssl {verb}", option=word)
             )
     charge(WORK.get(verb, 500) + len(stdin) // 4)

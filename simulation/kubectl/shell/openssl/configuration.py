@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 
 from simulation.kernel.messages import phrase
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.machines import x509
 from simulation.machines.x509 import Extension, Name
 
@@ -47,7 +47,7 @@ def extensions(
         elif name == "extendedKeyUsage":
             found.append(x509.extended_key_usage(words))
         elif name not in ("authorityKeyIdentifier", "subjectKeyIdentifier"):
-            raise not_here(
+            raise not_simulated_error(
                 phrase("certificate-extension", name=name),
                 "subjectAltName, keyUsage, basicConstraints",
             )
@@ -72,7 +72,7 @@ def subject_of(flags: Mapping[str, str], config: Mapping[str, Mapping[str, str]]
         section = config.get("req", {}).get("distinguished_name", "")
         named = {key: text for key, text in config.get(section, {}).items() if key in LONG or key in x509.ATTRIBUTES}  # fmt: skip
         if not named or config.get("req", {}).get("prompt") != "no":
-            raise not_here(
+            raise not_simulated_error(
                 phrase("without", command="openssl req", option="-subj"),
                 'openssl req -subj "/CN=NAME"',
             )

@@ -5,7 +5,7 @@ from hashlib import md5, sha256
 from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import phrase
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import RANDOM_BYTES_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.openssl.asked import Asked, done, text_of
@@ -26,7 +26,7 @@ def rand(world: "World", asked: Asked, number: int) -> Output:
         return Output("", "rand: Use -help for summary.\n", 1)
     size = int(asked.words[-1])
     if size > RANDOM_BYTES_MAX or not {"base64", "hex"} & asked.flags.keys():
-        raise not_here(phrase("random-bytes"), "openssl rand -hex 16")
+        raise not_simulated_error(phrase("random-bytes"), "openssl rand -hex 16")
     held = random_bytes(world, size, number)
     if "hex" in asked.flags:
         return done(asked, f"{held.hex()}\n")

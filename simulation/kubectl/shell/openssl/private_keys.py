@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import phrase
-from simulation.kubectl.grammar.parse import not_here
+from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.openssl.asked import Asked, done, private_key
 from simulation.machines import keys
@@ -26,7 +26,9 @@ def genrsa(world: "World", asked: Asked, number: int) -> Output:
 def new_key(world: "World", asked: Asked, size: str, number: int) -> PrivateKey:
     """Draw a private key of the given size."""
     if int(size) not in keys.KEY_SIZES:
-        raise not_here(phrase("rsa-key-size", bits=size), ", ".join(map(str, keys.KEY_SIZES)))
+        raise not_simulated_error(
+            phrase("rsa-key-size", bits=size), ", ".join(map(str, keys.KEY_SIZES))
+        )
     names = (asked.flags.get(each, "") for each in ("out", "keyout"))
     return keys.derive_key(int(size), world.dice.roll("rsa key", world.now, number, *names))
 

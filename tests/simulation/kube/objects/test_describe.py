@@ -5,7 +5,7 @@ import re
 import pytest
 
 from simulation.kernel.units import MINUTE
-from simulation.kubectl.describe.text import aligned
+from simulation.kubectl.describe.text import align_columns
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 MANIFEST = """
@@ -179,7 +179,7 @@ def test_every_kind_can_be_described(lab, resource: str) -> None:
 
 
 def test_a_column_reaches_over_neighbouring_lines_only() -> None:
-    text = aligned(["a:\tb", "long title:\tc\td", "no cell", "x:\ty"])
+    text = align_columns(["a:\tb", "long title:\tc\td", "no cell", "x:\ty"])
 
     assert text == "a:           b\nlong title:  c  d\nno cell\nx:  y\n"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kube.api.patches.strategic import apply_strategic_patch
-from simulation.kubectl.commands.differences import three_way, two_way
+from simulation.kubectl.commands.differences import create_three_way_patch, create_two_way_patch
 
 NAMED = [{"name": "a"}, {"name": "b"}]
 
@@ -34,7 +34,7 @@ NAMED = [{"name": "a"}, {"name": "b"}]
     ],
 )  # fmt: skip
 def test_apply_brings_an_object_to_what_the_manifest_says(why, last, new, live, after):
-    patch = three_way("PodSpec", last, new, live)
+    patch = create_three_way_patch("PodSpec", last, new, live)
 
     assert apply_strategic_patch("PodSpec", live, patch) == after, why
 
@@ -43,9 +43,9 @@ def test_what_is_the_same_is_not_sent():
     live = {"replicas": 4, "template": {"spec": {"containers": [{"name": "a", "image": "a:1"}]}}}
     wanted = {"replicas": 4, "template": {"spec": {"containers": [{"name": "a", "image": "a:2"}]}}}
 
-    patch = two_way("DeploymentSpec", live, wanted)
+    patch = create_two_way_patch("DeploymentSpec", live, wanted)
 
-    assert two_way("DeploymentSpec", live, live) == {}
+    assert create_two_way_patch("DeploymentSpec", live, live) == {}
     assert "replicas" not in patch
     assert apply_strategic_patch("DeploymentSpec", {**live, "replicas": 9}, patch) == {
         **wanted,
@@ -57,4 +57,7 @@ def test_a_list_whose_items_share_a_key_is_sent_as_a_whole():
     udp, tcp = ({"containerPort": 53, "protocol": each} for each in ("UDP", "TCP"))
     live, wanted = {"ports": [udp, tcp]}, {"ports": [{**udp, "name": "dns"}, tcp]}
 
-    assert apply_strategic_patch("Container", live, two_way("Container", live, wanted)) == wanted
+    assert (
+        apply_strategic_patch("Container", live, create_two_way_patch("Container", live, wanted))
+        == wanted
+    )

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kubectl.grammar.durations import go_duration
+from simulation.kubectl.grammar.durations import format_go_duration
 from simulation.kubectl.grammar.parse import parse
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -98,7 +98,7 @@ def test_a_drain_whose_time_is_over_names_each_pod_that_is_left():
     ],
 )
 def test_a_duration_is_printed_as_go_prints_it(given, text):
-    assert go_duration(given) == text
+    assert format_go_duration(given) == text
 
 
 BARE = """

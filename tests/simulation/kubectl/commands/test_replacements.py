@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kubectl.commands.kustomize.building import built
+from simulation.kubectl.commands.kustomize.building import build_kustomization
 from simulation.kubectl.grammar.errors import CommandError
 
 OBJECTS = """
@@ -18,7 +18,7 @@ def kustomized(replacement: str) -> str:
     inner = f"{SOURCE}\ntargets: [{{select: {{kind: Pod}}, fieldPaths: [spec.nodeName], options: {{create: true}}}}]"
     given = f"resources: [all.yaml]\nreplacements: [{{{replacement}}}]"
     files = {"kustomization.yaml": given, "all.yaml": OBJECTS, "rep.yaml": inner}
-    return built(files, ".")[0]
+    return build_kustomization(files, ".")[0]
 
 
 def to_pod(path: str, options: str) -> str:

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kubectl.grammar import flags
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.verbs import GLOBAL, VERBS
+from simulation.kubectl.grammar.verbs import GLOBAL_FLAGS, VERBS
 from tests.simulation.kubectl.lines_files import FILES
 from tests.simulation.kubectl.sessions.test_quorum import without_a_quorum
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -114,9 +114,11 @@ def asked() -> set[tuple[str, str]]:
     return seen
 
 
-@pytest.mark.parametrize("verb", [verb for verb in VERBS if verb not in flags.ALWAYS_ELSEWHERE])
+@pytest.mark.parametrize(
+    "verb", [verb for verb in VERBS if verb not in flags.FLAG_CHECK_EXEMPT_VERBS]
+)
 def test_each_flag_of_a_verb_is_read_or_harmless_or_refused(verb, asked):
-    known = {**flags.HARMLESS, **flags.ELSEWHERE}
+    known = {**flags.IGNORED_FLAGS, **flags.UNSUPPORTED_FLAGS}
 
     forgotten = [
         flag
@@ -131,19 +133,25 @@ def test_each_global_flag_is_read_or_harmless_or_refused(asked):
     read = {flag for _, flag in asked}
 
     assert [
-        each for each in flags_of(GLOBAL) if each not in {*read, *flags.HARMLESS, *flags.ELSEWHERE}
+        each
+        for each in flags_of(GLOBAL_FLAGS)
+        if each not in {*read, *flags.IGNORED_FLAGS, *flags.UNSUPPORTED_FLAGS}
     ] == []
 
 
 def test_what_is_said_of_a_flag_is_said_of_one_that_there_is():
     known = {
-        flag for specification in (GLOBAL, *VERBS.values()) for flag in flags_of(specification)
+        flag
+        for specification in (GLOBAL_FLAGS, *VERBS.values())
+        for flag in flags_of(specification)
     }
     known |= {f"{verb} {flag}" for verb in VERBS for flag in flags_of(VERBS[verb])}
 
-    assert [each for each in (*flags.HARMLESS, *flags.ELSEWHERE) if each not in known] == []
-    assert set(flags.HARMLESS) & set(flags.ELSEWHERE) == set()
-    assert all(flags.HARMLESS.values())
+    assert [
+        each for each in (*flags.IGNORED_FLAGS, *flags.UNSUPPORTED_FLAGS) if each not in known
+    ] == []
+    assert set(flags.IGNORED_FLAGS) & set(flags.UNSUPPORTED_FLAGS) == set()
+    assert all(flags.IGNORED_FLAGS.values())
 
 
 @pytest.mark.parametrize(

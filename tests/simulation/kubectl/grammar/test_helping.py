@@ -3,8 +3,8 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kubectl.grammar.help_words import DOES, GROUPED, TRY
-from simulation.kubectl.grammar.helping import ABSENT, page_of
+from simulation.kubectl.grammar.help_words import COMMAND_GROUPS, EXAMPLES, SUMMARIES
+from simulation.kubectl.grammar.helping import UNSUPPORTED_TOP_LEVEL_COMMANDS, command_help
 from simulation.kubectl.grammar.verbs import VERBS
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -18,7 +18,9 @@ BEFORE = {
     "rollout undo": "set image deployment/web web=shop.local/web:1.5",
 }
 """What has to be done first."""
-EVERY_LINE = [(verb, line) for verb, tries in TRY.items() for _, line in tries if verb != "edit"]
+EVERY_LINE = [
+    (verb, line) for verb, tries in EXAMPLES.items() for _, line in tries if verb != "edit"
+]
 
 
 @pytest.mark.parametrize("line", ["kubectl", "kubectl --help", "kubectl help", "k -h"])
@@ -36,9 +38,11 @@ def test_kubectl_alone_prints_its_overview(line):
 
 
 def test_the_overview_has_every_command_once():
-    listed = [name for _, names in GROUPED for name in names.split()]
+    listed = [name for _, names in COMMAND_GROUPS for name in names.split()]
 
-    assert sorted([*listed, "options"]) == sorted({each.split()[0] for each in VERBS} - {*ABSENT})
+    assert sorted([*listed, "options"]) == sorted(
+        {each.split()[0] for each in VERBS} - {*UNSUPPORTED_TOP_LEVEL_COMMANDS}
+    )
 
 
 @pytest.mark.parametrize("verb", sorted(VERBS))
@@ -46,13 +50,13 @@ def test_a_page_begins_with_what_the_command_does(verb):
     shown = typed(a_lab(), f"kubectl {verb} --help")
 
     assert shown.status == 0
-    assert shown.stdout.startswith(f"{DOES[verb]}.\n\n")
+    assert shown.stdout.startswith(f"{SUMMARIES[verb]}.\n\n")
     assert f"\nUsage:\n  kubectl {verb} " in shown.stdout
     assert "\n\n\n" not in shown.stdout
 
 
 def test_a_group_shows_lines_of_its_commands_and_lists_them_as_kubectl_does():
-    page = page_of("rollout")
+    page = command_help("rollout")
 
     assert "\n  # List the revisions of web\n  kubectl rollout history deployment/web\n" in page
     assert (
@@ -76,10 +80,10 @@ def test_every_example_works_here(verb, line):
 
 
 def test_every_command_that_is_simulated_has_an_example():
-    without = {verb for verb in VERBS if "Examples:" not in page_of(verb)}
+    without = {verb for verb in VERBS if "Examples:" not in command_help(verb)}
 
     assert without == {
-        *(each for each in ABSENT if each in VERBS),
+        *(each for each in UNSUPPORTED_TOP_LEVEL_COMMANDS if each in VERBS),
         "attach",
         "auth reconcile",
         "kustomize",

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.output.jsonpath import column_text, custom_columns, render
+from simulation.kubectl.output.jsonpath import format_column, parse_custom_columns, render_jsonpath
 
 PODS = {
     "kind": "List",
@@ -77,19 +77,21 @@ PODS = {
     ],
 )
 def test_a_template_is_filled_in(template, text):
-    assert render(template, PODS) == text
+    assert render_jsonpath(template, PODS) == text
 
 
 @pytest.mark.parametrize("template", ["{.items[*", "{.items[5].metadata}", "{.a b c(}", "{end}"])
 def test_a_template_that_means_nothing_is_refused(template):
     with pytest.raises(CommandError, match="jsonpath"):
-        render(template, PODS)
+        render_jsonpath(template, PODS)
 
 
 def test_a_column_shows_what_is_missing_as_none():
-    columns = custom_columns("NAME:.metadata.name,IMAGES:.spec.containers[*].image,ZONE:.spec.zone")
+    columns = parse_custom_columns(
+        "NAME:.metadata.name,IMAGES:.spec.containers[*].image,ZONE:.spec.zone"
+    )
 
-    cells = [[column_text(steps, pod) for _, steps in columns] for pod in PODS["items"]]
+    cells = [[format_column(steps, pod) for _, steps in columns] for pod in PODS["items"]]
 
     assert [header for header, _ in columns] == ["NAME", "IMAGES", "ZONE"]
     assert cells == [["web-1", "web:1,log:2", "<none>"], ["cart-1", "cart:1", "<none>"]]
