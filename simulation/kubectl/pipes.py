@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from simulation.kernel.messages import message, phrase
 from simulation.kubectl.commands.reads import READ_HANDLERS, needs_session
-from simulation.kubectl.grammar.errors import CommandError, NotHere
+from simulation.kubectl.grammar.errors import CommandError, NotSimulatedError
 from simulation.kubectl.grammar.parse import not_simulated_error, parse
 from simulation.kubectl.limits import (
     ARGV_WORDS_MAX,
@@ -18,25 +18,25 @@ from simulation.kubectl.limits import (
 )
 from simulation.kubectl.shell import filters, home, lines, syntax
 from simulation.kubectl.shell.builtins import BUILTINS
-from simulation.kubectl.shell.elsewhere import ELSEWHERE
+from simulation.kubectl.shell.elsewhere import ALTERNATIVES
 
-NAMES = ("kubectl", "k")
+KUBECTL_NAMES = ("kubectl", "k")
 """What kubectl is called here."""
 
 ENDLESS = ("events", "get", "logs")
 """Verbs that print as long as one lets them: behind them a filter works line by line."""
 
 
-def split(line: str) -> list[str]:
+def split_line(line: str) -> list[str]:
     """Return the words of a line; raise CommandError where a shell would.
 
     A line that needs the shell becomes a single word after `bash -c`.
     """
     if len(line) > (SCRIPT_CHARACTERS_MAX if "\n" in line.strip() else LINE_CHARACTERS_MAX):
         raise CommandError(message("line-too-long"), 1)
-    if lines.wraps(line):
-        syntax.parsed(line)
-        return [*lines.SHELL, line]
+    if lines.needs_shell(line):
+        syntax.parse_script(line)
+        return [*lines.BASH_C, line]
     scanner = shlex.shlex(line, posix=True, punctuation_chars="|;&<>")
     scanner.whitespace_split = True
     scanner.commenters = "#"
@@ -49,14 +49,14 @@ def split(line: str) -> list[str]:
         ) from None
     if len(words) > ARGV_WORDS_MAX:
         raise CommandError(message("too-many-arguments"), 1)
-    return words if _stands_alone(words) else [*lines.SHELL, line]
+    return words if _stands_alone(words) else [*lines.BASH_C, line]
 
 
-def words_of(given: str | list[str] | tuple[str, ...]) -> list[str]:
+def to_argv(given: str | list[str] | tuple[str, ...]) -> list[str]:
     """Return the words of a line or an argv; raise CommandError if there are too many."""
     if isinstance(given, str):
-        return split(given)
-    is_script = tuple(given[:2]) == lines.SHELL
+        return split_line(given)
+    is_script = tuple(given[:2]) == lines.BASH_C
     if sum(map(len, given)) > (SCRIPT_CHARACTERS_MAX if is_script else LINE_CHARACTERS_MAX):
         raise CommandError(message("line-too-long"), 1)
     if len(given) > ARGV_WORDS_MAX:
@@ -69,28 +69,28 @@ def _stands_alone(words: list[str]) -> bool:
     if "|" not in words:
         return True
     try:
-        parts = pipeline(words)
-        if any(part[0] in BUILTINS or part[0] in home.ACTING for part in parts[1:]):
+        parts = split_pipeline(words)
+        if any(part[0] in BUILTINS or part[0] in home.NON_FILTERS for part in parts[1:]):
             return False
-        place = receiver(parts)
-        refuse_upstream(parts[:place])
-        call = parse(tuple(parts[place])) if parts[place][0] in NAMES else None
-    except NotHere:
+        place = stdin_reader_index(parts)
+        check_upstream(parts[:place])
+        call = parse(tuple(parts[place])) if parts[place][0] in KUBECTL_NAMES else None
+    except NotSimulatedError:
         return False
     except CommandError:
         return True
     takes_time = call is not None and needs_session(call) and call.verb not in ENDLESS
-    known = filters.BY_LINE if takes_time else filters.NAMES
+    known = filters.LINE_FILTERS if takes_time else filters.NAMES
     return all(part[0] in known for part in parts[place + 1 :])
 
 
-def behind(words: Sequence[str]) -> tuple[tuple[str, ...], bool]:
+def split_background(words: Sequence[str]) -> tuple[tuple[str, ...], bool]:
     """Return the words without a trailing &, and whether there was one."""
     is_behind = len(words) > 1 and words[-1] == "&"
     return tuple(words[:-1] if is_behind else words), is_behind
 
 
-def pipeline(words: list[str]) -> list[list[str]]:
+def split_pipeline(words: list[str]) -> list[list[str]]:
     """Return the stages of a pipeline; raise CommandError for unsupported syntax."""
     parts: list[list[str]] = [[]]
     if words[-1:] == ["&"] and {"port-forward", "proxy"} & set(words):
@@ -110,10 +110,10 @@ def pipeline(words: list[str]) -> list[list[str]]:
     return parts
 
 
-def receiver(parts: list[list[str]]) -> int:
+def stdin_reader_index(parts: list[list[str]]) -> int:
     """Return the index of the kubectl stage that reads the pipe with `-f -`, or 0 if there is none."""
     for place in range(len(parts) - 1, 0, -1):
-        if parts[place][0] in NAMES:
+        if parts[place][0] in KUBECTL_NAMES:
             call = parse(tuple(parts[place]))
             if "-" in (*call.every("filename"), call.flag("patch-file")):
                 return place
@@ -124,10 +124,10 @@ def receiver(parts: list[list[str]]) -> int:
     return 0
 
 
-def refuse_upstream(parts: list[list[str]]) -> None:
+def check_upstream(parts: list[list[str]]) -> None:
     """Raise CommandError if a stage that feeds kubectl is neither a read nor a dry run."""
     for place, part in enumerate(parts):
-        if part[0] not in NAMES:
+        if part[0] not in KUBECTL_NAMES:
             _refuse_program(place, part)
             continue
         call = parse(tuple(part))
@@ -153,24 +153,24 @@ def _refuse_program(place: int, part: list[str]) -> None:
     if name == "cat":
         return
     if place:
-        filters.apply(part, "")
+        filters.run_filter(part, "")
     elif name == "watch":
         raise not_simulated_error(phrase("piped-to-kubectl", command="watch"), "kubectl get")
-    elif name in ELSEWHERE:
-        raise not_simulated_error(name, ELSEWHERE[name])
+    elif name in ALTERNATIVES:
+        raise not_simulated_error(name, ALTERNATIVES[name])
 
 
 def is_session(given: str | list[str] | tuple[str, ...]) -> bool:
     """Return whether a line changes something or takes lab time."""
     try:
-        words = words_of(given)
-        if tuple(words[:2]) == lines.SHELL:
+        words = to_argv(given)
+        if tuple(words[:2]) == lines.BASH_C:
             return False
-        parts = pipeline(words)
+        parts = split_pipeline(words)
         first = parts[0]
-        if first[:1] == ["watch"] or receiver(parts):
+        if first[:1] == ["watch"] or stdin_reader_index(parts):
             return True
-        if not first or first[0] not in NAMES:
+        if not first or first[0] not in KUBECTL_NAMES:
             return False
         call = parse(tuple(first))
     except CommandError:

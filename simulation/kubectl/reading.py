@@ -11,7 +11,12 @@ from simulation.kube.api.warnings import DEPRECATION_WARNINGS
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.ages import human_duration
 from simulation.kubectl.access import ForbiddenError, authorize
-from simulation.kubectl.grammar.errors import BALANCER, CommandError, not_found, refused
+from simulation.kubectl.grammar.errors import (
+    API_ENDPOINT,
+    CommandError,
+    connection_refused_text,
+    server_not_found,
+)
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES, Resource, Target
 from simulation.kubectl.grammar.selectors import filter_by_selectors
@@ -27,7 +32,7 @@ PORT = 6443
 def resolve_server(world: "World", call: Call) -> str:
     """Return the control plane node that --server selects by name or address. "" means any of them."""
     given = call.server
-    if given == BALANCER.partition(":")[0]:
+    if given == API_ENDPOINT.partition(":")[0]:
         return ""
     named = [name for name in world.control_plane() if given == world.machines[name].address]
     return named[0] if named else given
@@ -38,7 +43,11 @@ def format_connection_error(world: "World", server: str) -> str:
     machine = world.machines.get(server)
     if not server:
         # Without a configuration kubectl asks its own machine.
-        return refused() if world.control_plane() else refused("localhost:8080")
+        return (
+            connection_refused_text()
+            if world.control_plane()
+            else connection_refused_text("localhost:8080")
+        )
     if server not in world.control_plane() or machine is None:
         numeric = set(server) <= set("0123456789.")
         if numeric:
@@ -47,7 +56,7 @@ def format_connection_error(world: "World", server: str) -> str:
     address = f"{machine.address}:{PORT}"
     if not machine.is_on or not world.links.both_ways(INTERNET, server):
         return f"Unable to connect to the server: dial tcp {address}: connect: no route to host"
-    return refused(address)
+    return connection_refused_text(address)
 
 
 def namespace_of(resource: Resource, call: Call) -> str:
@@ -75,7 +84,7 @@ def lookup_error(world: "World", resource: Resource, namespace: str, name: str) 
 
 def not_found_error(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
     """Return the API server's NotFound error for an object, with a note if it was deleted."""
-    said = not_found(resource.full, name)
+    said = server_not_found(resource.full, name)
     key = f"{namespace}/{name}" if resource.namespaced else name
     note = deletion_note(world, resource.kind, key, f"{resource.typed}/{name}")
     return CommandError(f"{said.text}\n{note}", said.exit_code) if note else said

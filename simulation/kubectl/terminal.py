@@ -14,7 +14,13 @@ from simulation.kernel.budget import BudgetExceeded, charge, use_budget
 from simulation.kernel.messages import message
 from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.reads import run_read
-from simulation.kubectl.grammar.errors import CommandError, Mistyped, fault_of, internal, over_limit
+from simulation.kubectl.grammar.errors import (
+    CommandError,
+    UsageError,
+    internal_error_text,
+    over_limit_text,
+    summarize_exception,
+)
 from simulation.kubectl.grammar.helping import docker_help, terminal_help
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.limits import (
@@ -26,37 +32,45 @@ from simulation.kubectl.limits import (
 )
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.output.sizes import truncate_to_bytes
-from simulation.kubectl.pipes import NAMES, pipeline, receiver, refuse_upstream, words_of
+from simulation.kubectl.pipes import (
+    KUBECTL_NAMES,
+    check_upstream,
+    split_pipeline,
+    stdin_reader_index,
+    to_argv,
+)
 from simulation.kubectl.shell import etcdctl, filters, home, lines, request
 from simulation.kubectl.shell.builtins import BUILTINS
 from simulation.kubectl.shell.curl import curl
-from simulation.kubectl.shell.elsewhere import ELSEWHERE
-from simulation.kubectl.shell.inside import saved_as
+from simulation.kubectl.shell.elsewhere import ALTERNATIVES
+from simulation.kubectl.shell.inside import download_path
 from simulation.kubectl.shell.nodes.ssh import ssh
 from simulation.kubectl.shell.progress import DONE as FINISHED
-from simulation.kubectl.shell.progress import PAUSE, Progress, go_on
-from simulation.kubectl.shell.running import Env, copied
+from simulation.kubectl.shell.progress import PAUSE, ScriptState, resume_script
+from simulation.kubectl.shell.running import Env, copy_env
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def read(world: "World", given: str | list[str] | tuple[str, ...], server: str = "") -> Output:
+def run_read_only(
+    world: "World", given: str | list[str] | tuple[str, ...], server: str = ""
+) -> Output:
     """Run a read-only line."""
     try:
-        words = words_of(given)
+        words = to_argv(given)
         with use_budget(), world.sessions.repeats.reading(world.now, words):
             output = _answered(world, words, server)
     except CommandError as problem:
-        mistyped = isinstance(problem, Mistyped)
+        mistyped = isinstance(problem, UsageError)
         return Output("", f"{problem.text}\n", problem.exit_code, mistyped=mistyped)
     except (BudgetExceeded, RecursionError) as problem:
-        return Output("", f"{over_limit(problem)}\n", 1)
+        return Output("", f"{over_limit_text(problem)}\n", 1)
     except AssertionError:
         raise
     except Exception as problem:
         # A read changes nothing, so a bug of ours in it is no reason to stop a lab.
-        return Output("", f"{internal(fault_of(problem))}\n", 1)
+        return Output("", f"{internal_error_text(summarize_exception(problem))}\n", 1)
     if output.written:
         return Output(waits=True)
     shown, left_out = _shown(output.stdout, is_whole=not _stops_early(words))
@@ -83,20 +97,20 @@ def _stops_early(words: list[str]) -> bool:
 
 
 def _answered(world: "World", words: list[str], server: str) -> Output:
-    line = line_of(world, words)
+    line = shell_line_of(world, words)
     if line:
-        return run_at_once(world, line)
-    if docker.is_here(world, words) and docker.writes_file(words):
+        return run_shell_line(world, line)
+    if docker.is_docker_lab_command(world, words) and docker.writes_file(words):
         return Output(waits=True)
-    parts = pipeline(words)
-    place = receiver(parts)
+    parts = split_pipeline(words)
+    place = stdin_reader_index(parts)
     if place:
-        refuse_upstream(parts[:place])
+        check_upstream(parts[:place])
         return Output("", "", 0, waits=True)
-    output = first(world, parts[0], server)
+    output = run_command(world, parts[0], server)
     is_cut = len(output.stdout) > PRINTED_CHARACTERS_MAX and _stops_early(parts[0])
     for part in parts[1:]:
-        text, status = filters.apply(part, output.stdout)
+        text, status = filters.run_filter(part, output.stdout)
         output = Output(text, output.stderr, status, output.waits)
     if is_cut and parts[1:]:
         note = message("output-truncated")
@@ -104,7 +118,7 @@ def _answered(world: "World", words: list[str], server: str) -> Output:
     return output
 
 
-def first(world: "World", words: list[str], server: str) -> Output:
+def run_command(world: "World", words: list[str], server: str) -> Output:
     """Run the first command of a pipeline."""
     output = _run(world, words, server)
     # Most commands cost about as much as they print. Those that can cost more charge for it.
@@ -116,14 +130,16 @@ def _run(world: "World", words: list[str], server: str) -> Output:
     if not words:
         return Output()
     name = words[0]
-    if docker.is_here(world, words):
-        return docker.read(world, words)
-    if name in NAMES:
+    if docker.is_docker_lab_command(world, words):
+        return docker.run_read_only(world, words)
+    if name in KUBECTL_NAMES:
         return run_read(world, parse(tuple(words)), server)
     if name in PROGRAMS:
         return PROGRAMS[name](world, words)
-    if name in ELSEWHERE:
-        instead = (docker.INSTEAD if world.servers() else ELSEWHERE).get(name) or "help"
+    if name in ALTERNATIVES:
+        instead = (docker.DOCKER_ALTERNATIVES if world.servers() else ALTERNATIVES).get(
+            name
+        ) or "help"
         raise CommandError(message("not-installed", name=name, instead=instead))
     why = "No such file or directory" if "/" in name else "command not found"
     raise CommandError(f"bash: {name}: {why}", 127)
@@ -140,18 +156,18 @@ PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
     "etcdctl": etcdctl.etcdctl,
     "help": lambda world, words: Output(help_text(world)),
     "request": request.request,
-    "ssh": lambda world, words: ssh(world, words, answer_program),
+    "ssh": lambda world, words: ssh(world, words, run_program),
     "watch": lambda world, words: Output("", "", 0, waits=True),
 }
 """What there is besides kubectl."""
 
 
-def line_of(world: "World", words: Sequence[str], is_child: bool = False) -> str:
+def shell_line_of(world: "World", words: Sequence[str], is_child: bool = False) -> str:
     """Return the line for the shell to run, or "" if the words don't need a shell.
 
     is_child: a shell is already running them.
     """
-    if tuple(words[:2]) == lines.SHELL and len(words) == 3:
+    if tuple(words[:2]) == lines.BASH_C and len(words) == 3:
         return words[2]
     state = world.sessions.state.home
     own = {**state.env.aliases, **state.env.functions} if state is not None else {}
@@ -160,49 +176,52 @@ def line_of(world: "World", words: Sequence[str], is_child: bool = False) -> str
     if name == "curl" and not is_child:
         # A shell keeps the file that the answer goes to.
         is_own = is_own or _saves(words)
-    if state is not None and not is_child and name in NAMES:
+    if state is not None and not is_child and name in KUBECTL_NAMES:
         # Only a shell knows what its files are called from another folder.
-        is_own = is_own or home.standing(world) != home.FOLDER
-    if not is_own or docker.is_here(world, list(words)):
+        is_own = is_own or home.current_directory(world) != home.HOME_DIR
+    if not is_own or docker.is_docker_lab_command(world, list(words)):
         return ""
     return " ".join(word if word in ("|", ">", ">>") else shlex.quote(word) for word in words)
 
 
 def _saves(words: Sequence[str]) -> bool:
     try:
-        return bool(saved_as(tuple(words)))
+        return bool(download_path(tuple(words)))
     except CommandError:
         return False
 
 
-def run_at_once(world: "World", line: str) -> Output:
+def run_shell_line(world: "World", line: str) -> Output:
     """Run a read-only shell line. One that changes something or takes time needs a session."""
     state = world.sessions.state.home
     before = state.env if state is not None else Env()
-    progress, said = Progress(line, copied(before)), {"stdout": list[str](), "stderr": list[str]()}
+    progress, said = (
+        ScriptState(line, copy_env(before)),
+        {"stdout": list[str](), "stderr": list[str]()},
+    )
 
     def say(stream: str, text: str) -> None:
         said[stream].append(text)
 
-    host = home.Home(world, answer_program, world.sessions.given)
+    host = home.Workstation(world, run_program, world.sessions.given)
     try:
-        came = go_on(progress, host, say)
+        came = resume_script(progress, host, say)
         # A line that sets a variable runs again as a session, so finishing it here is wasted work.
         while (
             came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX and progress.env == before
         ):
-            came = go_on(progress, host, say)
+            came = resume_script(progress, host, say)
     except BudgetExceeded as problem:
-        say("stderr", f"{over_limit(problem)}\n")
+        say("stderr", f"{over_limit_text(problem)}\n")
         came, progress.env, progress.status = FINISHED, before, 1
     if came != FINISHED or progress.env != before:
         return Output(waits=True)
     return Output("".join(said["stdout"]), "".join(said["stderr"]), progress.status)
 
 
-def answer_program(world: "World", words: list[str], number: int) -> Output:
+def run_program(world: "World", words: list[str], number: int) -> Output:
     """Run one command of a script. `number` is how many commands came before it in the line."""
     with world.sessions.repeats.counted(number - 1):
-        if docker.is_here(world, words) and docker.writes_file(words):
+        if docker.is_docker_lab_command(world, words) and docker.writes_file(words):
             return Output(waits=True)
-        return first(world, words, "")
+        return run_command(world, words, "")

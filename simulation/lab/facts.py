@@ -26,7 +26,7 @@ from simulation.kube.rules.revisions import NUMBER, REVISION
 from simulation.kube.scheduler.pod_infos import requests_of
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.kubectl.shell import curl as client
-from simulation.kubectl.shell.curl_options import options_of
+from simulation.kubectl.shell.curl_options import parse_curl_options
 from simulation.lab import totals
 from simulation.lab.fields import Fact, Facts, Field
 from simulation.lab.scaling_facts import AUTOSCALER
@@ -267,8 +267,8 @@ def curl(facts: Facts, sender: str, url: str) -> list[str]:
     from_pod = next((each for each in _pods_of(facts, sender) if _runs(facts, each)), None)
     if sender and from_pod is None:
         return []
-    options = options_of(shlex.split(url))
-    return client.answering(facts.world, options, from_pod)
+    options = parse_curl_options(shlex.split(url))
+    return client.responding_pods(facts.world, options, from_pod)
 
 
 def writes(facts: Facts) -> bool:

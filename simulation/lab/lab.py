@@ -21,7 +21,7 @@ from simulation.kube.api.structured import migrate_objects
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.world import World, WorldState
 from simulation.kubectl.commands.session import SessionsState
-from simulation.kubectl.sessions.sessions import attach
+from simulation.kubectl.sessions.sessions import attach_terminal
 from simulation.lab import birth, migrations
 from simulation.lab.anticipation import Countdown, next_countdown
 from simulation.lab.commands import Command
@@ -121,7 +121,7 @@ class Lab:
         self._actors = actors or {}
         self._awaited_at: tuple[int, Instant] | None = None
         self._awaited: Countdown | None = None
-        self.sessions = attach(world, terminals or SessionsState())
+        self.sessions = attach_terminal(world, terminals or SessionsState())
 
     @property
     def world(self) -> World:

@@ -19,9 +19,14 @@ from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.grammar.resources import resolve_resource
 from simulation.kubectl.output.forms import split_stderr
 from simulation.kubectl.shell import syntax
-from simulation.kubectl.shell.home import edits, named, standing
+from simulation.kubectl.shell.home import current_directory, home_relative, is_edit_command
 from simulation.kubectl.shell.inside import SHELLS
-from simulation.kubectl.shell.lines import SHELL, following, may_go_on, written_manifest
+from simulation.kubectl.shell.lines import (
+    BASH_C,
+    may_be_incomplete,
+    redirected_manifest,
+    with_status,
+)
 from simulation.kubectl.shell.nodes import ssh
 from simulation.lab.commands import to_json
 from simulation.lab.commands.words import VERBS, parse_action, to_commands
@@ -49,14 +54,14 @@ def handle_line(
     incomplete and continues on the next line. `enters` means that later lines are typed in a container, and the
     page passes its value back as `inside`.
     """
-    line = following(line, status)
-    missing = syntax.is_incomplete(line) if may_go_on(line) else None
+    line = with_status(line, status)
+    missing = syntax.find_incomplete(line) if may_be_incomplete(line) else None
     if missing is not None:
         return _said("", f"{missing.text}\n", missing.exit_code) | {"more": missing.quote or "line"}
     if inside:
         return _typed_inside(lab, inside, line, server)
     try:
-        typed, is_behind = pipes.behind(pipes.split(line))
+        typed, is_behind = pipes.split_background(pipes.split_line(line))
         words = list(typed)
         if words == ["help"]:
             return _said(terminal.help_text(lab.world))
@@ -74,9 +79,9 @@ def handle_line(
     if entered is not None:
         return entered
     said = _read(lab, words, server)
-    opened = written_manifest(line) if said["waits"] and tuple(words[:2]) == SHELL else ""
+    opened = redirected_manifest(line) if said["waits"] and tuple(words[:2]) == BASH_C else ""
     if opened and GOES.search(line) is None:
-        said |= {"opens": named(opened, standing(lab.world))}
+        said |= {"opens": home_relative(opened, current_directory(lab.world))}
     return said | {"behind": True} if is_behind else said
 
 
@@ -97,7 +102,7 @@ def _typed_inside(lab: Lab, inside: tuple[str, ...], line: str, server: str) -> 
 
 def _read(lab: Lab, words: list[str], server: str) -> dict[str, Any]:
     """Return what is printed of words that only read, or that they have to be a session."""
-    output = terminal.read(lab.world, words, server)
+    output = terminal.run_read_only(lab.world, words, server)
     before, after = split_stderr(output)
     said = _said(output.stdout, after, output.exit_code)
     return said | {"before": before, "waits": output.waits, "argv": words}
@@ -105,7 +110,7 @@ def _read(lab: Lab, words: list[str], server: str) -> dict[str, Any]:
 
 def _entered(lab: Lab, words: list[str], server: str) -> dict[str, Any] | None:
     """Return what comes of `kubectl exec -it POD -- sh`, None if a line is no such thing."""
-    if len(words) < 4 or words[0] not in pipes.NAMES or words[1] != "exec":
+    if len(words) < 4 or words[0] not in pipes.KUBECTL_NAMES or words[1] != "exec":
         return None
     try:
         call = parse(tuple(words))
@@ -127,10 +132,10 @@ def _logged_in(lab: Lab, words: list[str]) -> dict[str, Any] | None:
     if words[:1] != ["ssh"]:
         return None
     try:
-        host, command = ssh.understood(words)
+        host, command = ssh.parse_ssh_args(words)
         if command:
             return None
-        machine = ssh.machine_of(lab.world, host)
+        machine = ssh.resolve_host(lab.world, host)
     except CommandError as problem:
         return _said("", f"{problem.text}\n", problem.exit_code)
     return _said() | {"enters": _on_node(lab, ("ssh", machine.name))}
@@ -152,12 +157,16 @@ def _file(lab: Lab, words: list[str]) -> dict[str, str] | None:
     if words[:1] == [] or words[0] not in files.EDITORS:
         return None
     plain = [word for word in words[1:] if not word.startswith(("-", "+"))]
-    return {"kind": "File", "key": named(plain[0], standing(lab.world))} if plain else None
+    return (
+        {"kind": "File", "key": home_relative(plain[0], current_directory(lab.world))}
+        if plain
+        else None
+    )
 
 
 def _edited(lab: Lab, words: list[str]) -> dict[str, str] | None:
     """Return the object that `kubectl edit` opens, None if the line is no such thing."""
-    if len(words) < 2 or words[0] not in pipes.NAMES or not edits(words):
+    if len(words) < 2 or words[0] not in pipes.KUBECTL_NAMES or not is_edit_command(words):
         return None
     call = kubeconfig.apply_context(lab.world, parse(tuple(words)))
     part = call.args[0] if call.verb == "apply" else ""

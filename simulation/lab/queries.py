@@ -14,8 +14,8 @@ from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kubectl import terminal
 from simulation.kubectl.commands.remembering import get_last_applied
-from simulation.kubectl.shell.home import prompted
-from simulation.kubectl.shell.lines import MANIFESTS
+from simulation.kubectl.shell.home import prompt_fields
+from simulation.kubectl.shell.lines import MANIFEST_SUFFIXES
 from simulation.lab.edge import require_serializable
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
@@ -73,7 +73,7 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
 def _yaml(lab: Lab, question: dict[str, Any]) -> Any:
     if question["kind"] == "File":
         name = str(question["key"])
-        applies = not lab.world.servers() and name.endswith(MANIFESTS)
+        applies = not lab.world.servers() and name.endswith(MANIFEST_SUFFIXES)
         return {"text": lab.world.outside.files.get(name, ""), "applies": applies}
     # "Deployment/edit-last-applied" means what apply remembers of a Deployment.
     name, _, part = str(question["kind"]).partition("/")
@@ -150,7 +150,7 @@ def _explain(lab: Lab, question: dict[str, Any]) -> Any:
 def _kubectl(lab: Lab, question: dict[str, Any]) -> Any:
     argv = [str(word) for word in question["argv"]]
     with collect_messages([]) as messages:
-        output = terminal.read(lab.world, argv, str(question.get("server", "")))
+        output = terminal.run_read_only(lab.world, argv, str(question.get("server", "")))
     return {
         "stdout": output.stdout,
         "stderr": output.stderr,
@@ -168,12 +168,12 @@ def _line(lab: Lab, question: dict[str, Any]) -> Any:
             lab, str(question["line"]), str(question.get("server", "")), inside, status
         )
     output = said.get("before", "") + said["stdout"] + said["stderr"]
-    return said | prompted(lab.world) | {"messages": messages_in_output(messages, output)}
+    return said | prompt_fields(lab.world) | {"messages": messages_in_output(messages, output)}
 
 
 def _session(lab: Lab, question: dict[str, Any]) -> Any:
     said = lab.sessions.output_since(str(question["session"]), int(question.get("from", 0)))
-    return said | prompted(lab.world)
+    return said | prompt_fields(lab.world)
 
 
 _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {

@@ -12,7 +12,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.indexes import PODS_BY_NODE
-from simulation.kubectl.shell.home import named_with_folders
+from simulation.kubectl.shell.home import list_home
 from simulation.lab import birth
 from simulation.lab.lab import Lab
 from simulation.lab.limits import STORY_MAX
@@ -111,7 +111,7 @@ class FrameFolder:
                 "lab": rows.settings_row(world, genesis.scenario, genesis.seed, birth.OPENS_AT)
             },
         }
-        texts = named_with_folders(world)
+        texts = list_home(world)
         if texts:
             # File names for tab completion. The page requests their content separately.
             tables["file"] = {name: {"bytes": len(text.encode())} for name, text in texts.items()}

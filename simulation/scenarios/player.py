@@ -11,11 +11,11 @@ from simulation.kubectl.commands.session import DONE, WAITING, SessionsState
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.output.forms import split_stderr
-from simulation.kubectl.sessions.sessions import attach
+from simulation.kubectl.sessions.sessions import attach_terminal
 from simulation.kubectl.sessions.telling import WATCHES
 from simulation.kubectl.shell import request
-from simulation.kubectl.shell.home import named
-from simulation.kubectl.shell.lines import SHELL, following
+from simulation.kubectl.shell.home import home_relative
+from simulation.kubectl.shell.lines import BASH_C, with_status
 from simulation.lab import commands
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.words import VERBS, parse_action, to_commands
@@ -76,7 +76,7 @@ class Player:
         self.status = 0
         """How the latest line of the terminal ended."""
         if self.lab.world.sessions is None:
-            attach(self.lab.world, SessionsState())
+            attach_terminal(self.lab.world, SessionsState())
 
     def play(self) -> None:
         """Play all statements; raise Mistake where the script is wrong."""
@@ -137,14 +137,14 @@ class Player:
     def _terminal(self, statement: Statement) -> None:
         words = list(statement.words)
         if self.status and "$?" in statement.text:
-            words = pipes.split(following(statement.text, self.status))
+            words = pipes.split_line(with_status(statement.text, self.status))
         if pipes.is_session(words):
             self._session(statement, words)
             return
         sessions = self.lab.world.sessions
         sessions.given = self._beside(words)
         try:
-            output = terminal.read(self.lab.world, words)
+            output = terminal.run_read_only(self.lab.world, words)
         finally:
             sessions.given = {}
         if output.waits:
@@ -202,23 +202,23 @@ class Player:
         """Return the files next to the script that a shell command names and the lab doesn't have."""
         world = self.lab.world
         files: dict[str, str] = {}
-        for name in BESIDE.findall("" if world.servers() else terminal.line_of(world, words)):
-            if named(name) not in world.outside.files:
+        for name in BESIDE.findall("" if world.servers() else terminal.shell_line_of(world, words)):
+            if home_relative(name) not in world.outside.files:
                 files |= self.file(name) or {}
         return files
 
     def _files(self, statement: Statement, words: list[str]) -> dict[str, str]:
         """Return the files that a kubectl line names; raise Mistake if one is missing."""
         files = {"-": statement.stdin} if statement.stdin else {}
-        if docker.is_here(self.lab.world, words):
+        if docker.is_docker_lab_command(self.lab.world, words):
             return files
         files = with_examples(tuple(words), files)
-        if tuple(words[:2]) == SHELL:
+        if tuple(words[:2]) == BASH_C:
             for name in BESIDE.findall(words[2]):
                 files |= self.file(name) or {}
             return files
         files |= self._beside(words)
-        for place, part in enumerate(pipes.pipeline(words)):
+        for place, part in enumerate(pipes.split_pipeline(words)):
             for name in self._named(part):
                 # What comes through a pipe is no file.
                 if name in files or (name == "-" and place):
@@ -227,7 +227,7 @@ class Player:
                     raise ScriptError(
                         statement.line, "-f - needs input from a pipe or a here-document (<<EOF)"
                     )
-                if named(name) in self.lab.world.outside.files:
+                if home_relative(name) in self.lab.world.outside.files:
                     continue
                 found = None if name.startswith(("http://", "https://")) else self.file(name)
                 if found is None:
@@ -239,7 +239,7 @@ class Player:
         """Return the files that a command names."""
         if words[0] == "cat":
             return words[1:]
-        if words[0] not in pipes.NAMES:
+        if words[0] not in pipes.KUBECTL_NAMES:
             return []
         call = parse(tuple(words))
         named = [name for value in call.values("filename") for name in value.split(",")]

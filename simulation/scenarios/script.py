@@ -17,7 +17,7 @@ from simulation.kube.controllers import RECONCILERS
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl import pipes, terminal
 from simulation.kubectl.grammar.durations import parse_duration as duration
-from simulation.kubectl.grammar.errors import CommandError, NotHere
+from simulation.kubectl.grammar.errors import CommandError, NotSimulatedError
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.shell import home, request
 from simulation.kubectl.shell.builtins import BUILTINS
@@ -175,14 +175,14 @@ def _statement(
         else:
             raise ScriptError(number, f"the here-document is missing its closing {heredoc[1]} line")
         stdin = "\n".join(body) + "\n"
-        if command.split()[0] not in (*pipes.NAMES, "cat", docker.NAME):
+        if command.split()[0] not in (*pipes.KUBECTL_NAMES, "cat", docker.NAME):
             # Only those commands get the text as the file "-". For the others, the shell reads it.
             text = f"{command}\n{stdin}{heredoc[1]}"
     try:
-        words = tuple(pipes.split(text))
+        words = tuple(pipes.split_line(text))
     except CommandError as problem:
         raise ScriptError(number, problem.text) from None
-    words, behind = pipes.behind(words)
+    words, behind = pipes.split_background(words)
     verb = words[0] if words else ""
     statement = Statement(number, command, verb, words, stdin, behind)
     if verb in TERMINAL_COMMANDS:
@@ -200,10 +200,10 @@ def _statement(
 
 def _check_kubectl(statement: Statement) -> None:
     try:
-        first = pipes.pipeline(list(statement.words))[0]
-        if first[0] in pipes.NAMES:
+        first = pipes.split_pipeline(list(statement.words))[0]
+        if first[0] in pipes.KUBECTL_NAMES:
             parse(tuple(first))
-    except NotHere:
+    except NotSimulatedError:
         # No mistake of who wrote it: the line says so when its turn comes, and the rest is played.
         return
     except CommandError as problem:
@@ -220,7 +220,7 @@ SCRIPT_VERBS = {
 TERMINAL_COMMANDS = tuple(
     name
     for name in (
-        *pipes.NAMES,
+        *pipes.KUBECTL_NAMES,
         *terminal.PROGRAMS,
         *home.PROGRAMS,
         *BUILTINS,
@@ -242,7 +242,7 @@ def _check_words(statement: Statement) -> None:
         if not least <= len(words) - 1 <= most:
             raise CommandError(message("wrong-arguments", command=statement.verb, usage=usage))
         if statement.verb == "request":
-            request.understood(words)
+            request.parse_request_args(words)
         elif len(words) > 1:
             parse_duration(words[1])
     except CommandError as problem:

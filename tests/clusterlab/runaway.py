@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from simulation.kubectl.sessions.sessions import Sessions
+from simulation.kubectl.sessions.sessions import SessionManager
 from simulation.lab import queries
 
 LINE = ["kubectl", "create", "configmap", "runaway"]
@@ -29,11 +29,11 @@ def fill_memory() -> None:
 def plant(runaway: Callable[[], None], step: str) -> None:
     """Run away in the query `runaway`, and in one step of the session that LINE starts."""
     queries._QUESTIONS["runaway"] = lambda lab, query: runaway()
-    real = getattr(Sessions, step)
+    real = getattr(SessionManager, step)
 
-    def planted(sessions: Sessions, world: Any, session: Any, *more: Any) -> None:
+    def planted(sessions: SessionManager, world: Any, session: Any, *more: Any) -> None:
         if list(session.argv) == LINE:
             runaway()
         real(sessions, world, session, *more)
 
-    setattr(Sessions, step, planted)
+    setattr(SessionManager, step, planted)

@@ -67,4 +67,4 @@ def deletions(kind: str) -> tuple[str, ...]:
 
 def command(line: str) -> dict:
     """Return the command that types a line."""
-    return {"do": "kubectl", "argv": pipes.split(line)}
+    return {"do": "kubectl", "argv": pipes.split_line(line)}

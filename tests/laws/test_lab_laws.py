@@ -73,7 +73,7 @@ BUSY = (
 def _grown_busy(seed: int) -> bytes:
     lab = opened(seed)
     for line in BUSY:
-        command = {"do": "kubectl", "argv": pipes.split(line)}
+        command = {"do": "kubectl", "argv": pipes.split_line(line)}
         lab.submit(commands.parse(command), line, "somebody")
     lab.advance(lab.now + 20 * SECOND)
     return lab.freeze()

@@ -4,7 +4,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from simulation.kube.api.manifests.codec import to_yaml
-from simulation.kubectl.grammar.errors import BALANCER, CommandError
+from simulation.kubectl.grammar.errors import API_ENDPOINT, CommandError
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.output.forms import Output
 
@@ -46,7 +46,7 @@ def version(world: "World", call: Call) -> Output:
 def cluster_info(world: "World", call: Call) -> Output:
     """Print where the API servers are reached."""
     return Output(
-        f"Kubernetes control plane is running at https://{BALANCER}\n"
-        f"CoreDNS is running at https://{BALANCER}/api/v1/namespaces/kube-system/services/"
+        f"Kubernetes control plane is running at https://{API_ENDPOINT}\n"
+        f"CoreDNS is running at https://{API_ENDPOINT}/api/v1/namespaces/kube-system/services/"
         f"kube-dns:dns/proxy\n{DUMP_HINT}"
     )

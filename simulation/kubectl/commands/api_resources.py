@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.records import Record
 from simulation.kube.objects.kind import KindInfo
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.forms import Output, format_value
@@ -94,7 +94,7 @@ def api_resources(world: "World", call: Call) -> Output:
     """Print the kinds that the API server offers."""
     form, order = call.flag("output"), call.flag("sort-by")
     if call.args:
-        raise usage_of(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
+        raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
     if order not in ("", "name", "kind"):
         raise CommandError("error: --sort-by accepts only name or kind")
     if form and form not in FORMS.split(","):
@@ -140,6 +140,6 @@ def _content(each: Row) -> dict[str, Any]:
 def api_versions(world: "World", call: Call) -> Output:
     """Print the groups and versions."""
     if call.args:
-        raise usage_of(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
+        raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
     names = sorted({*OTHER_VERSIONS, *(each.api_version for each in _rows())})
     return Output("".join(f"{name}\n" for name in names))

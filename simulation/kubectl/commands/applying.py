@@ -32,7 +32,7 @@ from simulation.kubectl.commands.requests import (
     plan_patch,
     plan_write,
 )
-from simulation.kubectl.commands.session import STDERR, Aim, Session
+from simulation.kubectl.commands.session import STDERR, Session, WaitTarget
 from simulation.kubectl.commands.sources import (
     Manifest,
     RejectedError,
@@ -42,7 +42,7 @@ from simulation.kubectl.commands.sources import (
     rejection_error,
 )
 from simulation.kubectl.grammar.durations import parse_duration
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.output.jsonpath import compact_json
@@ -55,7 +55,7 @@ if TYPE_CHECKING:
 def require_files(call: Call) -> None:
     """Raise CommandError if -f is missing, or followed by more than one name."""
     if call.args and call.verb == "apply":
-        raise usage_of(f"Unexpected args: [{' '.join(call.args)}]", call.verb)
+        raise usage_error(f"Unexpected args: [{' '.join(call.args)}]", call.verb)
     if not call.given("filename") and not call.given("kustomize"):
         raise CommandError("error: must specify one of -f and -k")
 
@@ -174,7 +174,7 @@ def _delete_first(world: "World", session: Session, call: Call) -> None:
             propagation = "Orphan" if orphans else "Background"
             session.act("delete", live, said, "", seconds, propagation)
             session.aims.append(
-                Aim(
+                WaitTarget(
                     given.resource.kind,
                     key_of(live),
                     live.metadata.uid,

@@ -21,8 +21,8 @@ from simulation.kube.rules.pods import is_finished
 from simulation.kube.rules.programs import program_of
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.access import ForbiddenError, authorize
-from simulation.kubectl.commands.session import INTERRUPTED, STDERR, Aim, Session
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.commands.session import INTERRUPTED, STDERR, Session, WaitTarget
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.limits import BODIES_MAX
@@ -53,26 +53,26 @@ PARTS = 1_000_000
 """Totals of requests are counted in so many parts."""
 
 
-def wants_terminal(call: Call) -> bool:
+def should_attach(call: Call) -> bool:
     """Return whether `kubectl run` stays attached to its container."""
     return call.on("stdin") or call.on("tty") or call.on("attach")
 
 
-def refuse_shell(session: Session, call: Call) -> None:
+def check_run_interactive(session: Session, call: Call) -> None:
     """Raise CommandError if `run` needs interactive input where none is available."""
     if call.on("rm") and not (call.on("attach") or call.on("stdin")):
-        raise usage_of("--rm should only be used for attached containers", "run")
+        raise usage_error("--rm should only be used for attached containers", "run")
     if call.on("tty") and not call.on("stdin"):
-        raise usage_of("-i/--stdin is required for containers with -t/--tty=true", "run")
-    if call.dry_run and wants_terminal(call):
+        raise usage_error("-i/--stdin is required for containers with -t/--tty=true", "run")
+    if call.dry_run and should_attach(call):
         attached = "attached containers options (--attach, --stdin, or --tty)"
-        raise usage_of(f"--dry-run=[server|client] can't be used with {attached}", "run")
-    if not wants_terminal(call):
+        raise usage_error(f"--dry-run=[server|client] can't be used with {attached}", "run")
+    if not should_attach(call):
         return
     _refuse_within(session, call, Container("", call.flag("image"), args=call.after))
 
 
-def refuse_shell_within(session: Session, call: Call, container: dict[str, Any]) -> None:
+def check_debug_interactive(session: Session, call: Call, container: dict[str, Any]) -> None:
     """Raise CommandError if `debug` adds a shell container where no interactive input is available."""
     if call.on("attach", default=call.on("stdin")) and container.get("stdin"):
         words = (*container.get("command", ()), *container.get("args", ()))
@@ -102,12 +102,12 @@ def attach_to(session: Session, call: Call, container: str = "") -> None:
     for place, act in enumerate(session.acts):
         if isinstance(act.write.object, Pod):
             session.acts[place] = replace(act, said="", word="", note=False)
-            session.aims = [Aim("Pod", key_of(act.write.object))]
+            session.aims = [WaitTarget("Pod", key_of(act.write.object))]
     session.goal = ATTACHED
     session.last_said = NO_PROMPT if call.on("quiet") else ""
 
 
-def look(world: "World", session: Session, call: Call) -> bool:
+def poll_attached(world: "World", session: Session, call: Call) -> bool:
     """Print new output. Return whether the program has exited, and plan what follows if so."""
     pod = world.store.get(Pod, session.aims[0].key)
     container = _attached(pod, session.shell_in) if pod is not None else None
@@ -203,7 +203,7 @@ def interrupt(world: "World", session: Session) -> bool:
     return True
 
 
-def entered(session: Session) -> dict[str, Any] | None:
+def interactive_shell(session: Session) -> dict[str, Any] | None:
     """Return the argv and prompt for typing into the shell that a session is attached to."""
     if session.goal != ATTACHED or session.shell in ("", LEFT):
         return None
@@ -255,7 +255,7 @@ def _once(world: "World", pod: Pod, container: Container) -> str:
         answer = answer_of(world, pod, container.name)
         return answer.text if answer is not None else ""
     try:
-        output = inside.run(world, pod, words) if words else None
+        output = inside.run_network_program(world, pod, words) if words else None
         if output is not None:
             return output.stdout + output.stderr
     except CommandError:

@@ -21,7 +21,12 @@ from simulation.kubectl.commands.requests import (
 )
 from simulation.kubectl.commands.session import Session
 from simulation.kubectl.commands.sources import RejectedError, resolve_objects, resolve_targets
-from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required, usage_of
+from simulation.kubectl.grammar.errors import (
+    NO_RESOURCES,
+    CommandError,
+    required_flags_error,
+    usage_error,
+)
 from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES, Target, resolve_resource
@@ -41,7 +46,7 @@ def scale(world: "World", session: Session, call: Call) -> None:
     """Plan a new number of replicas."""
     text = call.flag("replicas")
     if not text:
-        raise required("replicas")
+        raise required_flags_error("replicas")
     replicas = parse_int(text, "--replicas")
     if not 0 <= replicas <= INT32_MAX:
         raise CommandError(
@@ -253,12 +258,12 @@ def _taint(word: str) -> tuple[Taint, bool]:
         raise CommandError(f"error: invalid taint spec: {word}")
     effect, remove = found["effect"] or "", found["minus"] is not None
     if effect and effect not in EFFECTS:
-        raise usage_of(f"invalid taint effect: {effect}, unsupported taint effect", "taint")
+        raise usage_error(f"invalid taint effect: {effect}, unsupported taint effect", "taint")
     if not effect and not remove:
         problems = "; ".join(
             text.partition(f"{format_value(word)}: ")[2] for _, text in validate_label_key("", word)
         )
-        raise usage_of(f"invalid taint spec: {word}, {problems}", "taint")
+        raise usage_error(f"invalid taint spec: {word}, {problems}", "taint")
     return Taint(found["key"], effect, found["value"] or ""), remove
 
 

@@ -15,7 +15,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import suffix
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.commands.attaching import attach_to, refuse_shell_within
+from simulation.kubectl.commands.attaching import attach_to, check_debug_interactive
 from simulation.kubectl.commands.profiles import (
     LEGACY,
     apply_to_container,
@@ -46,7 +46,7 @@ FIXED = ("name", "command", "image", "lifecycle", "volumeDevices")
 """What --custom may not say of a container."""
 
 
-def debug(world: "World", session: Session, call: Call) -> None:
+def plan_debug(world: "World", session: Session, call: Call) -> None:
     """Plan the writes that create the debugging container."""
     custom = _custom(session, call)
     _check(call)
@@ -94,13 +94,13 @@ def _custom(session: Session, call: Call) -> Content:
     path = call.flag("custom")
     if not path:
         return {}
-    if home.named(path) not in session.files:
+    if home.home_relative(path) not in session.files:
         text = f"open {path}: no such file or directory"
         raise CommandError(
             f"error: must pass a container spec json file for custom profile: {text}"
         )
     try:
-        content = load_value(path, session.files[home.named(path)])
+        content = load_value(path, session.files[home.home_relative(path)])
     except LoadError as problem:
         content = str(problem)
     if not isinstance(content, dict):
@@ -185,7 +185,7 @@ def _within(world: "World", session: Session, call: Call, pod: Pod, custom: Cont
         container["targetContainerName"] = call.flag("target")
     apply_to_container(call, container)
     container = apply_strategic_patch("Container", container, custom)
-    refuse_shell_within(session, call, container)
+    check_debug_interactive(session, call, container)
     order = [{"name": each.name} for each in pod.spec.ephemeral if each.name != name]
     added = {
         "$setElementOrder/ephemeralContainers": [*order, {"name": name}],
@@ -211,7 +211,7 @@ def _beside(world: "World", session: Session, call: Call, node: Node, custom: Co
     }
     apply_to_node_pod(call, spec)
     spec["containers"] = [apply_strategic_patch("Container", spec["containers"][0], custom)]
-    refuse_shell_within(session, call, spec["containers"][0])
+    check_debug_interactive(session, call, spec["containers"][0])
     _create(world, session, {"name": name, "namespace": call.namespace, "labels": LABELS}, spec)
     return inside
 
@@ -245,7 +245,7 @@ def _copy(world: "World", session: Session, call: Call, pod: Pod, custom: Conten
             apply_strategic_patch("Container", each, custom) if each["name"] == name else each
             for each in spec["containers"]
         ]
-        refuse_shell_within(session, call, changed)
+        check_debug_interactive(session, call, changed)
     elif not call.every("set-image"):
         raise CommandError("error: you must specify image when creating new container")
     _create(world, session, meta, spec)

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from simulation.docker import client, files
 from simulation.docker.grammar import DockerError
 from simulation.kernel.messages import Text, phrase
-from simulation.kubectl.grammar.errors import CommandError, Mistyped
+from simulation.kubectl.grammar.errors import CommandError, UsageError
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.curl import options_of as client_options
-from simulation.kubectl.shell.curl import split_url
+from simulation.kubectl.shell.curl import parse_curl_options as client_options
+from simulation.kubectl.shell.curl import parse_url
 from simulation.machines import published
 
 if TYPE_CHECKING:
@@ -22,7 +22,7 @@ WATCHED = "watched"
 NAMES = (client.NAME, "curl", *files.NAMES)
 
 
-def is_here(world: "World", words: tuple[str, ...] | list[str]) -> bool:
+def is_docker_lab_command(world: "World", words: tuple[str, ...] | list[str]) -> bool:
     """Return whether a command is one that only a lab without an orchestrator supports."""
     return bool(words) and words[0] in NAMES and bool(world.servers())
 
@@ -36,7 +36,7 @@ def writes_file(words: list[str]) -> bool:
     return line is not None and files.writes(line)
 
 
-INSTEAD: dict[str, Text] = {
+DOCKER_ALTERNATIVES: dict[str, Text] = {
     "docker-compose": phrase("run-each"), "podman": "docker", "ssh": "docker -c SERVER ps",
     "systemctl": "docker restart CONTAINER", "top": "docker stats", "free": "docker stats",
     "vi": "nano FILE", "cd": "ls",
@@ -44,7 +44,7 @@ INSTEAD: dict[str, Text] = {
 """What comes near, in a lab without Kubernetes, to commands that are real and not here."""
 
 
-def read(world: "World", words: list[str]) -> Output:
+def run_read_only(world: "World", words: list[str]) -> Output:
     """Run a read-only command. A command that changes something needs a session."""
     if words[0] == "curl":
         return curl(world, words)
@@ -66,7 +66,7 @@ def curl(world: "World", words: list[str]) -> Output:
     options = client_options(words[1:])
     if not options.url:
         return Output("", "curl: (2) no URL specified\n", 2)
-    request = split_url(options.url)
+    request = parse_url(options.url)
     servers = _asked(world, request.host, request.port, request.path)
     if not servers:
         return Output("", f"curl: (6) Could not resolve host: {request.host}\n", 6)
@@ -103,4 +103,4 @@ def _asked(world: "World", host: str, port: int, path: str) -> list[tuple[str, i
 
 
 def _error(problem: DockerError) -> CommandError:
-    return (Mistyped if problem.mistyped else CommandError)(problem.text, problem.exit_code)
+    return (UsageError if problem.mistyped else CommandError)(problem.text, problem.exit_code)

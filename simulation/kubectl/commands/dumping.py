@@ -11,7 +11,7 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call, parse
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.forms import Output, format_value
-from simulation.kubectl.shell.home import whole
+from simulation.kubectl.shell.home import absolute_path
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -78,6 +78,7 @@ def dump(world: "World", call: Call) -> Output:
     if folder in ("", "-"):
         return Output("".join(dumped(world, call).values()))
     written: dict[str, str | None] = {
-        whole(f"{folder.rstrip('/')}/{name}"): text for name, text in dumped(world, call).items()
+        absolute_path(f"{folder.rstrip('/')}/{name}"): text
+        for name, text in dumped(world, call).items()
     }
     return Output(f"Cluster info dumped to {folder}\n", written=written)

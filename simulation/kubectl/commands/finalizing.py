@@ -14,7 +14,7 @@ from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.manifests.reading import LoadError, load_documents
 from simulation.kube.objects.config import Namespace
 from simulation.kube.store.writes import Write
-from simulation.kubectl.commands.session import Act, Session
+from simulation.kubectl.commands.session import PlannedWrite, Session
 from simulation.kubectl.commands.sources import read_files
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call, not_simulated_error
@@ -51,4 +51,4 @@ def finalize_namespace(world: "World", session: Session, call: Call) -> None:
     new = replace(live, spec=replace(live.spec, finalizers=kept))
     because = Reason("written-as-asked", {"verb": "replace", "kind": "Namespace", "name": name})
     write = Write("patch", new, because, ("spec.finalizers",), part="finalize")
-    session.acts.append(Act(write, compact_json(to_json(new, world.calendar))))
+    session.acts.append(PlannedWrite(write, compact_json(to_json(new, world.calendar))))

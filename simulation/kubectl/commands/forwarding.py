@@ -15,9 +15,9 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import is_finished
 from simulation.kubectl.access import authorize
-from simulation.kubectl.commands.remote import pod_meant
-from simulation.kubectl.commands.session import DONE, Aim, Session
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.commands.remote import resolve_pod
+from simulation.kubectl.commands.session import DONE, Session, WaitTarget
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
@@ -31,11 +31,13 @@ RANDOM_FIRST, RANDOM_LAST = 32_768, 60_999
 LAST_PORT = 65_535
 
 
-def forward(world: "World", session: Session, call: Call) -> None:
+def start_port_forward(world: "World", session: Session, call: Call) -> None:
     """Open the ports that a call specifies."""
     if len(call.args) < 2:
-        raise usage_of("TYPE/NAME and list of ports are required for port-forward", "port-forward")
-    pod = pod_meant(world, call)
+        raise usage_error(
+            "TYPE/NAME and list of ports are required for port-forward", "port-forward"
+        )
+    pod = resolve_pod(world, call)
     meta = pod.metadata
     authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, "portforward")
     if pod.status.phase != "Running":
@@ -54,7 +56,7 @@ def forward(world: "World", session: Session, call: Call) -> None:
         if local in taken:
             session.complain(world.now, _in_use(local))
             continue
-        session.aims.append(Aim("Pod", key_of(pod), pod.metadata.uid, f"{local}:{remote}"))
+        session.aims.append(WaitTarget("Pod", key_of(pod), pod.metadata.uid, f"{local}:{remote}"))
         for address in _addresses(call):
             session.say(world.now, f"Forwarding from {address}:{local} -> {remote}")
     if not session.aims:
@@ -130,7 +132,7 @@ def _range(text: str) -> str:
     )
 
 
-def look_forwarded(world: "World", session: Session, call: Call) -> bool:
+def poll_port_forward(world: "World", session: Session, call: Call) -> bool:
     """Return whether the connection to the pod is lost."""
     aim = session.aims[0]
     pod = world.store.get(Pod, aim.key)
@@ -141,7 +143,7 @@ def look_forwarded(world: "World", session: Session, call: Call) -> bool:
     return True
 
 
-def ports_of(sessions: Iterable[Session]) -> dict[tuple[int, int], str]:
+def forwarded_ports(sessions: Iterable[Session]) -> dict[tuple[int, int], str]:
     """Return the target pod for each (local port, pod port) pair."""
     found = {}
     for session in sessions:

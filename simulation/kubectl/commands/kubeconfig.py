@@ -13,20 +13,26 @@ import msgspec
 
 from simulation.kernel.messages import phrase
 from simulation.kube.rules import signing
-from simulation.kubectl.commands.session import STDERR, HomeState, Session
-from simulation.kubectl.grammar.errors import BALANCER, CommandError, Mistyped, refused, usage_of
+from simulation.kubectl.commands.session import STDERR, Session, WorkstationState
+from simulation.kubectl.grammar.errors import (
+    API_ENDPOINT,
+    CommandError,
+    UsageError,
+    connection_refused_text,
+    usage_error,
+)
 from simulation.kubectl.grammar.helping import command_help
 from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.output.forms import Output, format_value
 from simulation.kubectl.output.tables import render_table
-from simulation.kubectl.shell.home import FOLDER, named, whole
+from simulation.kubectl.shell.home import HOME_DIR, absolute_path, home_relative
 from simulation.kubectl.shell.running import Env
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 Json = dict[str, Any]
-FILE = f"{FOLDER}/.kube/config"
+FILE = f"{HOME_DIR}/.kube/config"
 LAB, USER = "clusterlab", "learner"
 USUAL: Json = {
     "apiVersion": "v1",
@@ -34,7 +40,7 @@ USUAL: Json = {
         {
             "cluster": {
                 "certificate-authority-data": "DATA+OMITTED",
-                "server": f"https://{BALANCER}",
+                "server": f"https://{API_ENDPOINT}",
             },
             "name": LAB,
         }
@@ -70,7 +76,7 @@ def config_of(world: "World") -> Json:
 
 def _keep(world: "World", config: Json) -> None:
     state = world.sessions.state
-    state.home = state.home or HomeState(Env())
+    state.home = state.home or WorkstationState(Env())
     state.home.config = config
 
 
@@ -131,10 +137,10 @@ def apply_context(world: "World", call: Call) -> Call:
     if user and not gives_role and entry(config, "users", user) is None:
         raise CommandError(f'error: auth info "{user}" does not exist')
     server = (found or {}).get("server", "http://localhost:8080")
-    if server != f"https://{BALANCER}" and not call.given("server"):
+    if server != f"https://{API_ENDPOINT}" and not call.given("server"):
         host = server.partition("//")[2].rstrip("/")
         if host.startswith(("localhost", "127.")):
-            raise CommandError(refused(host))
+            raise CommandError(connection_refused_text(host))
         raise CommandError(f"Unable to connect to the server: dial tcp {host}: i/o timeout")
     who = context.get("user", "") if gives_role or not user else user
     held = entry(config, "users", who) or {}
@@ -149,7 +155,7 @@ def _identity(world: "World", user: Json) -> dict[str, tuple[str, ...]]:
     """Return whom a certificate makes of a user, as flags; raise CommandError if nobody knows it."""
     name, text = user.get("client-certificate"), user.get("client-certificate-data", HIDDEN)
     if name:
-        found = world.outside.files.get(named(name))
+        found = world.outside.files.get(home_relative(name))
         if found is None:
             why = f"open {name}: no such file or directory"
             raise CommandError(f"error: unable to read client-cert {name} due to {why}")
@@ -178,7 +184,7 @@ def argv_with_context_user(argv: tuple[str, ...], before: Call, after: Call) -> 
 def view(world: "World", call: Call) -> Output:
     """Print what the file holds."""
     if call.args:
-        raise usage_of(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
+        raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
     config = deepcopy(config_of(world))
     if call.on("minify"):
         name = call.flag("context") or config.get("current-context", "")
@@ -238,7 +244,7 @@ def modify_config(world: "World", session: Session, call: Call) -> None:
         call = msgspec.structs.replace(call, flags=_with_files(call, files))
     try:
         said = CONFIG_MODIFIERS[call.verb](config, call)
-    except Mistyped:
+    except UsageError:
         session.say(world.now, command_help(call.verb))
         raise
     _keep(world, config)
@@ -261,19 +267,21 @@ def _with_files(call: Call, files: Mapping[str, str]) -> dict[str, tuple[str, ..
         name = flags.pop(flag)[-1]
         if not call.on("embed-certs"):
             # kubectl makes an empty name the path of the folder itself.
-            flags[flag] = (whole(name or "."),)
+            flags[flag] = (absolute_path(name or "."),)
         elif name:
-            if named(name) not in files:
+            if home_relative(name) not in files:
                 why = f"stat {name}: no such file or directory"
                 raise CommandError(f"error: could not stat {flag} file {name}: {why}")
-            flags[f"{flag}-data"] = (base64.b64encode(files[named(name)].encode()).decode(),)
+            flags[f"{flag}-data"] = (
+                base64.b64encode(files[home_relative(name)].encode()).decode(),
+            )
     return flags
 
 
 def _only(call: Call, count: int = 1) -> tuple[str, ...]:
     """Return the words of a line; raise CommandError if there are more or fewer."""
     if len(call.args) != count:
-        raise Mistyped(f"error: Unexpected args: [{' '.join(call.args)}]")
+        raise UsageError(f"error: Unexpected args: [{' '.join(call.args)}]")
     return call.args
 
 

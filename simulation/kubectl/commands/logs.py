@@ -11,7 +11,7 @@ from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.access import authorize
 from simulation.kubectl.grammar.durations import parse_duration
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.numbers import parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
@@ -72,9 +72,9 @@ def logs(world: "World", call: Call) -> Output:
 def _check(call: Call) -> None:
     """Raise CommandError about a line that kubectl would not send."""
     if call.given("selector") and call.args:
-        raise usage_of("only a selector (-l) or a POD name is allowed", "logs")
+        raise usage_error("only a selector (-l) or a POD name is allowed", "logs")
     if len(call.args) > 2 or (not call.args and not call.given("selector")):
-        raise usage_of(USAGE, "logs")
+        raise usage_error(USAGE, "logs")
     if len(call.args) == 2 and call.given("container"):
         raise CommandError("error: only one of -c or an inline [CONTAINER] arg is allowed")
     if call.given("since") and call.given("since-time"):

@@ -13,7 +13,7 @@ from simulation.kubectl.commands.session import Session
 from simulation.kubectl.commands.sources import drop_unknown_fields, resolve_objects
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError
 from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.shell.home import named
+from simulation.kubectl.shell.home import home_relative
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -22,10 +22,10 @@ if TYPE_CHECKING:
 def patch(world: "World", session: Session, call: Call) -> None:
     """Plan a patch of each object that a call names."""
     name = call.flag("patch-file")
-    if name and named(name) not in session.files:
+    if name and home_relative(name) not in session.files:
         why = f"open {name}: no such file or directory"
         raise CommandError(f"error: unable to read patch file: {why}")
-    text = call.flag("patch") or session.files.get(named(name), "")
+    text = call.flag("patch") or session.files.get(home_relative(name), "")
     if not text:
         raise CommandError(
             "error: must specify --patch or --patch-file containing the contents of the patch"

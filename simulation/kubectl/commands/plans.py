@@ -25,7 +25,7 @@ from simulation.kubectl.commands import (
     watching,
 )
 from simulation.kubectl.commands.create import making
-from simulation.kubectl.commands.session import STDERR, Aim, Session
+from simulation.kubectl.commands.session import STDERR, Session, WaitTarget
 from simulation.kubectl.grammar.parse import Call
 
 if TYPE_CHECKING:
@@ -41,7 +41,7 @@ def _follow(world: "World", session: Session, call: Call) -> None:
     if output.stdout:
         session.say(world.now, output.stdout)
     session.aims = [
-        Aim("Pod", key_of(each), each.metadata.uid) for each in logs.select_pods(world, call)
+        WaitTarget("Pod", key_of(each), each.metadata.uid) for each in logs.select_pods(world, call)
     ]
     session.goal = "followed"
 
@@ -58,13 +58,13 @@ def _look_recreated(world: "World", session: Session, call: Call) -> bool:
 PLANNERS: dict[str, Plan] = {
     "annotate": changing.annotate,
     "apply": applying.apply,
-    "attach": remote.attach,
+    "attach": remote.plan_attach,
     "auth reconcile": reconciling.reconcile,
     "certificate approve": certificates.approve_or_deny,
     "certificate deny": certificates.approve_or_deny,
     "cordon": changing.cordon,
     "create": applying.create,
-    "debug": debugging.debug,
+    "debug": debugging.plan_debug,
     "delete": removing.delete,
     "diff": setting.diff,
     "drain": removing.drain,
@@ -74,8 +74,8 @@ PLANNERS: dict[str, Plan] = {
     "label": changing.label,
     "logs": _follow,
     "patch": patching.patch,
-    "port-forward": forwarding.forward,
-    "proxy": proxying.proxy,
+    "port-forward": forwarding.start_port_forward,
+    "proxy": proxying.start_proxy,
     "replace": applying.replace,
     "rollout pause": rollouts.pause_or_resume,
     "rollout restart": rollouts.restart,
@@ -113,9 +113,9 @@ resource.ContinueOnErrorVisitor)."""
 GOALS = {
     **waiting.GOALS,
     **watching.GOALS,
-    attaching.ATTACHED: attaching.look,
+    attaching.ATTACHED: attaching.poll_attached,
     "drained": removing.poll_drain,
-    forwarding.GOAL: forwarding.look_forwarded,
-    proxying.GOAL: proxying.look,
+    forwarding.GOAL: forwarding.poll_port_forward,
+    proxying.GOAL: proxying.poll_proxy,
     "recreated": _look_recreated,
 }

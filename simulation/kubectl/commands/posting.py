@@ -14,7 +14,7 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.grammar.verbs import APPLY
-from simulation.kubectl.shell.home import named
+from simulation.kubectl.shell.home import home_relative
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -58,7 +58,7 @@ def post_raw(world: "World", session: Session, call: Call) -> None:
 def _sent(session: Session, call: Call, place: RequestInfo) -> Document:
     """Return the object of the file, in the namespace of the path; raise CommandError."""
     name = call.flag("filename")
-    if name != "-" and named(name) not in session.files:
+    if name != "-" and home_relative(name) not in session.files:
         raise CommandError(f"error: open {name}: no such file or directory")
     texts = read_files(call, session.files)
     if len(texts) != 1:

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from simulation.kube.store.writes import Requester
 from simulation.kubectl.access import LEARNER, impersonated_user
 from simulation.kubectl.commands.forwarding import LAST_PORT, RANDOM_FIRST, RANDOM_LAST
-from simulation.kubectl.commands.session import DONE, Aim, Session
-from simulation.kubectl.grammar.errors import CommandError, usage
+from simulation.kubectl.commands.session import DONE, Session, WaitTarget
+from simulation.kubectl.grammar.errors import CommandError, flag_error
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.parse import Call, not_simulated_error, parse
 
@@ -22,7 +22,7 @@ USUAL_PORT = "8001"
 SIMULATED = ("as", "as-group", "address", "context", "disable-filter", "keepalive", "port")
 
 
-def proxy(world: "World", session: Session, call: Call) -> None:
+def start_proxy(world: "World", session: Session, call: Call) -> None:
     """Open the port that a call specifies, 8001 by default."""
     other = next((name for name in call.flags if name not in SIMULATED), None)
     if other is not None:
@@ -32,21 +32,21 @@ def proxy(world: "World", session: Session, call: Call) -> None:
     if not is_unsigned_int(given) or int(given) > LAST_PORT:
         why = "value out of range" if is_unsigned_int(given) else "invalid syntax"
         problem = f'strconv.ParseInt: parsing "{given}": {why}'
-        raise usage(f'invalid argument "{given}" for "-p, --port" flag: {problem}', "proxy")
+        raise flag_error(f'invalid argument "{given}" for "-p, --port" flag: {problem}', "proxy")
     port = int(given) or world.dice.between(RANDOM_FIRST, RANDOM_LAST, "proxy port", world.now)
     if port in world.sessions.proxies() or port in (each for each, _ in world.sessions.forwarded()):
         raise CommandError(f"error: listen tcp {address}:{port}: bind: address already in use")
-    session.aims.append(Aim("", str(port)))
+    session.aims.append(WaitTarget("", str(port)))
     session.say(world.now, f"Starting to serve on {address}:{port}")
     session.goal = GOAL
 
 
-def look(world: "World", session: Session, call: Call) -> bool:
+def poll_proxy(world: "World", session: Session, call: Call) -> bool:
     """Return whether the proxy has stopped. It serves until it is interrupted."""
     return False
 
 
-def proxies_of(sessions: Iterable[Session]) -> dict[int, Requester]:
+def proxy_identities(sessions: Iterable[Session]) -> dict[int, Requester]:
     """Return the identity that each open proxy port forwards requests as."""
     return {
         int(session.aims[0].key): impersonated_user(parse(session.argv)) or LEARNER

@@ -17,8 +17,8 @@ from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.reading import not_found_error
-from simulation.kubectl.shell.api_requests import BEHIND, proxied
-from simulation.kubectl.shell.curl import body_of
+from simulation.kubectl.shell.api_requests import PROXY_PATH, trace_proxy_request
+from simulation.kubectl.shell.curl import response_body
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -49,23 +49,23 @@ def _check_line(call: Call) -> None:
 def _beyond(world: "World", call: Call, url: str) -> Output:
     """Answer a path behind which a pod or a Service answers."""
     path, mark, query = url.partition("?")
-    done = proxied(
+    done = trace_proxy_request(
         world, Request("localhost", path, query=mark + query), impersonated_user(call) or LEARNER
     )
     if done.code == 200:
-        return Output(body_of(done))
+        return Output(response_body(done))
     told = load_value("answer", done.body) if done.body and done.body[:1] == "{" else {}
     if isinstance(told, dict) and told.get("reason"):
         raise CommandError(f"Error from server ({told['reason']}): {told['message']}")
     if done.code == 404:
         text = "(NotFound): the server could not find the requested resource"
         raise CommandError(f"Error from server {text}")
-    why = json.dumps(body_of(done).strip())
+    why = json.dumps(response_body(done).strip())
     text = f"an error on the server ({why}) has prevented the request from succeeding"
     raise CommandError(f"Error from server (InternalError): {text}")
 
 
-def raw(world: "World", call: Call, server: str) -> Output | None:
+def get_raw(world: "World", call: Call, server: str) -> Output | None:
     """Request a path from an API server. Return None if that needs a quorum and there is none.
 
     Raise CommandError if the path doesn't exist or the API server rejects the request.
@@ -73,7 +73,7 @@ def raw(world: "World", call: Call, server: str) -> Output | None:
     _check_line(call)
     url = call.flag("raw")
     path = url.partition("?")[0]
-    if BEHIND.fullmatch(path):
+    if PROXY_PATH.fullmatch(path):
         return _beyond(world, call, url)
     place = parse_request_path(path)
     if place is None:

@@ -44,23 +44,23 @@ READ_HANDLERS: dict[str, Callable[["World", Call], Output]] = {
     "cluster-info dump": dumping.dump,
     "auth can-i": auth.can_i,
     "auth whoami": auth.who_am_i,
-    "completion": remote.completion,
+    "completion": remote.run_completion,
     "config current-context": kubeconfig.print_names,
     "config get-clusters": kubeconfig.print_names,
     "config get-contexts": kubeconfig.get_contexts,
     "config get-users": kubeconfig.print_names,
     "config view": kubeconfig.view,
-    "cp": remote.copy,
+    "cp": remote.run_cp,
     "create token": tokens.create_token,
     "describe": describe.describe,
     "events": events.events,
-    "exec": remote.execute,
+    "exec": remote.run_exec,
     "explain": explaining.explain,
     "get": get.get,
-    "kustomize": remote.kustomize,
+    "kustomize": remote.run_kustomize,
     "logs": logs.logs,
-    "options": remote.options,
-    "plugin list": remote.plugins,
+    "options": remote.run_options,
+    "plugin list": remote.run_plugin_list,
     "rollout history": rollouts.history,
     "top node": top.top_node,
     "top pod": top.top_pod,
@@ -144,7 +144,7 @@ def dispatch_read(world: "World", call: Call, server: str = "") -> Output:
                 _known_alone(world, call), f"{format_connection_error(world, where)}\n", 1
             )
         if call.verb == "get" and call.given("raw"):
-            return raw.raw(world, call, picked) or Output("", "", 0, waits=True)
+            return raw.get_raw(world, call, picked) or Output("", "", 0, waits=True)
         if not can_read(world, where) and call.verb not in WITHOUT_ETCD:
             return Output("", "", 0, waits=True)
     return READ_HANDLERS[call.verb](world, call)

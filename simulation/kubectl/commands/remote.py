@@ -1,4 +1,4 @@
-"""`kubectl exec`, `attach` and `cp`, plus the small verbs `kustomize`, `completion`, `plugin` and `options`.
+"""`kubectl exec`, `plan_attach` and `cp`, plus the small verbs `run_kustomize`, `run_completion`, `plugin` and `run_options`.
 
 Only some programs are simulated in containers. Errors in the command line or the pod are reported first, in
 kubectl's words, and only then does the lab suggest an alternative.
@@ -23,10 +23,10 @@ from simulation.kubectl.commands.logs import (
     invalid_container_error,
     select_pods,
 )
-from simulation.kubectl.commands.session import STDERR, Aim, Session
+from simulation.kubectl.commands.session import STDERR, Session, WaitTarget
 from simulation.kubectl.commands.tokens import service_account_files
 from simulation.kubectl.grammar import flag_words
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES, resolve_resource
 from simulation.kubectl.grammar.verbs import GLOBAL_FLAGS
@@ -42,12 +42,12 @@ if TYPE_CHECKING:
 SHELLS = ("bash", "fish", "powershell", "zsh")
 
 
-def execute(world: "World", call: Call, may_write: bool = False) -> Output:
+def run_exec(world: "World", call: Call, may_write: bool = False) -> Output:
     """Run `kubectl exec`. `may_write` says whether the program can change files, which needs a session."""
     if not call.args and not call.has_files:
         raise CommandError("error: pod, type/name or --filename must be specified")
     if len(call.args) > 1 and not call.after:
-        raise usage_of(
+        raise usage_error(
             "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead",
             "exec",
         )
@@ -55,8 +55,8 @@ def execute(world: "World", call: Call, may_write: bool = False) -> Output:
         raise CommandError("error: you must specify at least one command for the container")
     pod = _entered(world, call)
     name = call.flag("container") or default_container(pod)
-    entered = container.Container(world, pod, name, service_account_files(world, pod))
-    output = container.run(entered, (*call.args[1:], *call.after), may_write)
+    entered = container.ContainerHost(world, pod, name, service_account_files(world, pod))
+    output = container.exec_in_container(entered, (*call.args[1:], *call.after), may_write)
     if output.waits:
         return output
     said = "" if call.given("container") or call.on("quiet") else default_container_notice(pod)
@@ -92,12 +92,12 @@ def _running(world: "World", call: Call, pod: Pod) -> str:
     return name
 
 
-def attach(world: "World", session: Session, call: Call) -> None:
+def plan_attach(world: "World", session: Session, call: Call) -> None:
     """Plan `kubectl attach`: follow a program's output from now on, or open its shell for input."""
     if not call.args:
         raise CommandError("error: at least 1 argument is required for attach")
     pod = _entered(world, call)
-    session.aims = [Aim("Pod", key_of(pod), pod.metadata.uid)]
+    session.aims = [WaitTarget("Pod", key_of(pod), pod.metadata.uid)]
     container = call.flag("container") or default_container(pod)
     found = next(each for each in pod.spec.every_container if each.name == container)
     session.shell_in = container
@@ -124,12 +124,12 @@ def _remote(call: Call) -> str:
     return remote[0]
 
 
-def copy(world: "World", call: Call, may_write: bool = False) -> Output:
+def run_cp(world: "World", call: Call, may_write: bool = False) -> Output:
     """Run `kubectl cp`. `may_write` says whether the container's files can change, which needs a session."""
     remote = _remote(call)
-    here = home.Home(world, lambda *given: Output(), world.sessions.given)
-    local = {home.whole(each): text for each, text in here.texts().items()}
-    if call.args[0] != remote and not _copied(local, home.whole(call.args[0]), ""):
+    here = home.Workstation(world, lambda *given: Output(), world.sessions.given)
+    local = {home.absolute_path(each): text for each, text in here.texts().items()}
+    if call.args[0] != remote and not _copied(local, home.absolute_path(call.args[0]), ""):
         raise CommandError(f"error: {call.args[0]} doesn't exist in local filesystem")
     where, _, path = remote.partition(":")
     namespace, slash, name = where.rpartition("/")
@@ -139,10 +139,10 @@ def copy(world: "World", call: Call, may_write: bool = False) -> Output:
         raise lookup_error(world, RESOURCES["Pod"], namespace, name)
     authorize(world, call, "create", RESOURCES["Pod"], namespace, name, "exec")
     running = _running(world, call, pod)
-    entered = container.Container(world, pod, running, service_account_files(world, pod))
+    entered = container.ContainerHost(world, pod, running, service_account_files(world, pod))
     said = "" if call.given("container") else default_container_notice(pod)
     if call.args[0] == remote:
-        there = home.whole(call.args[1]).rstrip("/")
+        there = home.absolute_path(call.args[1]).rstrip("/")
         name = path.rstrip("/").rpartition("/")[2] if is_directory(here.place(), there) else ""
         there = f"{there}/{name}" if name else there
         found = _copied(entered.place.files, entered.whole(path), there)
@@ -152,7 +152,7 @@ def copy(world: "World", call: Call, may_write: bool = False) -> Output:
     target = entered.whole(path)
     if is_directory(entered.place, target):
         target = f"{target.rstrip('/')}/{call.args[0].rstrip('/').rpartition('/')[2]}"
-    found = _copied(local, home.whole(call.args[0]), target)
+    found = _copied(local, home.absolute_path(call.args[0]), target)
     if not may_write:
         return Output(waits=True)
     trouble = "".join(entered.put(each, text) for each, text in found.items())
@@ -175,7 +175,7 @@ def _copied(files: Mapping[str, str], source: str, target: str) -> dict[str, str
     }
 
 
-def pod_meant(world: "World", call: Call) -> Pod:
+def resolve_pod(world: "World", call: Call) -> Pod:
     """Return the pod that a call names, or the first pod of its workload or Service; raise CommandError."""
     kind, slash, name = call.args[0].rpartition("/")
     resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
@@ -187,7 +187,7 @@ def pod_meant(world: "World", call: Call) -> Pod:
 
 def _reached(world: "World", call: Call) -> Pod:
     """Return the pod that a call names; raise CommandError if it or its kubelet cannot be reached."""
-    found = pod_meant(world, call)
+    found = resolve_pod(world, call)
     meta = found.metadata
     authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, call.verb)
     if call.given("container") and call.flag("container") not in container_names(found):
@@ -200,28 +200,28 @@ def _reached(world: "World", call: Call) -> Pod:
     return found
 
 
-def kustomize(world: "World", call: Call) -> Output:
+def run_kustomize(world: "World", call: Call) -> Output:
     """Run `kubectl kustomize`."""
     return Output(*build_kustomization(world.outside.files, call.args[0] if call.args else "."))
 
 
-def completion(world: "World", call: Call) -> Output:
+def run_completion(world: "World", call: Call) -> Output:
     """Run `kubectl completion`."""
     if not call.args:
-        raise usage_of("Shell not specified.", "completion")
+        raise usage_error("Shell not specified.", "completion")
     if len(call.args) > 1:
-        raise usage_of("Too many arguments. Expected only the shell type.", "completion")
+        raise usage_error("Too many arguments. Expected only the shell type.", "completion")
     if call.args[0] not in SHELLS:
-        raise usage_of(f'Unsupported shell type "{call.args[0]}".', "completion")
+        raise usage_error(f'Unsupported shell type "{call.args[0]}".', "completion")
     return Output(message("completion-built-in", shell=call.args[0]) + "\n")
 
 
-def plugins(world: "World", call: Call) -> Output:
+def run_plugin_list(world: "World", call: Call) -> Output:
     """Run `kubectl plugin list`."""
     raise CommandError("error: unable to find any kubectl plugins in your PATH")
 
 
-def options(world: "World", call: Call) -> Output:
+def run_options(world: "World", call: Call) -> Output:
     """Print the global flags."""
     told = "\n".join(
         flag_words.format_flag_help("options", word) for word in sorted(GLOBAL_FLAGS.split())
@@ -229,5 +229,5 @@ def options(world: "World", call: Call) -> Output:
     return Output(f"The following options can be passed to any command:\n\n{told}")
 
 
-WRITING = {"cp": copy, "exec": execute}
+CONTAINER_WRITERS = {"cp": run_cp, "exec": run_exec}
 """Verbs that may write files in a container, in which case they need a session."""

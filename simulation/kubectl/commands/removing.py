@@ -17,7 +17,7 @@ from simulation.kube.store.writes import Committed, Refused, Result, Write
 from simulation.kubectl.access import with_impersonation
 from simulation.kubectl.commands.changing import resolve_nodes, set_schedulable
 from simulation.kubectl.commands.requests import dry_run_suffix
-from simulation.kubectl.commands.session import STDERR, Aim, Session
+from simulation.kubectl.commands.session import STDERR, Session, WaitTarget
 from simulation.kubectl.commands.sources import Manifest, load_manifests
 from simulation.kubectl.grammar.durations import format_go_duration, parse_duration
 from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, refusal_text
@@ -172,7 +172,7 @@ def delete(world: "World", session: Session, call: Call) -> None:
         propagation = CASCADES[call.flag("cascade", "background")]
         session.act("delete", obj, said, "", None if grace < 0 else grace, propagation)
         session.aims.append(
-            Aim(resource.kind, key_of(obj), meta.uid, f"{resource.plural}/{meta.name}")
+            WaitTarget(resource.kind, key_of(obj), meta.uid, f"{resource.plural}/{meta.name}")
         )
     if call.on("wait", not forced) and not dry:
         session.goal = "deleted"
@@ -285,7 +285,7 @@ def _start_node_drain(world: "World", session: Session, call: Call, node: str) -
         return
     if warnings:
         session.say(world.now, f"Warning: {'; '.join(warnings)}", STDERR)
-    session.aims += [Aim("Pod", key_of(pod), pod.metadata.uid, node) for pod in evicted]
+    session.aims += [WaitTarget("Pod", key_of(pod), pod.metadata.uid, node) for pod in evicted]
     session.tried[f"node {node}"] = 0
     # The time that --timeout gives is each node's.
     if call.given("timeout") and parse_duration(call.flag("timeout")) > 0:
@@ -345,7 +345,7 @@ def poll_drain(world: "World", session: Session, call: Call) -> bool:
 def _poll_evictions(world: "World", session: Session, call: Call) -> None:
     """Report the pods that are gone, and retry the evictions that are due."""
     done = "deleted" if call.on("disable-eviction") else "evicted"
-    waiting: list[Aim] = []
+    waiting: list[WaitTarget] = []
     for aim in session.aims:
         pod = world.store.get(Pod, aim.key)
         if pod is None or pod.metadata.uid != aim.uid:

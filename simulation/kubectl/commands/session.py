@@ -25,8 +25,8 @@ from simulation.kubectl.limits import (
 )
 from simulation.kubectl.output.sizes import encoded_size, truncate_to_bytes
 from simulation.kubectl.shell import filters
-from simulation.kubectl.shell.lines import SHELL, without_status
-from simulation.kubectl.shell.progress import Progress
+from simulation.kubectl.shell.lines import BASH_C, without_status
+from simulation.kubectl.shell.progress import ScriptState
 from simulation.kubectl.shell.running import Env
 
 if TYPE_CHECKING:
@@ -42,7 +42,7 @@ STDOUT, STDERR = "stdout", "stderr"
 INTERRUPTED = 130
 
 
-class Line(Record):
+class OutputLine(Record):
     """One line of output."""
 
     at: Instant
@@ -50,7 +50,7 @@ class Line(Record):
     text: str
 
 
-class Act(Record):
+class PlannedWrite(Record):
     """A write, and the message to print once it is committed."""
 
     write: Write
@@ -65,7 +65,7 @@ class Act(Record):
     """Whether ClusterLab itself may have something to say when it has been committed."""
 
 
-class Aim(Record):
+class WaitTarget(Record):
     """An object that the session waits for."""
 
     kind: str
@@ -99,17 +99,17 @@ class Session(State):
     stage: str = READING
     exit_code: int | None = None
     ended: Instant = 0
-    lines: list[Line] = []
+    lines: list[OutputLine] = []
     held_bytes: int = 0
     """What the lines take in a message."""
     dropped: int = 0
     """Lines that were left out because there were too many."""
     problems: list[ManifestProblem] = []
-    acts: list[Act] = []
+    acts: list[PlannedWrite] = []
     acted: int = 0
     goal: str = ""
     """Whom to ask whether the waiting is over: a key of `waiting.GOALS`."""
-    aims: list[Aim] = []
+    aims: list[WaitTarget] = []
     deadline: Instant | None = None
     looked: int = 0
     """Looks that have been scheduled; an older one is stale."""
@@ -146,7 +146,7 @@ class Session(State):
     """Of a docker command: what it has still to do."""
     status: int = 0
     """With which exit code that will end."""
-    script: Progress | None = None
+    script: ScriptState | None = None
     """For a shell script: its execution state."""
     namespace: str = ""
     """Which one kubectl's context meant when it began, if that is not the usual one."""
@@ -158,13 +158,13 @@ class Session(State):
     @property
     def typed(self) -> str:
         """Return what was typed."""
-        is_line = self.argv[:2] == SHELL and len(self.argv) == 3
+        is_line = self.argv[:2] == BASH_C and len(self.argv) == 3
         return without_status(self.argv[2]) if is_line else " ".join(self.argv)
 
     def say(self, now: Instant, text: str, stream: str = STDOUT) -> None:
         """Print; the oldest lines go when there are too many."""
         for part in self.pipes if stream == STDOUT else ():
-            text = filters.apply(list(part), text)[0]
+            text = filters.run_filter(list(part), text)[0]
         if self.pipes and not text:
             return
         skipped, *lines = text.removesuffix("\n").rsplit("\n", OUTPUT_LINES_MAX)
@@ -172,7 +172,7 @@ class Session(State):
         self.dropped += skipped.count("\n")
         for line in (skipped.rpartition("\n")[2], *lines):
             line = truncate_to_bytes(line, LINE_BYTES_MAX)
-            self.lines.append(Line(now, stream, line))
+            self.lines.append(OutputLine(now, stream, line))
             self.held_bytes += encoded_size(line)
         extra = 0
         while len(self.lines) - extra > OUTPUT_LINES_MAX or self.held_bytes > SESSION_BYTES_MAX:
@@ -191,12 +191,12 @@ class Session(State):
         """Print an error; the command will end with status 1."""
         self.say(now, text, STDERR)
         self.failed = True
-        self.trouble = self.trouble or clipped(" ".join(text.split()))
+        self.trouble = self.trouble or truncate_command(" ".join(text.split()))
 
     def asks(self, world: "World") -> int:
         """Return the ledger's number of what was asked for: the story has it when the first write is sent."""
         if not self.cause:
-            command = clipped(self.typed)
+            command = truncate_command(self.typed)
             self.cause = world.story("asked", f"Session/{self.id}", command=command)
         return self.cause
 
@@ -235,10 +235,10 @@ class Session(State):
             propagation=propagation,
             patch=patch,
         )
-        self.acts.append(Act(write, said, context, if_gone, word, note))
+        self.acts.append(PlannedWrite(write, said, context, if_gone, word, note))
 
 
-class HomeState(State):
+class WorkstationState(State):
     """The state of the learner's workstation, apart from its files."""
 
     env: Env
@@ -252,10 +252,10 @@ class SessionsState(State):
     """What a checkpoint keeps of the terminal's sessions."""
 
     sessions: dict[str, Session] = {}
-    home: HomeState | None = None
+    home: WorkstationState | None = None
     """None until somebody has set something."""
 
 
-def clipped(text: str) -> str:
+def truncate_command(text: str) -> str:
     """Shorten a command for the story, where a patch of several kilobytes would fill the page."""
     return text if len(text) <= STORY_COMMAND_MAX else f"{text[: STORY_COMMAND_MAX - 1]}…"

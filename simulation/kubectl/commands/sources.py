@@ -30,7 +30,7 @@ from simulation.kube.rules.pods import matches
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.commands.kustomize.building import build_kustomization
 from simulation.kubectl.commands.session import STDERR, Session
-from simulation.kubectl.grammar.errors import CommandError, NotHere, refusal_text
+from simulation.kubectl.grammar.errors import CommandError, NotSimulatedError, refusal_text
 from simulation.kubectl.grammar.parse import Call, not_simulated_error
 from simulation.kubectl.grammar.resources import (
     RESOURCES,
@@ -43,7 +43,7 @@ from simulation.kubectl.grammar.selectors import parse_label_selector
 from simulation.kubectl.output.forms import ResourceInfos
 from simulation.kubectl.output.jsonpath import compact_json
 from simulation.kubectl.reading import fetch_targets
-from simulation.kubectl.shell.home import named
+from simulation.kubectl.shell.home import home_relative
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -83,7 +83,7 @@ def read_files(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
             if name in files:
                 found.append(("STDIN" if name == "-" else name, files[name]))
                 continue
-            plain = named(name)
+            plain = home_relative(name)
             folder = "" if plain == "." else f"{plain}/"
             inside = [
                 each
@@ -101,7 +101,7 @@ def read_files(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
             if not inside:
                 missing.append(_missing(name))
             found += [(each, files[each]) for each in inside]
-    if len(missing) > 1 and not any(isinstance(each, NotHere) for each in missing):
+    if len(missing) > 1 and not any(isinstance(each, NotSimulatedError) for each in missing):
         raise CommandError("\n".join(each.text.removeprefix("error: ") for each in missing))
     if missing:
         raise missing[0]

@@ -12,7 +12,7 @@ from simulation.kube.rules.names import uid
 from simulation.kube.rules.tokens import AUTHORITY, signed
 from simulation.kubectl.access import authorize
 from simulation.kubectl.grammar.durations import parse_duration
-from simulation.kubectl.grammar.errors import CommandError, usage_of
+from simulation.kubectl.grammar.errors import CommandError, usage_error
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.forms import Output, format_value
@@ -28,7 +28,7 @@ BOUND_TO = ("Node", "Pod", "Secret")
 def create_token(world: "World", call: Call) -> Output:
     """Print a token of a ServiceAccount."""
     if len(call.args) != 1:
-        raise usage_of(f"exactly one NAME is required, got {len(call.args)}", "create token")
+        raise usage_error(f"exactly one NAME is required, got {len(call.args)}", "create token")
     name, namespace = call.args[0], call.namespace
     authorize(world, call, "create", RESOURCES["ServiceAccount"], namespace, name, "token")
     account = lookup_object(world, "ServiceAccount", namespace, name)

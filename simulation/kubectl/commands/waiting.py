@@ -16,7 +16,7 @@ from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.rules.pods import condition
 from simulation.kube.rules.revisions import REVISION, annotated
-from simulation.kubectl.commands.session import STDERR, Aim, Session
+from simulation.kubectl.commands.session import STDERR, Session, WaitTarget
 from simulation.kubectl.commands.sources import resolve_targets
 from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError
@@ -71,7 +71,7 @@ def rollout_status(world: "World", session: Session, call: Call) -> None:
             raise not_simulated_error(
                 f"kubectl rollout status {resource.kind.lower()}", "kubectl get -o yaml"
             )
-        session.aims.append(Aim(resource.kind, key_of(obj), obj.metadata.uid))
+        session.aims.append(WaitTarget(resource.kind, key_of(obj), obj.metadata.uid))
     parse_int(call.flag("revision", "0"), "--revision")
     session.goal = "rolled-out"
     if call.given("timeout") and parse_duration(call.flag("timeout")) > 0:
@@ -107,7 +107,7 @@ def look_rolled_out(world: "World", session: Session, call: Call) -> bool:
     return True
 
 
-def _versions(world: "World", session: Session, aim: Aim) -> list[AnyObject | None]:
+def _versions(world: "World", session: Session, aim: WaitTarget) -> list[AnyObject | None]:
     """Return an object as it is, and at later looks as each change has left it."""
     begun, since = bool(session.last_said), session.seen
     session.seen = world.store.version
@@ -234,11 +234,11 @@ def wait(world: "World", session: Session, call: Call) -> None:
     session.deadline = world.now + (FOREVER if timeout < 0 else timeout)
 
 
-def _aim_at_name(each: Target, call: Call) -> Aim:
+def _aim_at_name(each: Target, call: Call) -> WaitTarget:
     """Return what to wait for of an object that need not be there yet."""
     namespace = namespace_of(each.resource, call)
     key = f"{namespace}/{each.name}" if namespace else each.name
-    return Aim(each.resource.kind, key, "", f"{each.resource.plural}/{each.name}")
+    return WaitTarget(each.resource.kind, key, "", f"{each.resource.plural}/{each.name}")
 
 
 def _aim_at_found(
@@ -254,7 +254,9 @@ def _aim_at_found(
         name = obj.metadata.name
         typed = f"{resource.typed}/{name}"
         session.aims.append(
-            Aim(resource.kind, key_of(obj), obj.metadata.uid, f"{resource.plural}/{name}", typed)
+            WaitTarget(
+                resource.kind, key_of(obj), obj.metadata.uid, f"{resource.plural}/{name}", typed
+            )
         )
     for note in object_notes(found):
         session.say(world.now, note, STDERR)
@@ -293,12 +295,12 @@ def look_waited(world: "World", session: Session, call: Call) -> bool:
     return not waiting
 
 
-def _typed(aim: Aim) -> str:
+def _typed(aim: WaitTarget) -> str:
     resource = RESOURCES.get(aim.kind)
     return f"{resource.typed if resource else aim.kind}/{aim.key.rpartition('/')[2]}"
 
 
-def _is_met(world: "World", wanted: str, obj: AnyObject | None, aim: Aim) -> bool:
+def _is_met(world: "World", wanted: str, obj: AnyObject | None, aim: WaitTarget) -> bool:
     if wanted == "delete":
         return obj is None or obj.metadata.uid != aim.uid
     if obj is None:

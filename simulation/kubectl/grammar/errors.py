@@ -3,7 +3,7 @@
 from simulation.kernel.messages import message
 from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
 
-BALANCER = "10.0.0.10:6443"
+API_ENDPOINT = "10.0.0.10:6443"
 """The load-balanced address of all API servers."""
 
 
@@ -15,27 +15,27 @@ class CommandError(Exception):
         self.text, self.exit_code = text, exit_code
 
 
-class Mistyped(CommandError):
+class UsageError(CommandError):
     """The command line is invalid, regardless of the cluster's state."""
 
 
-class NotHere(CommandError):
+class NotSimulatedError(CommandError):
     """The command is real, but the lab doesn't simulate it."""
 
 
-def usage(text: str, verb: str) -> CommandError:
+def flag_error(text: str, verb: str) -> CommandError:
     """Return a usage error in cobra's format."""
-    return Mistyped(f"error: {text}\nSee 'kubectl {verb} --help' for usage.".replace("  ", " "))
+    return UsageError(f"error: {text}\nSee 'kubectl {verb} --help' for usage.".replace("  ", " "))
 
 
-def usage_of(text: str, verb: str) -> CommandError:
+def usage_error(text: str, verb: str) -> CommandError:
     """Return an error about invalid arguments in kubectl's own format."""
-    return Mistyped(f"error: {text}\nSee 'kubectl {verb} -h' for help and examples")
+    return UsageError(f"error: {text}\nSee 'kubectl {verb} -h' for help and examples")
 
 
-def required(*flags: str) -> CommandError:
+def required_flags_error(*flags: str) -> CommandError:
     """Return the error for missing required flags."""
-    return Mistyped(
+    return UsageError(
         "error: required flag(s) " + ", ".join(f'"{each}"' for each in flags) + " not set"
     )
 
@@ -48,12 +48,12 @@ NO_RESOURCES = (
 """What a verb says that was given nothing to work on."""
 
 
-def not_found(resource: str, name: str) -> CommandError:
+def server_not_found(resource: str, name: str) -> CommandError:
     """Return the API server's NotFound error for a name."""
     return CommandError(f'Error from server (NotFound): {resource} "{name}" not found')
 
 
-def refused(address: str = BALANCER) -> str:
+def connection_refused_text(address: str = API_ENDPOINT) -> str:
     """Return the message for an address where no API server is listening."""
     return f"The connection to the server {address} was refused - did you specify the right host or port?"
 
@@ -70,7 +70,7 @@ CLIENT_TIMED_OUT = (
 """What it ends with when --request-timeout is shorter."""
 
 
-def fault_of(problem: Exception) -> str:
+def summarize_exception(problem: Exception) -> str:
     """Summarize a ClusterLab bug: the exception type and the function that raised it."""
     trace = problem.__traceback__
     while trace is not None and trace.tb_next is not None:
@@ -83,12 +83,12 @@ def fault_of(problem: Exception) -> str:
     return f"{type(problem).__name__} in {place}"
 
 
-def over_limit(problem: BaseException) -> str:
+def over_limit_text(problem: BaseException) -> str:
     """Return the message for a line that exceeded its budget or Python's recursion limit."""
     return message("line-too-complex" if isinstance(problem, RecursionError) else "over-budget")
 
 
-def internal(fault: str) -> str:
+def internal_error_text(fault: str) -> str:
     """Return the message for a ClusterLab bug, worded like the API server's InternalError."""
     return (
         f'Error from server (InternalError): an error on the server ("{fault}") has prevented the '
@@ -118,7 +118,7 @@ def refusal_text(result: Result, context: str = "", unreachable: str = "") -> st
     """
     before = f"{context}: " if context else ""
     if isinstance(result, Unreachable):
-        return unreachable or refused()
+        return unreachable or connection_refused_text()
     if isinstance(result, Unknown):
         return f"Error from server: {before}{result.message}"
     assert isinstance(result, Refused), f"{result} is no refusal"

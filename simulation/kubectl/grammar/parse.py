@@ -9,7 +9,12 @@ from functools import partial
 from simulation.kernel.messages import Text, not_simulated
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.durations import duration_error
-from simulation.kubectl.grammar.errors import CommandError, NotHere, usage, usage_of
+from simulation.kubectl.grammar.errors import (
+    CommandError,
+    NotSimulatedError,
+    flag_error,
+    usage_error,
+)
 from simulation.kubectl.grammar.flags import (
     DURATION_FLAGS,
     INTEGER_FLAGS,
@@ -218,7 +223,7 @@ def _verb(words: list[str]) -> str:
             raise CommandError(command_help(verb).rstrip("\n"), 0)
         said = " ".join(_without_flags(verb, words))
         text = f"Unexpected args: [{said}]" if verb == "create" else f'unknown command "{said}"'
-        raise usage_of(text, verb)
+        raise usage_error(text, verb)
     if verb in UNSUPPORTED_COMMANDS:
         raise not_simulated_error(f"kubectl {verb}", UNSUPPORTED_COMMANDS[verb])
     if verb not in VERBS:
@@ -255,14 +260,14 @@ def parse_subtype(call: Call, sorts: tuple[str, ...]) -> str:
         common = _known(GLOBAL_FLAGS)
         strange = [each for each in call.flags if f"--{each}" not in common]
         if strange:
-            raise usage(f"unknown flag: --{strange[0]}", call.verb)
-        raise usage_of(f'unknown command "{" ".join(call.args)}"', call.verb)
+            raise flag_error(f"unknown flag: --{strange[0]}", call.verb)
+        raise usage_error(f'unknown command "{" ".join(call.args)}"', call.verb)
     return sort
 
 
 def not_simulated_error(command: Text, instead: Text = "") -> CommandError:
     """Return the error for a real command that ClusterLab doesn't simulate."""
-    return NotHere(not_simulated(command, instead))
+    return NotSimulatedError(not_simulated(command, instead))
 
 
 def _is_near(known: str, typed: str) -> bool:
@@ -314,7 +319,7 @@ def _flag(words: list[str], known: Known, flags: Flags, verb: str) -> None:
 def _long_flag(words: list[str], known: Known, flags: Flags, verb: str) -> None:
     name, equals, value = words.pop(0).partition("=")
     if name not in known:
-        raise usage(f"unknown flag: {name}", verb)
+        raise flag_error(f"unknown flag: {name}", verb)
     long, sort = known[name]
     if not equals:
         if sort == "switch":
@@ -322,7 +327,7 @@ def _long_flag(words: list[str], known: Known, flags: Flags, verb: str) -> None:
         elif long in NO_OPT_DEFAULTS:
             value = NO_OPT_DEFAULTS[long]
         elif not words:
-            raise usage(f"flag needs an argument: {name}", verb)
+            raise flag_error(f"flag needs an argument: {name}", verb)
         else:
             value = words.pop(0)
     _keep(flags, long, value)
@@ -334,7 +339,7 @@ def _short_flags(words: list[str], known: Known, flags: Flags, verb: str) -> Non
     while letters:
         letter, letters = letters[0], letters[1:]
         if f"-{letter}" not in known:
-            raise usage(f"unknown shorthand flag: '{letter}' in {word}", verb)
+            raise flag_error(f"unknown shorthand flag: '{letter}' in {word}", verb)
         long, sort = known[f"-{letter}"]
         if sort == "switch":
             if letters.startswith("="):
@@ -346,7 +351,7 @@ def _short_flags(words: list[str], known: Known, flags: Flags, verb: str) -> Non
         elif words:
             value = words.pop(0)
         else:
-            raise usage(f"flag needs an argument: '{letter}' in {word}", verb)
+            raise flag_error(f"flag needs an argument: '{letter}' in {word}", verb)
         _keep(flags, long, value)
 
 
@@ -366,7 +371,7 @@ def _check(name: str, value: str, known: dict[str, tuple[str, str]], verb: str) 
             (word for word, (long, _) in known.items() if long == name and word[1] != "-"), ""
         )
         shown = f"{short}, --{name}" if short else f"--{name}"
-        raise usage(f'invalid argument "{value}" for "{shown}" flag: {problem}', verb)
+        raise flag_error(f'invalid argument "{value}" for "{shown}" flag: {problem}', verb)
 
 
 def _keep(flags: dict[str, tuple[str, ...]], name: str, value: str) -> None:

@@ -10,14 +10,14 @@ from simulation.kubectl.commands import docker
 from simulation.kubectl.commands.session import STDERR, WAITING, Session
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
-from simulation.kubectl.pipes import pipeline
+from simulation.kubectl.pipes import split_pipeline
 from simulation.kubectl.shell import filters
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def begin(world: "World", session: Session) -> Duration | None:
+def start(world: "World", session: Session) -> Duration | None:
     """Start the session. Return the delay until its next poll, or None if it has finished."""
     words = list(session.argv)
     try:
@@ -28,13 +28,13 @@ def begin(world: "World", session: Session) -> Duration | None:
             _say(world, session, STDERR, said.stderr)
             session.status = said.exit_code
             return None
-        first, *pipes = pipeline(words)
+        first, *pipes = split_pipeline(words)
         for part in pipes:
-            if part[0] not in filters.BY_LINE:
+            if part[0] not in filters.LINE_FILTERS:
                 raise not_simulated_error(
                     phrase("piped-from-slow-command", filter=part[0]), "| grep"
                 )
-            filters.apply(list(part), "")
+            filters.run_filter(list(part), "")
         files.put(world, {name: text for name, text in session.files.items() if name != "-"})
         session.invocation = client.create_invocation(tuple(first))
     except (CommandError, DockerError) as problem:
@@ -49,10 +49,10 @@ def begin(world: "World", session: Session) -> Duration | None:
         WAITING,
         docker.WATCHED if session.invocation.is_endless else "invocation",
     )
-    return go_on(world, session)
+    return resume(world, session)
 
 
-def go_on(world: "World", session: Session) -> Duration | None:
+def resume(world: "World", session: Session) -> Duration | None:
     """Run the next steps of a docker command. Return the delay until the next poll."""
     assert session.invocation is not None, "a session without an invocation"
     told = client.resume_invocation(world, session.invocation)

@@ -16,9 +16,9 @@ from simulation.kubectl.commands.session import STDOUT, Session
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call, not_simulated_error, parse
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.pipes import NAMES
+from simulation.kubectl.pipes import KUBECTL_NAMES
 from simulation.kubectl.shell import filters
-from simulation.kubectl.terminal import first
+from simulation.kubectl.terminal import run_command
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -36,7 +36,7 @@ class Overheard(Session):
         kept.append(text.removesuffix("\n") + "\n")
 
 
-def fed(world: "World", session: Session) -> Output:
+def run_upstream(world: "World", session: Session) -> Output:
     """Return the output of the commands before the pipe. It waits if no API server can serve one of them."""
     text, stderr = session.files.get("-", ""), ""
     for place, part in enumerate(session.upstream):
@@ -52,20 +52,20 @@ def fed(world: "World", session: Session) -> Output:
 
 
 def _one(world: "World", session: Session, words: list[str], text: str, place: int) -> Output:
-    if words[0] in NAMES:
+    if words[0] in KUBECTL_NAMES:
         call = kubeconfig.apply_context(world, parse(tuple(words)))
         if call.dry_run and call.verb in PLANNERS:
             return _tried(world, session, call, words, text)
         return dispatch_read(world, call, session.server)
     if place == 0 and words[0] != "cat":
-        return first(world, words, session.server)
+        return run_command(world, words, session.server)
     if words[0] == "cat" and words[1:] not in ([], ["-"]):
         return _contents(words[1:], session.files)
     return Output(*_filtered(words, text))
 
 
 def _filtered(words: list[str], text: str) -> tuple[str, str, int]:
-    passed, status = filters.apply(words, text)
+    passed, status = filters.run_filter(words, text)
     return passed, "", status
 
 

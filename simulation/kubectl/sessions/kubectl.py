@@ -25,13 +25,20 @@ from simulation.kubectl.commands.plans import (
 )
 from simulation.kubectl.commands.reads import can_read, dispatch_read, flag_warnings
 from simulation.kubectl.commands.requests import format_write_result
-from simulation.kubectl.commands.session import READING, STDERR, WAITING, WRITING, Act, Session
+from simulation.kubectl.commands.session import (
+    READING,
+    STDERR,
+    WAITING,
+    WRITING,
+    PlannedWrite,
+    Session,
+)
 from simulation.kubectl.commands.sources import replace_files_with_names
 from simulation.kubectl.grammar.errors import (
     CLIENT_TIMED_OUT,
     TIMED_OUT,
     CommandError,
-    Mistyped,
+    UsageError,
     refusal_text,
 )
 from simulation.kubectl.grammar.parse import Call, parse
@@ -39,8 +46,13 @@ from simulation.kubectl.grammar.resources import RESOURCES
 from simulation.kubectl.output.notes import format_problem_locations, object_note, quota_note
 from simulation.kubectl.reading import format_connection_error, resolve_server
 from simulation.kubectl.sessions import feeding
-from simulation.kubectl.sessions.understanding import READ_TIMEOUT, is_long, patience, understood
-from simulation.kubectl.shell.home import kept
+from simulation.kubectl.sessions.understanding import (
+    READ_TIMEOUT,
+    is_long_running,
+    parse_session_argv,
+    read_timeout,
+)
+from simulation.kubectl.shell.home import apply_file_changes
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -51,9 +63,9 @@ SLOW: dict[str, Duration] = {"drained": SECOND, forwarding.GOAL: SECOND, proxyin
 """kubectl drain polls once a second; a forwarded port only waits for its pod to go."""
 
 
-def begin(world: "World", session: Session) -> None:
+def start(world: "World", session: Session) -> None:
     """Start the session."""
-    session.argv, session.upstream, session.pipes, call = understood(session.argv)
+    session.argv, session.upstream, session.pipes, call = parse_session_argv(session.argv)
     if isinstance(call, CommandError):
         session.say(world.now, call.text, STDERR)
         world.sessions.end(world, session, call.exit_code)
@@ -72,7 +84,7 @@ def begin(world: "World", session: Session) -> None:
     _read_upstream(world, session, call)
 
 
-def go_on(world: "World", session: Session) -> None:
+def resume(world: "World", session: Session) -> None:
     """Resume a waiting session."""
     call = call_of(session)
     if session.stage == READING:
@@ -84,7 +96,7 @@ def go_on(world: "World", session: Session) -> None:
 def _read_upstream(world: "World", session: Session, call: Call) -> None:
     """Take in what comes through a pipe, or wait for an API server that can answer it."""
     if session.upstream:
-        output = feeding.fed(world, session)
+        output = feeding.run_upstream(world, session)
         if output.waits and world.now < session.started + READ_TIMEOUT:
             session.stage = READING
             world.sessions.look_in(world, session, SECOND)
@@ -109,8 +121,8 @@ def _read(world: "World", session: Session, call: Call) -> None:
         or can_read(world, session.server)
     ):
         _plan(world, session, call)
-    elif world.now >= session.started + patience(call):
-        text = TIMED_OUT if patience(call) == READ_TIMEOUT else CLIENT_TIMED_OUT
+    elif world.now >= session.started + read_timeout(call):
+        text = TIMED_OUT if read_timeout(call) == READ_TIMEOUT else CLIENT_TIMED_OUT
         session.complain(world.now, text)
         world.sessions.end(world, session, 1)
     else:
@@ -122,7 +134,7 @@ def _plan(world: "World", session: Session, call: Call) -> None:
     session.stage = WRITING
     try:
         plan = PLANNERS.get(call.verb)
-        if plan is None or not is_long(call):
+        if plan is None or not is_long_running(call):
             _print(world, session, call)
             return
         plan(world, session, call)
@@ -131,7 +143,7 @@ def _plan(world: "World", session: Session, call: Call) -> None:
         for place in format_problem_locations(session.problems):
             session.say(world.now, place, STDERR)
         session.acts, session.goal = [], ""
-        session.mistyped = isinstance(problem, Mistyped)
+        session.mistyped = isinstance(problem, UsageError)
         world.sessions.end(world, session, problem.exit_code)
         return
     _next(world, session, call)
@@ -141,10 +153,10 @@ def _print(world: "World", session: Session, call: Call) -> None:
     """Answer a read that had to wait for a quorum."""
     named = replace_files_with_names(session, call)
     output = dispatch_read(world, named, session.server)
-    if output.waits and call.verb in remote.WRITING:
-        output = remote.WRITING[call.verb](world, named, may_write=True)
+    if output.waits and call.verb in remote.CONTAINER_WRITERS:
+        output = remote.CONTAINER_WRITERS[call.verb](world, named, may_write=True)
     if output.written:
-        world.outside.files = kept(world.outside.files, output.written)
+        world.outside.files = apply_file_changes(world.outside.files, output.written)
     if output.stdout:
         session.say(world.now, output.stdout)
     if output.stderr:
@@ -169,7 +181,7 @@ def _next(world: "World", session: Session, call: Call) -> None:
         world.sessions.end(world, session, 1 if session.failed else 0)
 
 
-def hear(
+def handle_response(
     world: "World",
     session: Session,
     data: tuple[str | int, ...],
@@ -202,7 +214,7 @@ def hear(
     _next(world, session, call)
 
 
-def _tell(world: "World", session: Session, call: Call, act: Act, obj: AnyObject) -> None:
+def _tell(world: "World", session: Session, call: Call, act: PlannedWrite, obj: AnyObject) -> None:
     """Print what was done; names and the rest of an object are those the API server gave it."""
     resource, said = RESOURCES[kind_of(obj)], act.said
     if act.word and (call.given("output") or not act.write.object.metadata.name):

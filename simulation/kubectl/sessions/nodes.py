@@ -4,42 +4,42 @@ from typing import TYPE_CHECKING
 
 from simulation.kubectl.commands.session import STDERR, Session
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.pipes import pipeline, split
-from simulation.kubectl.shell.away import Acting, typed
+from simulation.kubectl.pipes import split_line, split_pipeline
+from simulation.kubectl.shell.away import NeedsSession, run_line
 from simulation.kubectl.shell.nodes import ssh
-from simulation.kubectl.shell.nodes.node import ON_NODE, Node, without_kubeconfig
-from simulation.kubectl.shell.paths import named
-from simulation.kubectl.terminal import answer_program
+from simulation.kubectl.shell.nodes.node import NODE_BUILTINS, NodeHost, without_kubeconfig
+from simulation.kubectl.shell.paths import home_relative
+from simulation.kubectl.terminal import run_program
 from simulation.machines.machines import CONTROL_PLANE
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def hand_on(world: "World", session: Session) -> bool:
+def delegate_to_kubectl(world: "World", session: Session) -> bool:
     """If the line only runs kubectl on a control plane node, make it a kubectl session and return True.
 
     kubectl takes lab time there, as it does anywhere else.
     """
     try:
-        words, *filters = pipeline(list(session.argv))
-        host, command = ssh.understood(words)
+        words, *filters = split_pipeline(list(session.argv))
+        host, command = ssh.parse_ssh_args(words)
         before, _, line = " ".join(command).rpartition("\n")
-        asked = split(line)
+        asked = split_line(line)
         asked = asked[1:] if asked[:1] == ["sudo"] else asked
-        machine = ssh.machine_of(world, host)
+        machine = ssh.resolve_host(world, host)
         if asked[:1] not in (["kubectl"], ["k"]) or machine.role != CONTROL_PLANE:
             return False
-        node = Node(world, machine, answer_program, None)
+        node = NodeHost(world, machine, run_program, None)
         if before:
-            typed(node, before, ON_NODE)
-    except (CommandError, Acting):
+            run_line(node, before, NODE_BUILTINS)
+    except (CommandError, NeedsSession):
         return False
     asked = without_kubeconfig(asked)
     for word in asked:
         text = node.read(word)
         if text is not None:
-            session.files[named(word)] = text
+            session.files[home_relative(word)] = text
     session.argv = (*asked, *(word for each in filters for word in ("|", *each)))
     return True
 
@@ -47,9 +47,9 @@ def hand_on(world: "World", session: Session) -> bool:
 def run(world: "World", session: Session) -> None:
     """Run the line, which takes no lab time."""
     try:
-        words, *filters = pipeline(list(session.argv))
+        words, *filters = split_pipeline(list(session.argv))
         session.pipes = [tuple(each) for each in filters]
-        output = ssh.ssh(world, words, answer_program, session.files.get("-", ""))
+        output = ssh.ssh(world, words, run_program, session.files.get("-", ""))
     except CommandError as problem:
         session.say(world.now, problem.text, STDERR)
         session.status = problem.exit_code

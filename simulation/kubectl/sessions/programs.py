@@ -12,26 +12,26 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.stages import Answer, Played
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.grammar.errors import CommandError, fault_of, internal
+from simulation.kubectl.grammar.errors import CommandError, internal_error_text, summarize_exception
 from simulation.kubectl.limits import ANSWER_BYTES_MAX
 from simulation.kubectl.output.sizes import truncate_to_bytes
 from simulation.kubectl.shell import entrypoint, inside
-from simulation.kubectl.shell.urls import split_url
+from simulation.kubectl.shell.urls import parse_url
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None:
+def run_network_command(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None:
     """Return the result of a pod's one-off network command, or None if it is unknown.
 
     A ClusterLab bug ends the program, not the lab.
     """
     try:
-        if inside.asks_elsewhere(world, pod, words):
+        if inside.calls_external_site(world, pod, words):
             return _brought(words)
         with use_budget(Budget(SCRIPT_WORK_MAX)):
-            output = inside.run(world, pod, words)
+            output = inside.run_network_program(world, pod, words)
     except BudgetExceeded:
         return Answer(message("over-budget") + "\n", 1, 0)
     except CommandError as problem:
@@ -39,7 +39,7 @@ def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None
     except (AssertionError, Refused):
         raise
     except Exception as problem:
-        return Answer(f"{internal(fault_of(problem))}\n", 1, 0)
+        return Answer(f"{internal_error_text(summarize_exception(problem))}\n", 1, 0)
     text = truncate_to_bytes(output.stderr + output.stdout, ANSWER_BYTES_MAX)
     saved = {path: text or "" for path, text in output.written.items()}
     return Answer(text, output.exit_code, output.took_ms, saved=saved)
@@ -47,15 +47,15 @@ def looked_up(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None
 
 def _brought(words: tuple[str, ...]) -> Answer | None:
     """Return a stand-in for a page of the world outside that a program saves, None if it saves none."""
-    name = inside.saved_as(words)
+    name = inside.download_path(words)
     if not name:
         return None
-    host = split_url(words[-1]).host
+    host = parse_url(words[-1]).host
     page = f"<html><head><title>http://{host}</title></head></html>\n"
     return Answer(f"Connecting to {host}\n'{name}' saved\n", 0, 0, saved={name: page})
 
 
-def played(
+def run_entrypoint(
     world: "World",
     pod: Pod,
     name: str,
@@ -68,7 +68,7 @@ def played(
     A ClusterLab bug also makes it unknown.
     """
     try:
-        return entrypoint.played(world, pod, name, words, begun, until)
+        return entrypoint.simulate_entrypoint(world, pod, name, words, begun, until)
     except (AssertionError, Refused):
         raise
     except Exception:

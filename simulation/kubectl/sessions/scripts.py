@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING, Any
 from simulation.kernel.messages import message, record
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration, Instant
-from simulation.kubectl.commands.session import DONE, STDERR, WAITING, HomeState, Session
+from simulation.kubectl.commands.session import DONE, STDERR, WAITING, Session, WorkstationState
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import HOME_FILES_MAX, LINE_BYTES_MAX, SHELL_KEPT_CHARACTERS_MAX
 from simulation.kubectl.shell import progress as lines
-from simulation.kubectl.shell.home import Home, Written, folder_of, kept
-from simulation.kubectl.shell.host import Ran, Waiting
-from simulation.kubectl.shell.progress import Progress
-from simulation.kubectl.shell.running import Env, copied
+from simulation.kubectl.shell.home import FileChanges, Workstation, apply_file_changes, cwd_of
+from simulation.kubectl.shell.host import CommandResult, WouldBlock
+from simulation.kubectl.shell.progress import ScriptState
+from simulation.kubectl.shell.running import Env, copy_env
 from simulation.kubectl.shell.streams import STDOUT, Input
-from simulation.kubectl.terminal import answer_program
+from simulation.kubectl.terminal import run_program
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -27,21 +27,23 @@ ROUND: Duration = 100
 """What a round of a loop takes at least: programs have to start."""
 
 
-def begin(world: "World", session: Session, line: str) -> Duration | None:
+def start(world: "World", session: Session, line: str) -> Duration | None:
     """Start the session. Return the delay until its next poll, or None if it has finished."""
     home = world.sessions.state.home
-    session.script = Progress(line, copied(home.env) if home is not None else Env())
+    session.script = ScriptState(line, copy_env(home.env) if home is not None else Env())
     session.stage = WAITING
-    return go_on(world, session)
+    return resume(world, session)
 
 
-def go_on(world: "World", session: Session) -> Duration | None:
+def resume(world: "World", session: Session) -> Duration | None:
     """Run as much as possible now. Return the delay until the next poll."""
     script = session.script
     assert script is not None, "a session without a line"
-    host = Visited(world, session, script)
+    host = SessionWorkstation(world, session, script)
     try:
-        came = lines.go_on(script, host, lambda stream, text: say(world, session, stream, text))
+        came = lines.resume_script(
+            script, host, lambda stream, text: say(world, session, stream, text)
+        )
     except CommandError as problem:
         say(world, session, STDERR, f"{problem.text}\n")
         script.status, came = problem.exit_code, lines.DONE
@@ -71,7 +73,7 @@ def remember(world: "World", session: Session, env: Env) -> None:
     elif state.home is not None:
         state.home.env = env
     elif size:
-        state.home = HomeState(env)
+        state.home = WorkstationState(env)
 
 
 def say(world: "World", session: Session, stream: str, text: str) -> None:
@@ -96,7 +98,7 @@ def flush(world: "World", session: Session) -> None:
         script.rest = ""
 
 
-def ended(world: "World", session: Session) -> None:
+def cancel_child(world: "World", session: Session) -> None:
     """Cancel the child session that the script is waiting for."""
     script = session.script
     if script is not None and script.child in world.sessions.state.sessions:
@@ -104,19 +106,19 @@ def ended(world: "World", session: Session) -> None:
         world.sessions.state.sessions.pop(script.child, None)
 
 
-class Visited(Home):
+class SessionWorkstation(Workstation):
     """The workstation as a session uses it: commands can write files and take time."""
 
-    def __init__(self, world: "World", session: Session, script: Progress) -> None:
-        super().__init__(world, answer_program, session.files)
+    def __init__(self, world: "World", session: Session, script: ScriptState) -> None:
+        super().__init__(world, run_program, session.files)
         self.session, self.script = session, script
-        self.folder = folder_of(script.env.variables)
+        self.folder = cwd_of(script.env.variables)
         self.ends: Instant | None = None
         """When the program that runs now has to be ended."""
 
     def run(
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
-    ) -> Ran:
+    ) -> CommandResult:
         """Start a program, or resume the one that is running."""
         self.started = self.script.commands
         with self.world.sessions.repeats.acting():
@@ -128,44 +130,44 @@ class Visited(Home):
         self.script.commands += 1
         return ran
 
-    def keep(self, written: Written) -> None:
+    def keep(self, written: FileChanges) -> None:
         """Keep files and folders as a command has left them; a slash ends the name of a folder."""
         made = {path: text for path, text in written.items() if path.endswith("/")}
-        self.world.outside.files = kept(
+        self.world.outside.files = apply_file_changes(
             self.world.outside.files,
             {path: text for path, text in written.items() if path not in made},
         )
         if made:
             state = self.world.sessions.state
-            state.home = state.home or HomeState(Env())
+            state.home = state.home or WorkstationState(Env())
             there = [each for each in state.home.folders if f"{each}/" not in made]
             there += [path.rstrip("/") for path, text in made.items() if text is not None]
             if len(there) > HOME_FILES_MAX:
                 raise CommandError(f"bash: {there[-1]}: No space left on device", 1)
             state.home.folders = there
 
-    def sleep(self, span: Duration) -> Ran:
+    def sleep(self, span: Duration) -> CommandResult:
         """Let time pass."""
         now = self.world.now
         if self.script.until < 0:
             self.script.until = now + span
         if now < self.script.until:
-            raise Waiting
+            raise WouldBlock
         self.script.until = -1
-        return Ran()
+        return CommandResult()
 
     def end_at(self, at: Instant) -> None:
         """End the program that runs when its time is up."""
         if self.world.now < at:
             self.ends = at
-            raise Waiting
-        ended(self.world, self.session)
+            raise WouldBlock
+        cancel_child(self.world, self.session)
         self.script.child, self.script.heard, self.script.until = "", 0, -1
 
-    def take_time(self, words: tuple[str, ...], stdin: Input, is_direct: bool) -> Ran:
+    def take_time(self, words: tuple[str, ...], stdin: Input, is_direct: bool) -> CommandResult:
         """Begin a session for a program; it is heard at the next look."""
         self.script.child, self.script.heard = self.begun(words, stdin.text, self.session.id), 0
-        raise Waiting
+        raise WouldBlock
 
     def begun(self, words: tuple[str, ...], text: str, parent: str) -> str:
         """Begin a session and return its id; raise CommandError if too many wait already."""
@@ -179,19 +181,19 @@ class Visited(Home):
             raise CommandError("bash: fork: retry: Resource temporarily unavailable", 254) from None
         return id
 
-    def start(self, words: tuple[str, ...]) -> Ran:
+    def start(self, words: tuple[str, ...]) -> CommandResult:
         """Begin a session that nobody waits for."""
         self.begun(words, "", "")
         self.script.commands += 1
-        return Ran(((STDOUT, "[1] 4711\n"),))
+        return CommandResult(((STDOUT, "[1] 4711\n"),))
 
-    def hear(self, stdin: Input, is_direct: bool) -> Ran:
+    def hear(self, stdin: Input, is_direct: bool) -> CommandResult:
         """Return what a program has printed when it has ended; until then show it, or wait."""
         sessions, script = self.world.sessions.state.sessions, self.script
         child = sessions.get(script.child)
         if child is None:
             script.child = ""
-            return Ran(((STDERR, message("command-lost") + "\n"),), 1)
+            return CommandResult(((STDERR, message("command-lost") + "\n"),), 1)
         for each in child.messages:
             record(each)
         body: dict[str, Any] = self.world.sessions.output_since(child.id, script.heard)
@@ -201,9 +203,9 @@ class Visited(Home):
                 say(self.world, self.session, stream, text)
             script.heard = body["next"]
         if child.stage != DONE:
-            raise Waiting
+            raise WouldBlock
         self.session.problems += child.problems
         sessions.pop(child.id)
         script.child, script.heard = "", 0
         stdin.rest()
-        return Ran(() if is_direct else said, child.exit_code or 0)
+        return CommandResult(() if is_direct else said, child.exit_code or 0)

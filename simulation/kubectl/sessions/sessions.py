@@ -23,26 +23,37 @@ from simulation.kube.store.writes import Requester, Result
 from simulation.kubectl.commands import attaching, docker, forwarding, proxying
 from simulation.kubectl.commands.attaching import ATTACHED
 from simulation.kubectl.commands.plans import MUTATING_VERBS
-from simulation.kubectl.commands.session import DONE, INTERRUPTED, Session, SessionsState, clipped
-from simulation.kubectl.grammar.errors import CommandError, fault_of, internal, over_limit
+from simulation.kubectl.commands.session import (
+    DONE,
+    INTERRUPTED,
+    Session,
+    SessionsState,
+    truncate_command,
+)
+from simulation.kubectl.grammar.errors import (
+    CommandError,
+    internal_error_text,
+    over_limit_text,
+    summarize_exception,
+)
 from simulation.kubectl.grammar.parse import parse
 from simulation.kubectl.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX, WORK_EARNED_PER_MS
 from simulation.kubectl.sessions import docker as docker_sessions
 from simulation.kubectl.sessions import kubectl, nodes, programs, scripts
-from simulation.kubectl.sessions.telling import told
-from simulation.kubectl.shell.repeats import Repeats
-from simulation.kubectl.terminal import line_of
+from simulation.kubectl.sessions.telling import session_status
+from simulation.kubectl.shell.repeats import RepeatCounter
+from simulation.kubectl.terminal import shell_line_of
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class Sessions:
+class SessionManager:
     """Manages all sessions of a lab."""
 
     def __init__(self, state: SessionsState | None = None) -> None:
         self.state = state or SessionsState()
-        self.repeats = Repeats()
+        self.repeats = RepeatCounter()
         self.given: dict[str, str] = {}
         """Files that came with the question that is answered."""
 
@@ -63,7 +74,10 @@ class Sessions:
         self._make_room()
         # What comes with a line stands before what is kept beside the terminal. A shell hands over all of it.
         has_own = (
-            parent or world.servers() or "edit" in argv[1:2] or line_of(world, argv, bool(parent))
+            parent
+            or world.servers()
+            or "edit" in argv[1:2]
+            or shell_line_of(world, argv, bool(parent))
         )
         kept = {} if has_own else world.outside.files
         session = Session(id, tuple(argv), {**kept, **files}, world.now, parent=parent)
@@ -71,18 +85,18 @@ class Sessions:
         self._step(world, session, lambda: self._begin(world, session))
 
     def _begin(self, world: "World", session: Session) -> None:
-        line = line_of(world, session.argv, bool(session.parent))
+        line = shell_line_of(world, session.argv, bool(session.parent))
         if line:
-            self._rest(world, session, scripts.begin(world, session, line))
+            self._rest(world, session, scripts.start(world, session, line))
             return
-        if docker.is_here(world, session.argv):
-            self._rest(world, session, docker_sessions.begin(world, session))
+        if docker.is_docker_lab_command(world, session.argv):
+            self._rest(world, session, docker_sessions.start(world, session))
             return
-        if session.argv[0] == "ssh" and not nodes.hand_on(world, session):
+        if session.argv[0] == "ssh" and not nodes.delegate_to_kubectl(world, session):
             nodes.run(world, session)
             self.end(world, session, session.status)
             return
-        kubectl.begin(world, session)
+        kubectl.start(world, session)
 
     def _rest(self, world: "World", session: Session, pause: Duration | None) -> None:
         """Look again after a pause, or end a session that needs none."""
@@ -113,9 +127,9 @@ class Sessions:
         except (AssertionError, Refused):
             raise
         except Exception as problem:
-            session.fault = fault_of(problem)
+            session.fault = summarize_exception(problem)
             session.pipes = []
-            session.complain(world.now, internal(session.fault))
+            session.complain(world.now, internal_error_text(session.fault))
             self.end(world, session, 1)
 
     def _line_of(self, session: Session) -> Session:
@@ -128,11 +142,11 @@ class Sessions:
         """End a line that went over a limit, along with the command that it waits for."""
         session.pipes = []
         scripts.flush(world, session)
-        scripts.ended(world, session)
+        scripts.cancel_child(world, session)
         if session.invocation is not None:
             client.interrupt_invocation(world, session.invocation)
         with collect_messages(session.messages):
-            session.complain(world.now, over_limit(problem))
+            session.complain(world.now, over_limit_text(problem))
         self.end(world, session, 1)
 
     def _make_room(self) -> None:
@@ -153,24 +167,24 @@ class Sessions:
             return
         # The terminal echoes ^C itself, and the filters end with the command.
         session.pipes = []
-        if not attaching.entered(session):
+        if not attaching.interactive_shell(session):
             session.say(world.now, "^C")
-        scripts.ended(world, session)
+        scripts.cancel_child(world, session)
         if session.invocation is not None:
             client.interrupt_invocation(world, session.invocation)
         if session.goal != ATTACHED or not attaching.interrupt(world, session):
             self.end(world, session, INTERRUPTED)
 
-    looked_up = staticmethod(programs.looked_up)
-    played = staticmethod(programs.played)
+    looked_up = staticmethod(programs.run_network_command)
+    played = staticmethod(programs.run_entrypoint)
 
     def forwarded(self) -> dict[tuple[int, int], str]:
         """Return the pods behind ports of the learner's computer: (local port, port of the pod)."""
-        return forwarding.ports_of(self.state.sessions.values())
+        return forwarding.forwarded_ports(self.state.sessions.values())
 
     def proxies(self) -> dict[int, Requester]:
         """Return on whose behalf `kubectl proxy` asks behind each port of the learner's computer."""
-        return proxying.proxies_of(self.state.sessions.values())
+        return proxying.proxy_identities(self.state.sessions.values())
 
     def output_since(self, id: str, n: int) -> dict[str, Any]:
         """Return the lines from the n-th on, and how the session stands."""
@@ -178,7 +192,7 @@ class Sessions:
         if session is None:
             raise Refused("session-unknown")
         child = self.state.sessions.get(session.script.child) if session.script else None
-        return told(session, n, child)
+        return session_status(session, n, child)
 
     # --- moving along
 
@@ -189,7 +203,7 @@ class Sessions:
         session = self.state.sessions.get(id)
         if session is None or session.stage == DONE:
             return
-        self._step(world, session, lambda: kubectl.hear(world, session, data, results))
+        self._step(world, session, lambda: kubectl.handle_response(world, session, data, results))
 
     def look_in(self, world: "World", session: Session, pause: Duration) -> None:
         """Look at a session again after a pause."""
@@ -207,12 +221,12 @@ class Sessions:
 
     def _go_on(self, world: "World", session: Session) -> None:
         if session.invocation is not None:
-            self._rest(world, session, docker_sessions.go_on(world, session))
+            self._rest(world, session, docker_sessions.resume(world, session))
             return
         if session.script is not None:
-            self._rest(world, session, scripts.go_on(world, session))
+            self._rest(world, session, scripts.resume(world, session))
             return
-        kubectl.go_on(world, session)
+        kubectl.resume(world, session)
 
     def end(self, world: "World", session: Session, exit_code: int) -> None:
         """End a session and resume the line that was waiting for it."""
@@ -222,7 +236,7 @@ class Sessions:
         session.stage, session.exit_code, session.ended = DONE, exit_code, world.now
         if session.failed and session.argv and _verb(session) in MUTATING_VERBS:
             causes = (session.cause,)
-            params = {"command": clipped(session.typed), "text": session.trouble}
+            params = {"command": truncate_command(session.typed), "text": session.trouble}
             world.story("asked-in-vain", f"Session/{session.id}", causes, **params)
         session.acts, session.aims, session.files, session.invocation = [], [], {}, None
         session.script = None
@@ -261,9 +275,9 @@ REPLIES: dict[str, Callable[..., None]] = {
 }
 
 
-def attach(world: "World", state: SessionsState) -> Sessions:
+def attach_terminal(world: "World", state: SessionsState) -> SessionManager:
     """Attach a terminal to a world. The lab keeps the state in its checkpoint."""
-    world.sessions = Sessions(state)
+    world.sessions = SessionManager(state)
     world.handlers.update(HANDLERS)
     world.replies.update(REPLIES)
     return world.sessions

@@ -12,16 +12,16 @@ from simulation.kubectl.commands.session import (
     STDERR,
     WAITING,
     WRITING,
-    Line,
+    OutputLine,
     Session,
-    clipped,
+    truncate_command,
 )
 
 WATCHES = ("events", "followed", "watched", ATTACHED)
 """Goals that are never reached: Ctrl-C ends them."""
 
 
-def told(session: Session, n: int, child: Session | None = None) -> dict[str, Any]:
+def session_status(session: Session, n: int, child: Session | None = None) -> dict[str, Any]:
     """Return a session's state and its output from line n onward.
 
     child: the session of the command that it is waiting for.
@@ -30,7 +30,7 @@ def told(session: Session, n: int, child: Session | None = None) -> dict[str, An
     reason = waiting_for(child or session)
     dropped = [phrase("lines-dropped", n=session.dropped - n)] if n < session.dropped else []
     lines = [
-        *(Line(session.started, STDERR, each.text) for each in dropped),
+        *(OutputLine(session.started, STDERR, each.text) for each in dropped),
         *session.lines[first:],
     ]
     return {
@@ -43,7 +43,7 @@ def told(session: Session, n: int, child: Session | None = None) -> dict[str, An
         "next": session.dropped + len(session.lines),
         "done": session.stage == DONE,
         "attached": session.goal == ATTACHED,
-        "enters": attaching.entered(session),
+        "enters": attaching.interactive_shell(session),
         "exit_code": session.exit_code,
         "started": session.started,
         "waiting": {"key": reason.key, "params": reason.params} if reason else None,
@@ -61,9 +61,9 @@ def waiting_for(session: Session) -> Reason | None:
     if session.stage == WRITING:
         return Reason("waiting-for-answer", {"since": session.started})
     if session.stage == WAITING and session.goal in (forwarding.GOAL, proxying.GOAL):
-        return Reason("forwarding", {"command": clipped(session.typed)})
+        return Reason("forwarding", {"command": truncate_command(session.typed)})
     if session.stage == WAITING and session.goal in WATCHES:
-        return Reason("watching", {"command": clipped(session.typed)})
+        return Reason("watching", {"command": truncate_command(session.typed)})
     if session.stage == WAITING:
-        return Reason("waiting-for-goal", {"command": clipped(session.typed)})
+        return Reason("waiting-for-goal", {"command": truncate_command(session.typed)})
     return None

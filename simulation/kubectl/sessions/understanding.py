@@ -7,7 +7,7 @@ from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.parse import Call, not_simulated_error, parse
-from simulation.kubectl.pipes import pipeline, receiver, refuse_upstream
+from simulation.kubectl.pipes import check_upstream, split_pipeline, stdin_reader_index
 from simulation.kubectl.shell import filters
 
 READ_TIMEOUT: Duration = 60 * SECOND
@@ -16,24 +16,24 @@ READ_TIMEOUT: Duration = 60 * SECOND
 Words = tuple[str, ...]
 
 
-def understood(
+def parse_session_argv(
     argv: tuple[str, ...],
 ) -> tuple[tuple[str, ...], list[Words], list[Words], Call | CommandError]:
     """Return a line's kubectl words, its upstream commands, its filters, and the parsed call or error."""
     try:
-        parts = pipeline(list(argv))
-        place = receiver(parts)
-        refuse_upstream(parts[:place])
+        parts = split_pipeline(list(argv))
+        place = stdin_reader_index(parts)
+        check_upstream(parts[:place])
         words, *pipes = parts[place:]
         if words[:1] == ["watch"]:
             words = _watched(words[1:])
         call = parse(tuple(words))
         for part in pipes:
-            if part[0] not in filters.BY_LINE and is_long(call):
+            if part[0] not in filters.LINE_FILTERS and is_long_running(call):
                 raise not_simulated_error(
                     phrase("piped-from-slow-command", filter=part[0]), "| grep"
                 )
-            filters.apply(list(part), "")
+            filters.run_filter(list(part), "")
         upstream = [tuple(part) for part in parts[:place]]
         return tuple(words), upstream, [tuple(part) for part in pipes], call
     except CommandError as problem:
@@ -55,14 +55,14 @@ def _watched(words: list[str]) -> list[str]:
     return words if {"-w", "--watch"} & set(words) else [*words, "-w"]
 
 
-def is_long(call: Call) -> bool:
+def is_long_running(call: Call) -> bool:
     """Return whether a verb that can also be a plain read needs a session for this call."""
     if call.verb not in READ_HANDLERS:
         return True
     return call.on("watch") or call.on("watch-only") or call.on("follow")
 
 
-def patience(call: Call) -> Duration:
+def read_timeout(call: Call) -> Duration:
     """Return how long a call's initial read can block. --request-timeout=0 sets no client-side limit."""
     text = call.flag("request-timeout")
     wanted = parse_duration(f"{text}s" if is_unsigned_int(text) else text) if text else 0

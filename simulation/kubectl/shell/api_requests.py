@@ -18,7 +18,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.rbac import Question
 from simulation.kube.store.writes import Refused, Requester, not_found
 from simulation.kubectl.access import service_account_user
-from simulation.kubectl.grammar.errors import BALANCER
+from simulation.kubectl.grammar.errors import API_ENDPOINT
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.reading import format_connection_error
 
@@ -27,14 +27,14 @@ if TYPE_CHECKING:
 
 ANONYMOUS = Requester("system:anonymous", ("system:unauthenticated",))
 SERVER = "kube-system/kube-apiserver-"
-BEHIND = re.compile(
+PROXY_PATH = re.compile(
     r"/api/v1/namespaces/([^/]+)/(pods|services)/(?:https?:)?([^/:]+)(?::([^/]*))?/proxy(/.*)?"
 )
 """Paths of the proxy subresource, where a pod or a Service responds instead of the API server."""
 UNKNOWN = Refused(401, "Unauthorized", "Unauthorized")
 
 
-def answered(world: "World", request: Request, done: Trace) -> Trace:
+def add_api_response(world: "World", request: Request, done: Trace) -> Trace:
     """Fill in the response if the request reached an API server."""
     if not done.pod.startswith(SERVER):
         return done
@@ -42,26 +42,28 @@ def answered(world: "World", request: Request, done: Trace) -> Trace:
     return _told(world, request, done, who)
 
 
-def balanced(world: "World", request: Request) -> Trace | None:
+def trace_api_endpoint(world: "World", request: Request) -> Trace | None:
     """Trace a request to the kubeconfig's server address. Return None if it goes elsewhere."""
-    if f"{request.host}:{request.port}" != BALANCER:
+    if f"{request.host}:{request.port}" != API_ENDPOINT:
         return None
     first = Hop(0, LOAD_BALANCER, phrase("hop-api-balancer"))
     server = world.api.pick(world, "internet")
     if not server:
         return Trace(0, "", 1, (first, Hop(1, LOAD_BALANCER, phrase("hop-no-api-server"))), REFUSED)
     hops = (first, Hop(1, server, phrase("hop-api-responded")))
-    return answered(world, request, Trace(200, f"{SERVER}{server}", 1, hops, address=request.host))
+    return add_api_response(
+        world, request, Trace(200, f"{SERVER}{server}", 1, hops, address=request.host)
+    )
 
 
-def proxied(world: "World", request: Request, who: Requester) -> Trace:
+def trace_proxy_request(world: "World", request: Request, who: Requester) -> Trace:
     """Trace a request that `kubectl proxy` sends to an API server, or through it to a pod."""
     first = Hop(0, f"localhost:{request.port}", phrase("hop-proxy", user=who.name))
     server = world.api.pick(world, "internet")
     if not server:
         return Trace(500, "", 1, (first,), body=format_connection_error(world, ""))
     hops = (first, Hop(1, server, phrase("hop-api-responded")))
-    beyond = BEHIND.fullmatch(request.path)
+    beyond = PROXY_PATH.fullmatch(request.path)
     if beyond is None:
         return _told(world, request, Trace(200, f"{SERVER}{server}", 1, hops), who)
     namespace, sort, name, port, path = beyond.groups()

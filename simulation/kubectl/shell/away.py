@@ -12,15 +12,15 @@ import msgspec
 
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
-from simulation.kubectl.grammar.errors import CommandError, NotHere
+from simulation.kubectl.grammar.errors import CommandError, NotSimulatedError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import SHELL_ROUNDS_AT_ONCE_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import filtering, filters, inside
-from simulation.kubectl.shell.builtins import AT_HOME, BUILTINS
-from simulation.kubectl.shell.host import Ran, Waiting
-from simulation.kubectl.shell.progress import DONE, PAUSE, Progress, go_on
-from simulation.kubectl.shell.running import Builtin, Env, Runner
+from simulation.kubectl.shell.builtins import BUILTINS, WORKSTATION_ONLY
+from simulation.kubectl.shell.host import CommandResult, WouldBlock
+from simulation.kubectl.shell.progress import DONE, PAUSE, ScriptState, resume_script
+from simulation.kubectl.shell.running import Builtin, Env, Interpreter
 from simulation.kubectl.shell.streams import STDERR, Input, Streams
 from simulation.machines import arranging
 from simulation.machines import inside as machines
@@ -31,11 +31,11 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class Acting(Exception):
+class NeedsSession(Exception):
     """The line changes something, which only a session is allowed to do."""
 
 
-class Away:
+class RemoteHost:
     """A container or node that the learner has opened a shell on."""
 
     name = "sh"
@@ -49,11 +49,11 @@ class Away:
 
     def run(
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
-    ) -> Ran:
+    ) -> CommandResult:
         """Run a program."""
         output = self.program(words, stdin)
         said = (("stdout", output.stdout), (STDERR, output.stderr))
-        return Ran(tuple(each for each in said if each[1]), output.exit_code)
+        return CommandResult(tuple(each for each in said if each[1]), output.exit_code)
 
     @abstractmethod
     def program(self, words: tuple[str, ...], stdin: Input) -> Output:
@@ -67,7 +67,7 @@ class Away:
         """Return what a shell says of a file that nobody may change; empty if somebody may."""
         return ""
 
-    def start(self, words: tuple[str, ...]) -> Ran:
+    def start(self, words: tuple[str, ...]) -> CommandResult:
         """Refuse a program that nobody waits for."""
         raise not_simulated_error(
             phrase(self.where, command=f"{words[0]} &"),
@@ -90,8 +90,8 @@ class Away:
     def filtered(self, words: tuple[str, ...], stdin: Input) -> Output:
         """Run a filter on files that lie here, or on what comes through a pipe."""
         try:
-            return self.changed(filtering.run(self.place, words, stdin.rest()))
-        except NotHere:
+            return self.changed(filtering.run_on_files(self.place, words, stdin.rest()))
+        except NotSimulatedError:
             raise
         except CommandError as problem:
             return Output("", f"{problem.text}\n", problem.exit_code)
@@ -100,14 +100,14 @@ class Away:
         """Return what a file holds."""
         return self.place.files.get(self.whole(path))
 
-    def write(self, path: str, text: str, adds: bool) -> Ran:
+    def write(self, path: str, text: str, adds: bool) -> CommandResult:
         """Write a file."""
         why = arranging.write_error(self.place, path)
         if why:
             why = "nonexistent directory" if why == arranging.NO_SUCH_FILE else why
-            return Ran(((STDERR, f"sh: can't create {path}: {why}\n"),), 1)
+            return CommandResult(((STDERR, f"sh: can't create {path}: {why}\n"),), 1)
         trouble = self.put(self.whole(path), (self.read(path) or "" if adds else "") + text)
-        return Ran(((STDERR, trouble),), 1) if trouble else Ran()
+        return CommandResult(((STDERR, trouble),), 1) if trouble else CommandResult()
 
     def lend(self, path: str, text: str) -> None:
         """Let programs find a file that lasts no longer than the line."""
@@ -138,9 +138,9 @@ class Away:
         """Return what came with the line."""
         return ""
 
-    def sleep(self, span: Duration) -> Ran:
+    def sleep(self, span: Duration) -> CommandResult:
         """Let no time pass."""
-        return Ran()
+        return CommandResult()
 
     def moment(self) -> Instant:
         """Return what time it is."""
@@ -148,7 +148,7 @@ class Away:
 
     def end_at(self, at: Instant) -> None:
         """Raise Waiting: nothing takes time here."""
-        raise Waiting
+        raise WouldBlock
 
     def defaults(self) -> Mapping[str, str]:
         """Return the variables that nobody here had to set."""
@@ -156,17 +156,17 @@ class Away:
         return {"HOSTNAME": self.place.hostname, **known}
 
 
-def typed(host: Away, line: str, own: Mapping[str, Builtin]) -> Output:
+def run_line(host: RemoteHost, line: str, own: Mapping[str, Builtin]) -> Output:
     """Run a line in a new shell on the host and return its output."""
     said = {"stdout": "", "stderr": ""}
 
     def say(stream: str, text: str) -> None:
         said[stream] += text
 
-    progress = Progress(line, Env())
-    came = go_on(progress, host, say, own)
+    progress = ScriptState(line, Env())
+    came = resume_script(progress, host, say, own)
     while came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX:
-        came = go_on(progress, host, say, own)
+        came = resume_script(progress, host, say, own)
     if came != DONE:
         raise not_simulated_error(
             phrase(host.where, command=phrase("long-running-line")), phrase("container-command")
@@ -174,20 +174,20 @@ def typed(host: Away, line: str, own: Mapping[str, Builtin]) -> Output:
     return Output(said["stdout"], said["stderr"], progress.status)
 
 
-def _trap(shell: Runner, words: list[str], streams: Streams) -> int:
+def _trap(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Take a handler for a signal; when one comes is known from the script's text."""
     return 0
 
 
-def _which(shell: Runner, words: list[str], streams: Streams) -> int:
-    known = (*shell.builtins, *inside.NETWORK, *filters.NAMES, *machines.PROGRAMS)
+def _which(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    known = (*shell.builtins, *inside.NETWORK_PROGRAMS, *filters.NAMES, *machines.PROGRAMS)
     found = [word for word in words if word in known]
     streams.out.write("".join(f"/usr/bin/{word}\n" for word in found))
     return int(len(found) < len(words))
 
 
-_ANYWHERE = {name: run for name, run in BUILTINS.items() if name not in AT_HOME}
-OWN: dict[str, Builtin] = {
+_ANYWHERE = {name: run for name, run in BUILTINS.items() if name not in WORKSTATION_ONLY}
+REMOTE_BUILTINS: dict[str, Builtin] = {
     **_ANYWHERE, "trap": _trap, "which": _which,
 }  # fmt: skip
 """What a shell does there by itself."""

@@ -7,15 +7,15 @@ from itertools import pairwise
 from simulation.kernel.budget import charge
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_DEPTH_MAX, SHELL_WORDS_MAX
-from simulation.kubectl.shell.signs import too_deep
-from simulation.kubectl.shell.tree import Part, Word
+from simulation.kubectl.shell.signs import nesting_error
+from simulation.kubectl.shell.tree import Word, WordPart
 
 RANGE = re.compile(r"(-?[0-9]{1,9}|[A-Za-z])\.\.(-?[0-9]{1,9}|[A-Za-z])(?:\.\.(-?[0-9]{1,9}))?")
-Letter = str | Part
+Letter = str | WordPart
 """A letter that may mean something here, or a piece of a word that does not."""
 
 
-def braced(word: Word) -> list[Word]:
+def expand_braces(word: Word) -> list[Word]:
     """Return the words that a word expands to, or the word itself if it has no such braces."""
     if not any(part.sort == "text" and not part.quoted and "{" in part.text for part in word):
         return [word]
@@ -28,7 +28,7 @@ def braced(word: Word) -> list[Word]:
 def _expanded(letters: Sequence[Letter], depth: int) -> list[Sequence[Letter]]:
     """Fill in the first braces that mean something, and then what is within and behind them."""
     if depth > SHELL_DEPTH_MAX:
-        raise too_deep()
+        raise nesting_error()
     charge(2 + len(letters) // 4)
     for begin, (end, commas) in _pairs(letters).items():
         charge(2 + (end - begin) // 2)
@@ -64,17 +64,17 @@ def _pairs(letters: Sequence[Letter]) -> dict[int, tuple[int, list[int]]]:
 
 
 def _joined(letters: Sequence[Letter]) -> Word:
-    parts: list[Part] = []
+    parts: list[WordPart] = []
     text = ""
     charge(len(letters) // 4)
     for each in letters:
         if isinstance(each, str):
             text += each
             continue
-        parts += [Part("text", text)] if text else []
+        parts += [WordPart("text", text)] if text else []
         parts.append(each)
         text = ""
-    return tuple(parts + ([Part("text", text)] if text else []))
+    return tuple(parts + ([WordPart("text", text)] if text else []))
 
 
 def _range(text: str) -> list[str]:

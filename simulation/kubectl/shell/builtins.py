@@ -17,11 +17,11 @@ from simulation.kubectl.shell import (
     variables,
     xargs,
 )
-from simulation.kubectl.shell.running import Builtin, Runner
+from simulation.kubectl.shell.running import Builtin, Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 
-def _tee(shell: Runner, words: list[str], streams: Streams) -> int:
+def _tee(shell: Interpreter, words: list[str], streams: Streams) -> int:
     text = streams.stdin.rest()
     adds = "-a" in words
     for path in (word for word in words if not word.startswith("-")):
@@ -31,7 +31,7 @@ def _tee(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def _chmod(shell: Runner, words: list[str], streams: Streams) -> int:
+def _chmod(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Let everybody run every script: files here have no modes."""
     status = 0
     for path in [word for word in words if not word.startswith("-")][1:]:
@@ -41,7 +41,7 @@ def _chmod(shell: Runner, words: list[str], streams: Streams) -> int:
     return status
 
 
-def _nothing(shell: Runner, words: list[str], streams: Streams) -> int:
+def _nothing(shell: Interpreter, words: list[str], streams: Streams) -> int:
     return 0
 
 
@@ -53,12 +53,12 @@ BUILTINS: Mapping[str, Builtin] = {
     "alias": variables.alias,
     "basename": sayings.basename,
     "bash": scripting.bash,
-    "break": scripting.leave("break"),
+    "break": scripting.control_builtin("break"),
     "cd": going.cd,
     "chmod": _chmod,
     "command": programs.command,
     "complete": _nothing,
-    "continue": scripting.leave("continue"),
+    "continue": scripting.control_builtin("continue"),
     "declare": variables.export,
     "comm": comparing.comm,
     "diff": comparing.diff,
@@ -67,7 +67,7 @@ BUILTINS: Mapping[str, Builtin] = {
     "dirs": going.dirs,
     "echo": printing.echo,
     "eval": scripting.evaluate,
-    "exit": scripting.leave("exit"),
+    "exit": scripting.control_builtin("exit"),
     "export": variables.export,
     "expr": sayings.expr,
     "false": lambda shell, words, streams: 1,
@@ -78,7 +78,7 @@ BUILTINS: Mapping[str, Builtin] = {
     "pushd": going.pushd,
     "pwd": going.pwd,
     "read": reading.read,
-    "return": scripting.leave("return"),
+    "return": scripting.control_builtin("return"),
     "seq": sayings.seq,
     "set": _nothing,
     "sh": scripting.bash,
@@ -90,7 +90,7 @@ BUILTINS: Mapping[str, Builtin] = {
     "timeout": timing.timeout,
     "test": testing.test,
     "true": _nothing,
-    "type": programs.type_of,
+    "type": programs.type_builtin,
     "unalias": variables.unalias,
     "unset": variables.unset,
     "wait": _nothing,
@@ -102,5 +102,16 @@ BUILTINS: Mapping[str, Builtin] = {
 }
 """The names of what a shell does by itself."""
 
-AT_HOME = ("chmod", "comm", "dirs", "envsubst", "find", "popd", "pushd", "time", "timeout", "which")
+WORKSTATION_ONLY = (
+    "chmod",
+    "comm",
+    "dirs",
+    "envsubst",
+    "find",
+    "popd",
+    "pushd",
+    "time",
+    "timeout",
+    "which",
+)
 """Available only on the workstation: the lab doesn't know which of them, or which files, an image has."""

@@ -23,58 +23,58 @@ ALGORITHMS = {
 }
 
 
-def name(given: Name) -> str:
+def format_name(given: Name) -> str:
     """Format a distinguished name: CN = shop.local, O = shop."""
     return ", ".join(f"{sort} = {text}" for sort, text in given)
 
 
-def date(digits: str) -> str:
+def format_date(digits: str) -> str:
     """Format a time: Dec 24 03:27:43 2026 GMT."""
     year, month, day = digits[:4], MONTHS[int(digits[4:6]) - 1], int(digits[6:8])
     return f"{month} {day:>2} {digits[8:10]}:{digits[10:12]}:{digits[12:14]} {year} GMT"
 
 
-def colons(content: bytes, between: str = ":") -> str:
+def format_hex(content: bytes, between: str = ":") -> str:
     """Format bytes as pairs of hex digits."""
     return between.join(f"{byte:02x}" for byte in content)
 
 
 def _lines(content: bytes, indent: int, width: int) -> str:
-    rows = [colons(content[at : at + width]) for at in range(0, len(content), width)]
+    rows = [format_hex(content[at : at + width]) for at in range(0, len(content), width)]
     return "".join(f"{' ' * indent}{row}\n" for row in ":\n".join(rows).split("\n"))
 
 
-def certificate(paper: Certificate) -> str:
+def format_certificate(paper: Certificate) -> str:
     """Format all fields of a certificate."""
     size = (paper.serial.bit_length() + 7) // 8
     serial = f" {paper.serial} ({paper.serial:#x})\n"
     if size > 8 or paper.serial >> 63:
-        serial = f"\n            {colons(paper.serial.to_bytes(size, 'big'))}\n"
+        serial = f"\n            {format_hex(paper.serial.to_bytes(size, 'big'))}\n"
     text = (
         "Certificate:\n    Data:\n"
         f"        Version: {paper.version} ({paper.version - 1:#x})\n"
         f"        Serial Number:{serial}"
         f"        Signature Algorithm: {ALGORITHMS[keys.SHA256_WITH_RSA]}\n"
-        f"        Issuer: {name(paper.issuer)}\n"
+        f"        Issuer: {format_name(paper.issuer)}\n"
         "        Validity\n"
-        f"            Not Before: {date(paper.begins)}\n"
-        f"            Not After : {date(paper.ends)}\n"
-        f"        Subject: {name(paper.subject)}\n" + _public(paper)
+        f"            Not Before: {format_date(paper.begins)}\n"
+        f"            Not After : {format_date(paper.ends)}\n"
+        f"        Subject: {format_name(paper.subject)}\n" + _public(paper)
     )
     if paper.extensions:
-        text += "        X509v3 extensions:\n" + extensions(paper.extensions, 12)
+        text += "        X509v3 extensions:\n" + format_extensions(paper.extensions, 12)
     return text + _signature(paper)
 
 
-def request(paper: Certificate) -> str:
+def format_request(paper: Certificate) -> str:
     """Format all fields of a CSR."""
     text = (
         "Certificate Request:\n    Data:\n        Version: 1 (0x0)\n"
-        f"        Subject: {name(paper.subject)}\n{_public(paper)}        Attributes:\n"
+        f"        Subject: {format_name(paper.subject)}\n{_public(paper)}        Attributes:\n"
     )
     if not paper.extensions:
         text += "            (none)\n"
-    text += "            Requested Extensions:\n" + extensions(paper.extensions, 16)
+    text += "            Requested Extensions:\n" + format_extensions(paper.extensions, 16)
     return text + _signature(paper)
 
 
@@ -102,11 +102,13 @@ def _signature(paper: Certificate) -> str:
     )
 
 
-def extensions(given: tuple[Extension, ...], indent: int) -> str:
+def format_extensions(given: tuple[Extension, ...], indent: int) -> str:
     """Format X.509 extensions, with each name and each value on a separate line."""
     text = ""
     for each in given:
-        called, shown = EXTENSIONS.get(each.id, (each.id, lambda content: colons(content).upper()))
+        called, shown = EXTENSIONS.get(
+            each.id, (each.id, lambda content: format_hex(content).upper())
+        )
         critical = "critical" if each.is_critical else ""
         text += f"{' ' * indent}{called}: {critical}\n{' ' * (indent + 4)}{shown(each.content)}\n"
     return text
@@ -141,7 +143,7 @@ def _constraints(content: bytes) -> str:
 def _key(content: bytes) -> str:
     held = der.decode_values(content)[0]
     inner = der.decode_values(held.content)[0] if held.tag == der.SEQUENCE else held
-    return colons(inner.content).upper()
+    return format_hex(inner.content).upper()
 
 
 EXTENSIONS: dict[str, tuple[str, Callable[[bytes], str]]] = {

@@ -9,7 +9,7 @@ from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import DIFF_LINES_MAX
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 CONTEXT = 3
@@ -45,7 +45,7 @@ def _options(words: list[str]) -> tuple[set[str], dict[str, int], list[str]]:
     return plain, numbers, names
 
 
-def diff(shell: Runner, words: list[str], streams: Streams) -> int:
+def diff(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the differences between two files, returning 0 if there are none."""
     plain, numbers, names = _options(words)
     texts = [streams.stdin.rest() if name == "-" else shell.read(name) for name in names]
@@ -143,7 +143,7 @@ def _gap(begin: int, end: int) -> str:
     return "\t" * tabs + " " * (end % TAB if tabs > 0 else end - begin)
 
 
-def comm(shell: Runner, words: list[str], streams: Streams) -> int:
+def comm(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the lines of two sorted files in three columns: only the first, only the second, both."""
     names = [word for word in words if word == "-" or not word.startswith("-")]
     hidden = {sign for word in words if word not in names for sign in word[1:]}

@@ -6,7 +6,7 @@ The caller evaluates the individual tests. As in bash, evaluation short-circuits
 from collections.abc import Callable, Sequence
 
 from simulation.kubectl.limits import SHELL_DEPTH_MAX
-from simulation.kubectl.shell.signs import too_deep
+from simulation.kubectl.shell.signs import nesting_error
 
 OF_TWO = ("=", "==", "!=", "=~", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge")
 OF_ONE = ("-L", "-d", "-e", "-f", "-h", "-n", "-r", "-s", "-w", "-x", "-z")
@@ -17,7 +17,7 @@ Test = Callable[[list[str]], int]
 """Takes one to three words; returns 0 if it holds, 1 if not, WRONG if it cannot be answered."""
 
 
-def answer(words: Sequence[str], test: Test) -> tuple[int, str]:
+def evaluate_condition(words: Sequence[str], test: Test) -> tuple[int, str]:
     """Return a condition's exit status and its error message, if any."""
     if not words:
         return 1, ""
@@ -66,7 +66,7 @@ class _Reader:
     def single(self, depth: int) -> int:
         """Evaluate one test or a parenthesized expression."""
         if depth > SHELL_DEPTH_MAX:
-            raise too_deep()
+            raise nesting_error()
         left = len(self.words) - self.at
         if left > 1 and not self.follows(OF_TWO, 1):
             if self.follows("!"):

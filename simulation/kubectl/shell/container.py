@@ -18,10 +18,10 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import away, filters, inside, killing, lookups, node_files
-from simulation.kubectl.shell.away import Acting, Away, typed
+from simulation.kubectl.shell.away import NeedsSession, RemoteHost, run_line
 from simulation.kubectl.shell.nodes import manifests
-from simulation.kubectl.shell.nodes.programs import OF_NODE
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.nodes.programs import NODE_PROGRAMS
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Input, Streams
 from simulation.machines import inside as machines
 from simulation.machines.busybox import PROGRAMS_BY_IMAGE
@@ -51,7 +51,7 @@ ACCOUNTS = {
 """/etc/passwd of an image, as far as people look for it."""
 
 
-class Container(Away):
+class ContainerHost(RemoteHost):
     """A container with a shell open in it. Writes are buffered here until they are requested."""
 
     def __init__(
@@ -78,7 +78,7 @@ class Container(Away):
             files={**self._made(), **mounted, **self._of_node(), **self.place.files},
         )
         self.written: dict[str, str | None] = {}
-        self.ended: tuple[killing.Ended, ...] = ()
+        self.ended: tuple[killing.Termination, ...] = ()
         """Containers whose process was killed from here."""
         self.root = ""
         """Which folder is its root since a `chroot`."""
@@ -89,7 +89,7 @@ class Container(Away):
     def _made(self) -> dict[str, str]:
         """Return the files that the kubelet and the image bring."""
         made = self._of_script() | {
-            path: inside.run(self.world, self.pod, ("cat", path)).stdout
+            path: inside.run_network_program(self.world, self.pod, ("cat", path)).stdout
             for path in ("/etc/hosts", "/etc/resolv.conf", "/etc/hostname")
         }
         if self.place.system and "busybox" not in definition_of(self.run_of_pod, self.own).image:
@@ -118,7 +118,7 @@ class Container(Away):
         for mount in there:
             found |= msgspec.structs.replace(mount, files={}, given=known).seen()
         self.of_node = there
-        self.kept = tuple(each for mount in there for each in node_files.kept_below(mount))
+        self.kept = tuple(each for mount in there for each in node_files.mounted_paths(mount))
         return found
 
     def _on_node(self, path: str) -> str:
@@ -129,17 +129,17 @@ class Container(Away):
     def act(self) -> None:
         """Make sure that something may change."""
         if not self.may_write:
-            raise Acting
+            raise NeedsSession
 
     def program(self, words: tuple[str, ...], stdin: Input) -> Output:
         """Return what a program prints; raise CommandError if there is none."""
         name = words[0].rpartition("/")[2]
-        if name in inside.NETWORK and not self._lacks(name):
+        if name in inside.NETWORK_PROGRAMS and not self._lacks(name):
             self.asked += 1
             if self.may_write:
                 self.keep()
             with self.world.sessions.repeats.counted(self.asked - 1):
-                output = inside.run(self.world, self.pod, words)
+                output = inside.run_network_program(self.world, self.pod, words)
             written = {self.whole(path): text for path, text in output.written.items()}
             return self.changed(msgspec.structs.replace(output, written=written))
         if name == "tail" and {"-f", "-F", "--follow"} & set(words):
@@ -149,7 +149,7 @@ class Container(Away):
         if name in filters.NAMES:
             return self.filtered((name, *words[1:]), stdin)
         if name in killing.NAMES:
-            output, ended = killing.signalled(
+            output, ended = killing.send_signal(
                 self.run_of_pod, self.own, (name, *words[1:]), self.world.dice
             )
             self.ended += ended
@@ -157,8 +157,8 @@ class Container(Away):
         if name in ("id", "whoami"):
             return self._identity(list(words))
         said = machines.run(self.place, (name, *words[1:]))
-        if said is None and self.root and name in OF_NODE:
-            return OF_NODE[name](self, [name, *words[1:]])
+        if said is None and self.root and name in NODE_PROGRAMS:
+            return NODE_PROGRAMS[name](self, [name, *words[1:]])
         if said is None:
             raise self._missing(words[0])
         return self.changed(Output(said.stdout, said.stderr, said.exit_code, written=said.written))
@@ -185,7 +185,7 @@ class Container(Away):
         if name.rpartition("/")[2] in ON_NODES:
             return not_simulated_error(name, ON_NODES[name.rpartition("/")[2]])
         if name.rpartition("/")[2] in NOT_HERE:
-            return not_simulated_error(f"kubectl exec -- {name}", inside.INSIDE)
+            return not_simulated_error(f"kubectl exec -- {name}", inside.SUPPORTED_COMMANDS)
         return CommandError(f"sh: {name}: not found", 127)
 
     def put(self, path: str, text: str | None) -> str:
@@ -220,7 +220,7 @@ class Container(Away):
         for path, text in written.items():
             there = self._on_node(path)
             if there.startswith(f"{FOLDER}/"):
-                manifests.write(self.world, self.kubelet.node, there, text)
+                manifests.write_manifest(self.world, self.kubelet.node, there, text)
 
     def rooted(self, path: str) -> bool:
         """Take a folder for the root of all files; tell whether there is one."""
@@ -238,10 +238,10 @@ class Container(Away):
         return bool(inner)
 
 
-def _chroot(shell: Runner, words: list[str], streams: Streams) -> int:
+def _chroot(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Go into another root folder, for one command or for all that follow."""
     host = shell.host
-    assert isinstance(host, Container)
+    assert isinstance(host, ContainerHost)
     outer, root = host.place, host.root
     if not words or not host.rooted(words[0]):
         why = "No such file or directory"
@@ -263,25 +263,25 @@ def _chroot(shell: Runner, words: list[str], streams: Streams) -> int:
     return status
 
 
-OWN = {**away.OWN, "chroot": _chroot}
+CONTAINER_BUILTINS = {**away.REMOTE_BUILTINS, "chroot": _chroot}
 """What a shell in a container does by itself."""
 
 
-def run(entered: Container, words: tuple[str, ...], may_write: bool) -> Output:
+def exec_in_container(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
     """Run a command in a container. The output waits if the command writes and `may_write` is false."""
     try:
         return _ran(entered, words, may_write)
-    except Acting:
+    except NeedsSession:
         return Output(waits=True)
 
 
-def _ran(entered: Container, words: tuple[str, ...], may_write: bool) -> Output:
+def _ran(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
     program = words[0].rpartition("/")[2]
     entered.may_write = may_write
     if program in SHELLS and not entered.place.has(program):
         raise CommandError(_no_such_program(entered.pod, words[0]))
-    if program in SHELLS or program in OWN:
-        output = typed(entered, shlex.join((program, *words[1:])), OWN)
+    if program in SHELLS or program in CONTAINER_BUILTINS:
+        output = run_line(entered, shlex.join((program, *words[1:])), CONTAINER_BUILTINS)
     else:
         try:
             output = entered.program(words, Input())

@@ -18,9 +18,9 @@ from simulation.kube.rules.ingress.certificates import Certificate, is_for
 from simulation.kubectl.limits import REQUESTS_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import forwarded
-from simulation.kubectl.shell.api_requests import answered, balanced
-from simulation.kubectl.shell.curl_options import Options, options_of
-from simulation.kubectl.shell.urls import split_url, urls_of
+from simulation.kubectl.shell.api_requests import add_api_response, trace_api_endpoint
+from simulation.kubectl.shell.curl_options import CurlOptions, parse_curl_options
+from simulation.kubectl.shell.urls import expand_url_range, parse_url
 from simulation.machines.web_servers import REASON_PHRASES, error_page
 
 if TYPE_CHECKING:
@@ -41,7 +41,7 @@ Step = tuple[Request, Trace]
 
 def curl(world: "World", words: list[str], pod: Pod | None = None) -> Output:
     """Run curl, outside the cluster or in a pod."""
-    options = options_of(words[1:])
+    options = parse_curl_options(words[1:])
     if not options.url:
         return Output("", "curl: (2) no URL specified\n", 2)
     visits = _visits(world, options, pod, world.sessions.repeats.again)
@@ -50,11 +50,11 @@ def curl(world: "World", words: list[str], pod: Pod | None = None) -> Output:
     stdout, stderr = (
         "".join(getattr(each, name) for each in said) for name in ("stdout", "stderr")
     )
-    saved = saved_in(options.saved, visits[-1][-1][1])
+    saved = output_file(options.saved, visits[-1][-1][1])
     return Output(stdout, stderr, said[-1].exit_code, took_ms=took, written=saved)
 
 
-def answering(world: "World", options: Options, pod: Pod | None) -> list[str]:
+def responding_pods(world: "World", options: CurlOptions, pod: Pod | None) -> list[str]:
     """Return the pod that serves each URL, or "" where curl gets no page or fails."""
     found = []
     for steps in _visits(world, options, pod):
@@ -64,13 +64,15 @@ def answering(world: "World", options: Options, pod: Pod | None) -> list[str]:
     return found
 
 
-def _visits(world: "World", options: Options, pod: Pod | None, again: int = 0) -> list[list[Step]]:
+def _visits(
+    world: "World", options: CurlOptions, pod: Pod | None, again: int = 0
+) -> list[list[Step]]:
     """Return the requests for each URL: one, or with -L one more for each redirect.
 
     again: how often the same was asked before at this instant.
     """
     found = []
-    for number, url in enumerate(urls_of(options.url)):
+    for number, url in enumerate(expand_url_range(options.url)):
         connection = again * REQUESTS_MAX + (number if options.closes else 0)
         steps = [_asked(world, options, pod, url, connection)]
         while (
@@ -82,10 +84,12 @@ def _visits(world: "World", options: Options, pod: Pod | None, again: int = 0) -
     return found
 
 
-def _asked(world: "World", options: Options, pod: Pod | None, url: str, connection: int) -> Step:
+def _asked(
+    world: "World", options: CurlOptions, pod: Pod | None, url: str, connection: int
+) -> Step:
     charge(250)
     wanted = msgspec.structs.replace(
-        split_url(url),
+        parse_url(url),
         header=options.host_header,
         connection=connection,
         headers=options.headers,
@@ -93,14 +97,14 @@ def _asked(world: "World", options: Options, pod: Pod | None, url: str, connecti
         leaves=world.sessions.repeats.leaves,
     )
     if pod is not None:
-        return wanted, answered(world, wanted, from_pod(world, pod, wanted))
-    if wanted.host in forwarded.LOCAL:
-        return wanted, forwarded.asked(world, wanted)
-    to_servers = balanced(world, wanted)
-    return wanted, to_servers or answered(world, wanted, from_outside(world, wanted))
+        return wanted, add_api_response(world, wanted, from_pod(world, pod, wanted))
+    if wanted.host in forwarded.LOCAL_HOSTS:
+        return wanted, forwarded.trace_local_request(world, wanted)
+    to_servers = trace_api_endpoint(world, wanted)
+    return wanted, to_servers or add_api_response(world, wanted, from_outside(world, wanted))
 
 
-def _problem(steps: list[Step], options: Options) -> tuple[str, int] | None:
+def _problem(steps: list[Step], options: CurlOptions) -> tuple[str, int] | None:
     """Return curl's line about a request that it gives up, and its exit status."""
     request, done = steps[-1]
     if options.wait_max and done.duration_ms >= options.wait_max and done.trouble != NO_NAME:
@@ -118,7 +122,7 @@ def _problem(steps: list[Step], options: Options) -> tuple[str, int] | None:
     return None
 
 
-def _distrust(certificate: Certificate, host: str, options: Options) -> str:
+def _distrust(certificate: Certificate, host: str, options: CurlOptions) -> str:
     """Return why curl does not trust a server; a lab has no authority that it would know."""
     if not options.authority or not certificate.secret:
         if certificate.is_self_signed:
@@ -129,7 +133,7 @@ def _distrust(certificate: Certificate, host: str, options: Options) -> str:
     return f"SSL: no alternative certificate subject name matches target host name '{host}'"
 
 
-def _said(steps: list[Step], options: Options) -> Output:
+def _said(steps: list[Step], options: CurlOptions) -> Output:
     """Return what is printed of the requests for one URL."""
     request, done = steps[-1]
     problem = _problem(steps, options)
@@ -148,7 +152,7 @@ def _said(steps: list[Step], options: Options) -> Output:
         told += "".join(f"< {line}\n" for line in heads[-1].splitlines())
     if options.head_only:
         return Output("\n".join(heads) + written, told)
-    body = "" if options.hides_body else body_of(done)
+    body = "" if options.hides_body else response_body(done)
     head = "".join(f"{each}\n" for each in heads) if options.with_head else ""
     return Output(head + body + written, told)
 
@@ -179,7 +183,7 @@ def _written(text: str, request: Request, done: Trace, code: int) -> str:
         "remote_ip": done.address,
         "remote_port": str(request.port),
         "scheme": request.protocol,
-        "size_download": str(len(body_of(done)) if code else 0),
+        "size_download": str(len(response_body(done)) if code else 0),
         "time_connect": seconds,
         "time_starttransfer": seconds,
         "time_total": seconds,
@@ -201,7 +205,7 @@ def _url(request: Request) -> str:
     return f"{request.protocol}://{request.host}{port}{request.path}{request.query}"
 
 
-def body_of(done: Trace) -> str:
+def response_body(done: Trace) -> str:
     """Return the body that the lab's apps send, or nginx's error page."""
     if done.body is not None:
         return done.body
@@ -210,11 +214,11 @@ def body_of(done: Trace) -> str:
     return error_page(done.code)
 
 
-def saved_in(name: str, done: Trace) -> dict[str, str | None]:
+def output_file(name: str, done: Trace) -> dict[str, str | None]:
     """Return the file that a response is saved to, if there is a response and it is saved."""
     if not name or name.startswith("/dev/") or not done.code:
         return {}
-    return {name: body_of(done)}
+    return {name: response_body(done)}
 
 
 def failure(done: Trace, request: Request) -> tuple[str, int]:

@@ -43,7 +43,7 @@ WITHOUT_EFFECT_VALUE = ("max-redirs", "retry", "retry-delay", "retry-max-time", 
 ALL = (*WITH_VALUE, *PLAIN, *WITHOUT_EFFECT, *WITHOUT_EFFECT_VALUE)
 
 
-class Options(Record):
+class CurlOptions(Record):
     """A parsed curl command line."""
 
     url: str = ""
@@ -73,7 +73,7 @@ class Options(Record):
     method: str = "GET"
 
 
-def options_of(words: list[str]) -> Options:
+def parse_curl_options(words: list[str]) -> CurlOptions:
     """Parse curl's arguments; raise CommandError for an unknown option."""
     given: dict[str, list[str]] = {}
     waiting = list(words)
@@ -88,9 +88,9 @@ def options_of(words: list[str]) -> Options:
     return _understood(given)
 
 
-def saved_as(words: list[str]) -> str:
+def curl_output_path(words: list[str]) -> str:
     """Return the file that curl saves the response to, or "" if it prints it."""
-    name = options_of(words[1:]).saved
+    name = parse_curl_options(words[1:]).saved
     return "" if name == "-" else name
 
 
@@ -121,7 +121,7 @@ def _take(given: dict[str, list[str]], name: str, rest: str, waiting: list[str],
     return True
 
 
-def _understood(given: dict[str, list[str]]) -> Options:
+def _understood(given: dict[str, list[str]]) -> CurlOptions:
     headers = {}
     for each in given.get("H", ()):
         name, _, value = each.partition(":")
@@ -133,7 +133,7 @@ def _understood(given: dict[str, list[str]]) -> Options:
         user = given["u"][-1]
         encoded = base64.b64encode((user if ":" in user else f"{user}:").encode()).decode()
         headers["authorization"] = f"Basic {encoded}"
-    return Options(
+    return CurlOptions(
         given.get("url", [""])[-1],
         host,
         headers.get("connection", "").lower() == "close",

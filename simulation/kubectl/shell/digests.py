@@ -4,21 +4,21 @@ import hashlib
 from collections.abc import Mapping
 
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.octets import octets
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.octets import text_to_bytes
+from simulation.kubectl.shell.texts import getopt
 
 NAMES = {f"{each}sum": each for each in ("md5", "sha1", "sha224", "sha256", "sha384", "sha512")}
 """Programs and what they reckon."""
 LONG = {"--binary": "b", "--check": "c", "--quiet": "q", "--status": "s", "--text": "t"}
 
 
-def digest(words: list[str], text: str, files: Mapping[str, str]) -> Output:
+def checksum(words: list[str], text: str, files: Mapping[str, str]) -> Output:
     """Run a checksum command.
 
     files: content by name; text: standard input.
     """
     name = words[0]
-    options, names = options_of(name, words[1:], "bctqs", "", LONG)
+    options, names = getopt(name, words[1:], "bctqs", "", LONG)
     held = {
         "-": text,
         **{each: files.get(each.removeprefix("./")) for each in names if each != "-"},
@@ -36,7 +36,7 @@ def digest(words: list[str], text: str, files: Mapping[str, str]) -> Output:
 
 
 def _of(name: str, text: str) -> str:
-    return hashlib.new(NAMES[name], octets(text), usedforsecurity=False).hexdigest()
+    return hashlib.new(NAMES[name], text_to_bytes(text), usedforsecurity=False).hexdigest()
 
 
 def _checked(name: str, lines: list[str], files: Mapping[str, str]) -> tuple[str, int, str]:

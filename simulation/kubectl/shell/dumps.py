@@ -7,8 +7,8 @@ from simulation.kernel.budget import charge, charge_each
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.grammar.parse import not_simulated_error
-from simulation.kubectl.shell.octets import octets, text_of
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.octets import bytes_to_text, text_to_bytes
+from simulation.kubectl.shell.texts import getopt
 
 ROW, PLAIN_ROW = 16, 30
 """Bytes of a row, and of one that has nothing but them."""
@@ -46,18 +46,18 @@ def _number(program: str, options: dict[str, str], letter: str, usual: int) -> i
 
 def _part(program: str, options: dict[str, str], text: str, skip: str, most: str) -> bytes:
     """Return the bytes that a line asks for."""
-    data = octets(text)
+    data = text_to_bytes(text)
     first = min(_number(program, options, skip, 0), len(data))
     return data[first : first + _number(program, options, most, len(data))]
 
 
 def xxd(words: list[str], text: str) -> tuple[str, int]:
     """Run xxd, which can also convert hex back to bytes."""
-    options, _ = options_of("xxd", words, "pru", "lsc", {"-ps": "p"})
+    options, _ = getopt("xxd", words, "pru", "lsc", {"-ps": "p"})
     if "r" in options:
         digits = text if "p" in options else "".join(map(_digits_of, text.splitlines()))
         digits = re.sub(r"[^0-9a-fA-F]", "", digits)
-        return text_of(bytes.fromhex(digits[: len(digits) // 2 * 2])), 0
+        return bytes_to_text(bytes.fromhex(digits[: len(digits) // 2 * 2])), 0
     data = _part("xxd", options, text, "s", "l")
     width = _number("xxd", options, "c", PLAIN_ROW if "p" in options else ROW) or ROW
     charge(len(data) // 4 + (len(data) // width + 1) * (4 + width // 2))
@@ -87,7 +87,7 @@ def _in_capitals(line: str, is_plain: bool) -> str:
 
 def od(words: list[str], text: str) -> tuple[str, int]:
     """Run od."""
-    options, _ = options_of("od", words, "bcovx", "AjNt", {"--format": "t"})
+    options, _ = getopt("od", words, "bcovx", "AjNt", {"--format": "t"})
     asked = options.get("t") or next((SHORT[each] for each in SHORT if each in options), "o2")
     form, seen, _ = asked.partition("z")
     form = {"x": "x4", "o": "o4", "d": "d4", "u": "u4"}.get(form, form)
@@ -118,7 +118,7 @@ def _dumped(data: bytes, form: str, place: str, seen: bool = False) -> str:
 
 def hexdump(words: list[str], text: str) -> tuple[str, int]:
     """Run hexdump."""
-    options, _ = options_of("hexdump", words, "Cvx", "ns")
+    options, _ = getopt("hexdump", words, "Cvx", "ns")
     data = _part("hexdump", options, text, "s", "n")
     if "C" not in options:
         return _dumped(data, "x2", "{:07x}"), 0

@@ -43,4 +43,4 @@ _INSTEAD: tuple[tuple[Text, str], ...] = (
     ),
 )
 
-ELSEWHERE = {name: instead for instead, names in _INSTEAD for name in names.split()}
+ALTERNATIVES = {name: instead for instead, names in _INSTEAD for name in names.split()}

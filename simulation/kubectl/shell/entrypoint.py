@@ -30,14 +30,14 @@ from simulation.kubectl.limits import (
 )
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import filters, inside, interpreters
-from simulation.kubectl.shell.container import OWN, SHELLS, Container
+from simulation.kubectl.shell.container import CONTAINER_BUILTINS, SHELLS, ContainerHost
 from simulation.kubectl.shell.dates import date
-from simulation.kubectl.shell.home import slept
-from simulation.kubectl.shell.host import Ran
-from simulation.kubectl.shell.running import Env, GivenUp, Leaving, Runner
+from simulation.kubectl.shell.home import parse_sleep
+from simulation.kubectl.shell.host import CommandResult
+from simulation.kubectl.shell.running import ControlFlow, Env, FatalError, Interpreter
 from simulation.kubectl.shell.streams import STDOUT, Input, Sink, Streams
-from simulation.kubectl.shell.syntax import parsed
-from simulation.kubectl.shell.tree import Loop, Script, Simple, Statement
+from simulation.kubectl.shell.syntax import parse_script
+from simulation.kubectl.shell.tree import Loop, Script, SimpleCommand, Statement
 from simulation.machines.busybox import SHELL_BUILTINS, is_program_missing
 from simulation.machines.images import parse_reference
 from simulation.machines.inside import NOT_FOUND
@@ -73,7 +73,7 @@ class Over(Exception):
     """The script has reached the instant at which the simulation stops."""
 
 
-class Process(Container):
+class Process(ContainerHost):
     """A container as its own process sees it, with a clock that runs as the script sleeps."""
 
     def __init__(
@@ -139,14 +139,16 @@ class Process(Container):
         """Run a program if its output follows from the container; raise Unknown if it does not."""
         name = words[0].rpartition("/")[2]
         if name == "sleep":
-            self.pass_time(FOREVER if words[1:] in (("inf",), ("infinity",)) else slept(words))
+            self.pass_time(
+                FOREVER if words[1:] in (("inf",), ("infinity",)) else parse_sleep(words)
+            )
             return Output()
         if name == "date":
             return Output(date(self.world.calendar, self.clock, list(words[1:])))
         if follows(words):
             self.follows = True
             return Output("".join(f"{line.text}\n" for line in self.added_to(words[-1])))
-        if name in inside.NETWORK:
+        if name in inside.NETWORK_PROGRAMS:
             return self.asking(words, stdin)
         if name not in KNOWN:
             if name not in SHELL_BUILTINS and is_program_missing(self.image, words[0]):
@@ -157,7 +159,7 @@ class Process(Container):
 
     def asking(self, words: tuple[str, ...], stdin: Input) -> Output:
         """Ask the network as it is now, whenever the script came there."""
-        if inside.asks_elsewhere(self.world, self.pod, words):
+        if inside.calls_external_site(self.world, self.pod, words):
             raise Unknown
         # Each instant uses a new connection, which may reach a different pod.
         self.asked = self.clock - self.begun
@@ -167,7 +169,7 @@ class Process(Container):
 
     def run(
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
-    ) -> Ran:
+    ) -> CommandResult:
         """Run a program; a tail that waits for more shows each line when it came."""
         if words[0].rpartition("/")[2] in INTERPRETERS:
             return self.interpreted(words, env, is_direct)
@@ -177,17 +179,19 @@ class Process(Container):
             self.lines.append(line)
         raise Over
 
-    def interpreted(self, words: tuple[str, ...], env: Mapping[str, str], is_direct: bool) -> Ran:
+    def interpreted(
+        self, words: tuple[str, ...], env: Mapping[str, str], is_direct: bool
+    ) -> CommandResult:
         """Do what a line of another language says."""
         said: list[str] = []
         say = self.print if is_direct else said.append
         try:
-            code = interpreters.run(words, env, say, self.pass_time)
-        except interpreters.Unread:
+            code = interpreters.run_inline_code(words, env, say, self.pass_time)
+        except interpreters.UnsupportedCode:
             raise Unknown from None
-        return Ran(((STDOUT, "".join(said)),) if said else (), code)
+        return CommandResult(((STDOUT, "".join(said)),) if said else (), code)
 
-    def write(self, path: str, text: str, adds: bool) -> Ran:
+    def write(self, path: str, text: str, adds: bool) -> CommandResult:
         """Write a file, and remember when."""
         self.added.append((self.clock, self.whole(path), text))
         return super().write(path, text, adds)
@@ -245,12 +249,12 @@ class Screen(Sink):
         self.process.print(text)
 
 
-def played(
+def simulate_entrypoint(
     world: "World", pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
 ) -> Played | None:
     """Run a container's command from one instant to another. Return None if its behavior is unknown."""
     program = words[0].rpartition("/")[2] if words else ""
-    if program not in (*SHELLS, *KNOWN, *OWN, *INTERPRETERS):
+    if program not in (*SHELLS, *KNOWN, *CONTAINER_BUILTINS, *INTERPRETERS):
         return None
     return _followed(Process(world, pod, name, begun, until), words, Budget(SCRIPT_WORK_MAX))
 
@@ -264,7 +268,7 @@ def _followed(
     try:
         with use_budget(budget):
             charge(sum(map(len, words)))
-            script = parsed(words[2] if is_script else shlex.join(words))
+            script = parse_script(words[2] if is_script else shlex.join(words))
             code = _run(process, script, words[3:] if is_script else ())
         ended = process.clock
     except Over:
@@ -311,7 +315,7 @@ def _run(process: Process, script: Script, given: tuple[str, ...]) -> int:
     """Run statement by statement, and return the exit code."""
     env, status = Env(), 0
     for statement in script:
-        runner = Runner(process, env, [], OWN, status)
+        runner = Interpreter(process, env, [], CONTAINER_BUILTINS, status)
         runner.given = given[1:]
         loop = _loop_of(statement)
         try:
@@ -319,9 +323,9 @@ def _run(process: Process, script: Script, given: tuple[str, ...]) -> int:
                 runner.statement(statement, _streams(process))
             else:
                 _go_round(process, runner, loop)
-        except GivenUp:
+        except FatalError:
             raise Unknown from None
-        except Leaving as leaving:
+        except ControlFlow as leaving:
             if leaving.how in ("exit", "return"):
                 return leaving.number
         env, status = runner.env, runner.status
@@ -342,7 +346,7 @@ def _loop_of(statement: Statement) -> Loop | None:
     return first if alone and isinstance(first, Loop) and first.condition is not None else None
 
 
-def _go_round(process: Process, runner: Runner, loop: Loop) -> None:
+def _go_round(process: Process, runner: Interpreter, loop: Loop) -> None:
     """Run a loop: all rounds of one that ends, the first and the latest of one that does not."""
     is_endless = _always(loop)
     seen: list[tuple[Instant, dict[str, str]]] = []
@@ -371,7 +375,7 @@ def _always(loop: Loop) -> bool:
 
 
 def _name(command: object) -> str:
-    if not isinstance(command, Simple) or not command.words:
+    if not isinstance(command, SimpleCommand) or not command.words:
         return ""
     return "".join(part.text for part in command.words[0])
 
@@ -381,7 +385,7 @@ def _leaves(body: Script) -> bool:
     return any(
         len(statement.chain) > 1
         or any(
-            not isinstance(command, Simple) or _name(command) in LEAVES
+            not isinstance(command, SimpleCommand) or _name(command) in LEAVES
             for _, line in statement.chain
             for command in line.commands
         )
@@ -390,7 +394,7 @@ def _leaves(body: Script) -> bool:
 
 
 def _skip(
-    process: Process, runner: Runner, seen: list[tuple[Instant, dict[str, str]]], leaves: bool
+    process: Process, runner: Interpreter, seen: list[tuple[Instant, dict[str, str]]], leaves: bool
 ) -> None:
     """Pass over the rounds of an endless loop that differ in nothing but what it counts."""
     spans = {after[0] - before[0] for before, after in pairwise(seen)}

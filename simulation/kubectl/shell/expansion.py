@@ -13,10 +13,10 @@ from simulation.kubectl.limits import (
     SHELL_WORDS_MAX,
     TRIMMED_CHARACTERS_MAX,
 )
-from simulation.kubectl.shell.braces import braced
-from simulation.kubectl.shell.globbing import WILD
-from simulation.kubectl.shell.sums import total
-from simulation.kubectl.shell.tree import Part, Script, Word
+from simulation.kubectl.shell.braces import expand_braces
+from simulation.kubectl.shell.globbing import WILDCARD
+from simulation.kubectl.shell.sums import evaluate_arithmetic
+from simulation.kubectl.shell.tree import Script, Word, WordPart
 
 
 class Shell(Protocol):
@@ -55,31 +55,31 @@ Piece = tuple[str, bool, bool]
 """A text, whether it is taken as it stands, and whether blanks in it end a word."""
 
 
-def fields(shell: Shell, words: Iterable[Word]) -> list[str]:
+def expand_words(shell: Shell, words: Iterable[Word]) -> list[str]:
     """Expand words into a command's arguments."""
     found: list[str] = []
     for word in words:
-        for each in braced(word):
+        for each in expand_braces(word):
             found += _fields(shell, each)
             if len(found) > SHELL_WORDS_MAX:
                 raise CommandError("bash: Argument list too long", 126)
     return found
 
 
-def text_of(shell: Shell, word: Word) -> str:
+def expand_word(shell: Shell, word: Word) -> str:
     """Expand a word into one string, for an assignment, a file name or a here-document."""
     text = "".join(piece[0] for part in word for piece in _pieces(shell, part))
-    return bounded(text)
+    return check_length(text)
 
 
-def summed(shell: Shell, text: str) -> int:
+def expand_arithmetic(shell: Shell, text: str) -> int:
     """Evaluate an arithmetic expression that can read and set variables."""
     charge(10 + len(text) * 6)
     names = set(re.findall(r"[A-Za-z_]\w*", text))
-    return total(text, {name: shell.value(name) for name in names}, shell.set)
+    return evaluate_arithmetic(text, {name: shell.value(name) for name in names}, shell.set)
 
 
-def bounded(text: str) -> str:
+def check_length(text: str) -> str:
     """Return the text; raise CommandError if it exceeds the limit for a value."""
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
         raise CommandError(message("value-too-large", program="bash"), 1)
@@ -114,8 +114,8 @@ def _fields(shell: Shell, word: Word) -> list[str]:
 
 def _named(shell: Shell, pieces: list[Piece]) -> list[str]:
     """Return the files that a pattern means, or the text itself if there is none."""
-    text = bounded("".join(piece[0] for piece in pieces))
-    if not any(WILD.search(piece[0]) and not piece[1] for piece in pieces):
+    text = check_length("".join(piece[0] for piece in pieces))
+    if not any(WILDCARD.search(piece[0]) and not piece[1] for piece in pieces):
         return [text]
     pattern = "".join(
         re.sub(r"([*?\[])", r"[\1]", each) if kept else each for each, kept, _ in pieces
@@ -123,13 +123,13 @@ def _named(shell: Shell, pieces: list[Piece]) -> list[str]:
     return shell.matching(pattern) or [text]
 
 
-def _pieces(shell: Shell, part: Part) -> Iterator[Piece]:
+def _pieces(shell: Shell, part: WordPart) -> Iterator[Piece]:
     for piece in _expand(shell, part):
         charge_text(piece[0], 5)
         yield piece
 
 
-def _expand(shell: Shell, part: Part) -> Iterator[Piece]:
+def _expand(shell: Shell, part: WordPart) -> Iterator[Piece]:
     if part.sort == "text":
         text = part.text
         if not part.quoted and (text == "~" or text.startswith("~/")):
@@ -142,14 +142,14 @@ def _expand(shell: Shell, part: Part) -> Iterator[Piece]:
         assert part.script is not None
         yield shell.output_file(part.script), True, False
     elif part.sort == "sum":
-        text = text_of(shell, part.operand) if part.operand else part.text
-        yield str(summed(shell, text)), True, False
+        text = expand_word(shell, part.operand) if part.operand else part.text
+        yield str(expand_arithmetic(shell, text)), True, False
     else:
         find = _of_list if part.operator in ("[", "count") else _variable
         yield find(shell, part), part.quoted, not part.quoted
 
 
-def _variable(shell: Shell, part: Part) -> str:
+def _variable(shell: Shell, part: WordPart) -> str:
     name, operator = part.text, part.operator
     value = " ".join(shell.arguments()) if name in ("@", "*") else shell.value(name)
     if not operator:
@@ -157,7 +157,7 @@ def _variable(shell: Shell, part: Part) -> str:
     if operator == "length":
         return str(len(value))
     is_there = bool(value) if operator.startswith(":") else shell.is_set(name)
-    other = text_of(shell, part.operand)
+    other = expand_word(shell, part.operand)
     if operator.endswith("-") and len(operator) <= 2:
         return value if is_there else other
     if operator.endswith("="):
@@ -179,19 +179,19 @@ def _variable(shell: Shell, part: Part) -> str:
     return CASES[operator](value) if operator in CASES else _trimmed(value, other, operator)
 
 
-def _of_list(shell: Shell, part: Part) -> str:
+def _of_list(shell: Shell, part: WordPart) -> str:
     """Return what stands at a place of a list, or how much does."""
     name, place = part.text, _place(shell, part)
     every = _list(shell, name) if place in ("@", "*") else [shell.value(f"{name}[{place}]")]
     return " ".join(every) if part.operator == "[" else str(len(every))
 
 
-def _place(shell: Shell, part: Part) -> str:
+def _place(shell: Shell, part: WordPart) -> str:
     """Return which place of a list is meant: a number, or @ for all."""
-    text = text_of(shell, part.operand)
+    text = expand_word(shell, part.operand)
     if text in ("@", "*"):
         return text
-    return str(summed(shell, text))
+    return str(expand_arithmetic(shell, text))
 
 
 def _list(shell: Shell, name: str) -> list[str]:
@@ -206,18 +206,18 @@ def _list(shell: Shell, name: str) -> list[str]:
 def _slice(value: str, asked: str) -> str:
     charge(len(asked) * 6)
     first, _, length = asked.partition(":")
-    begin = total(first, {})
+    begin = evaluate_arithmetic(first, {})
     begin = max(0, len(value) + begin) if begin < 0 else begin
     if not length:
         return value[begin:]
-    count = total(length, {})
+    count = evaluate_arithmetic(length, {})
     return value[begin : begin + count] if count >= 0 else value[begin:count]
 
 
 def _trimmed(value: str, pattern: str, operator: str) -> str:
     """Return a value without what a pattern means at its beginning (#) or its end (%)."""
     at_end = operator[0] == "%"
-    if not WILD.search(pattern):
+    if not WILDCARD.search(pattern):
         return value.removesuffix(pattern) if at_end else value.removeprefix(pattern)
     if len(value) > TRIMMED_CHARACTERS_MAX:
         raise CommandError(message("value-too-large", program="bash"), 1)

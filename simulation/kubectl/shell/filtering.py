@@ -14,7 +14,7 @@ from simulation.machines.place import ExecContext, resolve_path
 ABSENT, IS_FOLDER = "No such file or directory", "Is a directory"
 
 
-def named_by(words: Iterable[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
+def resolve_operands(words: Iterable[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
     """Return files by the names that a command can use: those under the directory, and those its words point to."""
     found = _below(folder, "", files)
     for word in words:
@@ -35,23 +35,23 @@ def _below(folder: str, shown: str, files: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def run(place: ExecContext, words: tuple[str, ...], text: str) -> Output:
+def run_on_files(place: ExecContext, words: tuple[str, ...], text: str) -> Output:
     """Run a filter, which may modify the files that it is given.
 
     text: standard input.
     """
     name, *rest = words
-    texts = named_by(rest, place.workdir, place.files)
+    texts = resolve_operands(rest, place.workdir, place.files)
     if name == "sed" and any(word.startswith(("-i", "--in-place")) for word in rest):
         return _edited(place, rest, texts)
     if name in digests.NAMES:
-        return digests.digest(list(words), text, texts)
+        return digests.checksum(list(words), text, texts)
     if name in packing.NAMES and any(not word.startswith("-") for word in rest):
-        output = packing.of_files(list(words), texts)
+        output = packing.run_on_files(list(words), texts)
         written = {place.whole(each): held for each, held in output.written.items()}
         return Output(output.stdout, output.stderr, output.exit_code, written=written)
     try:
-        printed, status = filters.apply(list(words), text, texts)
+        printed, status = filters.run_filter(list(words), text, texts)
     except CommandError as problem:
         if problem.text.endswith(ABSENT) and any(
             each in problem.text and is_directory(place, each) for each in rest if each
@@ -74,5 +74,5 @@ def _edited(place: ExecContext, words: list[str], texts: Mapping[str, str]) -> O
     for name, text in known.items():
         if kept:
             written[place.whole(f"{name}{kept}")] = text
-        written[place.whole(name)] = filters.apply(script, text)[0]
+        written[place.whole(name)] = filters.run_filter(script, text)[0]
     return Output(written=written)

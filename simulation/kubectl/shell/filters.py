@@ -13,19 +13,24 @@ from simulation.kubectl.limits import PATTERN_CHARACTERS_MAX
 from simulation.kubectl.shell import digests, dumps, operands, packing, texts
 from simulation.kubectl.shell.awk.command import awk
 from simulation.kubectl.shell.jq.command import jq, yq
-from simulation.kubectl.shell.octets import octets
-from simulation.kubectl.shell.patterns import InvalidPattern, Pattern, UnsupportedPattern, extended
+from simulation.kubectl.shell.octets import text_to_bytes
+from simulation.kubectl.shell.patterns import (
+    InvalidPattern,
+    Pattern,
+    UnsupportedPattern,
+    to_extended,
+)
 from simulation.kubectl.shell.sed import sed
-from simulation.kubectl.shell.several import APART, told_apart
-from simulation.kubectl.shell.sorting import in_order, keys_of
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.several import PER_FILE_FILTERS, split_operands
+from simulation.kubectl.shell.sorting import parse_sort_keys, sort_lines
+from simulation.kubectl.shell.texts import getopt
 
 LINES_DEFAULT = 10
 LINE_WORK = {"column": 8, "nl": 2, "sort": 4, "uniq": 3}
 """What a line of input costs in the filters that do more than pass it on."""
 
 
-def apply(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[str, int]:
+def run_filter(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[str, int]:
     """Return a filter's output and exit status; raise CommandError.
 
     files: the files that it can be told to read instead of stdin.
@@ -42,14 +47,16 @@ def _apply(words: list[str], text: str, files: Mapping[str, str]) -> tuple[str, 
         raise CommandError(f"bash: {name}: command not found", 127)
     if name in digests.NAMES:
         charge_text(text)
-        output = digests.digest(words, text, files)
+        output = digests.checksum(words, text, files)
         if output.stderr and not output.stdout:
             raise CommandError(output.stderr.rstrip("\n"), output.exit_code)
         return output.stdout, output.exit_code
-    apart = told_apart(words, files)
+    apart = split_operands(words, files)
     if apart is not None:
         others, held = apart
-        return APART[name](others, held, lambda asked, each: apply([name, *asked], each))
+        return PER_FILE_FILTERS[name](
+            others, held, lambda asked, each: run_filter([name, *asked], each)
+        )
     words, text = _given(list(words), text, files)
     charge_text(text, 20 + text.count("\n") * LINE_WORK.get(name, 1))
     if name in TEXTS:
@@ -67,9 +74,9 @@ def _given(words: list[str], text: str, files: Mapping[str, str]) -> tuple[list[
     left = [word for word in words[1:] if not word.startswith("-")]
     if words[0] in ("cat", "less", "more") and left:
         raise CommandError(f"{words[0]}: {left[0]}: No such file or directory", 1)
-    trouble = operands.unreadable(words, files)
+    trouble = operands.missing_file_error(words, files)
     if trouble:
-        raise CommandError(trouble, 2 if words[0] in operands.BADLY else 1)
+        raise CommandError(trouble, 2 if words[0] in operands.EXIT_2_FILTERS else 1)
     return words, "".join(texts) if texts else text
 
 
@@ -228,7 +235,7 @@ def _shown(asked: _Search, lines: list[str], hits: list[int]) -> list[str]:
 def _pattern(asked: _Search) -> Pattern:
     letters = asked.letters
     each_way = [
-        re.escape(each) if "F" in letters else extended(each, bool({"E", "P"} & set(letters)))
+        re.escape(each) if "F" in letters else to_extended(each, bool({"E", "P"} & set(letters)))
         for each in asked.patterns
     ]
     pattern = "|".join(each_way)
@@ -242,7 +249,7 @@ def _pattern(asked: _Search) -> Pattern:
 
 
 def _wc(words: list[str], text: str) -> tuple[str, int]:
-    options, _ = options_of(
+    options, _ = getopt(
         "wc", words, "lwcm", "", {"--lines": "l", "--words": "w", "--bytes": "c", "--chars": "m"}
     )
     charge(len(text) * 2 if "w" in options or not options else 0)
@@ -250,7 +257,7 @@ def _wc(words: list[str], text: str) -> tuple[str, int]:
         "l": text.count("\n"),
         "w": len(text.split()) if "w" in options or not options else 0,
         "m": len(text),
-        "c": len(octets(text)),
+        "c": len(text_to_bytes(text)),
     }
     wanted = [letter for letter in counts if letter in options] or ["l", "w", "c"]
     if len(wanted) == 1:
@@ -294,14 +301,14 @@ LONG_OF_SORT = {
 
 
 def _sort(words: list[str], lines: list[str]) -> tuple[str, int]:
-    keys, others = keys_of(words)
-    options, _ = options_of("sort", others, "nrufhVbgds", "t", LONG_OF_SORT)
+    keys, others = parse_sort_keys(words)
+    options, _ = getopt("sort", others, "nrufhVbgds", "t", LONG_OF_SORT)
     letters = "".join(each for each in options if each != "t")
-    return _joined(in_order(lines, keys, letters, options.get("t"))), 0
+    return _joined(sort_lines(lines, keys, letters, options.get("t"))), 0
 
 
 def _uniq(words: list[str], lines: list[str]) -> tuple[str, int]:
-    options, _ = options_of(
+    options, _ = getopt(
         "uniq", words, "cdui", "", {"--count": "c", "--repeated": "d", "--unique": "u"}
     )
     runs: list[tuple[int, str]] = []
@@ -330,7 +337,7 @@ def _cat(words: list[str], text: str) -> tuple[str, int]:
     return text, 0
 
 
-BY_LINE = ("cat", "egrep", "grep", "less", "more")
+LINE_FILTERS = ("cat", "egrep", "grep", "less", "more")
 """Filters that work line by line, so they can follow a command that keeps printing."""
 
 WITH_PROGRAM = ("awk", "egrep", "grep", "jq", "sed", "yq")
@@ -345,30 +352,30 @@ _FILTERS: dict[str, Callable[[list[str], list[str]], tuple[str, int]]] = {
 }
 TEXTS: dict[str, Callable[[list[str], str], tuple[str, int]]] = {
     "awk": awk,
-    "base64": texts.encode,
+    "base64": texts.run_base64,
     "cat": _cat,
     "column": texts.column,
     "cut": texts.cut,
-    "fold": texts.folded,
-    "gunzip": partial(packing.through, "gunzip"),
-    "gzip": partial(packing.through, "gzip"),
+    "fold": texts.fold,
+    "gunzip": partial(packing.run_on_stdin, "gunzip"),
+    "gzip": partial(packing.run_on_stdin, "gzip"),
     "head": _head,
     "hexdump": dumps.hexdump,
     "jq": jq,
     "less": _cat,
     "more": _cat,
-    "nl": texts.numbered,
+    "nl": texts.nl,
     "od": dumps.od,
     "paste": texts.paste,
-    "rev": texts.reverse,
+    "rev": texts.rev,
     "sed": sed,
-    "tac": texts.backwards,
+    "tac": texts.tac,
     "tail": _tail,
-    "tr": texts.translate,
+    "tr": texts.tr,
     "wc": _wc,
     "xxd": dumps.xxd,
     "yq": yq,
-    "zcat": partial(packing.through, "zcat"),
+    "zcat": partial(packing.run_on_stdin, "zcat"),
 }
 NAMES = (*_FILTERS, *TEXTS, *digests.NAMES)
 """Every command that can follow a pipe, apart from shell builtins."""

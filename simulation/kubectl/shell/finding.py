@@ -7,7 +7,7 @@ from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_unsigned_int
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Input, Streams
 
 
@@ -30,7 +30,7 @@ Test = Callable[[Entry], bool]
 class Finder:
     """Reads the expression of a line; what it does with a file is one of its tests, as in GNU's find."""
 
-    def __init__(self, shell: Runner, words: list[str], streams: Streams) -> None:
+    def __init__(self, shell: Interpreter, words: list[str], streams: Streams) -> None:
         self.shell, self.words, self.streams = shell, words, streams
         self.acts = False
         self.depths = {"-maxdepth": 1_000, "-mindepth": 0}
@@ -141,7 +141,7 @@ TESTS: dict[str, Callable[[str, Entry], bool]] = {
 }
 
 
-def find(shell: Runner, words: list[str], streams: Streams) -> int:
+def find(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Walk each directory named on the command line."""
     roots: list[str] = []
     while words and words[0] not in ("!", "(") and not words[0].startswith("-"):
@@ -167,7 +167,7 @@ def find(shell: Runner, words: list[str], streams: Streams) -> int:
     return status
 
 
-def _below(shell: Runner, root: str, names: Sequence[str]) -> list[Entry]:
+def _below(shell: Interpreter, root: str, names: Sequence[str]) -> list[Entry]:
     """Return a directory and everything under it, or a single file."""
     whole, shown = shell.whole(root).rstrip("/"), root.rstrip("/")
     if whole in names:

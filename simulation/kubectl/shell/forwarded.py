@@ -7,19 +7,19 @@ from simulation.kube.kubelet.reaching import exec_error
 from simulation.kube.network.hops import EMPTY, REFUSED, Hop, Request, Trace
 from simulation.kube.network.trace import by_kubelet
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.shell.api_requests import proxied
+from simulation.kubectl.shell.api_requests import trace_proxy_request
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
-LOCAL = ("localhost", "127.0.0.1")
+LOCAL_HOSTS = ("localhost", "127.0.0.1")
 
 
-def asked(world: "World", request: Request) -> Trace:
+def trace_local_request(world: "World", request: Request) -> Trace:
     """Trace a request to a port on the workstation."""
     who = world.sessions.proxies().get(request.port)
     if who is not None:
-        return proxied(world, request, who)
+        return trace_proxy_request(world, request, who)
     for (local, remote), key in world.sessions.forwarded().items():
         pod = world.store.get(Pod, key)
         if local != request.port or pod is None:

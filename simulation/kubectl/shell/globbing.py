@@ -6,16 +6,16 @@ from collections.abc import Iterable
 from simulation.kernel.globs import fnmatchcase
 from simulation.machines.place import resolve_path
 
-WILD = re.compile(r"[*?\[]")
+WILDCARD = re.compile(r"[*?\[]")
 
 
-def matching(pattern: str, folder: str, names: Iterable[str]) -> list[str]:
+def expand_glob(pattern: str, folder: str, names: Iterable[str]) -> list[str]:
     """Return the files and directories that match a pattern, with paths written as in the pattern.
 
     names: absolute paths. Directories end with a slash.
     """
     steps = pattern.split("/")
-    first = next(number for number, step in enumerate(steps) if WILD.search(step))
+    first = next(number for number, step in enumerate(steps) if WILDCARD.search(step))
     shown, wanted = "".join(f"{step}/" for step in steps[:first]), steps[first:]
     base = f"{resolve_path(folder, shown or '.').rstrip('/')}/"
     found = []

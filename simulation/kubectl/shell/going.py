@@ -1,13 +1,13 @@
 """Working directory builtins: cd, pwd, pushd, popd and dirs."""
 
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 STACK = "DIRSTACK"
 """The variable in which a shell remembers where it came from, the latest first."""
 
 
-def cd(shell: Runner, words: list[str], streams: Streams) -> int:
+def cd(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Change directory: home with no argument, the previous directory with a dash."""
     names = [word for word in words if word not in ("--", "-L", "-P")]
     if len(names) > 1 and shell.host.name == "bash":
@@ -26,7 +26,7 @@ def cd(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def _gone(shell: Runner, program: str, name: str, streams: Streams) -> bool:
+def _gone(shell: Interpreter, program: str, name: str, streams: Streams) -> bool:
     """Go to a folder if it is there; tell whether it is."""
     path = shell.whole(name).rstrip("/") or "/"
     if name and path != "/" and f"{path}/" not in shell.names():
@@ -44,13 +44,13 @@ def _gone(shell: Runner, program: str, name: str, streams: Streams) -> bool:
     return True
 
 
-def pwd(shell: Runner, words: list[str], streams: Streams) -> int:
+def pwd(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the working directory."""
     streams.out.write(f"{shell.host.folder}\n")
     return 0
 
 
-def pushd(shell: Runner, words: list[str], streams: Streams) -> int:
+def pushd(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Push the working directory and change to another. With no argument, swap the top two."""
     kept, before = _stack(shell), shell.host.folder
     if not words and not kept:
@@ -63,7 +63,7 @@ def pushd(shell: Runner, words: list[str], streams: Streams) -> int:
     return dirs(shell, [], streams)
 
 
-def popd(shell: Runner, words: list[str], streams: Streams) -> int:
+def popd(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Return to the directory saved by the last pushd."""
     kept = _stack(shell)
     if not kept:
@@ -73,7 +73,7 @@ def popd(shell: Runner, words: list[str], streams: Streams) -> int:
     return dirs(shell, [], streams) if _gone(shell, "popd", kept[0], streams) else 1
 
 
-def dirs(shell: Runner, words: list[str], streams: Streams) -> int:
+def dirs(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the directory stack."""
     home = shell.value("HOME")
     shown = (
@@ -84,5 +84,5 @@ def dirs(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def _stack(shell: Runner) -> list[str]:
+def _stack(shell: Interpreter) -> list[str]:
     return [each for each in shell.value(STACK).split("\n") if each]

@@ -16,10 +16,17 @@ from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import HOME_BYTES_MAX, HOME_FILES_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import dates, filtering, filters
-from simulation.kubectl.shell.host import Ran, Waiting
+from simulation.kubectl.shell.host import CommandResult, WouldBlock
 from simulation.kubectl.shell.openssl.command import openssl
-from simulation.kubectl.shell.paths import FOLDER, builds, led_home, named, named_from, whole
-from simulation.kubectl.shell.spans import span_of
+from simulation.kubectl.shell.paths import (
+    HOME_DIR,
+    absolute_path,
+    files_seen_from,
+    home_relative,
+    rewrite_file_args,
+    uses_kustomize,
+)
+from simulation.kubectl.shell.spans import parse_interval
 from simulation.kubectl.shell.streams import STDERR, STDOUT, Input
 from simulation.machines import arranging, inside
 from simulation.machines.listing import all_paths
@@ -29,53 +36,55 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 DEFAULTS = {
-    "HOME": FOLDER,
+    "HOME": HOME_DIR,
     "HOSTNAME": "lab",
     "LANG": "C.UTF-8",
     "PATH": "/usr/local/bin:/usr/bin:/bin",
-    "PWD": FOLDER,
+    "PWD": HOME_DIR,
     "SHELL": "/bin/bash",
     "USER": "learner",
 }
 ABOUT_FILES = ("ls", *arranging.PROGRAMS)
 SMALL = ("date", "hostname", "whoami")
-ACTING = (*ABOUT_FILES, *SMALL, "openssl", "sleep")
+NON_FILTERS = (*ABOUT_FILES, *SMALL, "openssl", "sleep")
 """Programs that aren't filters."""
-PROGRAMS = (*ACTING, *filters.NAMES)
+PROGRAMS = (*NON_FILTERS, *filters.NAMES)
 """What runs here and knows nothing of a cluster."""
-Written = Mapping[str, str | None]
+FileChanges = Mapping[str, str | None]
 """Files by their whole paths; None for those that are gone."""
-Answer = Callable[["World", list[str], int], Output]
+ProgramRunner = Callable[["World", list[str], int], Output]
 """Runs a program that the workstation doesn't implement, given its words and its position in the line."""
 
 
-class Home:
+class Workstation:
     """A read-only view of the workstation. Anything that would change it raises WouldBlock."""
 
     name = "bash"
 
-    def __init__(self, world: "World", answer: Answer, given: Mapping[str, str] = {}) -> None:
+    def __init__(
+        self, world: "World", answer: ProgramRunner, given: Mapping[str, str] = {}
+    ) -> None:
         """Look at the computer.
 
         given: files that came with the line; they stand before those that are kept.
         """
         self.world, self.answer, self.given = world, answer, given
         self.started = 0
-        self.folder = standing(world)
+        self.folder = current_directory(world)
         """Where the terminal stands."""
 
     def run(
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
-    ) -> Ran:
+    ) -> CommandResult:
         """Run a program."""
         name = words[0].removeprefix("/usr/bin/").removeprefix("/bin/")
         words = (name, *words[1:])
         if name == "sleep":
-            return self.sleep(slept(words))
+            return self.sleep(parse_sleep(words))
         if name in SMALL:
-            return ran(self.small(list(words), env))
+            return to_result(self.small(list(words), env))
         if name in filters.NAMES:
-            return self.changed(filtering.run(self.place(), words, stdin.rest()))
+            return self.changed(filtering.run_on_files(self.place(), words, stdin.rest()))
         if name in ABOUT_FILES:
             said = inside.run(self.place(), words)
             assert said is not None, f"{name} is no command about files"
@@ -83,22 +92,24 @@ class Home:
                 Output(said.stdout, said.stderr, said.exit_code, written=said.written)
             )
         self.started += 1
-        led = led_home(words, self.folder, self.names) if self.folder != FOLDER else words
+        led = (
+            rewrite_file_args(words, self.folder, self.names) if self.folder != HOME_DIR else words
+        )
         if name == "openssl":
             output = openssl(self.world, led, self.texts(), stdin.rest(), self.started)
-            written = {whole(path): text for path, text in output.written.items()}
+            written = {absolute_path(path): text for path, text in output.written.items()}
             return self.changed(msgspec.structs.replace(output, written=written))
         output = self.answer(self.world, list(led), self.started)
         if output.waits:
             return self.take_time(words, stdin, is_direct)
-        written = {whole(path, self.folder): text for path, text in output.written.items()}
+        written = {absolute_path(path, self.folder): text for path, text in output.written.items()}
         return self.changed(msgspec.structs.replace(output, written=written))
 
-    def changed(self, output: Output) -> Ran:
+    def changed(self, output: Output) -> CommandResult:
         """Keep what a program has written."""
         if output.written:
             self.keep(output.written)
-        return ran(output)
+        return to_result(output)
 
     def small(self, words: list[str], env: Mapping[str, str]) -> Output:
         """Answer programs that say who, where and when."""
@@ -111,8 +122,8 @@ class Home:
 
     def enter(self, folder: str) -> None:
         """Go to a folder that is there."""
-        if folder != FOLDER and self.world.servers():
-            raise not_simulated_error(f"cd {folder}", phrase("stay-in-folder", folder=FOLDER))
+        if folder != HOME_DIR and self.world.servers():
+            raise not_simulated_error(f"cd {folder}", phrase("stay-in-folder", folder=HOME_DIR))
         self.folder = folder
 
     def handed(self, words: tuple[str, ...]) -> tuple[tuple[str, ...], dict[str, str]]:
@@ -121,13 +132,13 @@ class Home:
         It knows no folder but home. So it gets files by the names that it is told, which it may have to say.
         """
         given = dict(self.given)
-        if edits(words) or self.world.servers():
+        if is_edit_command(words) or self.world.servers():
             return words, given
-        if self.folder == FOLDER:
+        if self.folder == HOME_DIR:
             return words, {**self.world.outside.files, **given}
-        if builds(words) or "cp" in words[1:2]:
-            return led_home(words, self.folder, self.names), dict(self.texts())
-        return words, named_from(words, self.folder, self.place().files)
+        if uses_kustomize(words) or "cp" in words[1:2]:
+            return rewrite_file_args(words, self.folder, self.names), dict(self.texts())
+        return words, files_seen_from(words, self.folder, self.place().files)
 
     def texts(self) -> Mapping[str, str]:
         """Return all files here by their names."""
@@ -138,7 +149,7 @@ class Home:
 
     def read(self, path: str) -> str | None:
         """Return what a file holds."""
-        return self.texts().get(named(path, self.folder))
+        return self.texts().get(home_relative(path, self.folder))
 
     def lend(self, path: str, text: str) -> None:
         """Let programs find a file that lasts no longer than the line."""
@@ -151,12 +162,12 @@ class Home:
         return ExecContext(
             "lab",
             "debian",
-            {whole(name): text for name, text in self.texts().items()} | made,
+            {absolute_path(name): text for name, text in self.texts().items()} | made,
             env=(f"LANG={DEFAULTS['LANG']}",),
             workdir=self.folder,
             user="learner",
             group="learner",
-            folders=(MountPoint(FOLDER),),
+            folders=(MountPoint(HOME_DIR),),
             since=f"{begun:%b %e %H:%M}",
         )
 
@@ -173,24 +184,24 @@ class Home:
         """Return what came with the line."""
         return self.given.get("-", "")
 
-    def write(self, path: str, text: str, adds: bool) -> Ran:
+    def write(self, path: str, text: str, adds: bool) -> CommandResult:
         """Write a file."""
         trouble = arranging.write_error(self.place(), path)
         if trouble:
-            return Ran(((STDERR, f"bash: {path}: {trouble}\n"),), 1)
+            return CommandResult(((STDERR, f"bash: {path}: {trouble}\n"),), 1)
         before = self.read(path) or "" if adds else ""
-        self.keep({whole(path, self.folder): before + text})
-        return Ran()
+        self.keep({absolute_path(path, self.folder): before + text})
+        return CommandResult()
 
-    def keep(self, written: Written) -> None:
+    def keep(self, written: FileChanges) -> None:
         """Keep files and folders as a command has left them; a slash ends the name of a folder."""
-        raise Waiting
+        raise WouldBlock
 
     # --- what takes time
 
-    def sleep(self, span: Duration) -> Ran:
+    def sleep(self, span: Duration) -> CommandResult:
         """Let time pass."""
-        raise Waiting
+        raise WouldBlock
 
     def moment(self) -> Instant:
         """Return what time it is."""
@@ -198,81 +209,83 @@ class Home:
 
     def end_at(self, at: Instant) -> None:
         """End the program that runs when its time is up."""
-        raise Waiting
+        raise WouldBlock
 
-    def take_time(self, words: tuple[str, ...], stdin: Input, is_direct: bool) -> Ran:
+    def take_time(self, words: tuple[str, ...], stdin: Input, is_direct: bool) -> CommandResult:
         """Run a program that changes something or takes lab time."""
-        raise Waiting
+        raise WouldBlock
 
-    def start(self, words: tuple[str, ...]) -> Ran:
+    def start(self, words: tuple[str, ...]) -> CommandResult:
         """Run a program that nobody waits for."""
-        raise Waiting
+        raise WouldBlock
 
     def defaults(self) -> Mapping[str, str]:
         """Return the variables that nobody had to set."""
         return DEFAULTS
 
 
-def edits(words: Sequence[str]) -> bool:
+def is_edit_command(words: Sequence[str]) -> bool:
     """Return whether a command reads the result of the page's editor and no other files."""
     return "edit" in words[1:2] or tuple(words[1:3]) == ("apply", "edit-last-applied")
 
 
-def folder_of(variables: Mapping[str, str]) -> str:
+def cwd_of(variables: Mapping[str, str]) -> str:
     """Return the working directory that these variables specify."""
-    path = variables.get("PWD", FOLDER)
-    return path if path.startswith("/") else FOLDER
+    path = variables.get("PWD", HOME_DIR)
+    return path if path.startswith("/") else HOME_DIR
 
 
-def standing(world: "World") -> str:
+def current_directory(world: "World") -> str:
     """Return the terminal's working directory."""
     home = world.sessions.state.home
-    return folder_of(home.env.variables) if home is not None else FOLDER
+    return cwd_of(home.env.variables) if home is not None else HOME_DIR
 
 
-def named_with_folders(world: "World") -> dict[str, str]:
+def list_home(world: "World") -> dict[str, str]:
     """Return all files by their home-relative names, plus created directories, which end with a slash."""
     home = world.sessions.state.home
-    folders = {f"{named(each)}/": "" for each in home.folders} if home is not None else {}
+    folders = {f"{home_relative(each)}/": "" for each in home.folders} if home is not None else {}
     return {**world.outside.files, **folders}
 
 
-def prompted(world: "World") -> dict[str, str]:
+def prompt_fields(world: "World") -> dict[str, str]:
     """Return the working directory as the prompt shows it, or nothing in the home directory."""
-    folder = standing(world)
-    return {} if folder == FOLDER else {"folder": folder.replace(f"{FOLDER}/", "~/", 1)}
+    folder = current_directory(world)
+    return {} if folder == HOME_DIR else {"folder": folder.replace(f"{HOME_DIR}/", "~/", 1)}
 
 
-def kept(files: Mapping[str, str], written: Written) -> dict[str, str]:
+def apply_file_changes(files: Mapping[str, str], written: FileChanges) -> dict[str, str]:
     """Return the files after a command's writes; raise CommandError if they are too many or too large."""
     made = dict(files)
     for path, text in written.items():
         if text is None:
-            made.pop(named(path), None)
+            made.pop(home_relative(path), None)
         else:
-            made[named(path)] = text
+            made[home_relative(path)] = text
     if (
         len(made) > HOME_FILES_MAX
         or sum(len(text.encode()) for text in made.values()) > HOME_BYTES_MAX
     ):
-        raise CommandError(f"bash: {named(next(iter(written)))}: No space left on device", 1)
+        raise CommandError(
+            f"bash: {home_relative(next(iter(written)))}: No space left on device", 1
+        )
     return made
 
 
-def ran(output: Output) -> Ran:
+def to_result(output: Output) -> CommandResult:
     """Convert a program's output to the result that the shell records."""
     said = ((STDOUT, output.stdout), (STDERR, output.stderr))
-    return Ran(tuple(each for each in said if each[1]), output.exit_code)
+    return CommandResult(tuple(each for each in said if each[1]), output.exit_code)
 
 
-def slept(words: tuple[str, ...]) -> Duration:
+def parse_sleep(words: tuple[str, ...]) -> Duration:
     """Return how long `sleep` lasts; raise CommandError if its arguments are invalid."""
     hint = "Try 'sleep --help' for more information."
     if len(words) < 2:
         raise CommandError(f"sleep: missing operand\n{hint}", 1)
     total = 0
     for word in words[1:]:
-        span = span_of(word)
+        span = parse_interval(word)
         if span is None:
             raise CommandError(f"sleep: invalid time interval '{word}'\n{hint}", 1)
         total += span

@@ -11,11 +11,11 @@ from simulation.kernel.units import Instant
 from simulation.kubectl.shell.streams import Chunk, Input
 
 
-class Waiting(Exception):
+class WouldBlock(Exception):
     """A command takes lab time, so the line has to resume later."""
 
 
-class Ran(Record):
+class CommandResult(Record):
     """The output and exit code of a finished command."""
 
     said: tuple[Chunk, ...] = ()
@@ -34,13 +34,13 @@ class Host(Protocol):
 
     def run(
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
-    ) -> Ran:
+    ) -> CommandResult:
         """Run a program; raise Waiting if it takes time, CommandError if it cannot be run.
 
         is_direct: its output goes to the screen, and may be shown there while it comes.
         """
 
-    def start(self, words: tuple[str, ...]) -> Ran:
+    def start(self, words: tuple[str, ...]) -> CommandResult:
         """Run a program and do not wait for it."""
 
     def enter(self, folder: str) -> None:
@@ -49,7 +49,7 @@ class Host(Protocol):
     def read(self, path: str) -> str | None:
         """Return a file's content, or None if it doesn't exist."""
 
-    def write(self, path: str, text: str, adds: bool) -> Ran:
+    def write(self, path: str, text: str, adds: bool) -> CommandResult:
         """Write a file; raise Waiting if that cannot be done now."""
 
     def lend(self, path: str, text: str) -> None:

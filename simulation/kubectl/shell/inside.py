@@ -17,14 +17,16 @@ from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import lookups, reaching
 from simulation.kubectl.shell.curl import curl
-from simulation.kubectl.shell.curl_options import saved_as as curl_saves
-from simulation.kubectl.shell.wget import saved_as as wget_saves
+from simulation.kubectl.shell.curl_options import curl_output_path as curl_saves
 from simulation.kubectl.shell.wget import wget
+from simulation.kubectl.shell.wget import wget_output_path as wget_saves
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
-INSIDE = "sh, env, ls, cat, ps, nslookup NAME, curl URL, wget -qO- URL, nc -zv HOST PORT"
+SUPPORTED_COMMANDS = (
+    "sh, env, ls, cat, ps, nslookup NAME, curl URL, wget -qO- URL, nc -zv HOST PORT"
+)
 """What can be done in a container."""
 SITE = re.compile(
     r"^(?:https?://)?([a-z0-9-]+(?:\.[a-z0-9-]+)*\.(?:com|dev|edu|gov|io|net|org|[a-z]{2}))(?=[:/]|$)"
@@ -33,17 +35,17 @@ SITE = re.compile(
 SHELLS = ("sh", "bash", "ash", "/bin/sh", "/bin/bash")
 
 
-def run(world: "World", pod: Pod, words: tuple[str, ...]) -> Output:
+def run_network_program(world: "World", pod: Pod, words: tuple[str, ...]) -> Output:
     """Return a command's output in a container; raise CommandError if the command is unknown."""
     if words[0] in SHELLS and len(words) == 3 and words[1] in ("-c", "-ec") and words[2].split():
         words = tuple(words[2].split())
     program = _PROGRAMS.get(words[0].rpartition("/")[2])
     if program is None:
-        raise not_simulated_error(f"kubectl exec -- {words[0]}", INSIDE)
+        raise not_simulated_error(f"kubectl exec -- {words[0]}", SUPPORTED_COMMANDS)
     return program(world, pod, list(words))
 
 
-def asks_elsewhere(world: "World", pod: Pod, words: tuple[str, ...]) -> bool:
+def calls_external_site(world: "World", pod: Pod, words: tuple[str, ...]) -> bool:
     """Return whether a command calls an internet site that the lab doesn't simulate."""
     found = (SITE.search(word) for word in words[1:])
     hosts = [each[1] for each in found if each is not None]
@@ -54,7 +56,7 @@ def asks_elsewhere(world: "World", pod: Pod, words: tuple[str, ...]) -> bool:
     )
 
 
-def saved_as(words: tuple[str, ...]) -> str:
+def download_path(words: tuple[str, ...]) -> str:
     """Return the file that curl or wget saves the response to, or "" if it prints it."""
     reader = {"curl": curl_saves, "wget": wget_saves}.get(words[0].rpartition("/")[2])
     name = reader(list(words)) if reader is not None else ""
@@ -73,7 +75,7 @@ def _cat(world: "World", pod: Pod, words: list[str]) -> Output:
     }
     text = files.get(words[1]) if len(words) == 2 else None
     if text is None:
-        raise not_simulated_error(" ".join(words), INSIDE)
+        raise not_simulated_error(" ".join(words), SUPPORTED_COMMANDS)
     return Output(text(world, pod))
 
 
@@ -82,7 +84,7 @@ def _resolv_conf(world: "World", pod: Pod) -> str:
 
 
 def _hosts(world: "World", pod: Pod) -> str:
-    return hosts_of(pod, reaching.ip_of(world, pod))
+    return hosts_of(pod, reaching.actual_pod_ip(world, pod))
 
 
 def _hostname_file(world: "World", pod: Pod) -> str:
@@ -91,7 +93,7 @@ def _hostname_file(world: "World", pod: Pod) -> str:
 
 def _hostname(world: "World", pod: Pod, words: list[str]) -> Output:
     if words[1:] in (["-i"], ["-I"]):
-        return Output(f"{reaching.ip_of(world, pod)}\n")
+        return Output(f"{reaching.actual_pod_ip(world, pod)}\n")
     return Output(_hostname_file(world, pod))
 
 
@@ -108,5 +110,5 @@ _PROGRAMS: dict[str, Callable[["World", Pod, list[str]], Output]] = {
     **lookups.PROGRAMS,
     **reaching.PROGRAMS,
 }
-NETWORK = ("curl", "wget", *lookups.PROGRAMS, *reaching.PROGRAMS)
+NETWORK_PROGRAMS = ("curl", "wget", *lookups.PROGRAMS, *reaching.PROGRAMS)
 """Those that ask the cluster's network."""

@@ -37,7 +37,7 @@ MODULES = ("os", "sys", "time")
 DIGITS = re.compile(r"print\s+bpi\(\s*([0-9]{1,4})\s*\)")
 
 
-class Unread(Exception):
+class UnsupportedCode(Exception):
     """The code uses a construct that isn't supported."""
 
 
@@ -57,7 +57,7 @@ class _Left(Exception):
         self.ends_loop = ends_loop
 
 
-def run(
+def run_inline_code(
     words: tuple[str, ...],
     env: Mapping[str, str],
     say: Callable[[str], None],
@@ -68,16 +68,16 @@ def run(
     if name == "perl":
         found = DIGITS.search(words[-1])
         if found is None:
-            raise Unread
+            raise UnsupportedCode
         say(f"{_pi(int(found[1]))}\n")
         return 0
     if "-c" not in words[1:-1]:
-        raise Unread
+        raise UnsupportedCode
     charge(sum(map(len, words)) * 4)
     try:
         program = ast.parse(words[words.index("-c") + 1])
     except (SyntaxError, ValueError, RecursionError, MemoryError):
-        raise Unread from None
+        raise UnsupportedCode from None
     try:
         _Python(env, say, sleep).block(program.body)
     except Ended as ended:
@@ -145,7 +145,7 @@ class _Python(ast.NodeVisitor):
         """Return numbers to go through."""
         found = range(*numbers)
         if len(found) > PYTHON_STEPS_MAX:
-            raise Unread
+            raise UnsupportedCode
         return found
 
     def block(self, body: list[ast.stmt]) -> None:
@@ -153,7 +153,7 @@ class _Python(ast.NodeVisitor):
         for statement in body:
             self.steps += 1
             if self.steps > PYTHON_STEPS_MAX:
-                raise Unread
+                raise UnsupportedCode
             self.visit(statement)
 
     def left(self, body: list[ast.stmt]) -> bool:
@@ -174,7 +174,7 @@ class _Python(ast.NodeVisitor):
 
     def generic_visit(self, node: ast.AST) -> None:
         """Give up on what has no function here."""
-        raise Unread
+        raise UnsupportedCode
 
     # --- statements
 
@@ -194,7 +194,7 @@ class _Python(ast.NodeVisitor):
     def set(self, target: ast.expr, value: Any) -> None:
         """Give a name a value."""
         if not isinstance(target, ast.Name):
-            raise Unread
+            raise UnsupportedCode
         self.known[target.id] = value
 
     def visit_For(self, one: ast.For) -> None:
@@ -218,7 +218,7 @@ class _Python(ast.NodeVisitor):
 
     def visit_Import(self, one: ast.Import) -> None:
         if any(each.name not in MODULES for each in one.names):
-            raise Unread
+            raise UnsupportedCode
 
     def visit_Pass(self, one: ast.Pass) -> None:
         return
@@ -230,7 +230,7 @@ class _Python(ast.NodeVisitor):
 
     def visit_Name(self, one: ast.Name) -> Any:
         if one.id not in self.known:
-            raise Unread
+            raise UnsupportedCode
         return self.known[one.id]
 
     def visit_List(self, one: ast.List) -> Any:
@@ -241,7 +241,7 @@ class _Python(ast.NodeVisitor):
 
     def visit_UnaryOp(self, one: ast.UnaryOp) -> Any:
         if not isinstance(one.op, ast.Not | ast.USub):
-            raise Unread
+            raise UnsupportedCode
         inner = self.visit(one.operand)
         return not inner if isinstance(one.op, ast.Not) else -inner
 
@@ -250,18 +250,18 @@ class _Python(ast.NodeVisitor):
 
     def visit_FormattedValue(self, one: ast.FormattedValue) -> Any:
         if one.format_spec is not None:
-            raise Unread
+            raise UnsupportedCode
         return self.visit(one.value)
 
     def visit_Subscript(self, one: ast.Subscript) -> Any:
         if ast.unparse(one.value) != "os.environ":
-            raise Unread
+            raise UnsupportedCode
         return self.env[self.visit(one.slice)]
 
     def visit_Call(self, one: ast.Call) -> Any:
         call = self.calls.get(ast.unparse(one.func))
         if call is None:
-            raise Unread
+            raise UnsupportedCode
         named = {each.arg or "": self.visit(each.value) for each in one.keywords}
         return call(*(self.visit(each) for each in one.args), **named)
 
@@ -278,7 +278,7 @@ class _Python(ast.NodeVisitor):
         for sign, each in zip(one.ops, one.comparators, strict=True):
             after = self.visit(each)
             if type(sign) not in COMPARED:
-                raise Unread
+                raise UnsupportedCode
             if not COMPARED[type(sign)](before, after):
                 return False
             before = after
@@ -289,8 +289,8 @@ class _Python(ast.NodeVisitor):
         numbers = isinstance(one, int) and isinstance(other, int)
         texts = isinstance(one, str) and isinstance(other, str) and isinstance(sign, ast.Add)
         if type(sign) not in SUMS or not (numbers or texts):
-            raise Unread
+            raise UnsupportedCode
         found = SUMS[type(sign)](one, other)
         if abs(found) > PYTHON_VALUE_MAX if numbers else len(found) > LONGEST_TEXT:
-            raise Unread
+            raise UnsupportedCode
         return found

@@ -22,16 +22,16 @@ MISSED = {
 """Each command's error for a missing process. pkill prints nothing."""
 
 
-class Ended(Record):
+class Termination(Record):
     """A container whose process was killed, and its exit code."""
 
     name: str
     code: int
 
 
-def signalled(
+def send_signal(
     run: PodRun, own: ContainerRun, words: tuple[str, ...], dice: Dice
-) -> tuple[Output, tuple[Ended, ...]]:
+) -> tuple[Output, tuple[Termination, ...]]:
     """Return the output of `kill` and the containers that it terminates."""
     signal, targets = _read(words)
     shared = bool(run.pod.spec.rest.get("shareProcessNamespace"))
@@ -55,10 +55,10 @@ def signalled(
         for each in found:
             program = program_of(definition_of(run, each), dice)
             if signal in ("INT", "QUIT", "TERM") and program.stops_after is not None:
-                ended.append(Ended(each.name, 0))
+                ended.append(Termination(each.name, 0))
             elif shared and signal in ENDING.values():
                 ended.append(
-                    Ended(each.name, SIGKILL_EXIT_CODE if signal == "KILL" else TERMINATED)
+                    Termination(each.name, SIGKILL_EXIT_CODE if signal == "KILL" else TERMINATED)
                 )
     return Output("", stderr, int(is_missed)), tuple(ended)
 

@@ -9,22 +9,22 @@ import re
 from simulation.kubectl.limits import LINE_CHARACTERS_MAX
 from simulation.kubectl.shell.builtins import BUILTINS
 from simulation.kubectl.shell.signs import RESERVED
-from simulation.kubectl.shell.syntax import parsed
-from simulation.kubectl.shell.tree import Redirect, Simple
+from simulation.kubectl.shell.syntax import parse_script
+from simulation.kubectl.shell.tree import Redirect, SimpleCommand
 
-SHELL = ("bash", "-c")
+BASH_C = ("bash", "-c")
 LEADING = re.compile(r"\s*(?:[A-Za-z_][A-Za-z0-9_]*\+?=|~)")
 BRACES = re.compile(r"(?<![$\w.])[\w./-]*+\{(?=[^{}\s'\"]*+\})[^}]*?(?:,|\.\.)")
 HOME = re.compile(r"(?<=\s)~(?=[/\s]|$)")
 PATTERN = re.compile(r"(?<=\s)[\w./-]*+\*[\w./-]*+(?=\s|$)")
 STANDS_FOR = re.compile(r"\$(?:[({?$!@#]|[A-Za-z_])|`")
-MANIFESTS = (".yaml", ".yml", ".json")
+MANIFEST_SUFFIXES = (".yaml", ".yml", ".json")
 OWN = ("alias", "cd", "declare", "export", "let", "local", "printenv", "printf", "seq", "set", "source", "test", "type",
        "unalias", "unset", "[", "[[", ".", "eval", "exit", "env", "true", "false", "read", "command", "complete")  # fmt: skip
 """Commands of a shell's own that change it, or are known to it alone."""
 
 
-def wraps(line: str) -> bool:
+def needs_shell(line: str) -> bool:
     """Return whether a line needs the interpreter: it has operators, variables or several commands."""
     stripped = line.strip()
     first = re.split(r"[\s;]", stripped, maxsplit=1)[0]
@@ -34,7 +34,7 @@ def wraps(line: str) -> bool:
         or LEADING.match(line)
         or first in RESERVED
         or first in OWN
-        or first in SHELL[:1]
+        or first in BASH_C[:1]
         or first.startswith("./")
     ):
         return True
@@ -51,13 +51,13 @@ def wraps(line: str) -> bool:
     )
 
 
-def may_go_on(line: str) -> bool:
+def may_be_incomplete(line: str) -> bool:
     """Return whether a line might need more input. Only then is it worth parsing."""
     signs = line.rstrip(" ")[-1:]
     return (
         signs in ("\\", "|", "&")
         or "<<" in line
-        or wraps(line)
+        or needs_shell(line)
         or any(line.count(each) % 2 for each in "'\"")
     )
 
@@ -91,7 +91,7 @@ def _unquoted(line: str) -> tuple[str, str]:
     return bare, plain
 
 
-def following(line: str, status: int) -> str:
+def with_status(line: str, status: int) -> str:
     """Prefix a line so that $? holds the previous line's exit status, since each line gets a new shell."""
     return f"(exit {status}); {line}" if status and "$?" in line else line
 
@@ -101,14 +101,14 @@ def without_status(line: str) -> str:
     return re.sub(r"^\(exit [0-9]+\); (?=.*\$\?)", "", line, flags=re.DOTALL)
 
 
-def written_manifest(line: str) -> str:
+def redirected_manifest(line: str) -> str:
     """Return the manifest that the line's last command writes with >, for the editor to open, or ""."""
-    statements = parsed(line)
+    statements = parse_script(line)
     last = statements[-1].chain[-1][1].commands[-1] if statements else None
-    redirects: tuple[Redirect, ...] = last.redirects if isinstance(last, Simple) else ()
+    redirects: tuple[Redirect, ...] = last.redirects if isinstance(last, SimpleCommand) else ()
     for each in redirects:
         name = "".join(part.text for part in each.target)
-        if each.sign == ">" and each.stream == "stdout" and name.endswith(MANIFESTS):
+        if each.sign == ">" and each.stream == "stdout" and name.endswith(MANIFEST_SUFFIXES):
             return name
     return ""
 

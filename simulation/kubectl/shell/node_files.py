@@ -15,7 +15,7 @@ from simulation.kube.kubelet.manifest_folder import FOLDER
 from simulation.kube.kubelet.stages import PodRun
 from simulation.kube.network.resolver import NAMESERVER, OUTSIDE_SERVER, hosts_of
 from simulation.kube.rules.hostnames import ZONE
-from simulation.kubectl.grammar.errors import BALANCER
+from simulation.kubectl.grammar.errors import API_ENDPOINT
 from simulation.machines.machines import CONTROL_PLANE
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ GIVEN_BY_SERVER = (
 """Fields of a static pod that its file has not."""
 
 
-def kept_below(mount: Mount) -> Iterator[str]:
+def mounted_paths(mount: Mount) -> Iterator[str]:
     """Return where these files appear in a container that mounts one of the node's directories."""
     for folder in KEPT:
         if folder.startswith(f"{mount.below}/"):
@@ -58,10 +58,10 @@ def files_of(world: "World", node: str) -> dict[str, str]:
         found["/etc/kubernetes/admin.conf"] = to_yaml(_client("kubernetes-admin"))
     for run in kubelet.pods.values():
         found |= _of_pod(world, run)
-    return found | manifests_of(world, node)
+    return found | default_manifests(world, node)
 
 
-def manifests_of(world: "World", node: str) -> dict[str, str]:
+def default_manifests(world: "World", node: str) -> dict[str, str]:
     """Return a node's original static pod manifests. Once one is changed, all become ordinary files."""
     kubelet, found = world.kubelets.get(node), dict[str, str]()
     for run in kubelet.pods.values() if kubelet.manifests is UNSET else ():
@@ -87,7 +87,7 @@ def _client(user: str) -> dict[str, Any]:
     """Return how a program of the node finds the API server; the certificates are in no file here."""
     return {
         "apiVersion": "v1",
-        "clusters": [{"cluster": {"server": f"https://{BALANCER}"}, "name": "kubernetes"}],
+        "clusters": [{"cluster": {"server": f"https://{API_ENDPOINT}"}, "name": "kubernetes"}],
         "contexts": [
             {"context": {"cluster": "kubernetes", "user": user}, "name": f"{user}@kubernetes"}
         ],

@@ -21,12 +21,12 @@ def _sign(problem: UnicodeError) -> tuple[str, int]:
 codecs.register_error("octets", _sign)
 
 
-def text_of(data: bytes) -> str:
+def bytes_to_text(data: bytes) -> str:
     """Encode bytes as a string."""
     return data.decode("utf-8", "octets")
 
 
-def octets(text: str) -> bytes:
+def text_to_bytes(text: str) -> bytes:
     """Return the bytes that a string represents."""
     parts = SIGNS.split(text)
     return b"".join(

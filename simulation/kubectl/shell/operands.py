@@ -35,11 +35,11 @@ SAID = {
 """In the words of coreutils 9 and its neighbours; all others say the same as `cat`."""
 
 
-BADLY = ("awk", "jq", "sed", "sort")
+EXIT_2_FILTERS = ("awk", "jq", "sed", "sort")
 """Filters that exit with 2 for a missing file. The others exit with 1."""
 
 
-def unreadable(words: list[str], files: Collection[str]) -> str:
+def missing_file_error(words: list[str], files: Collection[str]) -> str:
     """Return a filter's error for a missing file, or "" if all files exist.
 
     Long options can take any number of values, so a command that has one isn't checked.

@@ -9,8 +9,8 @@ from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_OUTPUT_CHARACTERS_MAX
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.octets import octets, text_of
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.octets import bytes_to_text, text_to_bytes
+from simulation.kubectl.shell.texts import getopt
 
 NAMES = ("gunzip", "gzip", "zcat")
 END = ".gz"
@@ -22,34 +22,34 @@ WITH_HEAD = 16 + zlib.MAX_WBITS
 def _packed(text: str) -> str:
     charge(len(text) // 2)
     # Without a time: the same text is packed the same way, whenever that is.
-    return text_of(gzip.compress(octets(text), mtime=0))
+    return bytes_to_text(gzip.compress(text_to_bytes(text), mtime=0))
 
 
 def _unpacked(text: str, name: str) -> str:
     reader = zlib.decompressobj(WITH_HEAD)
     try:
-        data = reader.decompress(octets(text), SHELL_OUTPUT_CHARACTERS_MAX)
+        data = reader.decompress(text_to_bytes(text), SHELL_OUTPUT_CHARACTERS_MAX)
     except zlib.error:
         raise CommandError(f"\ngzip: {name}: not in gzip format", 1) from None
     if reader.unconsumed_tail:
         raise CommandError(message("output-too-large", program=f"gzip: {name}"), 1)
     charge(len(data) // 4)
-    return text_of(data)
+    return bytes_to_text(data)
 
 
-def through(name: str, words: list[str], text: str) -> tuple[str, int]:
+def run_on_stdin(name: str, words: list[str], text: str) -> tuple[str, int]:
     """Compress or decompress standard input."""
     options, _ = _asked([name, *words])
     return (_unpacked(text, "stdin") if "d" in options else _packed(text)), 0
 
 
 def _asked(words: list[str]) -> tuple[dict[str, str], list[str]]:
-    options, names = options_of(words[0], words[1:], "cdfkn123456789", "", LONG)
+    options, names = getopt(words[0], words[1:], "cdfkn123456789", "", LONG)
     usual = {"gunzip": "d", "zcat": "dc"}.get(words[0], "")
     return {**options, **dict.fromkeys(usual, "yes")}, names
 
 
-def of_files(words: list[str], files: Mapping[str, str]) -> Output:
+def run_on_files(words: list[str], files: Mapping[str, str]) -> Output:
     """Compress or decompress files in place, or to stdout with -c."""
     options, names = _asked(words)
     printed, written, complaints = "", dict[str, str | None](), ""

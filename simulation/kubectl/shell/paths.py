@@ -7,10 +7,10 @@ typed in any other directory are rewritten first.
 from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import pairwise
 
-from simulation.kubectl.shell.filtering import named_by
+from simulation.kubectl.shell.filtering import resolve_operands
 from simulation.machines.place import resolve_path
 
-FOLDER = "/home/lab"
+HOME_DIR = "/home/lab"
 FILE_FLAGS = (
     *("-f", "--filename", "-k", "--kustomize", "--from-file", "--from-env-file", "--patch-file"),
     *("kustomize", "-in", "-key", "-CA", "-CAkey"),
@@ -21,31 +21,33 @@ NEW_FILE_FLAGS = ("-out", "-keyout", "--output-directory")
 """Flags whose value is a file or directory that may not exist yet."""
 
 
-def whole(name: str, folder: str = FOLDER) -> str:
+def absolute_path(name: str, folder: str = HOME_DIR) -> str:
     """Return a file's absolute path. A directory's path may end with a slash."""
     return resolve_path(folder, name)
 
 
-def named(path: str, folder: str = FOLDER) -> str:
+def home_relative(path: str, folder: str = HOME_DIR) -> str:
     """Return the name that a file is stored under. The home directory itself is "."."""
-    path = whole(path, folder).rstrip("/")
-    return "." if path == FOLDER else path.removeprefix(f"{FOLDER}/")
+    path = absolute_path(path, folder).rstrip("/")
+    return "." if path == HOME_DIR else path.removeprefix(f"{HOME_DIR}/")
 
 
-def builds(words: Sequence[str]) -> bool:
+def uses_kustomize(words: Sequence[str]) -> bool:
     """Return whether a command uses a kustomization, whose files refer to other files."""
     return any(
         word in ("kustomize", "-k") or word.startswith(("--kustomize", "-k")) for word in words
     )
 
 
-def named_from(words: Sequence[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
+def files_seen_from(words: Sequence[str], folder: str, files: Mapping[str, str]) -> dict[str, str]:
     """Return files by the names that a command uses from a directory, normalized by `home_relative`."""
     values = [part for word in words for part in word.rpartition("=")[2].split(",")]
-    return {named(name): text for name, text in named_by(values, folder, files).items()}
+    return {
+        home_relative(name): text for name, text in resolve_operands(values, folder, files).items()
+    }
 
 
-def led_home(
+def rewrite_file_args(
     words: Sequence[str], folder: str, names: Callable[[], Collection[str]]
 ) -> tuple[str, ...]:
     """Return a program's words with file arguments rewritten to their stored names.
@@ -56,7 +58,7 @@ def led_home(
     there, led, copies = names(), [words[0]], "cp" in words[1:2]
 
     def is_there(name: str) -> bool:
-        path = whole(name, folder).rstrip("/")
+        path = absolute_path(name, folder).rstrip("/")
         return bool(name) and (path in there or f"{path}/" in there)
 
     for place, (before, word) in enumerate(pairwise(words), 1):
@@ -71,9 +73,15 @@ def led_home(
             value = ",".join(from_home(each, folder) for each in parts)
         led.append(f"{flag}{sign}{value}")
     # Without a folder it builds the one in which the terminal stands.
-    return (*led, named(folder)) if led[-1] == "kustomize" else tuple(led)
+    return (*led, home_relative(folder)) if led[-1] == "kustomize" else tuple(led)
 
 
 def from_home(name: str, folder: str) -> str:
     """Return a name by its way from the home folder; a slash at its end stays."""
-    return f"{named(name, folder)}/" if name.endswith("/") else named(name, folder) if name else ""
+    return (
+        f"{home_relative(name, folder)}/"
+        if name.endswith("/")
+        else home_relative(name, folder)
+        if name
+        else ""
+    )

@@ -23,7 +23,7 @@ from simulation.kernel.patterns import (
 )
 from simulation.kubectl.limits import PATTERN_STATES_MAX
 
-__all__ = ("InvalidPattern", "Pattern", "UnsupportedPattern", "extended")
+__all__ = ("InvalidPattern", "Pattern", "UnsupportedPattern", "to_extended")
 
 WHOLE = {"": (), "line": ("^", "$"), "word": ("no word before", "no word after")}
 """What must stand around a pattern: anything, or what -x and -w of grep want."""
@@ -38,7 +38,7 @@ SWAPPED = {sign: f"\\{sign}" for sign in "|()+?{}"}
 SWAPPED |= {escaped: sign for sign, escaped in SWAPPED.items()}
 
 
-def extended(pattern: str, is_extended: bool = False) -> str:
+def to_extended(pattern: str, is_extended: bool = False) -> str:
     r"""Convert a basic regular expression to an extended one: \| becomes |."""
     if is_extended:
         return pattern

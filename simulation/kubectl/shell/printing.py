@@ -7,16 +7,16 @@ from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
-from simulation.kubectl.shell.words import unescaped
+from simulation.kubectl.shell.words import unescape
 
 PLACE = re.compile(
     r"%(?P<flags>[-0+ ]*)(?P<width>[0-9]{0,3})(?:\.(?P<exact>[0-9]{0,3}))?(?P<sort>[sdibcqxf%])"
 )
 
 
-def echo(shell: Runner, words: list[str], streams: Streams) -> int:
+def echo(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print words."""
     end, is_escaped = "\n", False
     while words and re.fullmatch(r"-[neE]+", words[0]):
@@ -24,18 +24,18 @@ def echo(shell: Runner, words: list[str], streams: Streams) -> int:
         is_escaped = is_escaped or "e" in words[0]
         words = words[1:]
     text = " ".join(words)
-    streams.out.write((unescaped(text) if is_escaped else text) + end)
+    streams.out.write((unescape(text) if is_escaped else text) + end)
     return 0
 
 
-def printf(shell: Runner, words: list[str], streams: Streams) -> int:
+def printf(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print formatted arguments, reusing the format until all are consumed."""
     if words[:1] == ["-v"]:
         raise not_simulated_error("printf -v", "NAME=$(printf …)")
     if not words:
         streams.err.write("printf: usage: printf [-v var] format [arguments]\n")
         return 2
-    form, given = unescaped(words[0]), words[1:]
+    form, given = unescape(words[0]), words[1:]
     printed = ""
     while True:
         before = len(given)
@@ -55,7 +55,7 @@ def printf(shell: Runner, words: list[str], streams: Streams) -> int:
                 )
                 text = f"{number:.{found['exact'] or 6}f}"
             elif found["sort"] == "b":
-                text = unescaped(text)
+                text = unescape(text)
             if found["exact"] and found["sort"] == "s":
                 text = text[: int(found["exact"])]
             width = int(found["width"] or 0)

@@ -1,14 +1,14 @@
 """Command lookup builtins: type, command and which."""
 
-from simulation.kubectl.shell.home import PROGRAMS, Home
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.home import PROGRAMS, Workstation
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 OF_CLUSTERS = ("curl", "etcdctl", "k", "kubectl", "watch")
 """Programs of the learner's computer that ask a cluster."""
 
 
-def type_of(shell: Runner, words: list[str], streams: Streams) -> int:
+def type_builtin(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print what kind of command each name is."""
     names, status = [word for word in words if not word.startswith("-")], 0
     for name in names:
@@ -18,7 +18,7 @@ def type_of(shell: Runner, words: list[str], streams: Streams) -> int:
             streams.out.write(f"{name} is a function\n")
         elif name in shell.builtins:
             streams.out.write(f"{name} is a shell builtin\n")
-        elif is_here(shell, name):
+        elif is_installed(shell, name):
             streams.out.write(f"{name} is /usr/bin/{name}\n")
         else:
             streams.err.write(f"bash: type: {name}: not found\n")
@@ -26,18 +26,22 @@ def type_of(shell: Runner, words: list[str], streams: Streams) -> int:
     return status
 
 
-def is_here(shell: Runner, name: str) -> bool:
+def is_installed(shell: Interpreter, name: str) -> bool:
     """Return whether a program exists. An image's programs aren't all known, so any name counts there."""
-    return not isinstance(shell.host, Home) or name in (*shell.builtins, *PROGRAMS, *OF_CLUSTERS)
+    return not isinstance(shell.host, Workstation) or name in (
+        *shell.builtins,
+        *PROGRAMS,
+        *OF_CLUSTERS,
+    )
 
 
-def command(shell: Runner, words: list[str], streams: Streams) -> int:
+def command(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a command, bypassing functions, or report whether it exists."""
     if words[:1] == ["-V"]:
-        return type_of(shell, words[1:], streams)
+        return type_builtin(shell, words[1:], streams)
     if words[:1] == ["-v"]:
         own = shell.env.functions
-        here = [word for word in words[1:] if word in own or is_here(shell, word)]
+        here = [word for word in words[1:] if word in own or is_installed(shell, word)]
         streams.out.write(
             "".join(f"{word}\n" if word in own else f"/usr/bin/{word}\n" for word in here)
         )
@@ -45,9 +49,9 @@ def command(shell: Runner, words: list[str], streams: Streams) -> int:
     return shell.call(words, streams) if words else 0
 
 
-def which(shell: Runner, words: list[str], streams: Streams) -> int:
+def which(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the paths of programs."""
     names = [word for word in words if not word.startswith("-")]
-    here = [name for name in names if is_here(shell, name)]
+    here = [name for name in names if is_installed(shell, name)]
     streams.out.write("".join(f"/usr/bin/{name}\n" for name in here))
     return int(len(here) < len(names) or not names)

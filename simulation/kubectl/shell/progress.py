@@ -11,17 +11,24 @@ from simulation.kernel.units import Instant
 from simulation.kubectl.limits import SHELL_ROUNDS_MAX
 from simulation.kubectl.shell import expansion
 from simulation.kubectl.shell.builtins import BUILTINS
-from simulation.kubectl.shell.host import Host, Ran, Waiting
-from simulation.kubectl.shell.running import Builtin, Env, GivenUp, Leaving, Runner, copied
+from simulation.kubectl.shell.host import CommandResult, Host, WouldBlock
+from simulation.kubectl.shell.running import (
+    Builtin,
+    ControlFlow,
+    Env,
+    FatalError,
+    Interpreter,
+    copy_env,
+)
 from simulation.kubectl.shell.streams import STDERR, STDOUT, Chunk, Input, Sink, Streams
-from simulation.kubectl.shell.syntax import parsed
+from simulation.kubectl.shell.syntax import parse_script
 from simulation.kubectl.shell.tree import Loop, Statement
 
 DONE, PAUSE, WAITS = "done", "pause", "waits"
 """What may come of going on: the line ended, a round of a loop did, or a command takes time."""
 
 
-class Progress(State):
+class ScriptState(State):
     """The state of a line that is running."""
 
     text: str
@@ -31,7 +38,7 @@ class Progress(State):
     round: int = 0
     words: list[str] | None = None
     """What the loop that runs goes through."""
-    steps: list[Ran] = []
+    steps: list[CommandResult] = []
     """What came of the commands of this statement, or of this round."""
     told: int = 0
     """Characters of their output that are already on the screen."""
@@ -50,32 +57,32 @@ class Progress(State):
     """… and where."""
 
 
-def go_on(
-    progress: Progress,
+def resume_script(
+    progress: ScriptState,
     host: Host,
     say: Callable[[str, str], None],
     builtins: Mapping[str, Builtin] = BUILTINS,
 ) -> str:
     """Run as much as possible now, pass the output to `say`, and return DONE, PAUSE or WAITS."""
-    script = parsed(progress.text)
+    script = parse_script(progress.text)
     while progress.at < len(script):
         statement = script[progress.at]
         chunks: list[Chunk] = []
-        env = copied(progress.env)
-        runner = Runner(host, env, progress.steps, builtins, progress.status)
+        env = copy_env(progress.env)
+        runner = Interpreter(host, env, progress.steps, builtins, progress.status)
         out, err = (Sink(chunks, name, True) for name in (STDOUT, STDERR))
         stdin = host.stdin() if not progress.at else ""
         streams = Streams(Input(stdin), out, err)
         ends_line = False
         try:
             is_over = _unit(progress, runner, statement, streams)
-        except Waiting:
+        except WouldBlock:
             _tell(progress, chunks, say)
             return WAITS
-        except Leaving as leaving:
+        except ControlFlow as leaving:
             is_over, ends_line = True, leaving.how in ("exit", "return")
             runner.status = leaving.number if ends_line else 0
-        except GivenUp as problem:
+        except FatalError as problem:
             err.write(f"{problem.text}\n")
             is_over, ends_line, runner.status = True, True, problem.exit_code
         _tell(progress, chunks, say)
@@ -91,7 +98,9 @@ def go_on(
     return DONE
 
 
-def _unit(progress: Progress, runner: Runner, statement: Statement, streams: Streams) -> bool:
+def _unit(
+    progress: ScriptState, runner: Interpreter, statement: Statement, streams: Streams
+) -> bool:
     """Run a statement, or one round of it if it is a loop; tell whether it is over."""
     pipelines = [pipeline for _, pipeline in statement.chain]
     loop = pipelines[0].commands[0]
@@ -100,16 +109,16 @@ def _unit(progress: Progress, runner: Runner, statement: Statement, streams: Str
         runner.statement(statement, streams)
         return True
     if progress.round > SHELL_ROUNDS_MAX:
-        raise GivenUp(message("too-many-iterations", limit=SHELL_ROUNDS_MAX), 1)
+        raise FatalError(message("too-many-iterations", limit=SHELL_ROUNDS_MAX), 1)
     if loop.condition is None and progress.words is None:
-        progress.words = expansion.fields(runner, loop.words)
+        progress.words = expansion.expand_words(runner, loop.words)
         return not progress.words
     # Expanding the loop's words took one round.
     number = progress.round - (progress.words is not None)
     return not runner.round(loop, progress.words, number, streams)
 
 
-def _tell(progress: Progress, chunks: list[Chunk], say: Callable[[str, str], None]) -> None:
+def _tell(progress: ScriptState, chunks: list[Chunk], say: Callable[[str, str], None]) -> None:
     """Print the output that isn't on the screen yet."""
     passed = progress.told
     for name, text in chunks:

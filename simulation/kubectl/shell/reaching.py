@@ -32,7 +32,7 @@ ANSWERED = (EMPTY, NO_TLS)
 """What goes wrong after a connection was made."""
 
 
-def ip_of(world: "World", pod: Pod) -> str:
+def actual_pod_ip(world: "World", pod: Pod) -> str:
     """Return a pod's real IP address, as its processes see it."""
     return process_pod_ip(world.machines[pod.spec.node_name], pod.metadata.uid)
 
@@ -120,7 +120,7 @@ def ping(world: "World", pod: Pod, words: list[str]) -> Output:
 def ip(world: "World", pod: Pod, words: list[str]) -> Output:
     """Show the address of a pod and its way out: `ip addr`, `ip route`."""
     asked = next((word for word in words[1:] if not word.startswith("-")), "")
-    address = ip_of(world, pod)
+    address = actual_pod_ip(world, pod)
     if pod.spec.host_network or not asked or not address:
         raise not_simulated_error(" ".join(words), "ip addr, ip route")
     network = address.rpartition(".")[0]

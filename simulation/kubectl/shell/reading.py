@@ -3,11 +3,11 @@
 import re
 
 from simulation.kubectl.limits import SHELL_WORDS_MAX
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 
-def read(shell: Runner, words: list[str], streams: Streams) -> int:
+def read(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Assign the fields of the next input line to variables."""
     options, names = _read_options(words)
     end = options.get("d", "\n")

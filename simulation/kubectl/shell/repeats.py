@@ -13,7 +13,7 @@ from simulation.kube.network.hops import A_MARK, A_NOTE, NOTHING
 from simulation.kubectl.limits import REPEATS_MAX
 
 
-class Repeats:
+class RepeatCounter:
     """Counts the lines typed at one instant."""
 
     def __init__(self) -> None:

@@ -14,7 +14,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.reading import deletion_note
-from simulation.kubectl.shell.urls import split_url
+from simulation.kubectl.shell.urls import parse_url
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -29,11 +29,11 @@ WORKLOADS = ("deploy", "deployment", "deployments", "po", "pod", "pods", "rs", "
 
 def request(world: "World", words: list[str]) -> Output:
     """Run `request`; raise CommandError if the arguments are invalid."""
-    url, sender = understood(words)
-    wanted = replace(split_url(url), connection=world.sessions.repeats.again)
+    url, sender = parse_request_args(words)
+    wanted = replace(parse_url(url), connection=world.sessions.repeats.again)
     if not sender:
         return Output(_text(from_outside(world, wanted)))
-    key = pod_called(world, sender)
+    key = resolve_pod_key(world, sender)
     pod = world.store.get(Pod, key)
     if pod is None:
         note = deletion_note(world, "Pod", key, f"pod {key.rpartition('/')[2]}")
@@ -45,7 +45,7 @@ def request(world: "World", words: list[str]) -> Output:
     return Output(_text(from_pod(world, pod, wanted)))
 
 
-def understood(words: list[str]) -> tuple[str, str]:
+def parse_request_args(words: list[str]) -> tuple[str, str]:
     """Return the URL and the pod of `request URL [--from POD]`; raise CommandError."""
     rest = list(words[1:])
     sender = ""
@@ -57,11 +57,11 @@ def understood(words: list[str]) -> tuple[str, str]:
         del rest[at : at + 2]
     if len(rest) != 1:
         raise CommandError(message("wrong-arguments", command="request", usage=USAGE), 2)
-    split_url(rest[0])
+    parse_url(rest[0])
     return rest[0], sender
 
 
-def pod_called(world: "World", given: str) -> str:
+def resolve_pod_key(world: "World", given: str) -> str:
     """Return the key of the named pod, or of a workload's first pod. The pod may no longer exist."""
     before, _, name = given.rpartition("/")
     namespace = "default" if before in WORKLOADS else before or "default"

@@ -24,32 +24,32 @@ from simulation.kubectl.limits import (
     SHELL_VARIABLES_MAX,
 )
 from simulation.kubectl.shell import expansion
-from simulation.kubectl.shell.globbing import matching
-from simulation.kubectl.shell.host import Host, Ran
-from simulation.kubectl.shell.signs import too_deep
+from simulation.kubectl.shell.globbing import expand_glob
+from simulation.kubectl.shell.host import CommandResult, Host
+from simulation.kubectl.shell.signs import nesting_error
 from simulation.kubectl.shell.streams import STDERR, STDOUT, Chunk, Input, Sink, Streams
-from simulation.kubectl.shell.syntax import parsed
+from simulation.kubectl.shell.syntax import parse_script
 from simulation.kubectl.shell.tree import (
-    Cases,
-    Choice,
+    CaseClause,
     Command,
-    Function,
+    FunctionDefinition,
     Group,
+    IfClause,
     Loop,
     Pipeline,
     Redirect,
     Script,
-    Simple,
+    SimpleCommand,
     Statement,
 )
 from simulation.machines.place import resolve_path
 
 
-class GivenUp(CommandError):
+class FatalError(CommandError):
     """The line exceeds what the terminal supports, so the whole line is aborted."""
 
 
-class Leaving(Exception):
+class ControlFlow(Exception):
     """Raised by exit, return, break and continue."""
 
     def __init__(self, how: str, number: int) -> None:
@@ -75,18 +75,18 @@ class Env(State):
     functions: dict[str, str] = {}
 
 
-Builtin = Callable[["Runner", list[str], Streams], int]
+Builtin = Callable[["Interpreter", list[str], Streams], int]
 """Takes the words behind its name, and returns the exit status."""
 
 
-class Runner:
+class Interpreter:
     """Runs statements in one environment."""
 
     def __init__(
         self,
         host: Host,
         env: Env,
-        steps: list[Ran],
+        steps: list[CommandResult],
         builtins: Mapping[str, Builtin],
         status: int = 0,
     ) -> None:
@@ -103,11 +103,11 @@ class Runner:
         self.substituted = 0
         """The status of the latest $(…): that of a line which only sets variables."""
 
-    def once(self, do: Callable[[], Ran]) -> Ran:
+    def once(self, do: Callable[[], CommandResult]) -> CommandResult:
         """Do something that is not done again when the line is gone through again."""
         if self.taken == len(self.steps):
             if len(self.steps) >= SHELL_COMMANDS_MAX:
-                raise GivenUp(message("too-many-commands", limit=SHELL_COMMANDS_MAX), 1)
+                raise FatalError(message("too-many-commands", limit=SHELL_COMMANDS_MAX), 1)
             self.steps.append(do())
         self.taken += 1
         charge(5)
@@ -123,16 +123,16 @@ class Runner:
     def end_at(self, at: Instant) -> None:
         """End the command that runs when its time is up; raise Waiting until then."""
         self.host.end_at(at)
-        self.steps.append(Ran(left=ENDED))
+        self.steps.append(CommandResult(left=ENDED))
         self.taken += 1
 
     def asked(self, do: Callable[[], str | None]) -> str | None:
         """Return an answer of the host that may be another one later."""
 
-        def answer() -> Ran:
+        def answer() -> CommandResult:
             text = do()
             charge_text(text or "", 30)
-            return Ran(exit_code=1) if text is None else Ran(((STDOUT, text),))
+            return CommandResult(exit_code=1) if text is None else CommandResult(((STDOUT, text),))
 
         ran = self.once(answer)
         return None if ran.exit_code else "".join(text for _, text in ran.said)
@@ -167,11 +167,11 @@ class Runner:
     def set(self, name: str, value: str) -> None:
         """Set a variable."""
         if name not in self.env.variables and len(self.env.variables) >= SHELL_VARIABLES_MAX:
-            raise GivenUp(message("too-many-variables", limit=SHELL_VARIABLES_MAX), 1)
+            raise FatalError(message("too-many-variables", limit=SHELL_VARIABLES_MAX), 1)
         charge(2 + len(self.env.variables) // 16)
-        self.env.variables[name] = expansion.bounded(value)
+        self.env.variables[name] = expansion.check_length(value)
         if sum(map(len, self.env.variables.values())) > SHELL_ENV_CHARACTERS_MAX:
-            raise GivenUp(message("variables-too-large"), 1)
+            raise FatalError(message("variables-too-large"), 1)
 
     def arguments(self) -> tuple[str, ...]:
         """Return what the function that runs was called with."""
@@ -203,7 +203,7 @@ class Runner:
 
     def matching(self, pattern: str) -> list[str]:
         """Return the files and folders that a pattern means."""
-        return matching(pattern, self.host.folder, self.names())
+        return expand_glob(pattern, self.host.folder, self.names())
 
     def read(self, path: str) -> str | None:
         """Return what a file holds."""
@@ -224,14 +224,14 @@ class Runner:
         """Run what exit ends, and nothing around it."""
         try:
             return run()
-        except Leaving as leaving:
+        except ControlFlow as leaving:
             self.status = leaving.number
             return self.status
 
     def apart(self, run: Callable[[], int]) -> int:
         """Run in a subshell: changes to variables and the working directory are discarded."""
         env, folder = self.env, self.host.folder
-        self.env = copied(env)
+        self.env = copy_env(env)
         try:
             return self.guarded(run)
         finally:
@@ -249,10 +249,10 @@ class Runner:
 
     def behind(self, command: Command, streams: Streams) -> None:
         """Start a command that nobody waits for."""
-        if not isinstance(command, Simple):
+        if not isinstance(command, SimpleCommand):
             self.command(command, streams)
             return
-        words = tuple(expansion.fields(self, command.words))
+        words = tuple(expansion.expand_words(self, command.words))
         if words:
             self.say(self.once(lambda: self.host.start(words)), streams)
         self.status = 0
@@ -284,7 +284,7 @@ class Runner:
         """Run one command of any sort."""
         self.depth += 1
         if self.depth > SHELL_DEPTH_MAX:
-            raise GivenUp(message("line-too-complex"), 1)
+            raise FatalError(message("line-too-complex"), 1)
         try:
             self.of_any_sort(command, streams)
         finally:
@@ -292,15 +292,15 @@ class Runner:
 
     def of_any_sort(self, command: Command, streams: Streams) -> None:
         """Run a command as its sort wants it."""
-        if isinstance(command, Simple):
+        if isinstance(command, SimpleCommand):
             self.simple(command, streams)
         elif isinstance(command, Loop):
             self.loop(command, streams)
-        elif isinstance(command, Choice):
+        elif isinstance(command, IfClause):
             self.choice(command, streams)
-        elif isinstance(command, Cases):
+        elif isinstance(command, CaseClause):
             self.cases(command, streams)
-        elif isinstance(command, Function):
+        elif isinstance(command, FunctionDefinition):
             charge_text(command.text)
             self.env.functions[command.name] = command.text
             self.status = 0
@@ -318,7 +318,7 @@ class Runner:
 
     def loop(self, loop: Loop, streams: Streams) -> None:
         """Go round for each word, or while a condition holds."""
-        words = expansion.fields(self, loop.words) if loop.condition is None else None
+        words = expansion.expand_words(self, loop.words) if loop.condition is None else None
         number = 0
         while self.round(loop, words, number, streams):
             number += 1
@@ -339,16 +339,16 @@ class Runner:
                 return False
         try:
             self.script(loop.body, streams)
-        except Leaving as leaving:
+        except ControlFlow as leaving:
             if leaving.how not in ("break", "continue"):
                 raise
             if leaving.number > 1:
-                raise Leaving(leaving.how, leaving.number - 1) from None
+                raise ControlFlow(leaving.how, leaving.number - 1) from None
             self.status = 0
             return leaving.how == "continue"
         return True
 
-    def choice(self, choice: Choice, streams: Streams) -> None:
+    def choice(self, choice: IfClause, streams: Streams) -> None:
         """Run the first branch whose condition holds."""
         for condition, body in choice.branches:
             if self.script(condition, streams) == 0:
@@ -358,12 +358,14 @@ class Runner:
         if choice.otherwise is not None:
             self.script(choice.otherwise, streams)
 
-    def cases(self, cases: Cases, streams: Streams) -> None:
+    def cases(self, cases: CaseClause, streams: Streams) -> None:
         """Run the branch of the first pattern that matches."""
-        text = expansion.text_of(self, cases.word)
+        text = expansion.expand_word(self, cases.word)
         self.status = 0
         for patterns, body in cases.arms:
-            if any(expansion.fnmatchcase(text, expansion.text_of(self, each)) for each in patterns):
+            if any(
+                expansion.fnmatchcase(text, expansion.expand_word(self, each)) for each in patterns
+            ):
                 self.script(body, streams)
                 return
 
@@ -372,24 +374,24 @@ class Runner:
         charge(20)
         self.count += 1
         if self.count > SHELL_COMMANDS_MAX * 10:
-            raise GivenUp(message("too-many-steps", limit=SHELL_COMMANDS_MAX * 10), 1)
+            raise FatalError(message("too-many-steps", limit=SHELL_COMMANDS_MAX * 10), 1)
 
     # --- plain commands
 
-    def simple(self, command: Simple, streams: Streams) -> None:
+    def simple(self, command: SimpleCommand, streams: Streams) -> None:
         """Run a command with its words, or set variables."""
         self.counted()
         if self.alias(command, streams):
             return
         try:
             self.status = self._simple(command, streams)
-        except GivenUp:
+        except FatalError:
             raise
         except CommandError as problem:
             streams.err.write(f"{problem.text}\n")
             self.status = problem.exit_code
 
-    def alias(self, command: Simple, streams: Streams) -> bool:
+    def alias(self, command: SimpleCommand, streams: Streams) -> bool:
         """Run what an alias stands for; tell whether the first word is one."""
         first = command.words[0] if command.words else ()
         name = (
@@ -410,18 +412,20 @@ class Runner:
         """Run a text as if it had been typed."""
         charge(len(text) * 2)
         try:
-            script = parsed(text)
+            script = parse_script(text)
         except CommandError as problem:
             streams.err.write(f"{problem.text}\n")
             self.status = problem.exit_code
             return self.status
         return self.script(script, streams)
 
-    def _simple(self, command: Simple, streams: Streams) -> int:
+    def _simple(self, command: SimpleCommand, streams: Streams) -> int:
         self.errors = streams.err
         before, self.substituted = self.status, 0
-        words = expansion.fields(self, command.words)
-        set_here = [(name, expansion.text_of(self, value)) for name, value in command.assignments]
+        words = expansion.expand_words(self, command.words)
+        set_here = [
+            (name, expansion.expand_word(self, value)) for name, value in command.assignments
+        ]
         self.status = before
         if not words:
             self.status = self.substituted
@@ -436,7 +440,7 @@ class Runner:
             return 1
         inner, written = found
         if set_here:
-            kept, self.env = self.env, copied(self.env)
+            kept, self.env = self.env, copy_env(self.env)
             for name, value in set_here:
                 self.set(name, value)
             try:
@@ -457,7 +461,7 @@ class Runner:
         # Commands such as time and xargs run other commands without going through `command`.
         self.calls += 1
         if self.calls > SHELL_DEPTH_MAX * 2:
-            raise GivenUp(too_deep().text, 1)
+            raise FatalError(nesting_error().text, 1)
         try:
             return self._call(words, streams)
         finally:
@@ -482,14 +486,14 @@ class Runner:
 
         stdin = streams.stdin
 
-        def run() -> Ran:
+        def run() -> CommandResult:
             charge(PROGRAM_WORK)
             try:
                 ran = self.host.run(tuple(words), stdin, env, is_direct)
-            except GivenUp:
+            except FatalError:
                 raise
             except CommandError as problem:
-                ran = Ran(((STDERR, f"{problem.text}\n"),), problem.exit_code)
+                ran = CommandResult(((STDERR, f"{problem.text}\n"),), problem.exit_code)
             return msgspec.structs.replace(ran, left=len(stdin.text))
 
         ran = self.once(run)
@@ -502,7 +506,7 @@ class Runner:
         before, self.given = self.given, tuple(words[1:])
         try:
             self.eval(self.env.functions[name], streams)
-        except Leaving as leaving:
+        except ControlFlow as leaving:
             if leaving.how != "return":
                 raise
             self.status = leaving.number
@@ -510,13 +514,13 @@ class Runner:
             self.given = before
         return self.status
 
-    def say(self, ran: Ran, streams: Streams) -> None:
+    def say(self, ran: CommandResult, streams: Streams) -> None:
         """Print what a command has printed."""
         for name, text in ran.said:
             (streams.err if name == STDERR else streams.out).write(text)
             self.printed += len(text)
         if self.printed > SHELL_OUTPUT_CHARACTERS_MAX:
-            raise GivenUp(message("output-too-large", program="bash"), 1)
+            raise FatalError(message("output-too-large", program="bash"), 1)
 
     # --- redirects
 
@@ -527,7 +531,7 @@ class Runner:
         stdin, out, err = streams.stdin, streams.out, streams.err
         written: list[tuple[str, bool, list[Chunk]]] = []
         for each in redirects:
-            target = expansion.text_of(self, each.target)
+            target = expansion.expand_word(self, each.target)
             if each.sign == "<<":
                 stdin = Input(target, True)
             elif each.sign == "<":
@@ -560,7 +564,7 @@ class Runner:
         return status
 
 
-def copied(env: Env) -> Env:
+def copy_env(env: Env) -> Env:
     """Return an independent copy of an environment."""
     charge(2 + (len(env.variables) + len(env.aliases) + len(env.functions)) // 32)
     return Env(dict(env.variables), dict(env.aliases), dict(env.functions))

@@ -5,15 +5,15 @@ import re
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_WORDS_MAX
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
-from simulation.kubectl.shell.sums import total
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.sums import evaluate_arithmetic
+from simulation.kubectl.shell.texts import getopt
 
 WHOLE = re.compile(r"-?[0-9]{1,9}")
 
 
-def basename(shell: Runner, words: list[str], streams: Streams) -> int:
+def basename(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the last component of a path, optionally without a suffix."""
     if not words:
         streams.err.write("basename: missing operand\n")
@@ -24,7 +24,7 @@ def basename(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def dirname(shell: Runner, words: list[str], streams: Streams) -> int:
+def dirname(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the directory of each path."""
     for word in words:
         folder, slash, _ = word.rstrip("/").rpartition("/")
@@ -34,12 +34,12 @@ def dirname(shell: Runner, words: list[str], streams: Streams) -> int:
     return int(not words)
 
 
-def expr(shell: Runner, words: list[str], streams: Streams) -> int:
+def expr(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the value of an arithmetic expression or the length of a string."""
     if words[:1] == ["length"] and len(words) == 2:
         answer = str(len(words[1]))
     elif words and all(WHOLE.fullmatch(each) or not each[:1].isalnum() for each in words):
-        answer = str(total(" ".join(words), {}))
+        answer = str(evaluate_arithmetic(" ".join(words), {}))
     elif len(words) == 3 and words[1] in ("=", "!="):
         answer = str(int((words[0] == words[2]) == (words[1] == "=")))
     else:
@@ -51,11 +51,11 @@ def expr(shell: Runner, words: list[str], streams: Streams) -> int:
     return int(answer == "0")
 
 
-def seq(shell: Runner, words: list[str], streams: Streams) -> int:
+def seq(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print a sequence of numbers."""
     numbers = [int(word) for word in words if WHOLE.fullmatch(word)]
     flags = [word for word in words if WHOLE.fullmatch(word) is None]
-    options, others = options_of("seq", flags, "w", "s", {"--equal-width": "w", "--separator": "s"})
+    options, others = getopt("seq", flags, "w", "s", {"--equal-width": "w", "--separator": "s"})
     if others or not 1 <= len(numbers) <= 3:
         streams.err.write("seq: invalid floating point argument\n")
         return 1

@@ -3,11 +3,11 @@
 import re
 from collections.abc import Sequence
 
-from simulation.kubectl.shell.running import Builtin, Leaving, Runner
+from simulation.kubectl.shell.running import Builtin, ControlFlow, Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 
-def source(shell: Runner, words: list[str], streams: Streams) -> int:
+def source(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a file in the current shell, keeping what it sets."""
     text = shell.read(words[0]) if words else None
     if text is None:
@@ -16,7 +16,7 @@ def source(shell: Runner, words: list[str], streams: Streams) -> int:
     return _given(shell, text, words[1:] or shell.given, streams)
 
 
-def _given(shell: Runner, text: str, arguments: Sequence[str], streams: Streams) -> int:
+def _given(shell: Interpreter, text: str, arguments: Sequence[str], streams: Streams) -> int:
     """Run a script with the given positional parameters."""
     kept, shell.given = shell.given, tuple(arguments)
     try:
@@ -25,12 +25,12 @@ def _given(shell: Runner, text: str, arguments: Sequence[str], streams: Streams)
         shell.given = kept
 
 
-def evaluate(shell: Runner, words: list[str], streams: Streams) -> int:
+def evaluate(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run words as if they had been typed."""
     return shell.eval(" ".join(words), streams)
 
 
-def bash(shell: Runner, words: list[str], streams: Streams) -> int:
+def bash(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run `bash -c TEXT` or `bash FILE`. An interactive bash just stays in the current shell."""
     if words[:1] in (["-c"], ["-ec"], ["-xc"]) and len(words) > 1:
         return shell.apart(lambda: _given(shell, words[1], words[3:], streams))
@@ -45,12 +45,12 @@ def bash(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def leave(how: str) -> Builtin:
+def control_builtin(how: str) -> Builtin:
     """Return the builtin that leaves a script, a function or a loop."""
 
-    def leave(shell: Runner, words: list[str], streams: Streams) -> int:
+    def leave(shell: Interpreter, words: list[str], streams: Streams) -> int:
         usual = 1 if how in ("break", "continue") else shell.status
         number = int(words[0]) if words and re.fullmatch(r"[0-9]{1,3}", words[0]) else usual
-        raise Leaving(how, number)
+        raise ControlFlow(how, number)
 
     return leave

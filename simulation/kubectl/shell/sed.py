@@ -13,8 +13,8 @@ from simulation.kernel.records import Record
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
-from simulation.kubectl.shell.patterns import extended
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.patterns import to_extended
+from simulation.kubectl.shell.texts import getopt
 
 INSTEAD = "s/OLD/NEW/, /PATTERN/d, -n /PATTERN/p"
 BETWEEN = re.compile(r"[\s;]*")
@@ -49,7 +49,7 @@ class Order(Record):
 
 def sed(words: list[str], text: str) -> tuple[str, int]:
     """Run sed; raise CommandError for unsupported features."""
-    options, rest = options_of(
+    options, rest = getopt(
         "sed", words, "nErsuz", "ei", {"--quiet": "n", "--silent": "n", "--regexp-extended": "E", "--expression": "e"}
     )  # fmt: skip
     scripts = [options["e"]] if "e" in options else rest[:1]
@@ -97,7 +97,7 @@ class _Reader:
             return Address(is_last=True)
         if self.text.startswith("/", self.at):
             self.at += 1
-            return Address(pattern=extended(self.until("/"), self.is_extended))
+            return Address(pattern=to_extended(self.until("/"), self.is_extended))
         return None
 
 
@@ -135,7 +135,7 @@ def _order(reader: _Reader) -> Order:
         raise not_simulated_error(f"sed {verb or reader.text!r}", INSTEAD)
     sign = reader.text[reader.at]
     reader.at += 1
-    pattern = extended(reader.until(sign), reader.is_extended)
+    pattern = to_extended(reader.until(sign), reader.is_extended)
     new = reader.until(sign)
     flags = FLAGS.match(reader.text, reader.at)
     assert flags is not None

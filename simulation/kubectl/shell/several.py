@@ -4,8 +4,8 @@ import re
 from collections.abc import Callable, Mapping
 
 from simulation.kernel.budget import charge
-from simulation.kubectl.shell.octets import octets
-from simulation.kubectl.shell.texts import options_of
+from simulation.kubectl.shell.octets import text_to_bytes
+from simulation.kubectl.shell.texts import getopt
 
 Filter = Callable[[list[str], str], tuple[str, int]]
 """A filter: its words and what it reads; what it prints, and its status."""
@@ -14,7 +14,7 @@ Filter = Callable[[list[str], str], tuple[str, int]]
 SEARCHES = ("egrep", "fgrep", "grep")
 
 
-def told_apart(
+def split_operands(
     words: list[str], files: Mapping[str, str]
 ) -> tuple[list[str], dict[str, str]] | None:
     """Return a filter's other arguments and the files that it reads separately.
@@ -22,7 +22,7 @@ def told_apart(
     Return None if it reads them all as one stream.
     """
     name, *rest = words
-    if name not in APART or not files:
+    if name not in PER_FILE_FILTERS or not files:
         return None
     letters = "".join(word[1:] for word in rest if re.fullmatch("-[A-Za-z]+", word))
     is_search, found = name in SEARCHES, dict[str, str]()
@@ -83,7 +83,7 @@ def wc(words: list[str], files: Mapping[str, str], one: Filter) -> tuple[str, in
         columns = zip(*counts.values(), strict=True)
         counts["total"] = [str(sum(map(int, column))) for column in columns]
     # As wide as the sum of the files' sizes, whatever is counted.
-    size = sum(len(octets(text)) for text in files.values())
+    size = sum(len(text_to_bytes(text)) for text in files.values())
     width = len(str(size)) if len(counts) > 1 or len(counts[next(iter(counts))]) > 1 else 0
     rows = (" ".join(each.rjust(width) for each in row) for row in counts.values())
     return "".join(f"{row} {name}\n" for row, name in zip(rows, counts, strict=True)), 0
@@ -97,7 +97,7 @@ def titled(words: list[str], files: Mapping[str, str], one: Filter) -> tuple[str
 
 def paste(words: list[str], files: Mapping[str, str], one: Filter) -> tuple[str, int]:
     """Return the lines of files side by side."""
-    options, _ = options_of("paste", words, "s", "d", {"--serial": "s", "--delimiters": "d"})
+    options, _ = getopt("paste", words, "s", "d", {"--serial": "s", "--delimiters": "d"})
     if "s" in options:
         return "".join(one(words, text)[0] for text in files.values()), 0
     columns = [text.splitlines() for text in files.values()]
@@ -107,7 +107,7 @@ def paste(words: list[str], files: Mapping[str, str], one: Filter) -> tuple[str,
     return "".join(f"{sign.join(row)}\n" for row in rows), 0
 
 
-APART = {
+PER_FILE_FILTERS = {
     "grep": grep,
     "egrep": grep,
     "fgrep": grep,

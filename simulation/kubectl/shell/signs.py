@@ -9,7 +9,7 @@ OPERATORS = ("&>>", "<<<", "<<-", "&&", "||", ";;", "|&", ">>", "<<", ">&", "&>"
 RESERVED = ("if", "then", "elif", "else", "fi", "for", "while", "until", "do", "done", "case", "esac", "in", "{", "}", "!", "[[", "function")  # fmt: skip
 
 
-class Incomplete(CommandError):
+class IncompleteInput(CommandError):
     """The script ends in the middle of a construct, so more input may follow."""
 
     def __init__(self, what: str = "") -> None:
@@ -21,17 +21,17 @@ class Incomplete(CommandError):
 ENDED = "syntax error: unexpected end of file"
 
 
-def too_deep() -> CommandError:
+def nesting_error() -> CommandError:
     """Return the error for commands that are nested too deeply."""
     return CommandError(message("line-too-complex"), 2)
 
 
-class Signs:
+class Lexer:
     """A script and the current position in it."""
 
     def __init__(self, text: str, at: int = 0, depth: int = 0) -> None:
         if depth > SHELL_DEPTH_MAX:
-            raise too_deep()
+            raise nesting_error()
         self.text, self.at, self.depth = text, at, depth
         self.documents: list[tuple[str, bool]] = []
         """Here-documents whose text begins in the next line: their end marks, and whether tabs go."""
@@ -80,7 +80,7 @@ class Signs:
         """Pass over what has to come next; raise Incomplete or CommandError."""
         self.lines()
         if not any(self.take(each) for each in wanted):
-            raise Incomplete if not self.peek() else self.wrong()
+            raise IncompleteInput if not self.peek() else self.wrong()
 
     def lines(self) -> None:
         """Pass over ends of lines."""

@@ -26,7 +26,7 @@ class Key(Record):
     letters: str
 
 
-def keys_of(words: list[str]) -> tuple[list[Key], list[str]]:
+def parse_sort_keys(words: list[str]) -> tuple[list[Key], list[str]]:
     """Return the sort keys and the remaining arguments; raise CommandError."""
     keys: list[Key] = []
     others: list[str] = []
@@ -55,7 +55,7 @@ def _key(text: str) -> Key:
     return Key(int(found[1]), last, int(found[2] or 1) - 1, found[3] + (found[5] or ""))
 
 
-def in_order(lines: list[str], keys: list[Key], letters: str, sign: str | None) -> list[str]:
+def sort_lines(lines: list[str], keys: list[Key], letters: str, sign: str | None) -> list[str]:
     """Return the sorted lines. `letters` holds the options for keys that specify none."""
     is_backwards = "r" in letters
     ordered = lines if "u" in letters and keys else sorted(lines, reverse=is_backwards)

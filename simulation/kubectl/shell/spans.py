@@ -8,7 +8,7 @@ SPAN = re.compile(r"([0-9]{1,6}(?:\.[0-9]{1,3})?|\.[0-9]{1,3})([smhd]?)")
 UNITS = {"": SECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": 24 * HOUR}
 
 
-def span_of(word: str) -> Duration | None:
+def parse_interval(word: str) -> Duration | None:
     """Return the duration, or None if the word isn't a valid interval."""
     found = SPAN.fullmatch(word)
     return None if found is None else int(float(found[1]) * UNITS[found[2]])

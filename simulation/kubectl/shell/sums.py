@@ -54,7 +54,7 @@ def _nowhere(name: str, value: str) -> None:
     """Set nothing: the sum is only read."""
 
 
-def total(
+def evaluate_arithmetic(
     text: str, variables: Mapping[str, str], keep: Callable[[str, str], None] = _nowhere
 ) -> int:
     """Evaluate an expression; raise CommandError if it is invalid.

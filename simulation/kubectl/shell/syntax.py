@@ -13,30 +13,30 @@ import msgspec
 
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import LINE_CHARACTERS_MAX, SHELL_DEPTH_MAX
-from simulation.kubectl.shell.signs import OPERATORS, Incomplete, too_deep
+from simulation.kubectl.shell.signs import OPERATORS, IncompleteInput, nesting_error
 from simulation.kubectl.shell.tree import (
-    Cases,
-    Choice,
+    CaseClause,
     Command,
-    Function,
+    FunctionDefinition,
     Group,
+    IfClause,
     Loop,
-    Part,
     Pipeline,
     Redirect,
     Script,
-    Simple,
+    SimpleCommand,
     Statement,
     Word,
+    WordPart,
 )
-from simulation.kubectl.shell.words import Words, plain
+from simulation.kubectl.shell.words import WordParser, literal_text
 
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 ASSIGNMENT = re.compile(r"([A-Za-z_][A-Za-z0-9_]*)(\+?=)")
 STREAM = re.compile(r"([0-9])(?=[<>])")
 
 
-def parsed(text: str) -> Script:
+def parse_script(text: str) -> Script:
     """Parse a script; raise IncompleteInput or CommandError.
 
     A line that waits is run again at each poll, so results are cached. The tree of a long script can take
@@ -46,7 +46,7 @@ def parsed(text: str) -> Script:
 
 
 def _parse(text: str) -> Script:
-    reader = Reader(text)
+    reader = Parser(text)
     script = reader.script(())
     if reader.peek():
         raise reader.wrong()
@@ -57,18 +57,18 @@ _parse_short = lru_cache(maxsize=64)(_parse)
 _parse_long = lru_cache(maxsize=2)(_parse)
 
 
-def is_incomplete(text: str) -> Incomplete | None:
+def find_incomplete(text: str) -> IncompleteInput | None:
     """Return the error for a script that needs more input, or None if it is complete or invalid."""
     try:
-        parsed(text)
-    except Incomplete as problem:
+        parse_script(text)
+    except IncompleteInput as problem:
         return problem.with_traceback(None)
     except CommandError:
         pass
     return None
 
 
-class Reader(Words):
+class Parser(WordParser):
     """Reads commands."""
 
     def script(self, until: tuple[str, ...]) -> Script:
@@ -92,7 +92,7 @@ class Reader(Words):
                 raise self.wrong()
             self.lines()
         if until and not self.peek():
-            raise Incomplete
+            raise IncompleteInput
         return tuple(found)
 
     def pipeline(self) -> Pipeline:
@@ -102,8 +102,8 @@ class Reader(Words):
         while (sign := self.peek()) in ("|", "|&"):
             self.take(sign)
             self.lines()
-            if sign == "|&" and isinstance(commands[-1], Simple | Group):
-                both = Redirect(">&", (Part("text", "1"),), "stderr")
+            if sign == "|&" and isinstance(commands[-1], SimpleCommand | Group):
+                both = Redirect(">&", (WordPart("text", "1"),), "stderr")
                 commands[-1] = _redirected(commands[-1], (both,))
             commands.append(self.command())
         return Pipeline(tuple(commands), negated)
@@ -112,7 +112,7 @@ class Reader(Words):
         """Read one command."""
         self.depth += 1
         if self.depth > SHELL_DEPTH_MAX:
-            raise too_deep()
+            raise nesting_error()
         found = self._command()
         self.depth -= 1
         return found
@@ -120,7 +120,7 @@ class Reader(Words):
     def _command(self) -> Command:
         sign = self.peek()
         if not sign:
-            raise Incomplete
+            raise IncompleteInput
         if sign in COMPOUND:
             self.take(sign)
             made = COMPOUND[sign](self)
@@ -154,15 +154,15 @@ class Reader(Words):
             sign = self.peek()
             if sign == "(" and len(words) == 1 and self.text.startswith("()", self.at):
                 self.at += 2
-                return self.function(plain(words[0]))
+                return self.function(literal_text(words[0]))
             if sign == "<(":
                 self.at += len(sign)
-                inside = Reader(self.text, self.at, self.depth)
+                inside = Parser(self.text, self.at, self.depth)
                 script = inside.script((")",))
                 is_apart = not words or self.text[self.at - len(sign) - 1] in " \t\n"
                 before = () if is_apart else words.pop()
                 self.at = inside.at + 1
-                words.append((*before, Part("file", script=script)))
+                words.append((*before, WordPart("file", script=script)))
                 continue
             if sign in ("", *OPERATORS):
                 break
@@ -175,7 +175,7 @@ class Reader(Words):
                     continue
                 value = self.word()
                 if found[2] == "+=":
-                    value = (Part("name", found[1], True), *value)
+                    value = (WordPart("name", found[1], True), *value)
                 assignments.append((found[1], value))
                 continue
             words.append(self.word())
@@ -184,7 +184,7 @@ class Reader(Words):
             if self.at == begun:
                 raise self.wrong()
         tail = self.text[behind : self.at].strip()
-        return Simple(tuple(words), tuple(assignments), tuple(redirects), tail)
+        return SimpleCommand(tuple(words), tuple(assignments), tuple(redirects), tail)
 
     def redirects(self) -> tuple[Redirect, ...]:
         """Read all redirects that come next."""
@@ -213,59 +213,63 @@ class Reader(Words):
             raise self.wrong()
         target = self.word()
         if sign == "<<<":
-            return [Redirect("<<", (*target, Part("text", "\n", True)))]
+            return [Redirect("<<", (*target, WordPart("text", "\n", True)))]
         if sign in ("&>", "&>>"):
-            both = Redirect(">&", (Part("text", "1"),), "stderr")
+            both = Redirect(">&", (WordPart("text", "1"),), "stderr")
             return [Redirect(sign[1:], target), both]
         return [Redirect(sign, target, name)]
 
     def document(self, sign: str) -> Redirect:
         """Read the end mark of a here-document; its text begins in the next line."""
         begun = self.at
-        mark = plain(self.word())
+        mark = literal_text(self.word())
         quoted = self.text[begun] in "'\"\\"
         end = self.text.find("\n", self.at)
         if end < 0:
-            raise Incomplete
+            raise IncompleteInput
         # Its lines are read now, and passed over when the line ends.
         body, after = self.document_text(
             end + 1 + self.documents_length(end + 1), mark, sign == "<<-"
         )
         self.documents.append((mark, sign == "<<-"))
         if after < 0:
-            raise Incomplete
+            raise IncompleteInput
         parts = (
-            (Part("text", body, True),) if quoted else Reader(body, 0, self.depth + 1).quoted("")
+            (WordPart("text", body, True),)
+            if quoted
+            else Parser(body, 0, self.depth + 1).quoted("")
         )
         return Redirect("<<", parts)
 
-    def function(self, name: str) -> Function:
+    def function(self, name: str) -> FunctionDefinition:
         """Read the body of a function and keep it as text."""
         self.lines()
         self.blank()
         begun = self.at
         self.command()
-        return Function(name, self.text[begun : self.at])
+        return FunctionDefinition(name, self.text[begun : self.at])
 
 
 def _alone(command: Command) -> Script:
     return (Statement((("", Pipeline((command,))),)),)
 
 
-def _redirected(command: Simple | Group, more: tuple[Redirect, ...]) -> Simple | Group:
+def _redirected(
+    command: SimpleCommand | Group, more: tuple[Redirect, ...]
+) -> SimpleCommand | Group:
     found = (*command.redirects, *more)
     if isinstance(command, Group):
         return Group(command.body, found, command.apart)
-    return Simple(command.words, command.assignments, found, command.tail)
+    return SimpleCommand(command.words, command.assignments, found, command.tail)
 
 
-def _for(reader: Reader) -> Command:
+def _for(reader: Parser) -> Command:
     reader.blank()
     name = NAME.match(reader.text, reader.at)
     if name is None and reader.text.startswith("((", reader.at):
         return _counting(reader)
     if name is None:
-        raise Incomplete if not reader.peek() else reader.wrong()
+        raise IncompleteInput if not reader.peek() else reader.wrong()
     reader.at = name.end()
     words: list[Word] = []
     reader.lines()
@@ -276,7 +280,7 @@ def _for(reader: Reader) -> Command:
     return Loop(_done(reader), name[0], tuple(words))
 
 
-def _counting(reader: Reader) -> Command:
+def _counting(reader: Parser) -> Command:
     """Read for ((BEGIN; CONDITION; STEP)), where each may be left out."""
     parts = [part.strip() for part in (reader.sum() or "").split(";")]
     if len(parts) != 3:
@@ -284,15 +288,17 @@ def _counting(reader: Reader) -> Command:
     begin, condition, step = (_alone(_let(reader, part)) if part else () for part in parts)
     reader.take(";")
     reader.lines()
-    return Loop(_done(reader), condition=condition or parsed(":"), begin=begin, step=step)
+    return Loop(_done(reader), condition=condition or parse_script(":"), begin=begin, step=step)
 
 
-def _let(reader: Reader, text: str) -> Simple:
+def _let(reader: Parser, text: str) -> SimpleCommand:
     """Return `let SUM`."""
-    return Simple(((Part("text", "let"),), reader.filled(text) or (Part("text", text, True),)))
+    return SimpleCommand(
+        ((WordPart("text", "let"),), reader.filled(text) or (WordPart("text", text, True),))
+    )
 
 
-def _done(reader: Reader) -> Script:
+def _done(reader: Parser) -> Script:
     reader.need("do")
     body = reader.script(("done",))
     reader.need("done")
@@ -300,14 +306,14 @@ def _done(reader: Reader) -> Script:
 
 
 def _while(until: bool) -> "Read":
-    def read(reader: Reader) -> Command:
+    def read(reader: Parser) -> Command:
         condition = reader.script(("do",))
         return Loop(_done(reader), condition=condition, until=until)
 
     return read
 
 
-def _if(reader: Reader) -> Command:
+def _if(reader: Parser) -> Command:
     branches = []
     otherwise = None
     while True:
@@ -319,10 +325,10 @@ def _if(reader: Reader) -> Command:
         if reader.take("else"):
             otherwise = reader.script(("fi",))
         reader.need("fi")
-        return Choice(tuple(branches), otherwise)
+        return IfClause(tuple(branches), otherwise)
 
 
-def _case(reader: Reader) -> Command:
+def _case(reader: Parser) -> Command:
     reader.blank()
     word = reader.word()
     reader.need("in")
@@ -339,11 +345,11 @@ def _case(reader: Reader) -> Command:
         reader.take(";;")
         reader.lines()
         if not reader.peek():
-            raise Incomplete
-    return Cases(word, tuple(arms))
+            raise IncompleteInput
+    return CaseClause(word, tuple(arms))
 
 
-def _bracket(reader: Reader) -> Command:
+def _bracket(reader: Parser) -> Command:
     """Read ( … ), or ((SUM)), which is `let SUM`."""
     reader.at -= 1
     text = reader.sum() if reader.text.startswith("((", reader.at) else None
@@ -353,22 +359,22 @@ def _bracket(reader: Reader) -> Command:
     return _group(")")(reader)
 
 
-def _condition(reader: Reader) -> Command:
+def _condition(reader: Parser) -> Command:
     """Read [[ … ]]: signs that mean something else outside are words there."""
-    words: list[Word] = [(Part("text", "[["),)]
-    while plain(words[-1]) != "]]":
+    words: list[Word] = [(WordPart("text", "[["),)]
+    while literal_text(words[-1]) != "]]":
         reader.lines()
         sign = reader.peek()
         if not sign:
-            raise Incomplete
-        if plain(words[-1]) == "=~":
+            raise IncompleteInput
+        if literal_text(words[-1]) == "=~":
             words.append(_kept(reader.pattern()))
         elif sign in OPERATORS:
             reader.take(sign)
-            words.append((Part("text", sign, True),))
+            words.append((WordPart("text", sign, True),))
         else:
             words.append(_kept(reader.word()))
-    return Simple(tuple(words))
+    return SimpleCommand(tuple(words))
 
 
 def _kept(word: Word) -> Word:
@@ -380,7 +386,7 @@ def _kept(word: Word) -> Word:
 
 
 def _group(end: str) -> "Read":
-    def read(reader: Reader) -> Command:
+    def read(reader: Parser) -> Command:
         body = reader.script((end,))
         reader.need(end)
         return Group(body, apart=end == ")")
@@ -388,15 +394,15 @@ def _group(end: str) -> "Read":
     return read
 
 
-def _function(reader: Reader) -> Command:
+def _function(reader: Parser) -> Command:
     reader.blank()
-    name = plain(reader.word())
+    name = literal_text(reader.word())
     if reader.text.startswith("()", reader.at):
         reader.at += 2
     return reader.function(name)
 
 
-Read = Callable[[Reader], Command]
+Read = Callable[[Parser], Command]
 COMPOUND: dict[str, Read] = {
     "for": _for,
     "while": _while(False),

@@ -6,20 +6,20 @@ from functools import partial
 from simulation.kernel.captures import search_with_budget
 from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kubectl.shell import conditions, expansion
-from simulation.kubectl.shell.programs import is_here
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.programs import is_installed
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
 
 
-def test(shell: Runner, words: list[str], streams: Streams) -> int:
+def test(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run `[ … ]` or `test …`, returning 0 if the condition is true."""
-    status, trouble = conditions.answer(words, partial(_tested, shell, streams))
+    status, trouble = conditions.evaluate_condition(words, partial(_tested, shell, streams))
     if trouble:
         streams.err.write(f"bash: [: {trouble}\n")
     return status
 
 
-def _tested(shell: Runner, streams: Streams, words: list[str]) -> int:
+def _tested(shell: Interpreter, streams: Streams, words: list[str]) -> int:
     """Answer a test of one to three words."""
     if len(words) == 1:
         return int(not words[0])
@@ -30,10 +30,10 @@ def _tested(shell: Runner, streams: Streams, words: list[str]) -> int:
     return _matched(shell, words[0], words[2]) if words[1] == "=~" else _compared(words, streams)
 
 
-def _is_file(shell: Runner, sign: str, path: str) -> bool:
+def _is_file(shell: Interpreter, sign: str, path: str) -> bool:
     """Answer `[ -f FILE ]` and its like; -d is about a folder, -x about a program."""
     if sign == "-x" and path.startswith("/usr/bin/"):
-        return is_here(shell, path.removeprefix("/usr/bin/"))
+        return is_installed(shell, path.removeprefix("/usr/bin/"))
     if sign in ("-L", "-h"):
         # Nobody makes links here.
         return False
@@ -45,7 +45,7 @@ def _is_file(shell: Runner, sign: str, path: str) -> bool:
     return text != "" if sign == "-s" and text is not None else text is not None
 
 
-def _matched(shell: Runner, text: str, pattern: str) -> int:
+def _matched(shell: Interpreter, text: str, pattern: str) -> int:
     """Answer `[[ TEXT =~ PATTERN ]]`, and keep what its groups capture."""
     try:
         marks = search_with_budget(pattern, text, False) or ()
@@ -75,7 +75,7 @@ def _compared(words: list[str], streams: Streams) -> int:
     return int(not holds[sign])
 
 
-def bracket(shell: Runner, words: list[str], streams: Streams) -> int:
+def bracket(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a test written in brackets."""
     if words[-1:] not in (["]"], ["]]"]):
         streams.err.write("bash: [: missing `]'\n")

@@ -10,8 +10,8 @@ from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
-from simulation.kubectl.shell.octets import octets, text_of
-from simulation.kubectl.shell.words import unescaped
+from simulation.kubectl.shell.octets import bytes_to_text, text_to_bytes
+from simulation.kubectl.shell.words import unescape
 
 LINE = 76
 """Letters of a line that base64 prints."""
@@ -28,7 +28,7 @@ CLASSES = {
 }
 
 
-def options_of(
+def getopt(
     name: str, words: list[str], plain: str, valued: str, long: dict[str, str] | None = None
 ) -> tuple[dict[str, str], list[str]]:
     """Return the short options with their values, and the operands; raise CommandError."""
@@ -62,19 +62,19 @@ def options_of(
     return options, rest
 
 
-def encode(words: list[str], text: str) -> tuple[str, int]:
+def run_base64(words: list[str], text: str) -> tuple[str, int]:
     """Run base64, which encodes or decodes."""
     long = {"--decode": "d", "--wrap": "w", "--ignore-garbage": "i"}
-    options, _ = options_of("base64", words, "dDi", "w", long)
+    options, _ = getopt("base64", words, "dDi", "w", long)
     if "d" in options or "D" in options:
         whole = re.sub(r"\s", "", text)
         # Padding may be missing, as in the parts of a token (coreutils 9.5).
         whole += "=" * (-len(whole) % 4) if not whole.endswith("=") else ""
         try:
-            return text_of(base64.b64decode(whole, validate=True)), 0
+            return bytes_to_text(base64.b64decode(whole, validate=True)), 0
         except binascii.Error:
             raise CommandError("base64: invalid input", 1) from None
-    encoded = base64.b64encode(octets(text)).decode()
+    encoded = base64.b64encode(text_to_bytes(text)).decode()
     width = int(options["w"]) if options.get("w", "").isdigit() else LINE
     if not width:
         return encoded, 0
@@ -98,7 +98,7 @@ def _places(text: str) -> Callable[[int], bool]:
 def cut(words: list[str], text: str) -> tuple[str, int]:
     """Run cut."""
     long = {"--delimiter": "d", "--fields": "f", "--characters": "c", "--only-delimited": "s", "--complement": "v", "--output-delimiter": "o"}  # fmt: skip
-    options, _ = options_of("cut", words, "sv", "dfcbo", long)
+    options, _ = getopt("cut", words, "sv", "dfcbo", long)
     wanted = options.get("f") or options.get("c") or options.get("b")
     if not wanted:
         raise CommandError("cut: you must specify a list of bytes, characters, or fields", 1)
@@ -126,7 +126,7 @@ def _signs(text: str) -> str:
     """Return the signs that a set of tr means."""
     for name, signs in CLASSES.items():
         text = text.replace(name, signs)
-    text = unescaped(text)
+    text = unescape(text)
     return re.sub(
         r"([^\\])-(.)",
         lambda found: "".join(
@@ -136,9 +136,9 @@ def _signs(text: str) -> str:
     )
 
 
-def translate(words: list[str], text: str) -> tuple[str, int]:
+def tr(words: list[str], text: str) -> tuple[str, int]:
     """Run tr."""
-    options, sets = options_of("tr", words, "dsc", "", {"--delete": "d", "--squeeze-repeats": "s"})
+    options, sets = getopt("tr", words, "dsc", "", {"--delete": "d", "--squeeze-repeats": "s"})
     if not sets or (len(sets) < 2 and not {"d", "s"} & set(options)):
         raise CommandError("tr: missing operand", 1)
     charge(len(text) // 3 + sum(map(len, sets)) * 10)
@@ -167,7 +167,7 @@ def translate(words: list[str], text: str) -> tuple[str, int]:
 def column(words: list[str], text: str) -> tuple[str, int]:
     """Run column -t."""
     long = {"--output-separator": "o", "--separator": "s", "--table": "t", "--table-columns": "N"}
-    options, _ = options_of("column", words, "t", "soN", long)
+    options, _ = getopt("column", words, "t", "soN", long)
     if "t" not in options:
         return text, 0
     between = options.get("o", "  ")
@@ -187,23 +187,23 @@ def column(words: list[str], text: str) -> tuple[str, int]:
 
 def paste(words: list[str], text: str) -> tuple[str, int]:
     """Run paste -s."""
-    options, _ = options_of("paste", words, "s", "d", {"--serial": "s", "--delimiters": "d"})
+    options, _ = getopt("paste", words, "s", "d", {"--serial": "s", "--delimiters": "d"})
     if "s" not in options:
         return text, 0
-    return unescaped(options.get("d", "\t"))[:1].join(text.splitlines()) + "\n", 0
+    return unescape(options.get("d", "\t"))[:1].join(text.splitlines()) + "\n", 0
 
 
-def reverse(words: list[str], text: str) -> tuple[str, int]:
+def rev(words: list[str], text: str) -> tuple[str, int]:
     """Run rev."""
     return "".join(f"{line[::-1]}\n" for line in text.splitlines()), 0
 
 
-def backwards(words: list[str], text: str) -> tuple[str, int]:
+def tac(words: list[str], text: str) -> tuple[str, int]:
     """Run tac."""
     return "".join(f"{line}\n" for line in reversed(text.splitlines())), 0
 
 
-def numbered(words: list[str], text: str) -> tuple[str, int]:
+def nl(words: list[str], text: str) -> tuple[str, int]:
     """Run nl."""
     lines, number = "", 0
     for line in text.splitlines():
@@ -212,9 +212,9 @@ def numbered(words: list[str], text: str) -> tuple[str, int]:
     return lines, 0
 
 
-def folded(words: list[str], text: str) -> tuple[str, int]:
+def fold(words: list[str], text: str) -> tuple[str, int]:
     """Run fold -w."""
-    options, _ = options_of("fold", words, "sb", "w", {"--width": "w"})
+    options, _ = getopt("fold", words, "sb", "w", {"--width": "w"})
     width = int(options["w"]) if options.get("w", "").isdigit() and int(options["w"]) else 80
     charge(len(text) // width * 3)
     lines = [

@@ -1,9 +1,9 @@
 """The `time` and `timeout` commands."""
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.shell.host import Waiting
-from simulation.kubectl.shell.running import Runner, TimedOut
-from simulation.kubectl.shell.spans import span_of
+from simulation.kubectl.shell.host import WouldBlock
+from simulation.kubectl.shell.running import Interpreter, TimedOut
+from simulation.kubectl.shell.spans import parse_interval
 from simulation.kubectl.shell.streams import Streams
 
 OVER, TERMINATED, WRONG = 124, 143, 125
@@ -11,7 +11,7 @@ OVER, TERMINATED, WRONG = 124, 143, 125
 HINT = "Try 'timeout --help' for more information.\n"
 
 
-def time(shell: Runner, words: list[str], streams: Streams) -> int:
+def time(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a command and print its duration to stderr."""
     begun = shell.moment()
     status = shell.call(words, streams) if words else 0
@@ -24,7 +24,7 @@ def time(shell: Runner, words: list[str], streams: Streams) -> int:
     return status
 
 
-def timeout(shell: Runner, words: list[str], streams: Streams) -> int:
+def timeout(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a command and stop it when the time limit passes."""
     keeps = False
     while words and words[0].startswith("-"):
@@ -33,14 +33,14 @@ def timeout(shell: Runner, words: list[str], streams: Streams) -> int:
     if len(words) < 2:
         streams.err.write(HINT)
         return WRONG
-    span = span_of(words[0])
+    span = parse_interval(words[0])
     if span is None:
         streams.err.write(f"timeout: invalid time interval '{words[0]}'\n{HINT}")
         return WRONG
     ends = shell.moment() + span if span else None
     try:
         return shell.call(words[1:], streams)
-    except Waiting:
+    except WouldBlock:
         if ends is None:
             raise
         shell.end_at(ends)

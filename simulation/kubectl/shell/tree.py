@@ -3,7 +3,7 @@
 from simulation.kernel.records import Record
 
 
-class Part(Record):
+class WordPart(Record):
     """A piece of a word: literal text or an expansion."""
 
     sort: str
@@ -12,11 +12,11 @@ class Part(Record):
     quoted: bool = False
     operator: str = ""
     """Of ${NAME:-else} and its like."""
-    operand: tuple["Part", ...] = ()
+    operand: tuple["WordPart", ...] = ()
     script: "Script | None" = None
 
 
-Word = tuple[Part, ...]
+Word = tuple[WordPart, ...]
 
 
 class Redirect(Record):
@@ -28,7 +28,7 @@ class Redirect(Record):
     stream: str = "stdout"
 
 
-class Simple(Record):
+class SimpleCommand(Record):
     """A simple command: words, assignments and redirections."""
 
     words: tuple[Word, ...] = ()
@@ -52,14 +52,14 @@ class Loop(Record):
     """… and before each that follows."""
 
 
-class Choice(Record):
+class IfClause(Record):
     """An if command with its elif and else branches."""
 
     branches: tuple[tuple["Script", "Script"], ...]
     otherwise: "Script | None" = None
 
 
-class Cases(Record):
+class CaseClause(Record):
     """case WORD in PATTERN) …"""
 
     word: Word
@@ -75,14 +75,14 @@ class Group(Record):
     """What it sets is forgotten behind it."""
 
 
-class Function(Record):
+class FunctionDefinition(Record):
     """NAME() { …; }, kept as text."""
 
     name: str
     text: str
 
 
-Command = Simple | Loop | Choice | Cases | Group | Function
+Command = SimpleCommand | Loop | IfClause | CaseClause | Group | FunctionDefinition
 
 
 class Pipeline(Record):

@@ -11,7 +11,7 @@ PORTS = {"http": 80, "https": 443}
 RANGE = re.compile(r"\[([0-9]{1,4})-([0-9]{1,4})\]")
 
 
-def split_url(url: str) -> Request:
+def parse_url(url: str) -> Request:
     """Return a URL's host, port and path; raise CommandError if it is invalid."""
     scheme, separator, rest = url.partition("://")
     if not separator:
@@ -33,7 +33,7 @@ def split_url(url: str) -> Request:
     return Request(host, path or "/", number, scheme=scheme, query=mark + query)
 
 
-def urls_of(url: str) -> list[str]:
+def expand_url_range(url: str) -> list[str]:
     """Expand a range in a URL into a list of URLs; raise CommandError if it is invalid."""
     found = RANGE.search(url)
     if found is None:

@@ -6,14 +6,14 @@ from simulation.kernel.messages import message
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.kubectl.shell import expansion
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Streams
 from simulation.kubectl.shell.syntax import ASSIGNMENT, NAME
 
 FILLED = re.compile(r"\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})")
 
 
-def export(shell: Runner, words: list[str], streams: Streams) -> int:
+def export(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Set variables, or list them."""
     plain = [word for word in words if not word.startswith("-")]
     if not plain:
@@ -29,7 +29,7 @@ def export(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def unset(shell: Runner, words: list[str], streams: Streams) -> int:
+def unset(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Remove variables and functions."""
     for word in words:
         shell.env.variables.pop(word, None)
@@ -37,13 +37,13 @@ def unset(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def alias(shell: Runner, words: list[str], streams: Streams) -> int:
+def alias(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Define or list aliases."""
     status = 0
     for word in words or sorted(shell.env.aliases):
         name, equals, text = word.partition("=")
         if equals:
-            shell.env.aliases[name] = expansion.bounded(text)
+            shell.env.aliases[name] = expansion.check_length(text)
         elif name in shell.env.aliases:
             streams.out.write(f"alias {name}='{shell.env.aliases[name]}'\n")
         else:
@@ -52,14 +52,14 @@ def alias(shell: Runner, words: list[str], streams: Streams) -> int:
     return status
 
 
-def unalias(shell: Runner, words: list[str], streams: Streams) -> int:
+def unalias(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Remove aliases."""
     for word in list(shell.env.aliases) if "-a" in words else words:
         shell.env.aliases.pop(word, None)
     return 0
 
 
-def env(shell: Runner, words: list[str], streams: Streams) -> int:
+def env(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Print the environment, or run a command with extra variables."""
     known = {**shell.host.defaults(), **shell.env.variables}
     if words and ASSIGNMENT.match(words[0]) is None:
@@ -70,15 +70,15 @@ def env(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def let(shell: Runner, words: list[str], streams: Streams) -> int:
+def let(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Evaluate arithmetic expressions, returning 0 if the last one is nonzero."""
     found = 0
     for word in words:
-        found = expansion.summed(shell, word)
+        found = expansion.expand_arithmetic(shell, word)
     return int(not found)
 
 
-def envsubst(shell: Runner, words: list[str], streams: Streams) -> int:
+def envsubst(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Substitute variables in the input: all of them, or only the named ones."""
     wanted = set(NAME.findall(" ".join(words)))
     filled = 0
@@ -96,7 +96,7 @@ def envsubst(shell: Runner, words: list[str], streams: Streams) -> int:
     return 0
 
 
-def shift(shell: Runner, words: list[str], streams: Streams) -> int:
+def shift(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Drop the first argument."""
     shell.given = shell.given[1:]
     return 0

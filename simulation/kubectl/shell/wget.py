@@ -11,8 +11,8 @@ from simulation.kube.network.trace import from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.curl import body_of, saved_in
-from simulation.kubectl.shell.urls import split_url
+from simulation.kubectl.shell.curl import output_file, response_body
+from simulation.kubectl.shell.urls import parse_url
 from simulation.machines.web_servers import REASON_PHRASES
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ def wget(world: "World", pod: Pod, words: list[str]) -> Output:
         headers = dict([_header(given["header"])]) if "header" in given else {}
         host = headers.pop("host", "")
         request = msgspec.structs.replace(
-            split_url(url), headers=headers, header=host, connection=world.sessions.repeats.again
+            parse_url(url), headers=headers, header=host, connection=world.sessions.repeats.again
         )
         done = from_pod(world, pod, request)
         trouble = _trouble(done, request, given.get("T", ""))
@@ -58,10 +58,10 @@ def wget(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output("", f"{told}wget: too many redirections\n", 1)
 
 
-def saved_as(words: list[str]) -> str:
+def wget_output_path(words: list[str]) -> str:
     """Return the file that wget saves the response to, or "" if it prints it."""
     given, urls, problem = _understood(words[1:])
-    name = STDOUT if problem or not urls else _target(given, split_url(urls[-1]).path)
+    name = STDOUT if problem or not urls else _target(given, parse_url(urls[-1]).path)
     return "" if name == STDOUT or "spider" in given else name
 
 
@@ -126,6 +126,6 @@ def _answered(done: Trace, given: dict[str, str], told: str, path: str) -> Outpu
         return Output("", told + ("" if is_quiet else "remote file exists\n"))
     name = _target(given, path)
     if name == STDOUT:
-        return Output(body_of(done), told + ("" if is_quiet else "writing to stdout\n"))
+        return Output(response_body(done), told + ("" if is_quiet else "writing to stdout\n"))
     told = "" if is_quiet else f"{told}saving to '{name}'\n'{name}' saved\n"
-    return Output("", told, written=saved_in(name, done))
+    return Output("", told, written=output_file(name, done))

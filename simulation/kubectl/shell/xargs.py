@@ -5,12 +5,12 @@ import re
 from simulation.kernel.budget import charge, charge_characters
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import SHELL_WORDS_MAX
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Input, Streams
-from simulation.kubectl.shell.words import unescaped
+from simulation.kubectl.shell.words import unescape
 
 
-def xargs(shell: Runner, words: list[str], streams: Streams) -> int:
+def xargs(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a command with arguments read from standard input."""
     options, rest = _xargs_options(words)
     command = rest or ["echo"]
@@ -68,5 +68,5 @@ def _xargs_options(words: list[str]) -> tuple[dict[str, str], list[str]]:
             raise CommandError(f"xargs: invalid option -- '{letter}'", 1)
         options["I" if letter == "i" else letter] = value or "{}"
     if "d" in options:
-        options["d"] = unescaped(options["d"])
+        options["d"] = unescape(options["d"])
     return options, words

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.limits import SCRIPT_CHARACTERS_MAX
-from simulation.kubectl.shell.lines import SHELL
+from simulation.kubectl.shell.lines import BASH_C
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.limits import ARGV_WORDS_MAX, COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
 
@@ -23,7 +23,7 @@ class Kubectl(CommandRecord, frozen=True, tag="kubectl"):
         """Start the session."""
         if len(self.argv) > ARGV_WORDS_MAX:
             raise Refused("command-too-long", limit=ARGV_WORDS_MAX)
-        most = SCRIPT_CHARACTERS_MAX if self.argv[:2] == SHELL else COMMAND_CHARACTERS_MAX
+        most = SCRIPT_CHARACTERS_MAX if self.argv[:2] == BASH_C else COMMAND_CHARACTERS_MAX
         if sum(map(len, self.argv)) > most:
             raise Refused("command-too-large", limit=most)
         if (

@@ -13,8 +13,8 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND
 from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.shell.request import pod_called
-from simulation.kubectl.shell.urls import split_url
+from simulation.kubectl.shell.request import resolve_pod_key
+from simulation.kubectl.shell.urls import parse_url
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.cables import Cut, Delay, Heal, Hold, Loss, Release
 from simulation.lab.commands.clients import Load, Metric
@@ -122,7 +122,7 @@ def _load(words: list[str]) -> Act:
         raise CommandError(
             message("invalid-rate", text=route, example="load 500/s http://shop.local/"), 2
         )
-    wanted = split_url(route)
+    wanted = parse_url(route)
     load = Load(wanted.host + wanted.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
     return Act("load", (load.route,), load.rps, given=load)
 
@@ -205,7 +205,7 @@ VERBS: dict[str, Form] = {
         "kill-container POD [CONTAINER]",
         1,
         2,
-        lambda world, it: [KillContainer(pod_called(world, it.name(0)), it.name(1))],
+        lambda world, it: [KillContainer(resolve_pod_key(world, it.name(0)), it.name(1))],
     ),
     "kill-process": Form(
         "kill-process NODE PROCESS", 2, 2, lambda world, it: [KillProcess(it.name(0), it.name(1))]
@@ -214,7 +214,7 @@ VERBS: dict[str, Form] = {
         "leak POD 2Gi",
         2,
         2,
-        lambda world, it: [Leak(pod_called(world, it.name(0)), it.amount)],
+        lambda world, it: [Leak(resolve_pod_key(world, it.name(0)), it.amount)],
         _bytes,
     ),
     "load": Form(LOAD, 2, 2, lambda world, it: [it.given] if it.given else []),

@@ -45,7 +45,7 @@ def typed(
 ) -> Typed:
     """Type a line as the page does: ask first, and begin a session if the answer waits."""
     try:
-        argv = pipes.split(line)
+        argv = pipes.split_line(line)
     except CommandError as problem:
         return Typed("", f"{problem.text}\n", problem.exit_code)
     body = queries.answer(lab, {"ask": "kubectl", "argv": argv})

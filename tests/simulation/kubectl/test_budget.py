@@ -122,9 +122,9 @@ def test_a_line_costs_the_same_whether_or_not_it_is_cached_or_sliced():
     first, second, slices = Budget(), Budget(), []
 
     with use_budget(first):
-        plain = terminal.read(lab.world, line)
+        plain = terminal.run_read_only(lab.world, line)
     with use_budget(second), time_slices(lambda: slices.append(second.left)):
-        sliced = terminal.read(lab.world, line)
+        sliced = terminal.run_read_only(lab.world, line)
 
     assert "worker-1\n" in plain.stdout
     assert (sliced, second.left) == (plain, first.left)

@@ -132,4 +132,4 @@ def test_a_pattern_with_endless_states_stops_at_its_bound():
     ],
 )
 def test_patterns_mean_what_they_mean_to_grep(words: list[str], text: str, shown: str):
-    assert filters.apply(["grep", *words], text)[0].splitlines() == shown.splitlines()
+    assert filters.run_filter(["grep", *words], text)[0].splitlines() == shown.splitlines()

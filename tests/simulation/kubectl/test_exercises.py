@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from simulation.kubectl.shell.syntax import is_incomplete
+from simulation.kubectl.shell.syntax import find_incomplete
 from simulation.lab import queries
 from tests.simulation.kubectl.terminals import Typed, a_lab, typed
 
@@ -31,7 +31,7 @@ def _parts() -> dict[str, list[Exercise]]:
             continue
         else:
             begun = line
-        if is_incomplete(begun) is None:
+        if find_incomplete(begun) is None:
             found[title].append((begun, []))
             begun = ""
     return found

@@ -27,7 +27,7 @@ def keys(answer: dict[str, Any]) -> list[str]:
 
 def start(line: str) -> Lab:
     lab = a_lab()
-    lab.submit(commands.parse({"do": "kubectl", "argv": pipes.split(line)}), "s", "tester")
+    lab.submit(commands.parse({"do": "kubectl", "argv": pipes.split_line(line)}), "s", "tester")
     return lab
 
 

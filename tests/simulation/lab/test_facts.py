@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.terminal import read as run
+from simulation.kubectl.terminal import run_read_only as run
 from simulation.lab import commands
 from simulation.lab.conditions import Observer, Watch
 from simulation.lab.genesis import Genesis

@@ -53,7 +53,7 @@ def an_act(dice: random.Random, small: Lab) -> dict[str, Any]:
     """Return something that people do to a lab."""
     if dice.random() < 0.5:
         line = dice.choice(LINES).format(n=dice.randrange(9), worker=dice.choice(WORKERS))
-        return {"do": "kubectl", "argv": pipes.split(line)}
+        return {"do": "kubectl", "argv": pipes.split_line(line)}
     verb, node = dice.choice(ACTS), dice.choice(MACHINES)
     pod = dice.choice(small.world.store.keys("Pod"))
     return {

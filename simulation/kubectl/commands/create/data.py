@@ -16,7 +16,7 @@ from simulation.kubectl.commands.create.manifests import (
 from simulation.kubectl.commands.session import Session
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call, parse_subtype
-from simulation.kubectl.shell.home import named
+from simulation.kubectl.shell.home import home_relative
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -62,7 +62,7 @@ def _literals(session: Session, call: Call) -> dict[str, str]:
         found.add(key, value.strip("'\""))
     for each in _listed(call, "from-file"):
         key, equals, path = _source(each)
-        place = named(path)
+        place = home_relative(path)
         folder = "" if place == "." else f"{place}/"
         inside = [each for each in sorted(session.files) if each.startswith(folder)]
         if inside and not equals:
@@ -98,9 +98,9 @@ def _from_env_files(session: Session, call: Call, found: _Data) -> dict[str, str
         text = "from-env-file cannot be combined with from-file or from-literal"
         raise CommandError(f"error: {text}")
     for path in _listed(call, "from-env-file"):
-        if named(path) not in session.files:
+        if home_relative(path) not in session.files:
             raise CommandError(f"error: error reading {path}: no such file or directory")
-        for key, value in _variables(session.files[named(path)]):
+        for key, value in _variables(session.files[home_relative(path)]):
             found.add(key, value)
     return found.values
 
@@ -158,10 +158,10 @@ def _tls_secret(session: Session, call: Call) -> Content:
     texts = {}
     for key, flag in (("tls.crt", "cert"), ("tls.key", "key")):
         path = call.flag(flag)
-        if named(path) not in session.files:
+        if home_relative(path) not in session.files:
             why = f"open {path}: no such file or directory"
             raise CommandError(f"error: Cannot read file {path}, {why}")
-        texts[key] = session.files[named(path)]
+        texts[key] = session.files[home_relative(path)]
     try:
         pair_of(texts["tls.crt"], texts["tls.key"])
     except Unreadable as problem:

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.api.manifests.codec import to_json, to_yaml
-from simulation.kubectl.commands.attaching import attach_to, wants_terminal
+from simulation.kubectl.commands.attaching import attach_to, should_attach
 from simulation.kubectl.commands.create.data import build_configmap, build_secret
 from simulation.kubectl.commands.create.failing import wrap_create_error
 from simulation.kubectl.commands.create.ingress import build_ingress
@@ -29,7 +29,7 @@ from simulation.kubectl.commands.remembering import get_by_name, with_last_appli
 from simulation.kubectl.commands.requests import dry_run_suffix, format_write_result, plan_write
 from simulation.kubectl.commands.session import STDERR, STDOUT, Session
 from simulation.kubectl.commands.sources import admit_generated
-from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required
+from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required_flags_error
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import (
     RESOURCES,
@@ -81,7 +81,7 @@ def plan_create(world: "World", session: Session, call: Call) -> None:
         return
     if not dry:
         _send(world, session, call, resource, content, word)
-        if call.verb == "run" and wants_terminal(call):
+        if call.verb == "run" and should_attach(call):
             attach_to(session, call)
         return
     bare = {**content, **EMPTY_STRUCT_FIELDS.get(resource.kind, {})}
@@ -167,7 +167,7 @@ def _namespace(world: "World", session: Session, call: Call) -> Content:
 
 def _autoscale(world: "World", session: Session, call: Call) -> Content:
     if not call.given("max"):
-        raise required("max")
+        raise required_flags_error("max")
     wanted = parse_targets(call, names_needed=True)
     if not wanted:
         raise CommandError(NO_RESOURCES)

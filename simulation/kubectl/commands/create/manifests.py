@@ -8,7 +8,7 @@ import json
 import re
 from typing import Any
 
-from simulation.kubectl.grammar.errors import CommandError, required, usage_of
+from simulation.kubectl.grammar.errors import CommandError, required_flags_error, usage_error
 from simulation.kubectl.grammar.numbers import is_unsigned_int, parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.machines import quantities
@@ -22,7 +22,7 @@ def name_from_args(call: Call, skip: int = 0) -> str:
     names = call.args[skip:]
     if len(names) != 1:
         verb = " ".join((call.verb, *call.args[:skip]))
-        raise usage_of(f"exactly one NAME is required, got {len(names)}", verb)
+        raise usage_error(f"exactly one NAME is required, got {len(names)}", verb)
     return names[0]
 
 
@@ -67,7 +67,7 @@ def cronjob(call: Call) -> Content:
     """Return the CronJob of `create cronjob`."""
     missing = [each for each in ("image", "schedule") if not call.given(each)]
     if missing:
-        raise required(*missing)
+        raise required_flags_error(*missing)
     name = name_from_args(call)
     template = {"metadata": {"name": name}, "spec": _job_spec(call, name)}
     spec = {"jobTemplate": template, "schedule": call.flag("schedule")}

@@ -5,10 +5,10 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from simulation.kube.rules.names import suffix
-from simulation.kubectl.commands.attaching import refuse_shell
+from simulation.kubectl.commands.attaching import check_run_interactive
 from simulation.kubectl.commands.create.manifests import Content, name_from_args, parse_key_values
 from simulation.kubectl.commands.session import Session
-from simulation.kubectl.grammar.errors import CommandError, required, usage_of
+from simulation.kubectl.grammar.errors import CommandError, required_flags_error, usage_error
 from simulation.kubectl.grammar.numbers import DECIMAL, parse_int
 from simulation.kubectl.grammar.parse import Call
 from simulation.machines.images import parse_reference
@@ -69,7 +69,7 @@ def _named_well(world: "World", containers: list[Content]) -> list[Content]:
 def build_deployment(world: "World", session: Session, call: Call) -> Content:
     """Return the manifest of `create deployment`."""
     if not call.every("image"):
-        raise required("image")
+        raise required_flags_error("image")
     name = name_from_args(call)
     labels = {"app": name}
     return {
@@ -91,9 +91,9 @@ def build_deployment(world: "World", session: Session, call: Call) -> Content:
 def build_pod(world: "World", session: Session, call: Call) -> Content:
     """Return the manifest of `kubectl run`."""
     if not call.values("image"):
-        raise required("image")
+        raise required_flags_error("image")
     if not call.args:
-        raise usage_of("NAME is required for run", "run")
+        raise usage_error("NAME is required for run", "run")
     name = call.args[0]
     if len(call.args) > 1 and not call.after:
         call = replace(call, after=call.args[1:])
@@ -107,7 +107,7 @@ def build_pod(world: "World", session: Session, call: Call) -> Content:
         )
     spec: Content = {"containers": _containers(call, name), "dnsPolicy": "ClusterFirst"}
     spec["restartPolicy"] = restart
-    refuse_shell(session, call)
+    check_run_interactive(session, call)
     if call.given("image-pull-policy"):
         spec["containers"][0]["imagePullPolicy"] = call.flag("image-pull-policy")
     if call.on("privileged"):

@@ -7,7 +7,7 @@ create_rolebinding.go.
 from typing import Any
 
 from simulation.kubectl.commands.create.manifests import Content, name_from_args, new_manifest
-from simulation.kubectl.grammar.errors import CommandError, required
+from simulation.kubectl.grammar.errors import CommandError, required_flags_error
 from simulation.kubectl.grammar.parse import Call
 from simulation.kubectl.grammar.resources import resolve_resource
 
@@ -108,7 +108,7 @@ def binding(call: Call) -> Content:
     name = name_from_args(call)
     if call.verb == "create clusterrolebinding":
         if not call.given("clusterrole"):
-            raise required("clusterrole")
+            raise required_flags_error("clusterrole")
     elif bool(call.flag("clusterrole")) == bool(call.flag("role")):
         raise CommandError("error: exactly one of clusterrole or role must be specified")
     kind = "Role" if call.flag("role") else "ClusterRole"

@@ -17,7 +17,12 @@ from simulation.kubectl.commands.create.pods import labels_from_flag
 from simulation.kubectl.commands.remembering import get_by_name
 from simulation.kubectl.commands.session import Session
 from simulation.kubectl.commands.sources import load_manifests
-from simulation.kubectl.grammar.errors import NO_RESOURCES, CommandError, required, usage_of
+from simulation.kubectl.grammar.errors import (
+    NO_RESOURCES,
+    CommandError,
+    required_flags_error,
+    usage_error,
+)
 from simulation.kubectl.grammar.numbers import DECIMAL, UNSIGNED, is_unsigned_int, parse_int
 from simulation.kubectl.grammar.parse import Call, parse_subtype
 from simulation.kubectl.grammar.resources import parse_targets
@@ -38,7 +43,7 @@ def build_service(world: "World", session: Session, call: Call) -> Content:
     spec: Content = {"selector": {"app": name}, "type": sort}
     if sort == "ExternalName":
         if not call.given("external-name"):
-            raise required("external-name")
+            raise required_flags_error("external-name")
         spec = {"externalName": call.flag("external-name"), "selector": {"app": name}, "type": sort}
     ports = []
     for each in call.every("tcp"):
@@ -169,7 +174,7 @@ def _exposing(call: Call, made: list[Content], selector: dict[str, str]) -> Cont
 def build_run_service(call: Call, pod: Content) -> Content:
     """Return the manifest of the Service that `run --expose` adds."""
     if not call.given("port"):
-        raise usage_of("--port must be set when exposing a service", "run")
+        raise usage_error("--port must be set when exposing a service", "run")
     spec = {
         "ports": [_port("", call.flag("port"), call.flag("port"))],
         "selector": pod["metadata"]["labels"],

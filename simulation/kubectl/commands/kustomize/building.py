@@ -24,7 +24,7 @@ from simulation.kubectl.commands.kustomize.replacing import apply_replacements
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import KUSTOMIZE_DEPTH_MAX
-from simulation.kubectl.shell.home import FOLDER, named
+from simulation.kubectl.shell.home import HOME_DIR, home_relative
 
 Files = Mapping[str, str]
 NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
@@ -70,7 +70,7 @@ def build_kustomization(files: Files, folder: str) -> tuple[str, str]:
 def _plain(folder: str) -> str:
     """Return a folder as names of files begin, empty for the one in which the terminal stands."""
     parts: list[str] = []
-    for each in named(folder.rstrip("/") + "/").split("/"):
+    for each in home_relative(folder.rstrip("/") + "/").split("/"):
         if each == ".." and parts:
             parts.pop()
         elif each not in ("", ".", ".."):
@@ -96,16 +96,16 @@ class _Build:
         charge(100)
         self.files, self.folder, self.depth = files, folder, depth
         if depth > KUSTOMIZE_DEPTH_MAX:
-            raise CommandError(f"error: cycle not allowed: candidate root '{FOLDER}/{folder}'")
+            raise CommandError(f"error: cycle not allowed: candidate root '{HOME_DIR}/{folder}'")
         paths = [f"{folder}/{name}" if folder else name for name in NAMES]
         found = next((path for path in paths if path in files), None)
         if found is None and folder and not any(path.startswith(f"{folder}/") for path in files):
-            where = f"evalsymlink failure on '{folder}' : lstat {FOLDER}/{folder}"
+            where = f"evalsymlink failure on '{folder}' : lstat {HOME_DIR}/{folder}"
             text = f"not a valid directory: {where}: no such file or directory"
             raise CommandError(f"error: must build at directory: {text}")
         if found is None:
             listed = f"'{NAMES[0]}', '{NAMES[1]}' or '{NAMES[2]}'"
-            where = f"{FOLDER}/{folder}".rstrip("/")
+            where = f"{HOME_DIR}/{folder}".rstrip("/")
             raise CommandError(f"error: unable to find one of {listed} in directory '{where}'")
         content = self.read(files[found], found)
         self.said: Json = content[0] if content and isinstance(content[0], dict) else {}
@@ -130,7 +130,7 @@ class _Build:
         """Return a file beside the kustomization."""
         path = _plain(f"{self.folder}/{name}")
         if path not in self.files:
-            where = f"{FOLDER}/{self.folder}".rstrip("/")
+            where = f"{HOME_DIR}/{self.folder}".rstrip("/")
             link = f"evalsymlink failure on '{where}/{name}' : lstat {where}/{name}: no such file or directory"
             why = f"accumulation err='accumulating resources from '{name}': {link}'"
             raise CommandError(
@@ -143,7 +143,7 @@ class _Build:
         """Return the values of a file that the kustomization names, whatever they are."""
         path = _plain(f"{self.folder}/{name}")
         if path not in self.files:
-            where = f"{FOLDER}/{path}"
+            where = f"{HOME_DIR}/{path}"
             text = f"evalsymlink failure on '{where}' : lstat {where}: no such file or directory"
             raise CommandError(text)
         return self.read(self.files[path], name)
@@ -197,7 +197,7 @@ class _Build:
         if twin is None:
             return
         why = f"may not add resource with an already registered id: {twin}"
-        where = f"{FOLDER}/{self.folder}".rstrip("/")
+        where = f"{HOME_DIR}/{self.folder}".rstrip("/")
         raise CommandError(
             f"error: accumulating resources: accumulation err='merging resources from '{name}': {why}': "
             f"must build at directory: '{where}/{name}': file is not directory"

@@ -2,30 +2,30 @@
 
 from simulation.kernel.messages import message, not_simulated
 from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.shell.awk.reading import Reader
-from simulation.kubectl.shell.awk.running import FUNCTIONS, Awk
-from simulation.kubectl.shell.words import unescaped
+from simulation.kubectl.shell.awk.reading import Parser
+from simulation.kubectl.shell.awk.running import FUNCTIONS, Interpreter
+from simulation.kubectl.shell.words import unescape
 
 USAGE = "usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]"
 
 
 def awk(words: list[str], text: str) -> tuple[str, int]:
     """Run awk; raise CommandError for anything invalid or unsupported."""
-    runner = Awk()
+    runner = Interpreter()
     words = list(words)
     while words and words[0].startswith("-") and len(words[0]) > 1:
         letter, value = words[0][1], words.pop(0)[2:]
         value = value or (words.pop(0) if words else "")
         if letter == "F":
-            runner.variables["FS"] = unescaped(value)
+            runner.variables["FS"] = unescape(value)
         elif letter == "v" and "=" in value:
             name, _, given = value.partition("=")
-            runner.variables[name] = unescaped(given)
+            runner.variables[name] = unescape(given)
         else:
             raise CommandError(not_simulated(f"awk -{letter}", "awk '{print $1}'"), 2)
     if not words:
         raise CommandError(USAGE, 2)
-    program = Reader(words[0], FUNCTIONS).program()
+    program = Parser(words[0], FUNCTIONS).program()
     try:
         return runner.run(program, text), 0
     except (OverflowError, ValueError):

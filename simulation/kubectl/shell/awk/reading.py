@@ -12,7 +12,7 @@ from simulation.kubectl.limits import (
     EXPRESSION_DEPTH_MAX,
     PROGRAM_DEPTH_MAX,
 )
-from simulation.kubectl.shell.words import unescaped
+from simulation.kubectl.shell.words import unescape
 
 Node = tuple[Any, ...]
 TOKEN = re.compile(
@@ -38,7 +38,7 @@ def _check_depth(level: list[Any]) -> None:
     raise _too_deep()
 
 
-class Reader:
+class Parser:
     """Parses an awk program."""
 
     def __init__(self, text: str, functions: Container[str]) -> None:
@@ -246,7 +246,7 @@ class Reader:
             return ("regex", plain[1:-1].replace("\\/", "/"))
         self.at += len(text)
         if sort == "string":
-            return ("value", unescaped(plain[1:-1]))
+            return ("value", unescape(plain[1:-1]))
         if sort == "number":
             return ("value", float(plain))
         if plain in ("!", "-", "+"):

@@ -30,7 +30,7 @@ class Next(Exception):
         self.ends = ends
 
 
-class Awk:
+class Interpreter:
     """Runs an awk program over input lines."""
 
     def __init__(self) -> None:
@@ -353,17 +353,17 @@ class Awk:
         return before
 
 
-DO: dict[str, Callable[[Awk, Node], Any]] = {
-    "block": Awk.all,
-    "delete": Awk.forget,
+DO: dict[str, Callable[[Interpreter, Node], Any]] = {
+    "block": Interpreter.all,
+    "delete": Interpreter.forget,
     "do": lambda awk, node: awk.value(node[1]),
-    "each": Awk.go_through,
-    "exit": Awk.leave,
-    "if": Awk.choose,
-    "next": Awk.leave,
-    "print": Awk.say,
-    "printf": Awk.say,
-    "while": Awk.repeat,
+    "each": Interpreter.go_through,
+    "exit": Interpreter.leave,
+    "if": Interpreter.choose,
+    "next": Interpreter.leave,
+    "print": Interpreter.say,
+    "printf": Interpreter.say,
+    "while": Interpreter.repeat,
 }
 COMPARED: dict[str, Callable[[Any, Any], bool]] = {
     "<": lambda a, b: a < b,
@@ -373,12 +373,12 @@ COMPARED: dict[str, Callable[[Any, Any], bool]] = {
     ">": lambda a, b: a > b,
     ">=": lambda a, b: a >= b,
 }
-SPECIAL: dict[str, Callable[[Awk, Node], Value]] = {
-    "after": Awk.changed_after,
-    "call": Awk.call,
+SPECIAL: dict[str, Callable[[Interpreter, Node], Value]] = {
+    "after": Interpreter.changed_after,
+    "call": Interpreter.call,
     "choose": lambda awk, node: awk.value(node[2] if awk.truth(awk.value(node[1])) else node[3]),
     "in": lambda awk, node: float(awk.text(awk.value(node[1])) in awk.arrays.get(node[2][1], {})),
-    "range": Awk.ranged,
+    "range": Interpreter.ranged,
     "set": lambda awk, node: awk.assign(node[1], awk.value(node[2])),
     "unary!": lambda awk, node: float(not awk.truth(awk.value(node[1]))),
     "unary+": lambda awk, node: awk.number(awk.value(node[1])),
@@ -386,13 +386,13 @@ SPECIAL: dict[str, Callable[[Awk, Node], Value]] = {
 }
 
 
-def _part(awk: Awk, given: list[Value]) -> Value:
+def _part(awk: Interpreter, given: list[Value]) -> Value:
     text, begin = awk.text(given[0]), int(awk.number(given[1]))
     length = int(awk.number(given[2])) if len(given) > 2 else len(text)
     return text[max(0, begin - 1) : max(0, begin - 1 + length)]
 
 
-FUNCTIONS: dict[str, Callable[[Awk, list[Value]], Value]] = {
+FUNCTIONS: dict[str, Callable[[Interpreter, list[Value]], Value]] = {
     "gsub": lambda awk, given: 0.0,
     "index": lambda awk, given: float(awk.text(given[0]).find(awk.text(given[1])) + 1),
     "int": lambda awk, given: float(int(awk.number(given[0]))),

@@ -12,8 +12,8 @@ from simulation.kube.api.manifests.reading import LoadError, load_values
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
 from simulation.kubectl.shell.jq.functions import FUNCTIONS
-from simulation.kubectl.shell.jq.reading import program_of, values_of
-from simulation.kubectl.shell.jq.running import Env, Machine, truth
+from simulation.kubectl.shell.jq.reading import parse_json_stream, parse_program
+from simulation.kubectl.shell.jq.running import Env, Interpreter, is_truthy
 
 LONG = {
     "--arg": "arg", "--argjson": "argjson", "--ascii-output": "a", "--color-output": "C", "--compact-output": "c",
@@ -32,7 +32,7 @@ def jq(words: list[str], text: str) -> tuple[str, int]:
     if "R" in options:
         given: list[Any] = [text] if "s" in options else text.splitlines()
     else:
-        given = values_of(text) if "n" not in options else []
+        given = parse_json_stream(text) if "n" not in options else []
     return _run(rest[0], options, env, given, _json)
 
 
@@ -68,7 +68,7 @@ def _options(
         for letter in letters:
             if letter in ("arg", "argjson") and len(words) > 1:
                 key, given = words.pop(0), words.pop(0)
-                env[f"${key}"] = values_of(given)[0] if letter == "argjson" else given
+                env[f"${key}"] = parse_json_stream(given)[0] if letter == "argjson" else given
             elif letter == "indent" or (letter and letter in valued):
                 options[letter] = value or (words.pop(0) if words else "")
             elif letter == "tab" or (letter and letter in plain):
@@ -82,7 +82,7 @@ def _options(
 def _run(
     text: str, options: dict[str, str], env: Env, given: list[Any], shown: Any
 ) -> tuple[str, int]:
-    program, machine = program_of(text), Machine(FUNCTIONS)
+    program, machine = parse_program(text), Interpreter(FUNCTIONS)
     given = [None] if "n" in options else [given] if "s" in options else given
     printed: list[str] = []
     size, last = 0, None
@@ -99,7 +99,7 @@ def _run(
     except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
         # A function got a value of another type than it takes.
         raise CommandError(message("jq-wrong-type"), 5) from None
-    status = 0 if "e" not in options or truth(last) else 1
+    status = 0 if "e" not in options or is_truthy(last) else 1
     return "".join(printed), status
 
 

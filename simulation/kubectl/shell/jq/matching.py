@@ -10,25 +10,25 @@ from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kubectl.shell.jq.reading import Node
 from simulation.kubectl.shell.jq.running import (
     Env,
-    Machine,
+    Interpreter,
+    JqError,
+    JqLimitError,
     Pair,
-    Stopped,
-    Wrong,
-    string_of,
-    text_of,
+    require_string,
+    to_string,
 )
 
 
-def places(text: Any, pattern: Any, flags: Any = "") -> list[CaptureOffsets]:
+def find_matches(text: Any, pattern: Any, flags: Any = "") -> list[CaptureOffsets]:
     """Return the first match of a pattern, or all matches with the g flag."""
     if isinstance(pattern, list):
         pattern, flags = pattern[0], pattern[1] if len(pattern) > 1 else ""
     spans: list[CaptureOffsets] = []
-    begin, whole = 0, string_of(text, "match")
+    begin, whole = 0, require_string(text, "match")
     try:
         while begin <= len(whole):
             marks = search_with_budget(
-                string_of(pattern, "match"), whole, "i" in (flags or ""), begin
+                require_string(pattern, "match"), whole, "i" in (flags or ""), begin
             )
             if marks is None:
                 break
@@ -37,9 +37,9 @@ def places(text: Any, pattern: Any, flags: Any = "") -> list[CaptureOffsets]:
             if "g" not in (flags or ""):
                 break
     except InvalidPattern as problem:
-        raise Wrong(f"{pattern} (at offset 0) is not a valid regex: {problem}") from None
+        raise JqError(f"{pattern} (at offset 0) is not a valid regex: {problem}") from None
     except UnsupportedPattern:
-        raise Stopped(
+        raise JqLimitError(
             not_simulated(phrase("this-pattern", program="jq"), phrase("simpler-pattern")), 5
         ) from None
     return spans
@@ -61,30 +61,30 @@ def _matches(text: Any, pattern: Any, flags: Any = "") -> list[dict[str, Any]]:
                 for a, b in zip(marks[2::2], marks[3::2], strict=True)
             ],
         }
-        for marks in places(text, pattern, flags)
+        for marks in find_matches(text, pattern, flags)
     ]
 
 
-def match(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+def match(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
     """Yield a match object for each match."""
     values = [machine.first(each, pair[1], env) for each in given]
     for each in _matches(pair[1], *values):
         yield None, each
 
 
-def scan(machine: Machine, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+def scan(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
     """Yield each matched string, or its capture groups if the pattern has any."""
     for each in _matches(pair[1], machine.first(given[0], pair[1], env), "g"):
         yield None, [one["string"] for one in each["captures"]] or each["string"]
 
 
-def replaced(every: bool) -> Callable[..., str]:
+def make_sub(every: bool) -> Callable[..., str]:
     """Return a function that replaces every match (gsub) or only the first (sub)."""
 
     def new_text(text: Any, pattern: Any, new: Any, flags: Any = "") -> str:
         done, end = "", 0
-        for marks in places(text, pattern, f"{flags}g" if every else flags):
-            done += text[end : marks[0]] + text_of(new)
+        for marks in find_matches(text, pattern, f"{flags}g" if every else flags):
+            done += text[end : marks[0]] + to_string(new)
             end = marks[1]
         return done + str(text)[end:]
 
@@ -93,12 +93,12 @@ def replaced(every: bool) -> Callable[..., str]:
 
 def split(value: Any, sign: Any, flags: Any = None) -> list[str]:
     """Split a string on a separator, or on a pattern if flags are given."""
-    text = string_of(value, "split")
+    text = require_string(value, "split")
     if flags is None:
         charge(len(text) * 2 if not sign else text.count(sign) * 3 + len(text) // 8)
         return text.split(sign) if sign else list(text)
     parts, begin = [], 0
-    for marks in places(text, sign, f"{flags or ''}g"):
+    for marks in find_matches(text, sign, f"{flags or ''}g"):
         parts.append(text[begin : marks[0]])
         begin = marks[1]
     return [*parts, text[begin:]]

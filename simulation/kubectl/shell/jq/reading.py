@@ -33,7 +33,7 @@ ESCAPED = re.compile(r'\\(?:u([0-9a-fA-F]{4})|(["\\/bfnrt]))')
 LETTERS = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}
 
 
-def program_of(text: str) -> Node:
+def parse_program(text: str) -> Node:
     """Parse a jq program; raise CommandError with jq's error text."""
     if len(text) > AWK_CHARACTERS_MAX:
         raise CommandError(message("program-too-long", program="jq"), 3)
@@ -324,7 +324,7 @@ SIGNS: dict[str, Callable[[_Reader], Node]] = {
 """What a value can begin with besides words, numbers and texts."""
 
 
-def values_of(text: str) -> list[Any]:
+def parse_json_stream(text: str) -> list[Any]:
     """Return all JSON values in a text; raise CommandError if it is invalid."""
     found: list[Any] = []
     # Containers take far more memory than the characters that describe them.

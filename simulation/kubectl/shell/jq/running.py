@@ -29,7 +29,7 @@ Pair = tuple[Path, Any]
 LARGEST = sys.float_info.max
 
 
-class Wrong(CommandError):
+class JqError(CommandError):
     """A runtime error, which `try` and `?` can catch."""
 
     def __init__(self, text: str, value: Any = None) -> None:
@@ -37,7 +37,7 @@ class Wrong(CommandError):
         self.value = text if value is None else value
 
 
-class Stopped(CommandError):
+class JqLimitError(CommandError):
     """The program exceeded a limit. It can't catch this error."""
 
 
@@ -62,10 +62,10 @@ class Function(Record):
 
 Env = dict[str, Any]
 """Names to values ($x), functions (f/1) and arguments (f/0)."""
-Call = Callable[["Machine", Pair, tuple[Node, ...], Env], Iterator[Pair]]
+Call = Callable[["Interpreter", Pair, tuple[Node, ...], Env], Iterator[Pair]]
 
 
-class Machine:
+class Interpreter:
     """Runs one program."""
 
     def __init__(self, functions: dict[str, Call]) -> None:
@@ -86,25 +86,25 @@ class Machine:
         return next(self.values(node, value, env), None)
 
 
-def _here(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _here(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     yield pair
 
 
-def _value(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _value(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     yield None, node[1]
 
 
-def _pipe(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _pipe(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for each in machine.run(node[1], pair, env):
         yield from machine.run(node[2], each, env)
 
 
-def _comma(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _comma(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     yield from machine.run(node[1], pair, env)
     yield from machine.run(node[2], pair, env)
 
 
-def further(path: Path, key: Any) -> Path:
+def extend_path(path: Path, key: Any) -> Path:
     """Return the path to a child of a value."""
     charge(2 + len(path or ()) // 2)
     return None if path is None else (*path, key)
@@ -119,64 +119,64 @@ def item(value: Any, key: Any) -> Any:
         at = int(key)
         return value[at] if -len(value) <= at < len(value) else None
     if isinstance(value, list | str) and isinstance(key, dict):
-        return made(value[key.get("start") : key.get("end")])
+        return charge_allocation(value[key.get("start") : key.get("end")])
     if value is None and (isinstance(key, str) or is_number):
         return None
-    shown = f'"{key}"' if isinstance(key, str) else kind_of(key)
+    shown = f'"{key}"' if isinstance(key, str) else type_name(key)
     with_word = "string " if isinstance(key, str) else ""
-    raise Wrong(
-        f"Cannot index {kind_of(value)} with {with_word if kind_of(value) == 'array' else ''}{shown}"
+    raise JqError(
+        f"Cannot index {type_name(value)} with {with_word if type_name(value) == 'array' else ''}{shown}"
     )
 
 
-def _index(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _index(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for path, value in machine.run(node[1], pair, env):
         for key in machine.values(node[2], pair[1], env):
-            yield further(path, key), item(value, key)
+            yield extend_path(path, key), item(value, key)
 
 
-def _slice(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _slice(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for path, value in machine.run(node[1], pair, env):
         begin, end = (machine.first(each, pair[1], env) for each in node[2:4])
         if value is not None and not isinstance(value, list | str):
-            raise Wrong(f"Cannot index {kind_of(value)} with object")
+            raise JqError(f"Cannot index {type_name(value)} with object")
         key = {"start": begin, "end": end}
-        yield further(path, key), None if value is None else made(value[begin:end])
+        yield extend_path(path, key), None if value is None else charge_allocation(value[begin:end])
 
 
-def inner(value: Any) -> list[tuple[Any, Any]]:
+def entries_of(value: Any) -> list[tuple[Any, Any]]:
     """Return the keys and values of an array or object; raise JqError for other types."""
     if isinstance(value, list | dict):
         charge(len(value) * 3)
         return list(enumerate(value) if isinstance(value, list) else value.items())
-    shown = f" ({compact(value)})" if value is not None else ""
-    raise Wrong(f"Cannot iterate over {kind_of(value)}{shown}")
+    shown = f" ({json_preview(value)})" if value is not None else ""
+    raise JqError(f"Cannot iterate over {type_name(value)}{shown}")
 
 
-def _each(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _each(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for path, value in machine.run(node[1], pair, env):
-        for key, each in inner(value):
-            yield further(path, key), each
+        for key, each in entries_of(value):
+            yield extend_path(path, key), each
 
 
-def _try(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _try(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     try:
         yield from machine.run(node[1], pair, env)
-    except Wrong as problem:
+    except JqError as problem:
         yield from machine.run(node[2], (None, problem.value), env)
 
 
-def _list(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _list(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     yield None, list(machine.values(node[1], pair[1], env))
 
 
-def _object(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _object(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     objects: list[dict[str, Any]] = [{}]
     for key, value in node[1]:
         names = list(machine.values(key, pair[1], env))
         values = list(machine.values(value, pair[1], env))
         if any(not isinstance(each, str) for each in names):
-            raise Wrong("Object keys must be strings")
+            raise JqError("Object keys must be strings")
         charge(len(objects) * len(names) * len(values) * (6 + len(node[1])))
         objects = [
             {**before, name: each} for before in objects for name in names for each in values
@@ -185,12 +185,12 @@ def _object(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair
         yield None, each
 
 
-def _text(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
-    yield None, filled(machine, node[1], pair[1], env, text_of)
+def _text(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+    yield None, filled(machine, node[1], pair[1], env, to_string)
 
 
 def filled(
-    machine: Machine, parts: tuple[Node, ...], value: Any, env: Env, shown: Callable[[Any], str]
+    machine: Interpreter, parts: tuple[Node, ...], value: Any, env: Env, shown: Callable[[Any], str]
 ) -> str:
     """Return a text with its places filled in."""
     texts = [
@@ -199,11 +199,11 @@ def filled(
     charge_characters(sum(map(len, texts)))
     text = "".join(texts)
     if len(text) > SHELL_VALUE_CHARACTERS_MAX:
-        raise Stopped(message("value-too-large", program="jq"), 5)
+        raise JqLimitError(message("value-too-large", program="jq"), 5)
     return text
 
 
-def _format(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _format(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     shown = machine.functions.get(node[1])
     if shown is None and node[1] in JQ_BUILTINS:
         raise CommandError(message("jq-unsupported", what=node[1]), 3)
@@ -223,7 +223,7 @@ def _format(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair
         yield None, filled(machine, node[2][1], pair[1], env, one)
 
 
-def _variable(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _variable(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     if node[1] not in env:
         raise CommandError(
             f"jq: error: {node[1]} is not defined at <top-level>, line 1:\njq: 1 compile error", 3
@@ -231,24 +231,24 @@ def _variable(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pa
     yield None, env[node[1]]
 
 
-def _as(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _as(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for each in machine.values(node[1], pair[1], env):
         yield from machine.run(node[3], pair, {**env, node[2]: each})
 
 
-def _if(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _if(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     for each in machine.values(node[1], pair[1], env):
-        yield from machine.run(node[2] if truth(each) else node[3], pair, env)
+        yield from machine.run(node[2] if is_truthy(each) else node[3], pair, env)
 
 
-def _reduce(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _reduce(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     held = machine.first(node[3][0], pair[1], env)
     for each in machine.values(node[1], pair[1], env):
         held = machine.first(node[3][1], held, {**env, node[2]: each})
     yield None, held
 
 
-def _foreach(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _foreach(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     held = machine.first(node[3][0], pair[1], env)
     for each in machine.values(node[1], pair[1], env):
         named = {**env, node[2]: each}
@@ -260,13 +260,13 @@ def _foreach(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pai
         )
 
 
-def _def(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _def(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     own = dict(env)
     own[f"{node[1]}/{len(node[2])}"] = Function(node[2], node[3], own)
     yield from machine.run(node[4], pair, own)
 
 
-def _call(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _call(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     name, given = node[1], node[2]
     typed = f"{name}/{len(given)}"
     known = env.get(typed)
@@ -276,7 +276,7 @@ def _call(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     if isinstance(known, Function):
         machine.calls += 1
         if machine.calls > JQ_CALLS_MAX:
-            raise Stopped(message("nested-too-deeply", program="jq"), 5)
+            raise JqLimitError(message("nested-too-deeply", program="jq"), 5)
         own = dict(known.env)
         for parameter, each in zip(known.parameters, given, strict=True):
             own[f"{parameter.removeprefix('$')}/0"] = Closure(each, env)
@@ -298,17 +298,17 @@ def _call(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     yield from run(machine, pair, given, env)
 
 
-def _sign(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _sign(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     sign = node[1]
     if sign == "//":
         yield from _alternative(machine, node, pair, env)
     elif sign in ("and", "or"):
         for one in machine.values(node[2], pair[1], env):
-            if truth(one) != (sign == "and"):
+            if is_truthy(one) != (sign == "and"):
                 yield None, sign == "or"
                 continue
             for other in machine.values(node[3], pair[1], env):
-                yield None, truth(other)
+                yield None, is_truthy(other)
     elif sign.endswith("=") and sign not in COMPARED:
         yield from _assigned(machine, node, pair, env)
     else:
@@ -316,46 +316,52 @@ def _sign(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
             for one in machine.values(node[2], pair[1], env):
                 yield (
                     None,
-                    COMPARED[sign](one, other) if sign in COMPARED else reckoned(sign, one, other),
+                    COMPARED[sign](one, other)
+                    if sign in COMPARED
+                    else apply_operator(sign, one, other),
                 )
 
 
-def _alternative(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _alternative(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     found = []
     try:
         for each in machine.run(node[2], pair, env):
-            if truth(each[1]):
+            if is_truthy(each[1]):
                 found.append(each)
-    except Wrong:
+    except JqError:
         pass
     yield from found or machine.run(node[3], pair, env)
 
 
-def _assigned(machine: Machine, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
+def _assigned(machine: Interpreter, node: Node, pair: Pair, env: Env) -> Iterator[Pair]:
     """Return a value with parts of it changed."""
     sign, value = node[1], pair[1]
     paths = [path for path, _ in machine.run(node[2], ((), value), env)]
     if any(path is None for path in paths):
-        raise Wrong("Invalid path expression")
+        raise JqError("Invalid path expression")
     if sign == "|=":
         for path in paths:
-            results = list(machine.values(node[3], at(value, path), env))
-            value = put(machine, value, path, results[0]) if results else dropped(value, [path])
+            results = list(machine.values(node[3], get_path(value, path), env))
+            value = (
+                set_path(machine, value, path, results[0])
+                if results
+                else delete_paths(value, [path])
+            )
         yield None, value
         return
     for given in list(machine.values(node[3], pair[1], env)):
         changed = value
         for path in paths:
-            old = at(changed, path)
+            old = get_path(changed, path)
             if sign == "//=":
-                new = old if truth(old) else given
+                new = old if is_truthy(old) else given
             else:
-                new = given if sign == "=" else reckoned(sign[0], old, given)
-            changed = put(machine, changed, path, new)
+                new = given if sign == "=" else apply_operator(sign[0], old, given)
+            changed = set_path(machine, changed, path, new)
         yield None, changed
 
 
-RUN: dict[str, Callable[[Machine, Node, Pair, Env], Iterator[Pair]]] = {
+RUN: dict[str, Callable[[Interpreter, Node, Pair, Env], Iterator[Pair]]] = {
     "as": _as,
     "call": _call,
     "comma": _comma,
@@ -383,14 +389,14 @@ RUN: dict[str, Callable[[Machine, Node, Pair, Env], Iterator[Pair]]] = {
 # --- values
 
 
-def at(value: Any, path: Path) -> Any:
+def get_path(value: Any, path: Path) -> Any:
     """Return the value at a path."""
     for key in charge_each(path or ()):
         value = item(value, key)
     return value
 
 
-def put(machine: Machine, value: Any, path: Path, new: Any) -> Any:
+def set_path(machine: Interpreter, value: Any, path: Path, new: Any) -> Any:
     """Return a copy of a value with the part at a path replaced."""
     if not path:
         return new
@@ -398,20 +404,20 @@ def put(machine: Machine, value: Any, path: Path, new: Any) -> Any:
     charge(3 + len(path) // 2 + (len(value) if isinstance(value, dict | list) else 0) // 4)
     if isinstance(key, str) and (value is None or isinstance(value, dict)):
         held = value or {}
-        return {**held, key: put(machine, held.get(key), tuple(rest), new)}
+        return {**held, key: set_path(machine, held.get(key), tuple(rest), new)}
     if isinstance(key, int) and (value is None or isinstance(value, list)):
         found = list(value or [])
         if key > len(found):
             charge(key)
         found += [None] * (key + 1 - len(found))
-        found[key] = put(machine, found[key], tuple(rest), new)
+        found[key] = set_path(machine, found[key], tuple(rest), new)
         return found
-    raise Wrong(f"Cannot index {kind_of(value)} with {compact(key)}")
+    raise JqError(f"Cannot index {type_name(value)} with {json_preview(key)}")
 
 
-def dropped(value: Any, paths: list[Path]) -> Any:
+def delete_paths(value: Any, paths: list[Path]) -> Any:
     """Return a copy of a value without the given paths."""
-    for path in sorted(paths, key=lambda each: order(list(each or ())), reverse=True):
+    for path in sorted(paths, key=lambda each: sort_key(list(each or ())), reverse=True):
         value = _without(value, path or ())
     return value
 
@@ -420,7 +426,7 @@ def _without(value: Any, path: tuple[Any, ...]) -> Any:
     if not path:
         return None
     key, *rest = path
-    made(value)
+    charge_allocation(value)
     if isinstance(value, dict) and key in value:
         if rest:
             return {**value, key: _without(value[key], tuple(rest))}
@@ -432,12 +438,12 @@ def _without(value: Any, path: tuple[Any, ...]) -> Any:
     return value
 
 
-def truth(value: Any) -> bool:
+def is_truthy(value: Any) -> bool:
     """Return whether a value is true, as everything but null and false is."""
     return value is not None and value is not False
 
 
-def kind_of(value: Any) -> str:
+def type_name(value: Any) -> str:
     """Return jq's name for a value's type."""
     if isinstance(value, bool):
         return "boolean"
@@ -445,52 +451,52 @@ def kind_of(value: Any) -> str:
     return names.get(type(value), "null")
 
 
-def order(value: Any) -> tuple[Any, ...]:
+def sort_key(value: Any) -> tuple[Any, ...]:
     """Return a key for jq's sort order: null, false, true, numbers, strings, arrays, objects."""
     charge(4 + (len(value) >> 6 if isinstance(value, str) else 0))
-    rank = ("null", "boolean", "number", "string", "array", "object").index(kind_of(value))
+    rank = ("null", "boolean", "number", "string", "array", "object").index(type_name(value))
     if isinstance(value, list):
-        return (rank, [order(each) for each in value])
+        return (rank, [sort_key(each) for each in value])
     if isinstance(value, dict):
         names = sorted(value)
-        return (rank, names, [order(value[name]) for name in names])
+        return (rank, names, [sort_key(value[name]) for name in names])
     return (rank, 0 if value is None else value)
 
 
 COMPARED: dict[str, Callable[[Any, Any], bool]] = {
-    "==": lambda a, b: order(a) == order(b),
-    "!=": lambda a, b: order(a) != order(b),
-    "<": lambda a, b: order(a) < order(b),
-    "<=": lambda a, b: order(a) <= order(b),
-    ">": lambda a, b: order(a) > order(b),
-    ">=": lambda a, b: order(a) >= order(b),
+    "==": lambda a, b: sort_key(a) == sort_key(b),
+    "!=": lambda a, b: sort_key(a) != sort_key(b),
+    "<": lambda a, b: sort_key(a) < sort_key(b),
+    "<=": lambda a, b: sort_key(a) <= sort_key(b),
+    ">": lambda a, b: sort_key(a) > sort_key(b),
+    ">=": lambda a, b: sort_key(a) >= sort_key(b),
 }
 NAMED = {"+": "added", "-": "subtracted", "*": "multiplied", "/": "divided", "%": "divided"}
 
 
-def reckoned(sign: str, one: Any, other: Any) -> Any:
+def apply_operator(sign: str, one: Any, other: Any) -> Any:
     """Apply an arithmetic operator to two values; raise JqError if their types don't support it."""
-    kinds = (kind_of(one), kind_of(other))
+    kinds = (type_name(one), type_name(other))
     if sign == "+" and None in (one, other):
         return other if one is None else one
     if kinds == ("number", "number"):
         return _number(sign, one, other)
     if sign == "+" and kinds[0] == kinds[1] and kinds[0] in ("string", "array"):
         if len(one) + len(other) > SHELL_VALUE_CHARACTERS_MAX:
-            raise Stopped(message("value-too-large", program="jq"), 5)
-        return made(one + other)
+            raise JqLimitError(message("value-too-large", program="jq"), 5)
+        return charge_allocation(one + other)
     if sign == "+" and kinds == ("object", "object"):
-        return made({**one, **other})
+        return charge_allocation({**one, **other})
     if sign == "-" and kinds == ("array", "array"):
-        removed = sorted(map(order, other))
-        return [each for each in one if not _is_among(order(each), removed)]
+        removed = sorted(map(sort_key, other))
+        return [each for each in one if not _is_among(sort_key(each), removed)]
     if sign == "*" and kinds == ("object", "object"):
         return _merged(one, other)
     if sign == "/" and kinds == ("string", "string"):
         charge(len(one) * 2)
         return one.split(other) if other else list(one)
-    texts = f"{kinds[0]} ({compact(one)}) and {kinds[1]} ({compact(other)})"
-    raise Wrong(f"{texts} cannot be {NAMED[sign]}")
+    texts = f"{kinds[0]} ({json_preview(one)}) and {kinds[1]} ({json_preview(other)})"
+    raise JqError(f"{texts} cannot be {NAMED[sign]}")
 
 
 def _is_among(key: tuple[Any, ...], keys: list[tuple[Any, ...]]) -> bool:
@@ -498,7 +504,7 @@ def _is_among(key: tuple[Any, ...], keys: list[tuple[Any, ...]]) -> bool:
     return keys[index : index + 1] == [key]
 
 
-def made(value: Any) -> Any:
+def charge_allocation(value: Any) -> Any:
     """Charge for a new string, array or object whose items existed before, and return it."""
     if isinstance(value, str):
         charge_text(value)
@@ -509,7 +515,7 @@ def made(value: Any) -> Any:
 
 def _number(sign: str, one: Any, other: Any) -> Any:
     if sign in "/%" and not other:
-        raise Wrong(
+        raise JqError(
             f"number ({one}) and number ({other}) cannot be divided because the divisor is zero"
         )
     try:
@@ -535,25 +541,25 @@ def _merged(one: Any, other: Any) -> Any:
     return {**one, **{key: _merged(one.get(key), each) for key, each in other.items()}}
 
 
-def compact(value: Any) -> str:
+def json_preview(value: Any) -> str:
     """Return the start of a value's JSON, for error messages."""
-    text = json_of(value)
+    text = to_json(value)
     return text if len(text) <= 11 else f"{text[:10]}..."
 
 
-def string_of(value: Any, function: str) -> str:
+def require_string(value: Any, function: str) -> str:
     """Return the value if it is a string; otherwise raise JqError naming the function."""
     if not isinstance(value, str):
-        raise Wrong(f"{function} input must be a string")
+        raise JqError(f"{function} input must be a string")
     return value
 
 
-def text_of(value: Any) -> str:
+def to_string(value: Any) -> str:
     """Return a string unchanged, and any other value as JSON."""
-    return made(value) if isinstance(value, str) else json_of(value)
+    return charge_allocation(value) if isinstance(value, str) else to_json(value)
 
 
-def json_of(value: Any) -> str:
+def to_json(value: Any) -> str:
     """Return a value as compact JSON."""
     charge(5)
     charge_value([value])

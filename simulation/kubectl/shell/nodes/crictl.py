@@ -14,7 +14,7 @@ from simulation.kube.kubelet.status import container_id
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.nodes.options import Asked, asked
+from simulation.kubectl.shell.nodes.options import ParsedArgs, parse_args
 from simulation.machines.machines import Machine
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ NO_SOCKET = (
 
 def crictl(world: "World", machine: Machine, words: list[str]) -> Output:
     """Run crictl."""
-    line = asked("crictl", words[1:], OPTIONS)
+    line = parse_args("crictl", words[1:], OPTIONS)
     verb = line.words[0] if line.words else ""
     answer = _VERBS.get(verb)
     if answer is None:
@@ -92,7 +92,7 @@ def _containers(world: "World", machine: Machine) -> list[Made]:
     return sorted(found, key=lambda made: -made.started)
 
 
-def _ps(world: "World", machine: Machine, line: Asked) -> Output:
+def _ps(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     given = line.options
     with_ended = any(map(line.on, ("all", "latest", "last", "state")))
     found = [
@@ -133,7 +133,7 @@ def _pod_number(run: PodRun) -> str:
     return _number(f"{run.uid}/{run.sandboxes}")
 
 
-def _pods(world: "World", machine: Machine, line: Asked) -> Output:
+def _pods(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     rows = [["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"]]
     for run in reversed(world.kubelets.get(machine.name).pods.values()):
         meta = run.pod.metadata
@@ -149,7 +149,7 @@ def _pods(world: "World", machine: Machine, line: Asked) -> Output:
     return Output(_columns(rows))
 
 
-def _images(world: "World", machine: Machine, line: Asked) -> Output:
+def _images(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     rows = [["IMAGE", "TAG", "IMAGE ID", "SIZE"]]
     for name in sorted(machine.images):
         path, _, tag = name.rpartition(":")
@@ -157,7 +157,7 @@ def _images(world: "World", machine: Machine, line: Asked) -> Output:
     return Output(_columns(rows))
 
 
-def _logs(world: "World", machine: Machine, line: Asked) -> Output:
+def _logs(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     """Return the log of a container; an API server is not asked."""
     named = line.words[1] if len(line.words) > 1 else ""
     if not named:
@@ -177,7 +177,7 @@ def _logs(world: "World", machine: Machine, line: Asked) -> Output:
     return Output("".join(f"{each.text}\n" for each in lines))
 
 
-_VERBS: dict[str, Callable[["World", Machine, Asked], Output]] = {
+_VERBS: dict[str, Callable[["World", Machine, ParsedArgs], Output]] = {
     "images": _images,
     "img": _images,
     "logs": _logs,

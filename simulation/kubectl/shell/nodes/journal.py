@@ -15,7 +15,7 @@ from simulation.kube.kubelet.stages import KubeletState, PodRun
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kube.kubelet.status import container_id
 from simulation.kube.store.events import EventRow
-from simulation.kubectl.grammar.errors import BALANCER
+from simulation.kubectl.grammar.errors import API_ENDPOINT
 from simulation.kubectl.shell.nodes import manifests
 from simulation.machines.machines import Machine
 
@@ -49,7 +49,7 @@ COMPLAINTS = {
 """What a kubelet logs where it also tells the API of it."""
 
 
-class Line(Record):
+class JournalEntry(Record):
     """One journal entry."""
 
     at: Instant
@@ -57,37 +57,37 @@ class Line(Record):
     text: str
 
 
-def lines_of(world: "World", machine: Machine, unit: str) -> list[Line]:
+def unit_entries(world: "World", machine: Machine, unit: str) -> list[JournalEntry]:
     """Return a service's entries, oldest first."""
     found = [*_of_systemd(world, machine, unit)]
     if unit == "kubelet":
         found += _of_kubelet(world, machine)
     ended = machine.stopped.get(KUBELET if unit == "kubelet" else RUNTIME)
-    return in_order(each for each in found if ended is None or each.at <= ended)
+    return sort_entries(each for each in found if ended is None or each.at <= ended)
 
 
-def in_order(lines: Iterable[Line]) -> list[Line]:
+def sort_entries(lines: Iterable[JournalEntry]) -> list[JournalEntry]:
     """Sort entries by time, keeping the order of those written at the same instant."""
     return sorted(lines, key=lambda each: each.at)
 
 
-def _of_systemd(world: "World", machine: Machine, unit: str) -> Iterator[Line]:
+def _of_systemd(world: "World", machine: Machine, unit: str) -> Iterator[JournalEntry]:
     process, title = (KUBELET if unit == "kubelet" else RUNTIME), TITLES[unit]
     started = f"Started {unit}.service - {title}."
-    yield Line(max(0, machine.since), SYSTEMD, started)
+    yield JournalEntry(max(0, machine.since), SYSTEMD, started)
     for entry in world.ledger.entries.values():
         params = entry.reason.params
         if params.get("node") != machine.name or params.get("process") != process:
             continue
         if entry.reason.key == "process-killed":
-            yield Line(entry.at, SYSTEMD, f"Stopping {unit}.service - {title}...")
-            yield Line(entry.at, SYSTEMD, f"{unit}.service: Deactivated successfully.")
-            yield Line(entry.at, SYSTEMD, f"Stopped {unit}.service - {title}.")
+            yield JournalEntry(entry.at, SYSTEMD, f"Stopping {unit}.service - {title}...")
+            yield JournalEntry(entry.at, SYSTEMD, f"{unit}.service: Deactivated successfully.")
+            yield JournalEntry(entry.at, SYSTEMD, f"Stopped {unit}.service - {title}.")
         elif entry.reason.key == "process-started":
-            yield Line(entry.at, SYSTEMD, started)
+            yield JournalEntry(entry.at, SYSTEMD, started)
 
 
-def _of_kubelet(world: "World", machine: Machine) -> Iterator[Line]:
+def _of_kubelet(world: "World", machine: Machine) -> Iterator[JournalEntry]:
     kubelet = world.kubelets.get(machine.name)
     for run in kubelet.pods.values():
         yield from _of_pod(world, run)
@@ -99,13 +99,15 @@ def _of_kubelet(world: "World", machine: Machine) -> Iterator[Line]:
         yield _klog(world, world.now, "E", said)
     yield from _of_silence(world, machine)
     if _is_cut_off(world, kubelet):
-        lease = f"https://{BALANCER}/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/"
-        why = f"dial tcp {BALANCER}: connect: connection refused"
+        lease = (
+            f"https://{API_ENDPOINT}/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/"
+        )
+        why = f"dial tcp {API_ENDPOINT}: connect: connection refused"
         text = f'err="Put \\"{lease}{machine.name}?timeout=10s\\": {why}"'
         yield _klog(world, world.now, "E", f'controller.go:195] "Failed to update lease" {text}')
 
 
-def _of_silence(world: "World", machine: Machine) -> Iterator[Line]:
+def _of_silence(world: "World", machine: Machine) -> Iterator[JournalEntry]:
     """The container runtime does not answer: the kubelet says so every five seconds."""
     ended = machine.stopped.get(RUNTIME)
     if ended is None or not world.kubelets.is_alive(world, machine.name):
@@ -117,7 +119,7 @@ def _of_silence(world: "World", machine: Machine) -> Iterator[Line]:
             yield _klog(world, at, "E", text)
 
 
-def _of_pod(world: "World", run: PodRun) -> Iterator[Line]:
+def _of_pod(world: "World", run: PodRun) -> Iterator[JournalEntry]:
     source = "file" if run.is_static else "api"
     text = f'kubelet.go:2537] "SyncLoop ADD" source="{source}" pods=["{run.key}"]'
     yield _klog(world, run.admitted, "I", text)
@@ -131,7 +133,7 @@ def _of_pod(world: "World", run: PodRun) -> Iterator[Line]:
             yield _klog(world, each.started, "I", text)
 
 
-def _complaint(world: "World", row: EventRow) -> Line:
+def _complaint(world: "World", row: EventRow) -> JournalEntry:
     message = row.message.replace('"', '\\"')
     text = COMPLAINTS[row.reason].format(
         message=message, pod=f"{row.namespace}/{row.name}", uid=row.uid
@@ -141,8 +143,8 @@ def _complaint(world: "World", row: EventRow) -> Line:
 
 def _unreadable(world: "World", machine: Machine) -> Iterator[tuple[str, str]]:
     """Return the files that describe no pod, and what is wrong with them."""
-    for path, text in manifests.files_in(world, machine.name).items():
-        why = manifests.pod_of(world, machine.name, path, text)
+    for path, text in manifests.list_manifests(world, machine.name).items():
+        why = manifests.parse_static_pod(world, machine.name, path, text)
         if isinstance(why, str) and why:
             yield path, why
 
@@ -151,13 +153,13 @@ def _is_cut_off(world: "World", kubelet: KubeletState) -> bool:
     return not kubelet.connected and world.kubelets.is_alive(world, kubelet.node)
 
 
-def _klog(world: "World", at: Instant, level: str, text: str) -> Line:
+def _klog(world: "World", at: Instant, level: str, text: str) -> JournalEntry:
     """Return a line as Kubernetes' programs write it: level and date, the process, where in the code."""
     date = world.calendar.date_of(at)
-    return Line(at, "kubelet[1104]", f"{level}{date:%m%d %H:%M:%S.%f}    1104 {text}")
+    return JournalEntry(at, "kubelet[1104]", f"{level}{date:%m%d %H:%M:%S.%f}    1104 {text}")
 
 
-def shown(calendar: Calendar, machine: Machine, lines: list[Line]) -> list[str]:
+def format_entries(calendar: Calendar, machine: Machine, lines: list[JournalEntry]) -> list[str]:
     """Format entries as journalctl prints them."""
     return [
         f"{calendar.date_of(each.at):%b %d %H:%M:%S} {machine.name} {each.program}: {each.text}"
@@ -165,7 +167,7 @@ def shown(calendar: Calendar, machine: Machine, lines: list[Line]) -> list[str]:
     ]
 
 
-def since(world: "World", text: str) -> Instant:
+def parse_since(world: "World", text: str) -> Instant:
     """Return the instant for a --since value such as "10 min ago" or "-1h", or 0 if it names none."""
     found = AGO.fullmatch(text.strip())
     unit = SPANS.get(found[2]) if found is not None else None

@@ -31,10 +31,10 @@ def _said(text: str) -> str:
     return text[text.find("yaml: ") :] if "yaml: " in text else text
 
 
-def write(world: "World", node: str, path: str, text: str | None) -> None:
+def write_manifest(world: "World", node: str, path: str, text: str | None) -> None:
     """Write or remove a file in the directory. The kubelet then syncs with the directory's content."""
     machine, kubelet = world.machines[node], world.kubelets.get(node)
-    before = files_in(world, node)
+    before = list_manifests(world, node)
     if before.get(path) == text:
         return
     if kubelet.manifests is UNSET:
@@ -47,15 +47,15 @@ def write(world: "World", node: str, path: str, text: str | None) -> None:
         machine.written[path] = text
     reason = "manifest-removed" if text is None else "manifest-written"
     cause = world.fault(reason, f"Machine/{node}", file=path.rpartition("/")[2], node=node)
-    old, new = _pods(world, node, before), _pods(world, node, files_in(world, node))
+    old, new = _pods(world, node, before), _pods(world, node, list_manifests(world, node))
     for key in sorted(old.keys() | new.keys()):
         if old.get(key) != new.get(key):
             manifest_folder.changed(world, node, key, new.get(key), cause)
 
 
-def files_in(world: "World", node: str) -> dict[str, str]:
+def list_manifests(world: "World", node: str) -> dict[str, str]:
     """Return the files in the directory."""
-    known = node_files.manifests_of(world, node) | world.machines[node].written
+    known = node_files.default_manifests(world, node) | world.machines[node].written
     return {path: text for path, text in known.items() if path.startswith(f"{FOLDER}/") and text}
 
 
@@ -63,13 +63,13 @@ def _pods(world: "World", node: str, files: Mapping[str, str]) -> dict[str, Pod]
     """Return the pods that files describe; of two with one name the first file counts."""
     found: dict[str, Pod] = {}
     for path in sorted(files):
-        pod = pod_of(world, node, path, files[path])
+        pod = parse_static_pod(world, node, path, files[path])
         if isinstance(pod, Pod):
             found.setdefault(key_of(pod), pod)
     return found
 
 
-def pod_of(world: "World", node: str, path: str, text: str) -> Pod | str:
+def parse_static_pod(world: "World", node: str, path: str, text: str) -> Pod | str:
     """Return the pod that a file describes, named as its kubelet would name it, or an error message."""
     if path.rpartition("/")[2].startswith("."):
         return ""

@@ -16,11 +16,11 @@ from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import filters, inside, node_files
-from simulation.kubectl.shell.away import OWN, Acting, Away
-from simulation.kubectl.shell.home import Answer
+from simulation.kubectl.shell.away import REMOTE_BUILTINS, NeedsSession, RemoteHost
+from simulation.kubectl.shell.home import ProgramRunner
 from simulation.kubectl.shell.nodes import manifests
-from simulation.kubectl.shell.nodes.programs import OF_NODE
-from simulation.kubectl.shell.running import Runner
+from simulation.kubectl.shell.nodes.programs import NODE_PROGRAMS
+from simulation.kubectl.shell.running import Interpreter
 from simulation.kubectl.shell.streams import Input, Streams
 from simulation.machines import inside as machines
 from simulation.machines.machines import CONTROL_PLANE, OFF, Machine, resource_usage
@@ -51,12 +51,14 @@ NOT_HERE: dict[str, Text] = {
 """Programs of a node that are not simulated, and what comes near."""
 
 
-class Node(Away):
+class NodeHost(RemoteHost):
     """A node that the learner has logged in to."""
 
     where = "on-node"
 
-    def __init__(self, world: "World", machine: Machine, answer: Answer, given: str | None) -> None:
+    def __init__(
+        self, world: "World", machine: Machine, answer: ProgramRunner, given: str | None
+    ) -> None:
         """Log in; given: what came through a pipe, None while nothing may change."""
         self.machine, self.answer, self.given, self.asked = machine, answer, given, 0
         own = node_files.files_of(world, machine.name)
@@ -67,17 +69,17 @@ class Node(Away):
     def act(self) -> None:
         """Make sure that something may change."""
         if self.given is None:
-            raise Acting
+            raise NeedsSession
 
     def program(self, words: tuple[str, ...], stdin: Input) -> Output:
         """Return what a program prints; raise CommandError if there is none."""
         name = words[0].rpartition("/")[2]
         words = (name, *words[1:])
-        if name in OF_NODE:
-            return OF_NODE[name](self, list(words))
+        if name in NODE_PROGRAMS:
+            return NODE_PROGRAMS[name](self, list(words))
         if name in OF_CLUSTER:
             return self._asks_cluster(words)
-        if name in inside.NETWORK:
+        if name in inside.NETWORK_PROGRAMS:
             return self._asks_network(words)
         if name in ENDING:
             return self._ends(words)
@@ -136,7 +138,7 @@ class Node(Away):
             raise not_simulated_error(
                 phrase(self.where, command=words[0]), phrase("in-pod", command=words[0])
             )
-        return inside.run(self.world, pod, words)
+        return inside.run_network_program(self.world, pod, words)
 
     def refusal(self, path: str) -> str:
         """Return what a shell says of a file that stays as it is; empty if it may change."""
@@ -154,7 +156,7 @@ class Node(Away):
         if files.is_full(world, text):
             return f"bash: {path}: No space left on device\n"
         if path.startswith(f"{FOLDER}/"):
-            manifests.write(world, name, path, text)
+            manifests.write_manifest(world, name, path, text)
         elif text is None:
             self.machine.written.pop(path, None)
         else:
@@ -184,7 +186,7 @@ def without_kubeconfig(words: list[str]) -> list[str]:
     return [word for word in kept if not word.startswith("--kubeconfig=")]
 
 
-def _sudo(shell: Runner, words: list[str], streams: Streams) -> int:
+def _sudo(shell: Interpreter, words: list[str], streams: Streams) -> int:
     """Run a command as root, which everybody is here already."""
     rest = list(words)
     while rest and rest[0].startswith("-"):
@@ -194,7 +196,7 @@ def _sudo(shell: Runner, words: list[str], streams: Streams) -> int:
     return shell.call(rest, streams) if rest else 0
 
 
-ON_NODE = {**OWN, "sudo": _sudo}
+NODE_BUILTINS = {**REMOTE_BUILTINS, "sudo": _sudo}
 """What a shell on a node does by itself."""
 
 

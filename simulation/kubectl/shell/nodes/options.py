@@ -7,7 +7,7 @@ from simulation.kernel.records import Record
 from simulation.kubectl.grammar.parse import not_simulated_error
 
 
-class Asked(Record):
+class ParsedArgs(Record):
     """A parsed command line."""
 
     options: Mapping[str, str]
@@ -19,7 +19,7 @@ class Asked(Record):
         return name in self.options
 
 
-def asked(program: str, words: list[str], known: Mapping[str, str]) -> Asked:
+def parse_args(program: str, words: list[str], known: Mapping[str, str]) -> ParsedArgs:
     """Parse a command line; raise CommandError for an unsupported option.
 
     known: maps each short or long spelling to the option's long name. A trailing "=" means that it takes a
@@ -48,4 +48,4 @@ def asked(program: str, words: list[str], known: Mapping[str, str]) -> Asked:
             value = value if sign else behind or (rest.pop(0) if rest else "")
             options[meant.removesuffix("=")] = value
             letters = []
-    return Asked(options, tuple(plain))
+    return ParsedArgs(options, tuple(plain))

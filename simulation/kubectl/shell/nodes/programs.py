@@ -6,7 +6,7 @@ from simulation.kernel.units import GIB, Bytes
 from simulation.kube.kubelet.pressure import free_disk
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell.nodes.crictl import crictl
-from simulation.kubectl.shell.nodes.services import Node, journalctl, service, systemctl
+from simulation.kubectl.shell.nodes.services import ServiceHost, journalctl, service, systemctl
 
 
 def _readable(size: Bytes) -> str:
@@ -17,7 +17,7 @@ def _readable(size: Bytes) -> str:
     return f"{tenths / 10:.1f}G" if tenths < 100 else f"{-(-size // GIB)}G"
 
 
-def df(node: Node, words: list[str]) -> Output:
+def df(node: ServiceHost, words: list[str]) -> Output:
     """Answer df: how full the disk is."""
     size, free = node.machine.disk, free_disk(node.machine)
     is_readable = any(word.startswith("-") and "h" in word for word in words)
@@ -49,7 +49,7 @@ def df(node: Node, words: list[str]) -> Output:
     )
 
 
-OF_NODE: dict[str, Callable[[Node, list[str]], Output]] = {
+NODE_PROGRAMS: dict[str, Callable[[ServiceHost, list[str]], Output]] = {
     "crictl": lambda node, words: crictl(node.world, node.machine, words),
     "df": df,
     "journalctl": journalctl,

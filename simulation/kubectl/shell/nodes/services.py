@@ -10,8 +10,14 @@ from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.nodes.journal import Line, in_order, lines_of, shown, since
-from simulation.kubectl.shell.nodes.options import asked
+from simulation.kubectl.shell.nodes.journal import (
+    JournalEntry,
+    format_entries,
+    parse_since,
+    sort_entries,
+    unit_entries,
+)
+from simulation.kubectl.shell.nodes.options import parse_args
 from simulation.machines.machines import Machine
 
 if TYPE_CHECKING:
@@ -30,7 +36,7 @@ LOG_LINES = 10
 """What `status` shows of the log."""
 
 
-class Node(Protocol):
+class ServiceHost(Protocol):
     """The node that the command runs on."""
 
     world: "World"
@@ -40,9 +46,9 @@ class Node(Protocol):
         """Make sure that something may change."""
 
 
-def systemctl(node: Node, words: list[str]) -> Output:
+def systemctl(node: ServiceHost, words: list[str]) -> Output:
     """Run systemctl."""
-    line = asked("systemctl", words[1:], OPTIONS)
+    line = parse_args("systemctl", words[1:], OPTIONS)
     verb, names = (line.words[0] if line.words else "list-units"), line.words[1:]
     if verb in ("daemon-reload", "reset-failed"):
         return Output()
@@ -71,7 +77,7 @@ def systemctl(node: Node, words: list[str]) -> Output:
     )
 
 
-def service(node: Node, words: list[str]) -> Output:
+def service(node: ServiceHost, words: list[str]) -> Output:
     """Run `service NAME ACTION`."""
     if len(words) < 3:
         return Output(
@@ -86,22 +92,22 @@ OPTIONS = {
 }  # fmt: skip
 
 
-def is_running(node: Node, name: str) -> bool:
+def is_running(node: ServiceHost, name: str) -> bool:
     """Tell whether the process of a unit runs."""
     return UNITS[name][0] not in node.machine.stopped
 
 
-def _row(node: Node, name: str) -> str:
+def _row(node: ServiceHost, name: str) -> str:
     state = "active   running" if is_running(node, name) else "inactive dead   "
     return f"  {name + '.service':<20} loaded {state} {UNITS[name][2]}\n"
 
 
-def _status(node: Node, name: str, verb: str) -> Output:
+def _status(node: ServiceHost, name: str, verb: str) -> Output:
     if name not in UNITS:
         return Output("", f"Unit {name}.service could not be found.\n", NO_UNIT)
     process, number, title, page = UNITS[name]
     runs, calendar, now = is_running(node, name), node.world.calendar, node.world.now
-    lines = lines_of(node.world, node.machine, name)
+    lines = unit_entries(node.world, node.machine, name)
     changed = node.machine.stopped.get(process, _started(lines, node.machine.since))
     state = "active (running)" if runs else "inactive (dead)"
     unit = "/usr/lib/systemd/system"
@@ -124,13 +130,13 @@ def _status(node: Node, name: str, verb: str) -> Output:
         ]
     else:
         text += [f"   Main PID: {number} (code=exited, status=0/SUCCESS)"]
-    log = shown(node.world.calendar, node.machine, lines[-LOG_LINES:])
+    log = format_entries(node.world.calendar, node.machine, lines[-LOG_LINES:])
     return Output(
         "".join(f"{line}\n" for line in (*text, "", *log)), "", 0 if runs else NOT_RUNNING
     )
 
 
-def _started(lines: list[Line], boot: Instant) -> Instant:
+def _started(lines: list[JournalEntry], boot: Instant) -> Instant:
     begun = (each.at for each in reversed(lines) if each.text.startswith("Started "))
     return next(begun, max(0, boot))
 
@@ -148,7 +154,7 @@ def _span(span: Duration) -> str:
     return " ".join(known[:2]) if known else "0s"
 
 
-def _switch(node: Node, name: str, verb: str) -> Output:
+def _switch(node: ServiceHost, name: str, verb: str) -> Output:
     """Start or stop a unit; what is so already is no mistake."""
     if name not in UNITS:
         return Output(
@@ -162,19 +168,19 @@ def _switch(node: Node, name: str, verb: str) -> Output:
     return Output()
 
 
-def _is_active(node: Node, name: str, verb: str) -> Output:
+def _is_active(node: ServiceHost, name: str, verb: str) -> Output:
     runs = name in UNITS and is_running(node, name)
     return Output("active\n" if runs else "inactive\n", "", 0 if runs else NOT_RUNNING)
 
 
-def _enable(node: Node, name: str, verb: str) -> Output:
+def _enable(node: ServiceHost, name: str, verb: str) -> Output:
     """Enable a unit, as both are; `is-enabled` says so."""
     if name not in UNITS:
         return Output("", f"Failed to {verb} unit: Unit {name}.service does not exist\n", 1)
     return Output("enabled\n" if verb == "is-enabled" else "")
 
 
-_VERBS: dict[str, Callable[[Node, str, str], Output]] = {
+_VERBS: dict[str, Callable[[ServiceHost, str, str], Output]] = {
     "enable": _enable,
     "is-active": _is_active,
     "is-enabled": _enable,
@@ -195,23 +201,25 @@ ERRORS = ("3", "err", "error")
 """Priorities of which only errors are left."""
 
 
-def journalctl(node: Node, words: list[str]) -> Output:
+def journalctl(node: ServiceHost, words: list[str]) -> Output:
     """Run journalctl for one unit or all, showing the last lines or those since a given time."""
-    line = asked("journalctl", words[1:], JOURNAL_OPTIONS)
+    line = parse_args("journalctl", words[1:], JOURNAL_OPTIONS)
     unit, given = line.options.get("unit", "").removesuffix(".service"), line.options
     lines = [
         each
         for name in ((unit,) if unit else UNITS)
-        for each in (lines_of(node.world, node.machine, name) if name in UNITS else ())
+        for each in (unit_entries(node.world, node.machine, name) if name in UNITS else ())
     ]
-    begin = since(node.world, given.get("since", ""))
+    begin = parse_since(node.world, given.get("since", ""))
     lines = [
-        each for each in in_order(lines) if each.at >= begin and given.get("grep", "") in each.text
+        each
+        for each in sort_entries(lines)
+        if each.at >= begin and given.get("grep", "") in each.text
     ]
     if given.get("priority") in ERRORS:
         lines = [each for each in lines if each.text.startswith("E")]
     count = int(given["lines"]) if given.get("lines", "").isdigit() else 0
     lines = lines[-count:] if count else lines
     lines = lines[::-1] if line.on("reverse") else lines
-    text = "".join(f"{each}\n" for each in shown(node.world.calendar, node.machine, lines))
+    text = "".join(f"{each}\n" for each in format_entries(node.world.calendar, node.machine, lines))
     return Output(text or "-- No entries --\n")

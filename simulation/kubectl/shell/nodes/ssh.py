@@ -7,9 +7,9 @@ from simulation.kernel.reasons import Refused
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.away import Acting, typed
-from simulation.kubectl.shell.home import Answer
-from simulation.kubectl.shell.nodes.node import ON_NODE, Node
+from simulation.kubectl.shell.away import NeedsSession, run_line
+from simulation.kubectl.shell.home import ProgramRunner
+from simulation.kubectl.shell.nodes.node import NODE_BUILTINS, NodeHost
 from simulation.machines.machines import OFF, ON, SERVER, VIRTUAL, Machine
 
 if TYPE_CHECKING:
@@ -22,7 +22,7 @@ FAILED = 255
 """Every failure of ssh itself; else the status is that of the command."""
 
 
-def understood(words: list[str]) -> tuple[str, tuple[str, ...]]:
+def parse_ssh_args(words: list[str]) -> tuple[str, tuple[str, ...]]:
     """Return the host and the remote command; raise CommandError if there is no host."""
     rest = list(words[1:])
     while rest and rest[0].startswith("-") and rest[0] != "--":
@@ -35,7 +35,7 @@ def understood(words: list[str]) -> tuple[str, tuple[str, ...]]:
     return rest[0].rpartition("@")[2], tuple(rest[1:])
 
 
-def machine_of(world: "World", host: str) -> Machine:
+def resolve_host(world: "World", host: str) -> Machine:
     """Return the machine that a host name refers to; raise CommandError if it is unreachable."""
     known = (each for each in world.machines.values() if host in (each.name, each.address))
     found = next(known, None)
@@ -50,19 +50,21 @@ def machine_of(world: "World", host: str) -> Machine:
     return found
 
 
-def ssh(world: "World", words: list[str], answer: Answer, given: str | None = None) -> Output:
+def ssh(
+    world: "World", words: list[str], answer: ProgramRunner, given: str | None = None
+) -> Output:
     """Run a line on a machine. The output waits if the line changes something and isn't yet allowed to.
 
     answer: runs programs that the machine doesn't implement, such as kubectl. given: standard input, or None
     while changes aren't allowed.
     """
-    host, command = understood(words)
-    node = Node(world, machine_of(world, host), answer, given)
+    host, command = parse_ssh_args(words)
+    node = NodeHost(world, resolve_host(world, host), answer, given)
     if not command:
         raise CommandError(message("ssh-needs-own-line"), FAILED)
     try:
-        return typed(node, " ".join(command), ON_NODE)
-    except Acting:
+        return run_line(node, " ".join(command), NODE_BUILTINS)
+    except NeedsSession:
         return Output(waits=True)
     except Refused as refused:
         raise CommandError(node.explained(refused), 1) from None

@@ -16,7 +16,7 @@ from simulation.machines.x509 import Certificate
 PEM = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\s]*)-----END \1-----")
 
 
-class Asked(Record):
+class OpensslArgs(Record):
     """A parsed openssl command line."""
 
     verb: str
@@ -29,7 +29,7 @@ class Asked(Record):
     stdin: str
 
 
-def text_of(asked: Asked, name: str, sort: str) -> str:
+def read_input(asked: OpensslArgs, name: str, sort: str) -> str:
     """Return a file's content, or standard input if the name is empty."""
     text = asked.stdin if name == "" else asked.files.get(name.removeprefix("./"))
     if text is None:
@@ -42,30 +42,32 @@ def text_of(asked: Asked, name: str, sort: str) -> str:
     return text
 
 
-def bytes_of(asked: Asked, name: str, sort: str, ending: str) -> bytes:
+def read_pem_block(asked: OpensslArgs, name: str, sort: str, ending: str) -> bytes:
     """Return the decoded content of the first PEM block of a given type."""
-    for called, body in PEM.findall(text_of(asked, name, sort)):
+    for called, body in PEM.findall(read_input(asked, name, sort)):
         if called.endswith(ending):
             return base64.b64decode("".join(body.split()))
     text = f"Could not read {sort} from {name or '<stdin>'}"
     raise CommandError(f"{text}\nUnable to load {sort}", 1)
 
 
-def private_key(asked: Asked, name: str) -> PrivateKey:
+def load_private_key(asked: OpensslArgs, name: str) -> PrivateKey:
     """Return the private key in a file."""
-    found = keys.decode_private_key(bytes_of(asked, name, "private key", "PRIVATE KEY"))
+    found = keys.decode_private_key(read_pem_block(asked, name, "private key", "PRIVATE KEY"))
     if found is None or found.modulus.bit_length() > max(keys.KEY_SIZES):
         # To sign with a longer one takes seconds.
         raise not_simulated_error(phrase("unsupported-key"), "openssl genrsa")
     return found
 
 
-def certificate(asked: Asked, name: str) -> Certificate:
+def load_certificate(asked: OpensslArgs, name: str) -> Certificate:
     """Return the certificate in a file."""
-    return x509.parse_certificate(bytes_of(asked, name, "certificate", "CERTIFICATE"))
+    return x509.parse_certificate(read_pem_block(asked, name, "certificate", "CERTIFICATE"))
 
 
-def done(asked: Asked, text: str, said: str = "", more: Mapping[str, str] = {}) -> Output:
+def write_output(
+    asked: OpensslArgs, text: str, said: str = "", more: Mapping[str, str] = {}
+) -> Output:
     """Return output that writes the text to the -out file, or prints it if there is none."""
     name = asked.flags.get("out", "")
     written: dict[str, str | None] = {**({name: text} if name else {}), **more}

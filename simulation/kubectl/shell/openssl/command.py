@@ -11,10 +11,10 @@ from simulation.kernel.messages import message, phrase
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.openssl.asked import Asked
+from simulation.kubectl.shell.openssl.asked import OpensslArgs
 from simulation.kubectl.shell.openssl.octets import digest, rand
 from simulation.kubectl.shell.openssl.private_keys import genrsa, rsa
-from simulation.kubectl.shell.openssl.signing import certify, request
+from simulation.kubectl.shell.openssl.signing import run_req, run_x509
 from simulation.kubectl.shell.openssl.telling import verify
 
 if TYPE_CHECKING:
@@ -107,7 +107,7 @@ def openssl(
                 f"openssl {verb} {word}", phrase("without", command=f"openssl {verb}", option=word)
             )
     charge(WORK.get(verb, 500) + len(stdin) // 4)
-    asked = Asked(verb, flags, tuple(plain), tuple(added), files, stdin)
+    asked = OpensslArgs(verb, flags, tuple(plain), tuple(added), files, stdin)
     try:
         return VERBS[verb](world, asked, number)
     except CommandError:
@@ -117,14 +117,14 @@ def openssl(
         return Output("", message("openssl-invalid-value", command=verb) + "\n", 1)
 
 
-VERBS: dict[str, Callable[["World", Asked, int], Output]] = {
+VERBS: dict[str, Callable[["World", OpensslArgs, int], Output]] = {
     "genrsa": genrsa,
     "md5": digest,
     "rand": rand,
-    "req": request,
+    "req": run_req,
     "rsa": rsa,
     "sha256": digest,
     "verify": verify,
     "version": lambda world, asked, number: Output("OpenSSL 3.0.19 27 Jan 2026\n"),
-    "x509": certify,
+    "x509": run_x509,
 }

@@ -13,7 +13,7 @@ LONG = {"commonName": "CN", "countryName": "C", "localityName": "L", "organizati
         "organizationalUnitName": "OU", "stateOrProvinceName": "ST"}  # fmt: skip
 
 
-def sections(text: str) -> dict[str, dict[str, str]]:
+def parse_config(text: str) -> dict[str, dict[str, str]]:
     """Parse a configuration file: [ section ] headers and name = value lines."""
     found: dict[str, dict[str, str]] = {}
     section = found.setdefault("", {})
@@ -27,7 +27,7 @@ def sections(text: str) -> dict[str, dict[str, str]]:
     return found
 
 
-def extensions(
+def parse_extensions(
     given: Mapping[str, str], config: Mapping[str, Mapping[str, str]]
 ) -> tuple[Extension, ...]:
     """Parse X.509 extensions as written in -addext or a configuration file."""

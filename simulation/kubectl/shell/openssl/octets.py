@@ -8,7 +8,7 @@ from simulation.kernel.messages import phrase
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.limits import RANDOM_BYTES_MAX
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.openssl.asked import Asked, done, text_of
+from simulation.kubectl.shell.openssl.asked import OpensslArgs, read_input, write_output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -20,7 +20,7 @@ def random_bytes(world: "World", size: int, *what: str | int) -> bytes:
     return b"".join(each.to_bytes(8, "big") for each in rolls)[:size]
 
 
-def rand(world: "World", asked: Asked, number: int) -> Output:
+def rand(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Print random bytes as text."""
     if not asked.words or not asked.words[-1].isdecimal():
         return Output("", "rand: Use -help for summary.\n", 1)
@@ -29,15 +29,15 @@ def rand(world: "World", asked: Asked, number: int) -> Output:
         raise not_simulated_error(phrase("random-bytes"), "openssl rand -hex 16")
     held = random_bytes(world, size, number)
     if "hex" in asked.flags:
-        return done(asked, f"{held.hex()}\n")
+        return write_output(asked, f"{held.hex()}\n")
     text = base64.b64encode(held).decode()
-    return done(asked, "".join(f"{text[at : at + 64]}\n" for at in range(0, len(text), 64)))
+    return write_output(asked, "".join(f"{text[at : at + 64]}\n" for at in range(0, len(text), 64)))
 
 
-def digest(world: "World", asked: Asked, number: int) -> Output:
+def digest(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Return the digest of a file."""
     function = {"md5": md5, "sha256": sha256}[asked.verb]
     name = asked.words[0] if asked.words else ""
-    held = function(text_of(asked, name, "file").encode()).hexdigest()
+    held = function(read_input(asked, name, "file").encode()).hexdigest()
     called = {"md5": "MD5", "sha256": "SHA2-256"}[asked.verb]
-    return done(asked, f"{called}({name or 'stdin'})= {held}\n")
+    return write_output(asked, f"{called}({name or 'stdin'})= {held}\n")

@@ -5,25 +5,25 @@ from typing import TYPE_CHECKING
 from simulation.kernel.messages import phrase
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
-from simulation.kubectl.shell.openssl.asked import Asked, done, private_key
+from simulation.kubectl.shell.openssl.asked import OpensslArgs, load_private_key, write_output
 from simulation.machines import keys
 from simulation.machines.keys import PrivateKey
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
-SIZE = 2048
+DEFAULT_KEY_BITS = 2048
 
 
-def genrsa(world: "World", asked: Asked, number: int) -> Output:
+def genrsa(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Generate a private key."""
-    size = asked.words[-1] if asked.words else str(SIZE)
+    size = asked.words[-1] if asked.words else str(DEFAULT_KEY_BITS)
     if not size.isdecimal():
         return Output("", f'genrsa: Can\'t parse "{size}" as a number\n', 1)
-    return done(asked, keys.encode_private_key(new_key(world, asked, size, number)))
+    return write_output(asked, keys.encode_private_key(new_key(world, asked, size, number)))
 
 
-def new_key(world: "World", asked: Asked, size: str, number: int) -> PrivateKey:
+def new_key(world: "World", asked: OpensslArgs, size: str, number: int) -> PrivateKey:
     """Draw a private key of the given size."""
     if int(size) not in keys.KEY_SIZES:
         raise not_simulated_error(
@@ -33,17 +33,17 @@ def new_key(world: "World", asked: Asked, size: str, number: int) -> PrivateKey:
     return keys.derive_key(int(size), world.dice.roll("rsa key", world.now, number, *names))
 
 
-def rsa(world: "World", asked: Asked, number: int) -> Output:
+def rsa(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Print a private key or its public key."""
-    key = private_key(asked, asked.flags.get("in", ""))
+    key = load_private_key(asked, asked.flags.get("in", ""))
     text = f"Modulus={key.modulus:X}\n" if "modulus" in asked.flags else ""
     text += "RSA key ok\n" if "check" in asked.flags else ""
     if "noout" in asked.flags:
         return Output(text)
     if "pubout" in asked.flags:
-        return done(
+        return write_output(
             asked,
             text + keys.encode_pem("PUBLIC KEY", keys.encode_public_key(key)),
             "writing RSA key\n",
         )
-    return done(asked, text + keys.encode_private_key(key), "writing RSA key\n")
+    return write_output(asked, text + keys.encode_private_key(key), "writing RSA key\n")

@@ -7,11 +7,21 @@ from simulation.kernel.units import HOUR
 from simulation.kubectl.limits import DAYS_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import certificates
-from simulation.kubectl.shell.openssl.asked import Asked, bytes_of, certificate, done, private_key
-from simulation.kubectl.shell.openssl.configuration import extensions, sections, subject_of
+from simulation.kubectl.shell.openssl.asked import (
+    OpensslArgs,
+    load_certificate,
+    load_private_key,
+    read_pem_block,
+    write_output,
+)
+from simulation.kubectl.shell.openssl.configuration import (
+    parse_config,
+    parse_extensions,
+    subject_of,
+)
 from simulation.kubectl.shell.openssl.octets import random_bytes
-from simulation.kubectl.shell.openssl.private_keys import SIZE, new_key
-from simulation.kubectl.shell.openssl.telling import told_certificate, told_request
+from simulation.kubectl.shell.openssl.private_keys import DEFAULT_KEY_BITS, new_key
+from simulation.kubectl.shell.openssl.telling import show_certificate, show_request
 from simulation.machines import keys, x509
 
 if TYPE_CHECKING:
@@ -22,29 +32,29 @@ PROGRESS = "....+..+.........+.....+++++*..+...+....+.....+............+++++*\n"
 """While it looks for primes it prints a dot for each number."""
 
 
-def request(world: "World", asked: Asked, number: int) -> Output:
+def run_req(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Create a CSR, create a self-signed certificate with -x509, or print a CSR."""
     flags, said, more = asked.flags, "", dict[str, str]()
     is_new = "new" in flags or "newkey" in flags or "x509" in flags
     if not is_new:
-        return told_request(asked)
-    config = sections(asked.files.get(flags["config"], "")) if "config" in flags else {}
+        return show_request(asked)
+    config = parse_config(asked.files.get(flags["config"], "")) if "config" in flags else {}
     subject = subject_of(flags, config)
     if "newkey" in flags or "key" not in flags:
-        size = flags.get("newkey", "").removeprefix("rsa:") or str(SIZE)
+        size = flags.get("newkey", "").removeprefix("rsa:") or str(DEFAULT_KEY_BITS)
         key = new_key(world, asked, size, number)
         more[flags.get("keyout", "privkey.pem")] = keys.encode_private_key(key)
         said = PROGRESS * 2 + "-----\n"
     else:
-        key = private_key(asked, flags["key"])
+        key = load_private_key(asked, flags["key"])
     given = dict(each.split("=", 1) for each in asked.added)
     wanted = "extensions" if "x509" in flags else "reqexts"
     usual = config.get("req", {}).get("x509_extensions" if "x509" in flags else "req_extensions")
     section = flags.get(wanted) or usual or ""
-    added = extensions({**config.get(section, {}), **given}, config)
+    added = parse_extensions({**config.get(section, {}), **given}, config)
     if "x509" not in flags:
         asking = keys.encode_pem("CERTIFICATE REQUEST", x509.create_csr(subject, key, added))
-        return done(asked, asking, said, more)
+        return write_output(asked, asking, said, more)
     public = keys.encode_public_key(key)
     if not any(each.id == x509.CONSTRAINTS for each in added):
         added = (x509.basic_constraints(True), *added)
@@ -52,32 +62,34 @@ def request(world: "World", asked: Asked, number: int) -> Output:
     serial = int.from_bytes(random_bytes(world, 20, number), "big") >> 1
     begins, ends = _dates(world, flags)
     made = x509.create_certificate(subject, public, subject, key, serial, begins, ends, added)
-    return done(asked, keys.encode_pem("CERTIFICATE", made), said, more)
+    return write_output(asked, keys.encode_pem("CERTIFICATE", made), said, more)
 
 
-def certify(world: "World", asked: Asked, number: int) -> Output:
+def run_x509(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Sign a CSR or print a certificate."""
-    return _signed(world, asked, number) if "req" in asked.flags else told_certificate(world, asked)
+    return _signed(world, asked, number) if "req" in asked.flags else show_certificate(world, asked)
 
 
-def _signed(world: "World", asked: Asked, number: int) -> Output:
+def _signed(world: "World", asked: OpensslArgs, number: int) -> Output:
     flags, more = asked.flags, dict[str, str]()
-    content = bytes_of(asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST")
+    content = read_pem_block(
+        asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST"
+    )
     wanted = x509.parse_csr(content)
     if not wanted.is_signed_by(wanted.modulus):
         return Output("", "Certificate request self-signature did not match the contents\n", 1)
-    said = f"Certificate request self-signature ok\nsubject={certificates.name(wanted.subject)}\n"
+    said = f"Certificate request self-signature ok\nsubject={certificates.format_name(wanted.subject)}\n"
     if "CA" in flags:
-        authority, key = certificate(asked, flags["CA"]), private_key(asked, flags.get("CAkey") or flags["CA"])  # fmt: skip
+        authority, key = load_certificate(asked, flags["CA"]), load_private_key(asked, flags.get("CAkey") or flags["CA"])  # fmt: skip
         if authority.modulus != key.modulus:
             text = "CA certificate and CA private key do not match\n"
             return Output("", said + text, 1)
         issuer, public = authority.subject, authority.public
     else:
-        key = private_key(asked, flags["signkey"])
+        key = load_private_key(asked, flags["signkey"])
         issuer, public = wanted.subject, keys.encode_public_key(key)
-    config = sections(asked.files.get(flags["extfile"], "")) if "extfile" in flags else {}
-    added = extensions(config.get(flags.get("extensions", ""), {}), config)
+    config = parse_config(asked.files.get(flags["extfile"], "")) if "extfile" in flags else {}
+    added = parse_extensions(config.get(flags.get("extensions", ""), {}), config)
     if added:
         added = (
             *added,
@@ -91,7 +103,7 @@ def _signed(world: "World", asked: Asked, number: int) -> Output:
     made = x509.create_certificate(
         wanted.subject, wanted.public, issuer, key, serial, begins, ends, added
     )
-    return done(asked, keys.encode_pem("CERTIFICATE", made), said, more)
+    return write_output(asked, keys.encode_pem("CERTIFICATE", made), said, more)
 
 
 def _dates(world: "World", flags: Mapping[str, str]) -> tuple[str, str]:

@@ -6,7 +6,12 @@ from typing import TYPE_CHECKING
 
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import certificates
-from simulation.kubectl.shell.openssl.asked import Asked, bytes_of, certificate, done
+from simulation.kubectl.shell.openssl.asked import (
+    OpensslArgs,
+    load_certificate,
+    read_pem_block,
+    write_output,
+)
 from simulation.machines import keys, x509
 from simulation.machines.x509 import Certificate
 
@@ -14,24 +19,26 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def told_request(asked: Asked) -> Output:
+def show_request(asked: OpensslArgs) -> Output:
     """Print the selected fields of a CSR."""
     flags = asked.flags
-    content = bytes_of(asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST")
+    content = read_pem_block(
+        asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST"
+    )
     paper, said = x509.parse_csr(content), ""
     if "verify" in flags:
         is_right = paper.is_signed_by(paper.modulus)
         said = f"Certificate request self-signature verify {'OK' if is_right else 'failure'}\n"
-    text = certificates.request(paper) if "text" in flags else ""
-    text += f"subject={certificates.name(paper.subject)}\n" if "subject" in flags else ""
+    text = certificates.format_request(paper) if "text" in flags else ""
+    text += f"subject={certificates.format_name(paper.subject)}\n" if "subject" in flags else ""
     text += "" if "noout" in flags else keys.encode_pem("CERTIFICATE REQUEST", content)
-    return done(asked, text, said)
+    return write_output(asked, text, said)
 
 
-def told_certificate(world: "World", asked: Asked) -> Output:
+def show_certificate(world: "World", asked: OpensslArgs) -> Output:
     """Print the selected fields of a certificate."""
     flags = asked.flags
-    content = bytes_of(asked, flags.get("in", ""), "certificate", "CERTIFICATE")
+    content = read_pem_block(asked, flags.get("in", ""), "certificate", "CERTIFICATE")
     paper = x509.parse_certificate(content)
     text = "".join(TELLS[flag](paper, content, flags) for flag in flags if flag in TELLS)
     status = 0
@@ -41,12 +48,12 @@ def told_certificate(world: "World", asked: Asked) -> Output:
         text += f"Certificate will {'' if status else 'not '}expire\n"
     if "noout" not in flags:
         text += keys.encode_pem("CERTIFICATE", content)
-    return Output(text, "", status) if "out" not in flags else done(asked, text)
+    return Output(text, "", status) if "out" not in flags else write_output(asked, text)
 
 
 def _fingerprint(paper: Certificate, content: bytes, flags: Mapping[str, str]) -> str:
     sort, digest = ("sha256", sha256) if "sha256" in flags else ("SHA1", sha1)
-    return f"{sort} Fingerprint={certificates.colons(digest(content).digest()).upper()}\n"
+    return f"{sort} Fingerprint={certificates.format_hex(digest(content).digest()).upper()}\n"
 
 
 def _named_extensions(paper: Certificate, content: bytes, flags: Mapping[str, str]) -> str:
@@ -54,40 +61,40 @@ def _named_extensions(paper: Certificate, content: bytes, flags: Mapping[str, st
            "basicConstraints": x509.CONSTRAINTS}  # fmt: skip
     wanted = [ids.get(each) for each in flags["ext"].split(",")]
     found = tuple(each for each in paper.extensions if each.id in wanted)
-    return certificates.extensions(found, 0) or "No extensions matching the criteria found\n"
+    return certificates.format_extensions(found, 0) or "No extensions matching the criteria found\n"
 
 
 TELLS: dict[str, Callable[[Certificate, bytes, Mapping[str, str]], str]] = {
     "dates": lambda paper, content, flags: (
-        f"notBefore={certificates.date(paper.begins)}\nnotAfter={certificates.date(paper.ends)}\n"
+        f"notBefore={certificates.format_date(paper.begins)}\nnotAfter={certificates.format_date(paper.ends)}\n"
     ),
-    "enddate": lambda paper, content, flags: f"notAfter={certificates.date(paper.ends)}\n",
+    "enddate": lambda paper, content, flags: f"notAfter={certificates.format_date(paper.ends)}\n",
     "ext": _named_extensions,
     "fingerprint": _fingerprint,
-    "issuer": lambda paper, content, flags: f"issuer={certificates.name(paper.issuer)}\n",
+    "issuer": lambda paper, content, flags: f"issuer={certificates.format_name(paper.issuer)}\n",
     "modulus": lambda paper, content, flags: f"Modulus={paper.modulus:X}\n",
     "serial": lambda paper,
     content,
-    flags: f"serial={certificates.colons(paper.serial.to_bytes((paper.serial.bit_length() + 7) // 8 or 1, 'big'), '').upper()}\n",
-    "startdate": lambda paper, content, flags: f"notBefore={certificates.date(paper.begins)}\n",
-    "subject": lambda paper, content, flags: f"subject={certificates.name(paper.subject)}\n",
-    "text": lambda paper, content, flags: certificates.certificate(paper),
+    flags: f"serial={certificates.format_hex(paper.serial.to_bytes((paper.serial.bit_length() + 7) // 8 or 1, 'big'), '').upper()}\n",
+    "startdate": lambda paper,
+    content,
+    flags: f"notBefore={certificates.format_date(paper.begins)}\n",
+    "subject": lambda paper, content, flags: f"subject={certificates.format_name(paper.subject)}\n",
+    "text": lambda paper, content, flags: certificates.format_certificate(paper),
 }
 """What can be asked of a certificate."""
 
 
-def verify(world: "World", asked: Asked, number: int) -> Output:
+def verify(world: "World", asked: OpensslArgs, number: int) -> Output:
     """Check that a certificate was signed by a trusted certificate."""
     text, errors = "", ""
-    trusted = certificate(asked, asked.flags["CAfile"]) if "CAfile" in asked.flags else None
+    trusted = load_certificate(asked, asked.flags["CAfile"]) if "CAfile" in asked.flags else None
     for name in asked.words:
-        paper = certificate(asked, name)
+        paper = load_certificate(asked, name)
         if trusted is not None and paper.is_signed_by(trusted.modulus):
             text += f"{name}: OK\n"
             continue
         is_own = paper.issuer == paper.subject
         why = "18 at 0 depth lookup: self-signed certificate" if is_own else "20 at 0 depth lookup: unable to get local issuer certificate"  # fmt: skip
-        errors += (
-            f"{certificates.name(paper.subject)}\nerror {why}\nerror {name}: verification failed\n"
-        )
+        errors += f"{certificates.format_name(paper.subject)}\nerror {why}\nerror {name}: verification failed\n"
     return Output(text, errors, 2 if errors else 0)

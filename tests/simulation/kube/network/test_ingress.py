@@ -5,7 +5,7 @@ import pytest
 from simulation.kube.network.hops import Request
 from simulation.kube.network.trace import from_outside
 from simulation.kube.rules.routing import BALANCER_ADDRESS
-from simulation.kubectl.shell.urls import split_url
+from simulation.kubectl.shell.urls import parse_url
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -191,7 +191,7 @@ def test_a_path_may_be_a_regular_expression_and_be_rewritten(lab: Lab) -> None:
 
 def answering(lab: Lab, url: str) -> str:
     """Return the workload that answers, or the status."""
-    done = from_outside(lab.world, split_url(url))
+    done = from_outside(lab.world, parse_url(url))
     return done.pod.partition("/")[2].partition("-")[0] or str(done.code)
 
 

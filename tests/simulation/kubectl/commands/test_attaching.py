@@ -17,7 +17,7 @@ LOAD = (
 
 
 def begun(lab: Lab, line: str) -> str:
-    given = {"do": "kubectl", "argv": pipes.split(line)}
+    given = {"do": "kubectl", "argv": pipes.split_line(line)}
     lab.submit(commands.parse(given), "attached", "tester")
     return "attached"
 

@@ -53,5 +53,7 @@ def test_what_is_read_changes_nothing_for_those_who_are_stored() -> None:
     for lab in (asked, quiet):
         report = lab.world.store.get(Pod, "default/report")
         assert report is not None
-        answers.add(inside.run(lab.world, report, ("curl", "-s", "http://cart/")).stdout)
+        answers.add(
+            inside.run_network_program(lab.world, report, ("curl", "-s", "http://cart/")).stdout
+        )
     assert len([each for each in answers if " " in each]) == 1

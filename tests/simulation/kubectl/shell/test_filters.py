@@ -36,7 +36,7 @@ TEXT = "one\ntwo\nthree\nfour\nfive\nsix\nseven\n"
     ],
 )
 def test_grep_takes_its_options_as_people_write_them(line, said):
-    assert filters.apply(["grep", *line.split()], TEXT) == (said, 0 if said else 1)
+    assert filters.run_filter(["grep", *line.split()], TEXT) == (said, 0 if said else 1)
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ def test_grep_takes_its_options_as_people_write_them(line, said):
 )
 def test_grep_refuses_what_it_does_not_know(line, said):
     with pytest.raises(CommandError) as refused:
-        filters.apply(["grep", *line.split()], TEXT)
+        filters.run_filter(["grep", *line.split()], TEXT)
 
     assert refused.value.text.splitlines()[0] == said
     assert refused.value.exit_code == 2
