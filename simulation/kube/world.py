@@ -28,21 +28,25 @@ from simulation.kube.controllers.heartbeats import Heartbeats, HeartbeatsState
 from simulation.kube.controllers.leader_election import LeaderElection, LeaderElectionState
 from simulation.kube.controllers.manager import Manager, ManagerState
 from simulation.kube.etcd import leadership
-from simulation.kube.etcd.group import Consensus
-from simulation.kube.etcd.leadership import Leadership, LeadershipState
-from simulation.kube.etcd.state import ConsensusState
+from simulation.kube.etcd.group import RaftGroup
+from simulation.kube.etcd.leadership import LeadershipObserver, LeadershipState
+from simulation.kube.etcd.state import RaftGroupState
 from simulation.kube.faults import aftermath, control_plane, disks, power, processes
 from simulation.kube.faults import members as membership
-from simulation.kube.faults.aftermath import Aftermath
+from simulation.kube.faults.aftermath import FaultImpact
 from simulation.kube.faults.cluster import FaultsCluster
 from simulation.kube.faults.members import Members, MembersState
 from simulation.kube.kubelet import files, kubelet, liveness, pages, pressure, timers
-from simulation.kube.kubelet.stages import Answer, Played
+from simulation.kube.kubelet.stages import ProgramResult, ScriptResult
 from simulation.kube.kubelet.state import Kubelets, KubeletsState
-from simulation.kube.kubelet.stored import give_back, without_pods
+from simulation.kube.kubelet.stored import compact_kubelet_state, restore_kubelet_state
 from simulation.kube.network import clients, lanes, metrics_paths, policies, solving
 from simulation.kube.network.metrics import MetricsApi
-from simulation.kube.network.remembering import Remembered, apart, together
+from simulation.kube.network.remembering import (
+    PackedProxyCaches,
+    pack_proxy_caches,
+    unpack_proxy_caches,
+)
 from simulation.kube.network.state import TrafficState
 from simulation.kube.network.traffic import Traffic
 from simulation.kube.objects.kinds import AnyObject
@@ -69,7 +73,7 @@ class WorldState(State):
 
     now: Instant = 0
     last_fault: int = 0
-    aftermath: Aftermath | None = None
+    aftermath: FaultImpact | None = None
     """The latest fault that silences a node, and what came of it."""
     workers_made: int = 0
     settings: Settings = msgspec.field(default_factory=Settings)
@@ -77,7 +81,7 @@ class WorldState(State):
     removed: dict[str, Instant] = {}
     """Machines that were taken away, and when, the earliest first."""
     links: LinksState = msgspec.field(default_factory=LinksState)
-    consensus: ConsensusState | None = None
+    consensus: RaftGroupState | None = None
     store: StoreState = msgspec.field(default_factory=StoreState)
     api: ApiState = msgspec.field(default_factory=ApiState)
     watches: WatchesState = msgspec.field(name="readers", default_factory=WatchesState)
@@ -95,7 +99,7 @@ class WorldState(State):
     timeline: list[Event] = []
     server_health: ServerHealthState = msgspec.field(default_factory=ServerHealthState)
     outside: ExternalState = msgspec.field(default_factory=ExternalState)
-    remembered: Remembered = msgspec.field(default_factory=Remembered)
+    remembered: PackedProxyCaches = msgspec.field(default_factory=PackedProxyCaches)
     """In a checkpoint: what `traffic.frozen` holds while the lab lives."""
 
 
@@ -122,14 +126,14 @@ class World(FaultsCluster):
         self.watches = Watches(state.watches)
         self.manager = Manager(controllers.RECONCILERS, state.manager)
         self.scheduler = Scheduler(state.scheduler)
-        give_back(state.kubelets, self.store)
+        restore_kubelet_state(state.kubelets, self.store)
         self.kubelets = Kubelets(state.kubelets)
         self.heartbeats = Heartbeats(state.heartbeats)
         self.leader_election = LeaderElection(state.leader_election)
-        state.traffic.frozen.update(apart(state.remembered))
-        state.remembered = Remembered()
+        state.traffic.frozen.update(unpack_proxy_caches(state.remembered))
+        state.remembered = PackedProxyCaches()
         self.traffic = Traffic(state.traffic)
-        self.leadership = Leadership(state.leadership)
+        self.leadership = LeadershipObserver(state.leadership)
         self.members = Members(state.members)
         self.ledger = state.ledger
         self.events = EventLog(state.events)
@@ -139,7 +143,7 @@ class World(FaultsCluster):
         self.marks = ChangeTracker()
         self.moves = 0
         """Events and commands so far, for those who ask whether anything can have changed."""
-        self.consensus = Consensus(
+        self.consensus = RaftGroup(
             self.timeline,
             dice,
             self.links,
@@ -201,9 +205,9 @@ class World(FaultsCluster):
         return msgspec.structs.replace(
             given,
             store=compact_for_checkpoint(given.store),
-            kubelets=without_pods(given.kubelets, self.store),
+            kubelets=compact_kubelet_state(given.kubelets, self.store),
             traffic=msgspec.structs.replace(given.traffic, frozen={}),
-            remembered=together(given.traffic.frozen),
+            remembered=pack_proxy_caches(given.traffic.frozen),
         )
 
     # --- what one part asks about another
@@ -228,7 +232,7 @@ class World(FaultsCluster):
         return self.kubelets.works(self, node)
 
     def liveness_fails_at(self, node: str, container: str, since: Instant) -> Instant | None:
-        return liveness.fails_at(self, node, container, since)
+        return liveness.liveness_failure_time(self, node, container, since)
 
     def requests_served(self, pod: str) -> list[tuple[str, int]]:
         routes = self.traffic.state.routes
@@ -242,7 +246,7 @@ class World(FaultsCluster):
             self.traffic.pod_changed(change.key)
         else:
             self._noted(change)
-        if policies.concerns(self, change):
+        if policies.affects_filtering(self, change):
             self.traffic_changed()
         for observer in self.observers:
             observer(change)
@@ -257,11 +261,11 @@ class World(FaultsCluster):
             self.kinds.clear()
             self.kinds.update(definitions.custom_kinds(self.store))
         if change.kind == "PersistentVolume":
-            files.reclaimed(self.machines, self.outside.written, change)
+            files.reclaim_volume_files(self.machines, self.outside.written, change)
         if change.kind in ("Deployment", "Node"):
-            aftermath.review(self)
+            aftermath.update_impact(self)
         kubernetes_service.on_change(self, change)
-        lanes.heard(self, change)
+        lanes.on_service_changed(self, change)
 
     def reality_changed(self, cause: int = 0, before_ticks: bool = False) -> None:
         if self.control_plane():
@@ -298,48 +302,48 @@ class World(FaultsCluster):
         self.traffic.serves_otherwise(self, pod)
 
     def asked_from(self) -> set[str]:
-        return solving.asked_from(self)
+        return solving.machines_routing_traffic(self)
 
     def page(self, pod: Pod, port: int, path: str, client: str = "") -> WebResponse | None:
-        return pages.page(self, pod, port, path, client)
+        return pages.serve_from_pod(self, pod, port, path, client)
 
     def traffic_solved(self) -> None:
-        aftermath.review(self)
+        aftermath.update_impact(self)
 
     def memory_taken(self, node: str, owner: str = "") -> None:
-        pressure.review(self, node, owner)
+        pressure.on_usage_increased(self, node, owner)
 
     def shutdown_done(self, node: str) -> None:
         power.lose_power(self, node)
 
     def container_started(self, node: str, container: str) -> None:
         self.marks.add(node)
-        processes.container_started(self, node, container)
-        control_plane.started(self, node, container)
+        processes.on_container_started(self, node, container)
+        control_plane.on_component_started(self, node, container)
 
     def client_started(self, pod: Pod, container: str, asks: Asking) -> None:
-        clients.add(self, pod, container, asks)
+        clients.add_client(self, pod, container, asks)
 
-    def looked_up(self, pod: Pod, words: tuple[str, ...]) -> Answer | None:
+    def looked_up(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
         return self.sessions.looked_up(self, pod, words) if self.sessions is not None else None
 
     def played(
         self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
-    ) -> Played | None:
+    ) -> ScriptResult | None:
         if self.sessions is None:
             return None
         return self.sessions.played(self, pod, name, words, begun, until)
 
     def container_ended(self, node: str, container: str) -> None:
         self.marks.add(node)
-        control_plane.ended(self, node, container)
-        processes.container_ended(self, node, container)
+        control_plane.on_component_exited(self, node, container)
+        processes.on_container_exited(self, node, container)
 
     def process_exits(self, node: str, process: str, cause: int) -> None:
-        control_plane.end(self, node, process, cause)
+        control_plane.stop_component(self, node, process, cause)
 
     def liveness_failed(self, node: str, container: str, text: str) -> None:
-        liveness.fail(self, node, container, text)
+        liveness.fail_liveness_probe(self, node, container, text)
 
     def set_load(
         self, route: str, rps: int, shape: str = "", over: Duration = 0, keeps: bool = False
@@ -351,21 +355,21 @@ class World(FaultsCluster):
         return MetricsApi(self)
 
     def aggregated(self, path: str) -> dict[str, Any] | Refused | None:
-        return metrics_paths.answer(self, path)
+        return metrics_paths.serve_metrics_path(self, path)
 
     def watch_connected(self, watch: Watch) -> None:
         self.marks.add(watch.name)
         if watch.name in self.machines:
-            processes.watch_connected(self, watch.name)
+            processes.on_watch_connected(self, watch.name)
             if watch.name in self.kubelets.state.kubelets:
-                kubelet.connected(self, watch.name)
+                kubelet.on_connected(self, watch.name)
             self.heartbeats.review_one(self, watch.name)
 
     def watch_lost(self, watch: Watch) -> None:
         self.marks.add(watch.name)
         if watch.name in self.machines:
-            solving.freeze(self, watch.name)
-            kubelet.lost(self, watch.name)
+            solving.freeze_proxy_cache(self, watch.name)
+            kubelet.on_disconnected(self, watch.name)
 
     def heard(self, watch: Watch, changes: list[Change]) -> None:
         if watch.name == manager.PROCESS:
@@ -374,12 +378,12 @@ class World(FaultsCluster):
         elif watch.name == scheduler.PROCESS:
             self.scheduler.heard(self, changes)
         else:
-            kubelet.heard(self, watch.name, changes)
+            kubelet.on_watch_events(self, watch.name, changes)
             are_routed = [each.kind in watches.ROUTING_KINDS for each in changes]
             if False in are_routed:
                 self.marks.add(watch.name)
             if True in are_routed:
-                solving.news(self, watch.name)
+                solving.schedule_proxy_sync(self, watch.name)
 
     def relisted(self, watch: Watch) -> None:
         if watch.name == manager.PROCESS:
@@ -388,8 +392,8 @@ class World(FaultsCluster):
             self.scheduler.relisted(self)
         else:
             self.marks.add(watch.name)
-            kubelet.relisted(self, watch.name)
-            solving.news(self, watch.name)
+            kubelet.on_relist(self, watch.name)
+            solving.schedule_proxy_sync(self, watch.name)
 
     def lease_won(self, lease: str, holder: str) -> None:
         part = self.manager if lease == manager.PROCESS else self.scheduler

@@ -19,9 +19,9 @@ from simulation.kube.api.servers import Server
 from simulation.kube.api.updating import decode_manifest
 from simulation.kube.controllers import history
 from simulation.kube.faults.inventory import addresses_of_worker, plug_in
-from simulation.kube.kubelet.adoption import adopt
-from simulation.kube.kubelet.node_status import node_object, tell_started
-from simulation.kube.kubelet.static_pods import static_pods
+from simulation.kube.kubelet.adoption import add_running_pod
+from simulation.kube.kubelet.node_status import make_initial_node, record_starting_event
+from simulation.kube.kubelet.static_pods import make_control_plane_pods
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import ObjectMeta
@@ -138,20 +138,20 @@ def _elect_processes(world: World) -> None:
 
 
 def _register(world: World, machine: Machine, pool: str) -> None:
-    node = node_object(machine, world.now, world.settings.max_pods_per_node)
+    node = make_initial_node(machine, world.now, world.settings.max_pods_per_node)
     if pool:
         # The provisioner labels the nodes, as cloud providers do. The kubelet keeps existing labels.
         labels = {**node.metadata.labels, POOL_LABEL: pool}
         node = replace(node, metadata=replace(node.metadata, labels=labels))
     _commit(world, node)
     world.kubelets.add(world, machine.name)
-    tell_started(world, machine.name)
+    record_starting_event(world, machine.name)
     world.watches.add(world, machine.name, machine.name)
     if machine.role == CONTROL_PLANE:
-        for static in static_pods(machine):
+        for static in make_control_plane_pods(machine):
             pod = _commit(world, with_defaults(static))
             assert isinstance(pod, Pod)
-            _replace_silently(world, adopt(world, pod, world.now))
+            _replace_silently(world, add_running_pod(world, pod, world.now))
 
 
 def _objects_of(world: World, text: str) -> list[AnyObject]:

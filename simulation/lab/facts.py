@@ -15,7 +15,7 @@ from typing import Any
 
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.api.printing.tables import pod_status
-from simulation.kube.network.metrics import cpu_now
+from simulation.kube.network.metrics import current_cpu_usage
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -133,7 +133,7 @@ def _runs(facts: Facts, pod: Pod) -> bool:
 
 
 def _used(facts: Facts, pod: Pod) -> int:
-    return cpu_now(facts.world, pod) * 100 // max(requests_of(pod).get("cpu", 0), 1)
+    return current_cpu_usage(facts.world, pod) * 100 // max(requests_of(pod).get("cpu", 0), 1)
 
 
 POD: dict[str, Field] = {

@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.kernel.reasons import Refused
-from simulation.kube.etcd.batches import Batch, Item
+from simulation.kube.etcd.batches import Batch, BatchItem
 from simulation.kube.world import World
 from simulation.raft.messages import Entry
 
@@ -95,7 +95,7 @@ def _writes(world: World, batch: Batch) -> dict[str, Any]:
     }
 
 
-def _of_item(world: World, item: Item) -> list[dict[str, Any]]:
+def _of_item(world: World, item: BatchItem) -> list[dict[str, Any]]:
     request = world.api.state.requests.get(item.request)
     is_waiting = not item.lines and request is not None and not request.results
     return [

@@ -7,7 +7,7 @@ from simulation.kernel.messages import collect_messages, messages_in_output
 from simulation.kernel.reasons import Refused
 from simulation.kube.api.manifests.codec import to_json, to_yaml
 from simulation.kube.api.reads import lookup_object
-from simulation.kube.network.policies import isolating
+from simulation.kube.network.policies import isolating_policies
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import ready_since
@@ -66,7 +66,7 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
             }
             for e in events[-20:]
         ],
-        "isolated": isolating(lab.world, found) if isinstance(found, Pod) else {},
+        "isolated": isolating_policies(lab.world, found) if isinstance(found, Pod) else {},
     }
 
 

@@ -15,7 +15,7 @@ from simulation.kube.api.admission import commit
 from simulation.kube.controllers import deployment, replicas
 from simulation.kube.controllers.daemonset import DaemonSetController, target_node
 from simulation.kube.controllers.manager import Outcome, Tools
-from simulation.kube.kubelet.adoption import adopt
+from simulation.kube.kubelet.adoption import add_running_pod
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -108,7 +108,7 @@ def _run(world: World, pod: Pod, room: Room, on: str = "") -> None:
     made = _commit(world, replace(pod, spec=replace(pod.spec, node_name=node)))
     if node:
         assert isinstance(made, Pod), "it was one"
-        write = Write("patch", adopt(world, made, world.now), SETTLED, ("status",))
+        write = Write("patch", add_running_pod(world, made, world.now), SETTLED, ("status",))
         result = commit(world, write, "lab", ())
         assert isinstance(result, Committed), "it was there"
         # Its kubelet has reported it: a thousand of them need not do so again when the lab opens.

@@ -7,7 +7,11 @@ viewer sees the same values, whenever and wherever they connect.
 from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.units import SECOND
-from simulation.kube.faults.aftermath import Aftermath, is_heard, suffered
+from simulation.kube.faults.aftermath import (
+    FaultImpact,
+    can_send_heartbeats,
+    count_affected_requests,
+)
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.pods import condition
 from simulation.lab.anticipation import next_eviction_at, not_ready_at
@@ -46,7 +50,7 @@ def clocks_row(world: "World") -> dict[str, Any] | None:
         "machine": name,
         "role": machine.role if machine else "",
         "off": machine is not None and machine.power == OFF,
-        "well": is_heard(world, name),
+        "well": can_send_heartbeats(world, name),
         "back_at": mark.back_at,
         "believed": ready.status if ready else None,
         "believed_since": ready.last_transition_time if ready else None,
@@ -64,7 +68,7 @@ def clocks_row(world: "World") -> dict[str, Any] | None:
     }
 
 
-def _moments(world: "World", mark: Aftermath) -> dict[str, int | None]:
+def _moments(world: "World", mark: FaultImpact) -> dict[str, int | None]:
     """Follow what the fault caused, and what that caused, and note what came first of each kind."""
     found: dict[str, int | None] = dict.fromkeys(MOMENTS.values())
     missing = len(found)
@@ -82,13 +86,13 @@ def _moments(world: "World", mark: Aftermath) -> dict[str, int | None]:
     return found
 
 
-def _users(world: "World", mark: Aftermath) -> dict[str, Any]:
+def _users(world: "World", mark: FaultImpact) -> dict[str, Any]:
     """Return the fault's impact on users so far, and its current rate per second.
 
     Both values freeze when the fault ends, because later failures have another cause.
     """
     now = world.now if mark.over_at is None else mark.counted_at
-    slow, failed = suffered(mark, now)
+    slow, failed = count_affected_requests(mark, now)
     return {
         "slow": slow // 1_000_000,
         "failed": failed // 1_000_000,

@@ -8,9 +8,13 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND, MilliCpu
 from simulation.kube.api.printing.tables import pod_status
-from simulation.kube.network.ingresses import certificates_of, name_of, served
-from simulation.kube.network.lanes import is_system, lanes_of
-from simulation.kube.network.metrics import cpu_now
+from simulation.kube.network.ingresses import (
+    build_ingress_certificates,
+    ingress_key,
+    list_served_ingresses,
+)
+from simulation.kube.network.lanes import assign_lanes, is_system_service
+from simulation.kube.network.metrics import current_cpu_usage
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress, Service
@@ -174,7 +178,7 @@ def pod_row(world: "World", key: str, pod: Pod, slot: int, services: list[str]) 
         "cpu": requests.get("cpu", 0),
         "memory": requests.get("memory", 0),
         "used_cpu": world.traffic.state.load.get(key, 0),
-        "cpu_now": cpu_now(world, pod),
+        "cpu_now": current_cpu_usage(world, pod),
         "ip": pod.status.pod_ip,
         "image": pod.spec.containers[0].image if pod.spec.containers else "",
         "labels": {name: value for name, value in meta.labels.items() if name != HASH_LABEL},
@@ -282,7 +286,7 @@ def service_rows(world: "World", is_whole: bool = True) -> Rows:
     services = sorted(
         world.store.list(Service), key=lambda each: each.metadata.creation_timestamp or 0
     )
-    lanes = lanes_of(services, world.traffic.state.lanes)
+    lanes = assign_lanes(services, world.traffic.state.lanes)
     for service in services:
         meta, spec = service.metadata, service.spec
         key = f"{meta.namespace}/{meta.name}"
@@ -302,7 +306,7 @@ def service_rows(world: "World", is_whole: bool = True) -> Rows:
             "selector": spec.selector or {},
             **({"endpoints": endpoints} if is_whole else {"listed": len(listed)}),
             "lane": lanes.get(key, 0),
-            "system": is_system(service),
+            "system": is_system_service(service),
         }
     return rows
 
@@ -315,9 +319,9 @@ def ingress_rows(world: "World") -> Rows:
     """
     rows: Rows = {}
     view = View(world.store)
-    ingresses = served(view)
-    certificates = certificates_of(view, ingresses)
-    names = {name_of(each) for each in ingresses}
+    ingresses = list_served_ingresses(view)
+    certificates = build_ingress_certificates(view, ingresses)
+    names = {ingress_key(each) for each in ingresses}
     for ingress in world.store.list(Ingress):
         meta = ingress.metadata
         canary = canary_of(ingress, "")
@@ -332,10 +336,10 @@ def ingress_rows(world: "World") -> Rows:
             for path in (rule.http.paths if rule.http else ())
         ]
         hosts = [rule.host for rule in ingress.spec.rules if ingress.spec.tls]
-        rows[name_of(ingress)] = {
+        rows[ingress_key(ingress)] = {
             "rules": rules,
             "class": ingress.spec.ingress_class_name or meta.annotations.get(CLASS_ANNOTATION, ""),
-            "served": name_of(ingress) in names,
+            "served": ingress_key(ingress) in names,
             "tls": {host: certificates[host].secret for host in hosts if host in certificates},
             "canary": canary.weight * 100 // canary.total if canary else None,
         }

@@ -146,7 +146,7 @@ _maybe_append = Log.maybe_append
 _step = Member.step
 _handle_append = replication.handle_append
 _accept_newer_term = Member._accept_newer_term
-_last_beat_heard = silence.last_beat_heard
+_last_beat_heard = silence.last_heartbeat_received
 
 BUGS: dict[str, tuple[Patch, ...]] = {
     "votes twice in a term": ((elections, "handle_vote_request", _vote_twice),),

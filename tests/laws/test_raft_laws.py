@@ -15,7 +15,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from simulation.kube.etcd.state import ConsensusState
+from simulation.kube.etcd.state import RaftGroupState
 from tests.simulation.kube.worlds import SmallWorld
 from tests.simulation.raft.judge import Judge
 
@@ -202,7 +202,7 @@ def test_a_thawed_group_goes_on_as_if_never_frozen(
         do(thawed, number, step)
         if number == pause:
             frozen = msgspec.msgpack.encode(thawed.consensus.state)
-            state = msgspec.msgpack.decode(frozen, type=ConsensusState)
+            state = msgspec.msgpack.decode(frozen, type=RaftGroupState)
             assert state == thawed.consensus.state
             thawed.thaw(state)
 

@@ -4,7 +4,7 @@ from abc import abstractmethod
 from typing import Any
 
 from simulation.kube.api.health import HealthCluster, ServerHealth
-from simulation.kube.etcd.leadership import Leadership
+from simulation.kube.etcd.leadership import LeadershipObserver
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Refused
 
@@ -12,7 +12,7 @@ from simulation.kube.store.writes import Refused
 class ApiCluster(HealthCluster):
     """What can be reached through an API."""
 
-    leadership: Leadership
+    leadership: LeadershipObserver
     server_health: ServerHealth
 
     def can_write_from(self, name: str) -> bool:

@@ -30,11 +30,11 @@ def report_lost(cluster: EtcdCluster, waiting: dict[int, LateWrite]) -> None:
     state = cluster.consensus.state
     for request in list(waiting):
         late = waiting[request]
-        if not late.batch or not views.holds(state, late.batch):
+        if not late.batch or not views.is_proposal_pending(state, late.batch):
             del waiting[request]
             cluster.story("late-write-lost", "Entry/", (late.cause,), client=late.client)
             continue
-        index, term = views.place_of(state, late.batch)
+        index, term = views.find_entry(state, late.batch)
         decided = views.committed_term(state, index) if index else None
         if decided is not None and decided != term:
             del waiting[request]

@@ -14,7 +14,7 @@ from simulation.kernel.units import Duration, Instant
 from simulation.kube.api import late_writes
 from simulation.kube.api.admission import commit
 from simulation.kube.api.late_writes import LateWrite
-from simulation.kube.etcd.batches import Batch, Item, applied_item
+from simulation.kube.etcd.batches import Batch, BatchItem, summarize_applied_item
 from simulation.kube.etcd.cluster import EtcdCluster
 from simulation.kube.limits import BATCHES_KEPT_MAX, LATE_WRITES_MAX, REQUESTS_PENDING_MAX
 from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable, Write
@@ -215,11 +215,11 @@ class Api:
         if server is None or not server.alive or not server.waiting:
             return
         waiting, server.waiting = server.waiting, []
-        items: list[Item] = []
+        items: list[BatchItem] = []
         for number in waiting:
             request = self.state.requests.get(number)
             if request is not None and not request.results:
-                items.append(Item(number, request.client, request.writes, request.causes))
+                items.append(BatchItem(number, request.client, request.writes, request.causes))
         if items:
             number = self._keep(Batch(server.name, tuple(items)))
             for item in items:
@@ -281,7 +281,7 @@ class Api:
             self._answer(cluster, batch)
         cluster.server_has_news(server.name)
 
-    def _commit(self, cluster: ServersCluster, item: Item, index: int) -> Item:
+    def _commit(self, cluster: ServersCluster, item: BatchItem, index: int) -> BatchItem:
         """Carry out the writes of one request, and return what is kept of them for reading."""
         results = [commit(cluster, write, item.client, item.causes) for write in item.writes]
         request = self.state.requests.get(item.request)
@@ -291,7 +291,7 @@ class Api:
         late = self.state.late.pop(item.request, None)
         if late is not None:
             late_writes.report_applied(cluster, late, index)
-        return applied_item(item, results, unanswered)
+        return summarize_applied_item(item, results, unanswered)
 
     def _answer(self, cluster: ServersCluster, batch: Batch) -> None:
         for item in batch.items:

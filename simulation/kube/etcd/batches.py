@@ -25,7 +25,7 @@ class Line(Record):
     """The resourceVersion that it made, if it was committed."""
 
 
-class Item(Record):
+class BatchItem(Record):
     """The part of a log entry that comes from one request."""
 
     request: int
@@ -46,7 +46,7 @@ class Batch(Record):
     """What one log entry of etcd holds."""
 
     server: str
-    items: tuple[Item, ...]
+    items: tuple[BatchItem, ...]
     index: int = 0
     """Where in the log it was applied; 0 until then."""
     term: int = 0
@@ -65,7 +65,7 @@ def _line(write: Write, result: Result | None = None) -> Line:
     return Line(write.verb, kind_of(obj), key_of(obj), write.because, outcome, version)
 
 
-def applied_item(item: Item, results: list[Result], unanswered: bool) -> Item:
+def summarize_applied_item(item: BatchItem, results: list[Result], unanswered: bool) -> BatchItem:
     """Return an applied item without its objects: the writer, the writes and their results."""
     lines = tuple(map(_line, item.writes, results))
-    return Item(item.request, item.client, (), (), lines, unanswered)
+    return BatchItem(item.request, item.client, (), (), lines, unanswered)

@@ -3,14 +3,14 @@
 from abc import abstractmethod
 
 from simulation.kube.cluster import Cluster
-from simulation.kube.etcd.group import Consensus
+from simulation.kube.etcd.group import RaftGroup
 from simulation.raft import quorum
 
 
 class EtcdCluster(Cluster):
     """What lives on machines that hold a consensus."""
 
-    consensus: Consensus
+    consensus: RaftGroup
 
     def etcd_runs(self, node: str) -> bool:
         """Tell whether a machine's member of etcd runs."""

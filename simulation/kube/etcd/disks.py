@@ -3,17 +3,17 @@
 from collections.abc import Sequence
 
 from simulation.kernel.units import Duration
-from simulation.kube.etcd.state import ConsensusState, Instance, Wires
+from simulation.kube.etcd.state import MemberInstance, Network, RaftGroupState
 from simulation.raft.member import Member
 from simulation.raft.quorum import quorum_size
 
 
-def facts(member: Member) -> tuple[int, str, int, int]:
+def durable_state(member: Member) -> tuple[int, str, int, int]:
     """Return the state that a member must persist before it sends messages that depend on it."""
     return member.term, member.vote, member.log.last_index, member.log.last_term
 
 
-def stop(instance: Instance) -> None:
+def stop_member(instance: MemberInstance) -> None:
     """Stop a member and discard its unsent messages."""
     instance.running = False
     instance.busy_until = 0
@@ -21,7 +21,9 @@ def stop(instance: Instance) -> None:
     instance.owes = instance.missed_tick = False
 
 
-def stand_at(state: ConsensusState, wires: Wires, names: Sequence[str]) -> dict[str, Duration]:
+def schedule_pre_votes(
+    state: RaftGroupState, wires: Network, names: Sequence[str]
+) -> dict[str, Duration]:
     """Return when each member must request pre-votes so that all reach a quorum at the same instant.
 
     Otherwise pre-voting would prevent a split vote: the member with the closest peers would become a candidate
@@ -35,7 +37,7 @@ def stand_at(state: ConsensusState, wires: Wires, names: Sequence[str]) -> dict[
     return {name: latest - wanted[name] + 1 for name in names}
 
 
-def _heard_after(wires: Wires, name: str, names: Sequence[str], voters: int) -> Duration:
+def _heard_after(wires: Network, name: str, names: Sequence[str], voters: int) -> Duration:
     trips = sorted(
         max(1, wires.latency(name, other)) + max(1, wires.latency(other, name))
         for other in names

@@ -16,15 +16,15 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Event, Phase, Timeline
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.etcd import disks, views, wires
-from simulation.kube.etcd.rest import AFTER_ALL, Rest
+from simulation.kube.etcd.rest import AFTER_ALL, Ticker
 from simulation.kube.etcd.state import (
-    Apply,
-    Change,
-    ConsensusState,
-    Instance,
-    Offer,
-    Restore,
-    Wires,
+    ApplyCallback,
+    MemberInstance,
+    Network,
+    PendingProposal,
+    RaftGroupState,
+    RestoreCallback,
+    RoleChangeCallback,
 )
 from simulation.kube.limits import ENTRIES_KEPT
 from simulation.raft.member import Member
@@ -39,7 +39,7 @@ PROPOSAL_HOP: Duration = 1
 
 
 def elect_at_start(
-    instances: dict[str, Instance], leader: str
+    instances: dict[str, MemberInstance], leader: str
 ) -> Iterator[tuple[str, tuple[Entry, ...]]]:
     """Let a member win an election in which no time passes; yield what each member applies."""
     instances[leader].member.campaign()
@@ -54,23 +54,23 @@ def elect_at_start(
             yield name, ready.committed
 
 
-class Consensus:
+class RaftGroup:
     """All members of one Raft group and the links between them."""
 
     def __init__(
         self,
         timeline: Timeline,
         dice: Dice,
-        wires: Wires,
-        on_apply: Apply,
-        on_restore: Restore | None = None,
-        on_change: Change | None = None,
-        state: ConsensusState | None = None,
+        wires: Network,
+        on_apply: ApplyCallback,
+        on_restore: RestoreCallback | None = None,
+        on_change: RoleChangeCallback | None = None,
+        state: RaftGroupState | None = None,
         tick: Duration = TICK,
         ticked: bool = False,
         entries_kept: int = ENTRIES_KEPT,
     ) -> None:
-        self.state = state or ConsensusState()
+        self.state = state or RaftGroupState()
         self._timeline = timeline
         self._dice = dice
         self._wires = wires
@@ -78,7 +78,7 @@ class Consensus:
         self._on_restore = on_restore
         self._on_change = on_change
         self._tick = tick
-        self._rest = Rest(self.state, timeline, dice, wires, tick, ticked)
+        self._rest = Ticker(self.state, timeline, dice, wires, tick, ticked)
         self._entries_kept = entries_kept
 
     # --- commands
@@ -93,7 +93,7 @@ class Consensus:
         """Bootstrap the group. If a leader is named, it is elected before any time passes."""
         membership = Membership(tuple(sorted(names)))
         for name in membership.voters:
-            self.state.instances[name] = Instance(
+            self.state.instances[name] = MemberInstance(
                 Member.new(name, membership, self._dice, rules), timer_from=now
             )
         if leader != NO_MEMBER:
@@ -112,7 +112,7 @@ class Consensus:
         state = self.state
         ticket = state.next_ticket
         state.next_ticket += 1
-        state.offers[ticket] = Offer(member, data)
+        state.offers[ticket] = PendingProposal(member, data)
         self._at(now + PROPOSAL_HOP, "consensus/propose", AFTER_ALL + member, ticket)
         return ticket
 
@@ -120,7 +120,7 @@ class Consensus:
         """Take a member's power away: term, vote and log stay on its disk."""
         assert self.state.instances[name].running, f"{name} is off already"
         self._rest.wake(now - before_ticks)
-        disks.stop(self.state.instances[name])
+        disks.stop_member(self.state.instances[name])
         self._rest.consider(now)
 
     def power_on(self, name: str, now: Instant, before_ticks: bool = False) -> None:
@@ -142,14 +142,14 @@ class Consensus:
         very instant has yet to happen.
         """
         self._rest.wake(now - before_ticks)
-        wires.release(self.state, self._wires, self._timeline, now)
+        wires.release_held_messages(self.state, self._wires, self._timeline, now)
         self._rest.consider(now)
 
     def slow_disk(self, name: str, fsync: Duration, now: Instant) -> None:
         """Let the disk of a member take so long for each write; 0 is a healthy one."""
         self._rest.wake(now)
         instance = self.state.instances[name]
-        instance.fsync, instance.on_disk = fsync, disks.facts(instance.member)
+        instance.fsync, instance.on_disk = fsync, disks.durable_state(instance.member)
         self._rest.consider(now)
 
     def write_lease(self, now: Instant) -> None:
@@ -163,7 +163,7 @@ class Consensus:
 
     def can_run_out_together(self, names: Sequence[str]) -> bool:
         """Tell whether they could open a term at one instant before their timers run out."""
-        stands = disks.stand_at(self.state, self._wires, names)
+        stands = disks.schedule_pre_votes(self.state, self._wires, names)
         return max(stands.values()) < min(
             self.state.instances[name].member.rules.election_ticks * self._tick for name in names
         )
@@ -175,7 +175,7 @@ class Consensus:
         then lands before: else it would be followed again, by some.
         """
         self._rest.wake(now)
-        together = disks.stand_at(self.state, self._wires, names)
+        together = disks.schedule_pre_votes(self.state, self._wires, names)
         coming = [flight.arrives for flight in self.state.flights.values()]
         landed = max(coming, default=now)
         for name in names:
@@ -222,7 +222,7 @@ class Consensus:
     def add_member(self, member: Member, now: Instant, running: bool) -> None:
         """Give a new member a place."""
         self._rest.wake(now)
-        instance = Instance(member, running=running, timer_from=now)
+        instance = MemberInstance(member, running=running, timer_from=now)
         self.state.instances[member.id] = instance
         self.state.instances = dict(sorted(self.state.instances.items()))
         self._rest.schedule_tick(member.id, now)
@@ -232,7 +232,7 @@ class Consensus:
         """Take a member's place away for good, with all that is on its way from and to it."""
         self._rest.wake(now)
         del self.state.instances[name]
-        wires.forget(self.state, name)
+        wires.drop_member_messages(self.state, name)
         self._rest.consider(now)
 
     # --- questions
@@ -264,7 +264,7 @@ class Consensus:
 
     def has_quorum_view(self, name: str) -> bool:
         """Tell whether a member could serve a linearizable read now."""
-        return views.has_quorum_view(self.state, self._wires, name)
+        return views.can_serve_reads(self.state, self._wires, name)
 
     def rows(self, now: Instant) -> dict[str, dict[str, Any]]:
         """Return each member as the picture shows it."""
@@ -275,7 +275,7 @@ class Consensus:
             for name in self.state.instances
         }
 
-    def messages_since(self, flight: int) -> list[views.Shown]:
+    def messages_since(self, flight: int) -> list[views.MessageRow]:
         """Return messages sent after a numbered one."""
         return views.messages_since(self.state, flight)
 
@@ -300,7 +300,7 @@ class Consensus:
                 self._synced(event.subject, event.due)
 
     def _deliver(self, flight: int, now: Instant) -> None:
-        message = wires.land(self.state, self._wires, flight)
+        message = wires.receive_message(self.state, self._wires, flight)
         if message is not None:
             if message.kind is MessageType.SNAPSHOT:
                 self.state.instances[message.sender].member.report_delivered(message)
@@ -343,7 +343,7 @@ class Consensus:
                 self._tell(name, now)
             self._flush(instance, now)
 
-    def _flush(self, instance: Instance, now: Instant) -> None:
+    def _flush(self, instance: MemberInstance, now: Instant) -> None:
         """Send, restore and apply what a member has ready."""
         member = instance.member
         if member.election_elapsed == 0:
@@ -374,14 +374,14 @@ class Consensus:
             if ready.committed:
                 self._apply(member.id, ready.committed, now)
 
-    def _begins_to_write(self, instance: Instance, now: Instant) -> bool:
+    def _begins_to_write(self, instance: MemberInstance, now: Instant) -> bool:
         """Start writing pending state to a slow disk. Return whether a write started.
 
         As in etcd (server/etcdserver/raft.go), a member doesn't tick or produce output during the write. It
         applies committed entries first, and a leader also sends its messages first. Other members send nothing
         that isn't on disk yet.
         """
-        on_disk = disks.facts(instance.member)
+        on_disk = disks.durable_state(instance.member)
         if on_disk == instance.on_disk and not instance.owes:
             return False
         instance.on_disk, instance.owes = on_disk, False

@@ -34,7 +34,7 @@ class LeadershipState(State):
     """Candidate to the term that it stood for, until that term is decided."""
 
 
-class Leadership:
+class LeadershipObserver:
     """Watches etcd's members for leadership changes."""
 
     def __init__(self, state: LeadershipState) -> None:

@@ -8,24 +8,24 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Phase, Timeline
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.etcd import wires
-from simulation.kube.etcd.silence import TickTimes, last_beat_heard, silence_of
+from simulation.kube.etcd.silence import TickTimes, detect_quiescence, last_heartbeat_received
 from simulation.kube.etcd.silence import wake as woken
-from simulation.kube.etcd.state import ConsensusState, Wires
+from simulation.kube.etcd.state import Network, RaftGroupState
 from simulation.raft.member import Member
 
 AFTER_ALL = "~"
 """A subject that sorts behind every machine's name."""
 
 
-class Rest:
+class Ticker:
     """Schedules the ticks of a group's members, except while the group is quiescent."""
 
     def __init__(
         self,
-        state: ConsensusState,
+        state: RaftGroupState,
         timeline: Timeline,
         dice: Dice,
-        cables: Wires,
+        cables: Network,
         period: Duration,
         ticked: bool,
     ) -> None:
@@ -46,7 +46,7 @@ class Rest:
         """Let silence fall if nothing is going on."""
         self._state.settle_due = -1
         if self._state.silence is None and not self._state.flights and self._is_steady():
-            self._state.silence = silence_of(
+            self._state.silence = detect_quiescence(
                 self._core(), self._wires.reachable, self._latency, self._period, now
             )
 
@@ -80,13 +80,15 @@ class Rest:
         tick_times = {name: self.times_of(name) for name in silence.names()}
         beats = woken(silence, members, tick_times, until)
         for follower in silence.followers:
-            heard = last_beat_heard(silence, follower, tick_times[silence.leader], until)
+            heard = last_heartbeat_received(silence, follower, tick_times[silence.leader], until)
             instances[follower.name].timer_from = heard or instances[follower.name].timer_from
         for name in silence.names():
             self.schedule_tick(name, until)
         for beat in beats:
             # Whatever has happened to the way since, they left while it was open.
-            wires.launch(self._state, self._timeline, beat.message, beat.sent, beat.arrives)
+            wires.enqueue_message(
+                self._state, self._timeline, beat.message, beat.sent, beat.arrives
+            )
 
     def _core(self) -> dict[str, Member]:
         """Return the running members, without those that no other running member is linked to."""

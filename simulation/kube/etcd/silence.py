@@ -33,7 +33,7 @@ class Follower(Record):
     back: Duration
 
 
-class Silence(Record):
+class Quiescence(Record):
     """When a group became quiescent, and which members that includes."""
 
     since: Instant
@@ -72,13 +72,13 @@ class TickTimes(Record):
         return (self.last_until(until) - self.last_until(after)) // self.period
 
 
-def silence_of(
+def detect_quiescence(
     core: Mapping[MemberId, Member],
     reachable: Callable[[MemberId, MemberId], bool],
     latency: Callable[[MemberId, MemberId], Duration],
     period: Duration,
     now: Instant,
-) -> Silence | None:
+) -> Quiescence | None:
     """Return the group's quiescence record, or None if the group isn't quiescent."""
     leaders = [member for member in core.values() if member.role is Role.LEADER]
     if len(leaders) != 1 or not _is_leader_calm(leaders[0], core):
@@ -97,7 +97,7 @@ def silence_of(
         if follower.there + follower.back >= period:
             return None
         followers.append(follower)
-    return Silence(now, leader.id, tuple(followers))
+    return Quiescence(now, leader.id, tuple(followers))
 
 
 def _is_leader_calm(leader: Member, core: Mapping[MemberId, Member]) -> bool:
@@ -133,7 +133,7 @@ def _is_follower_calm(member: Member, leader: Member) -> bool:
 
 
 def wake(
-    silence: Silence,
+    silence: Quiescence,
     members: Mapping[MemberId, Member],
     tick_times: Mapping[MemberId, TickTimes],
     until: Instant,
@@ -151,7 +151,7 @@ def wake(
     _wake_leader(leader, silence, ticks, last_beat, until, leader_ticks.period)
     beats = []
     for follower in silence.followers:
-        heard = last_beat_heard(silence, follower, leader_ticks, until)
+        heard = last_heartbeat_received(silence, follower, leader_ticks, until)
         own = tick_times[follower.name]
         member = members[follower.name]
         if heard is None:
@@ -174,7 +174,7 @@ def wake(
 
 def _wake_leader(
     leader: Member,
-    silence: Silence,
+    silence: Quiescence,
     ticks: int,
     last_beat: Instant,
     until: Instant,
@@ -199,8 +199,8 @@ def _wake_leader(
             progress.recent_active = peer in answers and answers[peer] <= until
 
 
-def last_beat_heard(
-    silence: Silence, follower: Follower, leader_ticks: TickTimes, until: Instant
+def last_heartbeat_received(
+    silence: Quiescence, follower: Follower, leader_ticks: TickTimes, until: Instant
 ) -> Instant | None:
     """Return when a follower last received a heartbeat in this quiescent period, or None if it hasn't yet."""
     sent = leader_ticks.last_until(until - follower.there)

@@ -10,13 +10,13 @@ import msgspec
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd.silence import Silence
+from simulation.kube.etcd.silence import Quiescence
 from simulation.raft.member import Member
 from simulation.raft.messages import Message
 from simulation.raft.roles import Role
 
 
-class Wires(Protocol):
+class Network(Protocol):
     """The links between machines, as seen by Raft messages."""
 
     def are_sound(self) -> bool:
@@ -44,25 +44,25 @@ class Wires(Protocol):
         """Tell whether every message takes equally long."""
 
 
-class Apply(Protocol):
+class ApplyCallback(Protocol):
     """Called for each entry that a member applies, in log order."""
 
     def __call__(self, member: str, index: int, term: int, data: Any, now: Instant) -> None: ...
 
 
-class Restore(Protocol):
+class RestoreCallback(Protocol):
     """Called when a member restores a snapshot instead of applying entries one by one."""
 
     def __call__(self, member: str, index: int, term: int, now: Instant) -> None: ...
 
 
-class Change(Protocol):
+class RoleChangeCallback(Protocol):
     """Called when a member's role or term changes."""
 
     def __call__(self, member: str, role: Role, term: int, now: Instant) -> None: ...
 
 
-class Instance(State):
+class MemberInstance(State):
     """A member and the machine it runs on."""
 
     member: Member
@@ -85,7 +85,7 @@ class Instance(State):
     """Its clock struck while it waited for the disk; of many strokes one is made up for."""
 
 
-class Flight(Record):
+class InFlightMessage(Record):
     """A message that was sent but hasn't arrived yet."""
 
     id: int
@@ -94,7 +94,7 @@ class Flight(Record):
     arrives: Instant
 
 
-class Trace(Record):
+class MessageTrace(Record):
     """The details of a message that the visualization needs."""
 
     id: int
@@ -105,32 +105,32 @@ class Trace(Record):
     arrives: Instant
 
 
-class Offer(Record):
+class PendingProposal(Record):
     """A proposal that hasn't reached its member yet."""
 
     member: str
     data: Any
 
 
-class ConsensusState(State):
+class RaftGroupState(State):
     """The checkpointed state of the Raft group."""
 
-    instances: dict[str, Instance] = msgspec.field(name="seats", default_factory=dict)
-    flights: dict[int, Flight] = msgspec.field(default_factory=dict)
-    offers: dict[int, Offer] = msgspec.field(default_factory=dict)
+    instances: dict[str, MemberInstance] = msgspec.field(name="seats", default_factory=dict)
+    flights: dict[int, InFlightMessage] = msgspec.field(default_factory=dict)
+    offers: dict[int, PendingProposal] = msgspec.field(default_factory=dict)
     wires: dict[str, Instant] = msgspec.field(default_factory=dict)
     """The last arrival on each wire: messages never overtake each other, as on a TCP stream."""
     held: dict[str, list[Message]] = msgspec.field(default_factory=dict)
     """What waits on each held wire, in order."""
-    recent: list[Trace] = msgspec.field(default_factory=list)
+    recent: list[MessageTrace] = msgspec.field(default_factory=list)
     next_flight: int = 1
     next_ticket: int = 1
-    silence: Silence | None = None
+    silence: Quiescence | None = None
     settle_due: Instant = -1
     lease_due: Instant = -1
     """When the next lease is written, as long as some disk is slow."""
 
-    def running(self, name: str) -> Instance | None:
+    def running(self, name: str) -> MemberInstance | None:
         """Return a member that is there and has power."""
         instance = self.instances.get(name)
         return instance if instance is not None and instance.running else None

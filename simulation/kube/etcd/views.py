@@ -3,19 +3,19 @@
 from typing import Any
 
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd.silence import TickTimes, last_beat_heard
-from simulation.kube.etcd.state import ConsensusState, Instance, Wires
+from simulation.kube.etcd.silence import TickTimes, last_heartbeat_received
+from simulation.kube.etcd.state import MemberInstance, Network, RaftGroupState
 from simulation.kube.limits import LOG_ROWS_MAX
 from simulation.raft.messages import NO_MEMBER
 from simulation.raft.quorum import VoteResult, vote_result
 from simulation.raft.roles import Role
 
-Shown = tuple[int, str, str, str, Instant, Instant]
+MessageRow = tuple[int, str, str, str, Instant, Instant]
 """A message: (id, from, to, kind, sent, arrives)."""
 
 
 def member_row(
-    state: ConsensusState, name: str, beats: TickTimes | None, tick: Duration, now: Instant
+    state: RaftGroupState, name: str, beats: TickTimes | None, tick: Duration, now: Instant
 ) -> dict[str, Any]:
     """Return a member as the picture shows it; beats: when its leader ticks, in silence."""
     instance = state.instances[name]
@@ -41,17 +41,21 @@ def member_row(
 
 
 def _timer_from(
-    state: ConsensusState, name: str, instance: Instance, beats: TickTimes | None, now: Instant
+    state: RaftGroupState,
+    name: str,
+    instance: MemberInstance,
+    beats: TickTimes | None,
+    now: Instant,
 ) -> Instant:
     silence = state.silence
     for follower in silence.followers if silence is not None else ():
         if follower.name == name and silence is not None and beats is not None:
-            heard = last_beat_heard(silence, follower, beats, now)
+            heard = last_heartbeat_received(silence, follower, beats, now)
             return instance.timer_from if heard is None else heard
     return instance.timer_from
 
 
-def messages_since(state: ConsensusState, flight: int) -> list[Shown]:
+def messages_since(state: RaftGroupState, flight: int) -> list[MessageRow]:
     """Return messages sent after a numbered one."""
     return [
         (trace.id, trace.sender, trace.to, trace.kind, trace.sent, trace.arrives)
@@ -60,7 +64,7 @@ def messages_since(state: ConsensusState, flight: int) -> list[Shown]:
     ]
 
 
-def has_quorum_view(state: ConsensusState, wires: Wires, name: str) -> bool:
+def can_serve_reads(state: RaftGroupState, wires: Network, name: str) -> bool:
     """Return whether a member could serve a linearizable read now.
 
     It must reach its leader, and the leader must reach a majority that still follows it.
@@ -88,13 +92,13 @@ def has_quorum_view(state: ConsensusState, wires: Wires, name: str) -> bool:
     return is_settled and vote_result(head.membership, follows) is VoteResult.WON
 
 
-def _hears(state: ConsensusState, wires: Wires, name: str, leader: str) -> bool:
+def _hears(state: RaftGroupState, wires: Network, name: str, leader: str) -> bool:
     if not (state.instances[name].running and state.instances[leader].running):
         return False
     return name == leader or wires.both_ways(name, leader)
 
 
-def holds(state: ConsensusState, data: Any) -> bool:
+def is_proposal_pending(state: RaftGroupState, data: Any) -> bool:
     """Return whether a proposed value still exists anywhere from which it could be applied."""
     if any(offer.data == data for offer in state.offers.values()):
         return True
@@ -109,7 +113,7 @@ def holds(state: ConsensusState, data: Any) -> bool:
     return any(entry.data == data for message in messages for entry in message.entries)
 
 
-def place_of(state: ConsensusState, data: Any) -> tuple[int, int]:
+def find_entry(state: RaftGroupState, data: Any) -> tuple[int, int]:
     """Return (index, term) of the entry that holds a value in any log, or zeros if there is none."""
     for instance in state.instances.values():
         for entry in reversed(instance.member.log.entries):
@@ -118,7 +122,7 @@ def place_of(state: ConsensusState, data: Any) -> tuple[int, int]:
     return 0, 0
 
 
-def committed_term(state: ConsensusState, index: int) -> int | None:
+def committed_term(state: RaftGroupState, index: int) -> int | None:
     """Return the term of the entry that is committed at an index, None if none is or is kept."""
     for instance in state.instances.values():
         log = instance.member.log

@@ -2,24 +2,24 @@
 
 from simulation.kernel.timeline import Phase, Timeline
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd.state import ConsensusState, Flight, Trace, Wires
+from simulation.kube.etcd.state import InFlightMessage, MessageTrace, Network, RaftGroupState
 from simulation.kube.limits import HELD_MESSAGES_MAX, RECENT_MESSAGES_MAX
 from simulation.raft.messages import Message, MessageType
 
 
-def latency(wires: Wires, sender: str, to: str) -> Duration:
+def latency(wires: Network, sender: str, to: str) -> Duration:
     """Return how long a message takes."""
     # Within an instant deliveries could not be ordered, so nothing arrives in none.
     return wires.latency(sender, to) or 1
 
 
-def is_open(state: ConsensusState, wires: Wires, sender: str, to: str) -> bool:
+def is_open(state: RaftGroupState, wires: Network, sender: str, to: str) -> bool:
     """Tell whether a message that leaves now would be heard."""
     return state.running(to) is not None and wires.reachable(sender, to)
 
 
 def send(
-    state: ConsensusState, wires: Wires, timeline: Timeline, message: Message, now: Instant
+    state: RaftGroupState, wires: Network, timeline: Timeline, message: Message, now: Instant
 ) -> None:
     """Let a message leave."""
     sender, to = message.sender, message.to
@@ -28,18 +28,18 @@ def send(
         if state.running(to) is None:
             lose(state, message)
         else:
-            launch(state, timeline, message, now, now + (usual or 1))
+            enqueue_message(state, timeline, message, now, now + (usual or 1))
         return
     key = (now, message.kind, message.index)
     late = wires.resent(sender, to, *key) if is_open(state, wires, sender, to) else None
     if late is None:
         lose(state, message)
     else:
-        launch(state, timeline, message, now, now + latency(wires, sender, to) + late)
+        enqueue_message(state, timeline, message, now, now + latency(wires, sender, to) + late)
 
 
-def launch(
-    state: ConsensusState, timeline: Timeline, message: Message, sent: Instant, arrives: Instant
+def enqueue_message(
+    state: RaftGroupState, timeline: Timeline, message: Message, sent: Instant, arrives: Instant
 ) -> None:
     """Put a message on its link, behind the messages already in flight."""
     sender, to, number, recent = message.sender, message.to, state.next_flight, state.recent
@@ -49,14 +49,14 @@ def launch(
         arrives = latest
     state.wires[wire] = arrives
     state.next_flight = number + 1
-    state.flights[number] = Flight(number, message, sent, arrives)
-    recent.append(Trace(number, sender, to, message.kind, sent, arrives))
+    state.flights[number] = InFlightMessage(number, message, sent, arrives)
+    recent.append(MessageTrace(number, sender, to, message.kind, sent, arrives))
     if len(recent) > RECENT_MESSAGES_MAX:
         del recent[0]
     timeline.at(arrives, "consensus/deliver", to, (sender, number), Phase.CONSENSUS)
 
 
-def land(state: ConsensusState, wires: Wires, flight: int) -> Message | None:
+def receive_message(state: RaftGroupState, wires: Network, flight: int) -> Message | None:
     """Return an arriving message, or None if it is held or lost or its receiver is gone."""
     found = state.flights.pop(flight, None)
     if found is None:
@@ -77,13 +77,15 @@ def land(state: ConsensusState, wires: Wires, flight: int) -> Message | None:
     return message
 
 
-def lose(state: ConsensusState, message: Message) -> None:
+def lose(state: RaftGroupState, message: Message) -> None:
     """Tell the sender that a message did not get through, as far as it wants to know."""
     if message.kind in (MessageType.APPEND, MessageType.SNAPSHOT):
         state.instances[message.sender].member.report_lost(message)
 
 
-def release(state: ConsensusState, wires: Wires, timeline: Timeline, now: Instant) -> None:
+def release_held_messages(
+    state: RaftGroupState, wires: Network, timeline: Timeline, now: Instant
+) -> None:
     """Send, in order, the messages that were waiting on links that are no longer held."""
     for wire in sorted(state.held):
         sender, to = wire.split(">")
@@ -91,12 +93,12 @@ def release(state: ConsensusState, wires: Wires, timeline: Timeline, now: Instan
             continue
         for message in state.held.pop(wire):
             if is_open(state, wires, sender, to):
-                launch(state, timeline, message, now, now + latency(wires, sender, to))
+                enqueue_message(state, timeline, message, now, now + latency(wires, sender, to))
             else:
                 lose(state, message)
 
 
-def forget(state: ConsensusState, name: str) -> None:
+def drop_member_messages(state: RaftGroupState, name: str) -> None:
     """Drop all in-flight messages to and from a removed member."""
     state.flights = {
         number: flight

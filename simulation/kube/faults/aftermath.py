@@ -45,7 +45,7 @@ class Bare(State):
     """When its requests failed no more."""
 
 
-class Aftermath(State):
+class FaultImpact(State):
     """A fault that stops a node's heartbeats, and its effects."""
 
     fault: int
@@ -79,17 +79,17 @@ class Aftermath(State):
 class AftermathCluster(ControllersCluster, NetworkCluster):
     """What a fault does harm to."""
 
-    aftermath: Aftermath | None
+    aftermath: FaultImpact | None
     """The latest fault that silences a node, and what came of it."""
 
 
-def silences(reason: Reason) -> bool:
+def stops_heartbeats(reason: Reason) -> bool:
     """Return whether a fault stops a node's heartbeats."""
     killed = reason.key == "process-killed" and reason.params.get("process") in HEARTBEATS
     return killed or reason.key in FAULTS
 
 
-def begins(cluster: AftermathCluster, number: int) -> Aftermath:
+def capture_baseline(cluster: AftermathCluster, number: int) -> FaultImpact:
     """Return an impact record for a fault's ledger entry, with the state from before the fault."""
     node = str(cluster.ledger.entries[number].reason.params["node"])
     usual = fares(cluster)
@@ -106,21 +106,21 @@ def begins(cluster: AftermathCluster, number: int) -> Aftermath:
             wanted[f"{meta.namespace}/{meta.name}"] = deployment.spec.replicas
     is_known = node in cluster.heartbeats.state.leases
     heard = cluster.heartbeats.last_renewal(cluster, node) if is_known else None
-    return Aftermath(number, cluster.now, node, heard, usual, had, wanted, counted_at=cluster.now)
+    return FaultImpact(number, cluster.now, node, heard, usual, had, wanted, counted_at=cluster.now)
 
 
-def review(cluster: AftermathCluster) -> None:
+def update_impact(cluster: AftermathCluster) -> None:
     """Reassess the fault's impact after a change, and check whether the fault has ended."""
     mark = cluster.aftermath
     if mark is None:
         return
-    if not is_heard(cluster, mark.node):
+    if not can_send_heartbeats(cluster, mark.node):
         mark.back_at = None
     elif mark.back_at is None:
         mark.back_at = cluster.now
     if mark.over_at is not None:
         return
-    mark.slow, mark.failed = suffered(mark, cluster.now)
+    mark.slow, mark.failed = count_affected_requests(mark, cluster.now)
     mark.counted_at = cluster.now
     _feel(cluster, mark)
     if mark.users_at is None and mark.hurt.all:
@@ -129,7 +129,7 @@ def review(cluster: AftermathCluster) -> None:
         mark.over_at, mark.hurt = cluster.now, Hurt()
 
 
-def suffered(mark: Aftermath, now: Instant) -> tuple[int, int]:
+def count_affected_requests(mark: FaultImpact, now: Instant) -> tuple[int, int]:
     """Return the requests that the fault slowed and failed up to an instant, in millionths."""
     elapsed = now - mark.counted_at
     slow = mark.hurt.all - mark.hurt.failing
@@ -145,7 +145,7 @@ def fares(cluster: AftermathCluster) -> dict[str, Hurt]:
     return found
 
 
-def _feel(cluster: AftermathCluster, mark: Aftermath) -> None:
+def _feel(cluster: AftermathCluster, mark: FaultImpact) -> None:
     """Note what users suffer from now on, and which services have no endpoint left."""
     present, routes = fares(cluster), _routes(cluster)
     mark.usual = _least(present, mark.usual)
@@ -176,7 +176,7 @@ def _least(present: dict[str, Hurt], usual: dict[str, Hurt]) -> dict[str, Hurt]:
     return found
 
 
-def _is_given_up(cluster: AftermathCluster, mark: Aftermath, key: str) -> bool:
+def _is_given_up(cluster: AftermathCluster, mark: FaultImpact, key: str) -> bool:
     """Tell whether the workload behind a service's pods on the node was scaled to zero."""
     service = cluster.store.get(Service, key)
     if service is None or not service.spec.selector:
@@ -205,14 +205,14 @@ def _endpoints(cluster: AftermathCluster, service: str) -> int:
     return sum(bool(each.conditions.ready) for _, one in slices for each in one.endpoints)
 
 
-def dismiss(cluster: AftermathCluster, name: str) -> None:
+def clear_impact(cluster: AftermathCluster, name: str) -> None:
     """Stop tracking the fault of a machine that was removed on purpose and won't return."""
     mark = cluster.aftermath
     if mark is not None and mark.node == name:
         cluster.aftermath = None
 
 
-def is_heard(cluster: AftermathCluster, name: str) -> bool:
+def can_send_heartbeats(cluster: AftermathCluster, name: str) -> bool:
     """Return whether a machine is on, is reachable and runs the processes that heartbeats need."""
     machine = cluster.machines.get(name)
     if machine is None or not machine.is_on or cluster.links.is_cut(name, "*"):
@@ -220,12 +220,12 @@ def is_heard(cluster: AftermathCluster, name: str) -> bool:
     return not any(process in machine.stopped for process in HEARTBEATS)
 
 
-def _is_settled(cluster: AftermathCluster, mark: Aftermath) -> bool:
+def _is_settled(cluster: AftermathCluster, mark: FaultImpact) -> bool:
     """Tell whether the node is ready again, or is believed lost and nothing is missing for it."""
     node = cluster.store.get(Node, mark.node)
     ready = condition(node, "Ready") if node is not None else None
     if ready is not None and ready.status == "True":
-        return is_heard(cluster, mark.node)
+        return can_send_heartbeats(cluster, mark.node)
     # A pod that is left there is ready until the controller says otherwise, and missing from then.
     if any(_deployment_of(cluster, pod) is not None for pod in _pods_on(cluster, mark.node)):
         return False

@@ -21,7 +21,7 @@ WHOLE = LinkDirection()
 Ways = list[tuple[str, str]]
 
 
-def cut(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
+def cut_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
     """Cut one link or all links to a machine. Packets in flight are lost."""
     ways = _ways(cluster, a, b, one_way)
     if all(cluster.links.way(*way).cut for way in ways):
@@ -29,7 +29,9 @@ def cut(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None
     _put(cluster, ways, "cut", True, _names(a, b, one_way, "cut"))
 
 
-def delay(cluster: "FaultsCluster", a: str, b: str, ms: Duration, one_way: bool = False) -> None:
+def delay_link(
+    cluster: "FaultsCluster", a: str, b: str, ms: Duration, one_way: bool = False
+) -> None:
     """Add latency to a link."""
     if not 0 < ms <= DELAY_MAX:
         raise Refused("delay-out-of-range", limit=DELAY_MAX)
@@ -39,7 +41,9 @@ def delay(cluster: "FaultsCluster", a: str, b: str, ms: Duration, one_way: bool 
     _put(cluster, ways, "delay", ms, _names(a, b, one_way, "delayed"), ms=ms)
 
 
-def lose(cluster: "FaultsCluster", a: str, b: str, percent: int, one_way: bool = False) -> None:
+def set_packet_loss(
+    cluster: "FaultsCluster", a: str, b: str, percent: int, one_way: bool = False
+) -> None:
     """Drop a percentage of the packets on a link."""
     if not 0 < percent <= 100:
         raise Refused("loss-out-of-range")
@@ -49,7 +53,7 @@ def lose(cluster: "FaultsCluster", a: str, b: str, percent: int, one_way: bool =
     _put(cluster, ways, "loss", percent, _names(a, b, one_way, "lossy"), percent=percent)
 
 
-def hold(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
+def hold_link(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> None:
     """Queue all packets on a link until it is released."""
     ways = _open_ways(cluster, a, b, one_way)
     if all(cluster.links.way(*way).held for way in ways):
@@ -57,7 +61,7 @@ def hold(cluster: "FaultsCluster", a: str, b: str, one_way: bool = False) -> Non
     _put(cluster, ways, "held", True, _names(a, b, one_way, "held"))
 
 
-def release(cluster: "FaultsCluster", a: str, b: str) -> None:
+def release_link(cluster: "FaultsCluster", a: str, b: str) -> None:
     """Deliver the packets that a held link has queued."""
     ways = [way for way in _ways(cluster, a, b, False) if cluster.links.way(*way).held]
     if not ways:
@@ -67,7 +71,7 @@ def release(cluster: "FaultsCluster", a: str, b: str) -> None:
 
 def heal(cluster: "FaultsCluster", a: str, b: str) -> None:
     """Repair a link. Given only one end, clear all network and disk faults of that machine."""
-    if not b and disks.is_slow(cluster, a):
+    if not b and disks.is_disk_slow(cluster, a):
         disks.slow_disk(cluster, a, 0)
         if not any(a in pair and EVERYTHING in pair for pair in cluster.links.faulty_pairs()):
             return

@@ -46,8 +46,8 @@ class FaultsCluster(AftermathCluster, KubeletCluster, SchedulerCluster):
         pod = self.store.get(Pod, str(params.get("pod", "")))
         self.marks.add(pod.spec.node_name if pod is not None else str(params.get("node", "")))
         # Without a control plane nobody listens, and so nobody falls silent.
-        if self.control_plane() and aftermath.silences(Reason(key, params)):
-            self.aftermath = aftermath.begins(self, self.last_fault)
+        if self.control_plane() and aftermath.stops_heartbeats(Reason(key, params)):
+            self.aftermath = aftermath.capture_baseline(self, self.last_fault)
         return self.last_fault
 
     @abstractmethod

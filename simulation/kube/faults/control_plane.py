@@ -20,27 +20,27 @@ ETCD = "etcd"
 PROCESSES = (ETCD, API_SERVER, "kube-controller-manager", "kube-scheduler")
 
 
-def kill(cluster: "FaultsCluster", node: str, process: str) -> None:
+def kill_component(cluster: "FaultsCluster", node: str, process: str) -> None:
     """Kill a control plane process. `on_component_exited` handles the effects."""
     machine = cluster.machines[node]
     if process in machine.stopped:
         since = machine.stopped[process]
         raise Refused("process-not-running", process=process, node=node, since=since)
     cause = cluster.fault("process-killed", f"Machine/{node}", process=process, node=node)
-    end(cluster, node, process, cause)
+    stop_component(cluster, node, process, cause)
 
 
-def end(cluster: "FaultsCluster", node: str, process: str, cause: int) -> None:
+def stop_component(cluster: "FaultsCluster", node: str, process: str, cause: int) -> None:
     """Stop a control plane process and its container."""
     machine = cluster.machines[node]
     for key in sorted(machine.processes):
         found = machine.processes.get(key)
         if found is not None and found.container == process:
-            kubelet.kill(cluster, node, found.owner, process, cause)
-    ended(cluster, node, process, cause)
+            kubelet.kill_container_process(cluster, node, found.owner, process, cause)
+    on_component_exited(cluster, node, process, cause)
 
 
-def ended(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> None:
+def on_component_exited(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> None:
     """Take a control plane component out of service when its container exits. Ignore other containers."""
     machine = cluster.machines[node]
     known = machine.role == machines.CONTROL_PLANE and process in PROCESSES
@@ -55,7 +55,7 @@ def ended(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> 
     cluster.reality_changed(cause)
 
 
-def started(cluster: "FaultsCluster", node: str, process: str) -> None:
+def on_component_started(cluster: "FaultsCluster", node: str, process: str) -> None:
     """Put a stopped control plane component back in service when its container starts."""
     machine = cluster.machines[node]
     if process not in PROCESSES or process not in machine.stopped:
@@ -74,14 +74,16 @@ def started(cluster: "FaultsCluster", node: str, process: str) -> None:
     cluster.reality_changed(cause)
 
 
-def booted(cluster: "FaultsCluster", node: str) -> None:
+def on_booted(cluster: "FaultsCluster", node: str) -> None:
     """Start a booted machine's control plane processes, depending on how far it has joined."""
     machine = cluster.machines[node]
     if machine.role != machines.CONTROL_PLANE:
         return
     instances = cluster.consensus.state.instances
     # Without its file in the folder of static pods a process does not come back.
-    absent = dict.fromkeys(manifest_folder.taken_away(cluster, node, PROCESSES), cluster.now)
+    absent = dict.fromkeys(
+        manifest_folder.components_without_manifest(cluster, node, PROCESSES), cluster.now
+    )
     if node in instances and not instances[node].running and ETCD not in absent:
         cluster.consensus.power_on(node, cluster.now, before_ticks=True)
     if node in cluster.api.state.servers:
@@ -93,7 +95,7 @@ def booted(cluster: "FaultsCluster", node: str) -> None:
     machine.stopped = dict.fromkeys(missing, cluster.now)
 
 
-def power_gone(cluster: "FaultsCluster", node: str) -> None:
+def on_power_lost(cluster: "FaultsCluster", node: str) -> None:
     """Handle power loss on a control plane node."""
     if cluster.etcd_runs(node):
         cluster.consensus.power_off(node, cluster.now)

@@ -46,7 +46,7 @@ def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:
     _expect_lease(cluster)
 
 
-def is_slow(cluster: "FaultsCluster", name: str) -> bool:
+def is_disk_slow(cluster: "FaultsCluster", name: str) -> bool:
     """Return whether a machine's disk slows down its etcd member."""
     instance = cluster.consensus.state.instances.get(name)
     return instance is not None and instance.fsync > 0

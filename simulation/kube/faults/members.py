@@ -16,7 +16,7 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.api.manifests.defaults import with_defaults
 from simulation.kube.api.servers import Reply, Server
 from simulation.kube.faults import aftermath, control_plane, inventory, power
-from simulation.kube.kubelet.static_pods import static_pods
+from simulation.kube.kubelet.static_pods import make_control_plane_pods
 from simulation.kube.objects.node import Node
 from simulation.kube.store.writes import Write
 from simulation.machines import machines
@@ -191,7 +191,7 @@ class Members:
             if cluster.machines[move.node].power != machines.OFF:
                 power.lose_power(cluster, move.node)
             del cluster.api.state.servers[move.node]
-            aftermath.dismiss(cluster, move.node)
+            aftermath.clear_impact(cluster, move.node)
             inventory.forget_machine(cluster, move.node)
             cluster.story("member-removed", f"Member/{move.node}", (move.cause,), node=move.node)
             cluster.reality_changed(move.cause)
@@ -211,7 +211,7 @@ class Members:
         because = Reason("kubelet-mirrors", {"pod": names[0], "node": node})
         writes = tuple(
             Write("create", with_defaults(pod), because)
-            for pod in static_pods(cluster.machines[node])
+            for pod in make_control_plane_pods(cluster.machines[node])
             if pod.spec.containers[0].name in names
         )
         reply = Reply("api/ignored", node)

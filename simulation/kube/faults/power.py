@@ -88,11 +88,11 @@ def _end_all(cluster: "FaultsCluster", machine: machines.Machine) -> None:
     name = machine.name
     cluster.marks.add(name)
     was_on = machine.is_on
-    outages.power_off(cluster, name)
+    outages.on_power_off(cluster, name)
     machines.switch_off(machine, cluster.now)
     servers.handle_power_off(cluster, machine)
     if machine.role == machines.CONTROL_PLANE and was_on:
-        control_plane.power_gone(cluster, name)
+        control_plane.on_power_lost(cluster, name)
 
 
 def shut_down(cluster: "FaultsCluster", name: str) -> None:
@@ -108,7 +108,7 @@ def shut_down(cluster: "FaultsCluster", name: str) -> None:
     if kubelet is None or not settled:
         lose_power(cluster, name)
     else:
-        shutdown.begin(cluster, kubelet)
+        shutdown.start_shutdown(cluster, kubelet)
 
 
 def power_on(cluster: "FaultsCluster", name: str) -> None:
@@ -142,8 +142,8 @@ def booted(cluster: "FaultsCluster", event: Event) -> None:
     told = "machine-back" if machine.boots else "machine-started"
     machines.finish_boot(machine, cluster.now)
     cause = cluster.fault(told, f"Machine/{machine.name}", node=machine.name)
-    control_plane.booted(cluster, machine.name)
-    outages.power_on(cluster, machine.name)
+    control_plane.on_booted(cluster, machine.name)
+    outages.on_boot(cluster, machine.name)
     servers.handle_boot(cluster, machine)
     cluster.reality_changed(cause, before_ticks=True)
 

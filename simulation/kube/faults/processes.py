@@ -23,7 +23,7 @@ SERVICES = (KUBELET, RUNTIME, KUBE_PROXY)
 """What runs on every machine and can be killed alone."""
 
 
-def leak(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
+def leak_memory(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
     """Increase a pod's memory use to simulate a leak."""
     pod = cluster.store.get(Pod, pod_key)
     if pod is None:
@@ -52,7 +52,9 @@ def kill_container(
     if machine is None or not named:
         raise Refused("container-not-running", pod=pod_key)
     cause = cluster.fault("container-killed", f"Pod/{pod_key}", pod=pod_key)
-    kubelet.kill(cluster, machine.name, pod.metadata.uid, named[0].container, cause, code)
+    kubelet.kill_container_process(
+        cluster, machine.name, pod.metadata.uid, named[0].container, cause, code
+    )
     cluster.traffic_changed(cause)
 
 
@@ -60,7 +62,7 @@ def kill_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     """Kill a system service on a machine. Whatever it managed keeps running."""
     machine = _running(cluster, name, process)
     if process in control_plane.PROCESSES:
-        control_plane.kill(cluster, name, process)
+        control_plane.kill_component(cluster, name, process)
         return
     if process in machine.stopped:
         since = machine.stopped[process]
@@ -70,7 +72,7 @@ def kill_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     if process == KUBE_PROXY:
         _kill_proxy(cluster, machine, cause)
     else:
-        outages.stopped(cluster, name, process)
+        outages.on_service_stopped(cluster, name, process)
     cluster.reality_changed(cause)
 
 
@@ -86,7 +88,7 @@ def start_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     if process == KUBE_PROXY:
         _thaw_proxy(cluster, name)
     else:
-        outages.started(cluster, name, process)
+        outages.on_service_started(cluster, name, process)
     cluster.reality_changed(cause)
 
 
@@ -102,26 +104,26 @@ def _running(cluster: "FaultsCluster", name: str, process: str) -> machines.Mach
 
 def _kill_proxy(cluster: "FaultsCluster", machine: machines.Machine, cause: int) -> None:
     """The rules in the kernel stay as they are. The kubelet starts the container again."""
-    solving.freeze(cluster, machine.name)
+    solving.freeze_proxy_cache(cluster, machine.name)
     for key in sorted(machine.processes):
         process = machine.processes[key]
         if process.container == KUBE_PROXY:
-            kubelet.kill(cluster, machine.name, process.owner, KUBE_PROXY, cause)
+            kubelet.kill_container_process(cluster, machine.name, process.owner, KUBE_PROXY, cause)
 
 
 def _thaw_proxy(cluster: "FaultsCluster", name: str) -> None:
     if cluster.watches.connected(name):
-        solving.thaw(cluster, name)
+        solving.unfreeze_proxy_cache(cluster, name)
 
 
-def watch_connected(cluster: "FaultsCluster", name: str) -> None:
+def on_watch_connected(cluster: "FaultsCluster", name: str) -> None:
     """Resume updates for a machine whose watch has reconnected, including its kube-proxy if that is running."""
     running = cluster.machines[name].processes.values()
     if any(each.container == KUBE_PROXY for each in running):
-        solving.thaw(cluster, name)
+        solving.unfreeze_proxy_cache(cluster, name)
 
 
-def container_started(cluster: "FaultsCluster", name: str, container: str) -> None:
+def on_container_started(cluster: "FaultsCluster", name: str, container: str) -> None:
     """Resume syncing a machine's proxy rules if the started container is kube-proxy."""
     if container != KUBE_PROXY:
         return
@@ -130,7 +132,7 @@ def container_started(cluster: "FaultsCluster", name: str, container: str) -> No
     _thaw_proxy(cluster, name)
 
 
-def container_ended(cluster: "FaultsCluster", name: str, container: str) -> None:
+def on_container_exited(cluster: "FaultsCluster", name: str, container: str) -> None:
     """Freeze a machine's proxy rules if it no longer has a running kube-proxy."""
     if container == KUBE_PROXY and name not in cluster.traffic.state.frozen:
-        solving.freeze(cluster, name)
+        solving.freeze_proxy_cache(cluster, name)

@@ -32,5 +32,5 @@ def remove_worker(cluster: "FaultsCluster", name: str) -> None:
         cluster.fault("worker-removed", f"Machine/{name}", node=name)
     else:
         power.lose_power(cluster, name, "worker-removed")
-    aftermath.dismiss(cluster, name)
+    aftermath.clear_impact(cluster, name)
     inventory.forget_machine(cluster, name)

@@ -7,7 +7,7 @@ doesn't check sysctls. Follows pkg/kubelet/lifecycle/predicate.go and pkg/kubele
 from decimal import Decimal
 
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.stages import KubeletState, Verdict
+from simulation.kube.kubelet.stages import KubeletState, PodFailure
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodTemplateSpec
 from simulation.kube.rules import amounts, node_pressure
@@ -23,11 +23,11 @@ PORTS = "node(s) didn't have free ports for the requested pod ports"
 TAINTED = "node(s) had taints that the pod didn't tolerate"
 
 
-def refusal(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> Verdict | None:
+def check_admission(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> PodFailure | None:
     """Return why a pod can't run on a node, or None if it can."""
     forbidden = _sysctl(pod)
     if forbidden:
-        return Verdict("SysctlForbidden", f"forbidden sysctl: {forbidden}")
+        return PodFailure("SysctlForbidden", f"forbidden sysctl: {forbidden}")
     if condition(pod, "PodScheduled") is not None:
         # The scheduler ran these checks before it bound the pod.
         return None
@@ -50,7 +50,7 @@ def _sysctl(pod: Pod) -> str:
     return ""
 
 
-def _without_room(pod: Pod, node: Node, others: list[Pod]) -> Verdict | None:
+def _without_room(pod: Pod, node: Node, others: list[Pod]) -> PodFailure | None:
     has = amounts.of(node.status.allocatable)
     asked = amounts.of_pod(pod, "requests")
     taken = amounts.total(amounts.of_pod(each, "requests") for each in others)
@@ -61,11 +61,11 @@ def _without_room(pod: Pod, node: Node, others: list[Pod]) -> Verdict | None:
             numbers = (int(each * unit) for each in (wanted, used, room))
             text = "requested: {}, used: {}, capacity: {}".format(*numbers)
             text = f"Node didn't have enough resource: {name}, {text}"
-            return Verdict(f"OutOf{name}", text)
+            return PodFailure(f"OutOf{name}", text)
     return None
 
 
-def _misplaced(pod: Pod, node: Node, others: list[Pod]) -> Verdict | None:
+def _misplaced(pod: Pod, node: Node, others: list[Pod]) -> PodFailure | None:
     place = places(PodTemplateSpec(spec=pod.spec), pod.spec.tolerations, [node])[node.metadata.name]
     hostile = any(
         each.effect == NO_EXECUTE and not tolerated(each, pod.spec.tolerations)
@@ -78,7 +78,7 @@ def _misplaced(pod: Pod, node: Node, others: list[Pod]) -> Verdict | None:
         (hostile, "TaintToleration", TAINTED),
     ):
         if is_so:
-            return Verdict(name, f"Predicate {name} failed: {why}")
+            return PodFailure(name, f"Predicate {name} failed: {why}")
     return None
 
 

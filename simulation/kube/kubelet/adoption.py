@@ -5,7 +5,7 @@ import msgspec
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import ContainerRun, PodRun
-from simulation.kube.kubelet.status import status_of
+from simulation.kube.kubelet.status import generate_pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR
 from simulation.kube.rules.programs import program_of
@@ -13,7 +13,7 @@ from simulation.machines import runtime
 from simulation.machines.machines import next_pod_ip
 
 
-def adopt(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
+def add_running_pod(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
     """Add an already running pod to a new lab, and return its API object.
 
     Used only for a lab's initial state: every container is started and ready.
@@ -39,7 +39,7 @@ def adopt(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
         runtime.start(machine, wanted, program, since, cluster.dice).serves_from = since
     kubelet.pods[run.uid] = run
     kubelet.listed = True
-    status = status_of(run, machine.address, since)
+    status = generate_pod_status(run, machine.address, since)
     run.pod = msgspec.structs.replace(pod, status=status)
     run.posted = status
     return run.pod

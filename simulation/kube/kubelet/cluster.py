@@ -4,7 +4,7 @@ from abc import abstractmethod
 
 from simulation.kernel.units import Instant
 from simulation.kube.api.cluster import ApiCluster
-from simulation.kube.kubelet.stages import Answer, Played
+from simulation.kube.kubelet.stages import ProgramResult, ScriptResult
 from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.objects.pod import Pod
 from simulation.machines.shell import Asking
@@ -40,13 +40,13 @@ class KubeletCluster(ApiCluster):
         """A program runs that asks for something again and again."""
 
     @abstractmethod
-    def looked_up(self, pod: Pod, words: tuple[str, ...]) -> Answer | None:
+    def looked_up(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
         """Return what comes of a program in a pod that asks the network once."""
 
     @abstractmethod
     def played(
         self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
-    ) -> Played | None:
+    ) -> ScriptResult | None:
         """Return what a container's command does between two instants, or None if that is unknown."""
 
     @abstractmethod

@@ -23,23 +23,32 @@ from simulation.kube.kubelet import (
     waiting,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.outcomes import answered
-from simulation.kube.kubelet.pages import ports_of
-from simulation.kube.kubelet.reports import event, quiet, repeated, report
+from simulation.kube.kubelet.outcomes import apply_program_result
+from simulation.kube.kubelet.pages import configured_ports
+from simulation.kube.kubelet.reports import (
+    record_event,
+    start_event_series,
+    stop_event_series,
+    sync_pod_status,
+)
 from simulation.kube.kubelet.stages import (
     CONTAINER_STAGES,
     START_TIME,
-    Answer,
     ContainerRun,
     KubeletState,
     PodRun,
-    definition_of,
-    forget_failure,
+    ProgramResult,
+    clear_start_failure,
+    effective_spec,
     is_sidecar,
     phase_of,
     spec_of,
 )
-from simulation.kube.kubelet.steps import notice, roll, timer
+from simulation.kube.kubelet.steps import (
+    random_duration,
+    schedule_exit_detection,
+    set_container_timer,
+)
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import FINISHED
 from simulation.kube.rules.programs import program_of
@@ -51,7 +60,7 @@ from simulation.machines.machines import process_key
 replace = msgspec.structs.replace
 
 
-def advance(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def start_next_containers(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Start the next containers: init containers one at a time, then the app containers."""
     if run.stage != "started" or not _added_are_begun(cluster, kubelet, run):
         return
@@ -91,97 +100,101 @@ def _added_are_begun(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun
 
 def _begin(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
     if pulls.ensure_image(cluster, kubelet, run, each):
-        start(cluster, kubelet, run, each)
-    report(cluster, kubelet, run)
+        start_container(cluster, kubelet, run, each)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def start(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def start_container(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Create and start a container whose image is present."""
-    if held.holds_container(cluster, kubelet, run, each):
+    if held.block_on_config_error(cluster, kubelet, run, each):
         return
     each.attempt += 1
     each.stage = "starting"
-    wait = roll(cluster, START_TIME, "container start", run, each.name)
+    wait = random_duration(cluster, START_TIME, "container start", run, each.name)
     wait += hooks.post_start_time(spec_of(run, each.name))
-    timer(cluster, kubelet, run, each, "kubelet/started", wait)
+    set_container_timer(cluster, kubelet, run, each, "kubelet/started", wait)
 
 
-def started(
+def on_container_started(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Handle the start of a container's process."""
-    quiet(cluster, run, each.name)
+    stop_event_series(cluster, run, each.name)
     each.given, each.written, each.wait, each.is_server = {}, {}, None, False
-    if references.has_any(run.pod, spec_of(run, each.name)):
+    if references.has_references(run.pod, spec_of(run, each.name)):
         view = cluster.watches.view(cluster, kubelet.node)
-        each.given = environment.given(view, run.pod, spec_of(run, each.name))
-    each.given |= environment.from_files(spec_of(run, each.name), run.written)
-    named = environment.named_in(spec_of(run, each.name))
+        each.given = environment.resolve_config_env(view, run.pod, spec_of(run, each.name))
+    each.given |= environment.resolve_file_env(spec_of(run, each.name), run.written)
+    named = environment.referenced_variables(spec_of(run, each.name))
     if named:
         machine = cluster.machines[kubelet.node]
-        known = environment.variables(run.pod, spec_of(run, each.name), each.given, run.ip, machine)
+        known = environment.make_environment_variables(
+            run.pod, spec_of(run, each.name), each.given, run.ip, machine
+        )
         each.given |= {name: text for name, text in known.items() if name in named}
-    container = definition_of(run, each)
+    container = effective_spec(run, each)
     behaviour = program_of(container, cluster.dice)
     if each.ended is not None:
         each.last, each.ended = each.ended, None
         each.restarts += 1
-    forget_failure(each)
+    clear_start_failure(each)
     each.attempt += 1
     each.creations += 1
     each.stage, each.started, each.ready = "running", cluster.now, False
     each.image = container.image
-    event(cluster, run, "Normal", "Created", "Container created")
-    trouble = behaviour.trouble or mountpoints.trouble(cluster, kubelet, run, each, container)
+    record_event(cluster, run, "Normal", "Created", "Container created")
+    trouble = behaviour.trouble or mountpoints.check_mounts(cluster, kubelet, run, each, container)
     if trouble:
         _never_ran(cluster, kubelet, run, each, trouble)
         return
-    event(cluster, run, "Normal", "Started", "Container started")
+    record_event(cluster, run, "Normal", "Started", "Container started")
     wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
-    cpu = resizing.cpu_of(container, behaviour)
+    cpu = resizing.base_cpu_usage(container, behaviour)
     runtime.start(cluster.machines[kubelet.node], wanted, behaviour, cluster.now, cluster.dice, cpu)
     words = behaviour.looks_up
     each.answer = cluster.looked_up(run.pod, words) if words else None
-    scripts.begin(cluster, kubelet, run, each, container, behaviour)
-    scripts.after_start(cluster, kubelet, run, each)
+    scripts.run_entrypoint(cluster, kubelet, run, each, container, behaviour)
+    scripts.store_post_start_files(cluster, kubelet, run, each)
     if each.is_server:
-        container = definition_of(run, each)
+        container = effective_spec(run, each)
         behaviour = program_of(container, cluster.dice)
-    usual, behaviour = behaviour, with_settings(cluster, kubelet, run, each, behaviour)
+    usual, behaviour = behaviour, with_configured_ports(cluster, kubelet, run, each, behaviour)
     if each.is_server or behaviour is not usual:
         process = cluster.machines[kubelet.node].processes[process_key(run.uid, each.name)]
         process.ports, process.serves_from = behaviour.ports, cluster.now + behaviour.ready_after
-    await_program(cluster, kubelet, run, each, answered(each, behaviour))
+    schedule_program_timers(cluster, kubelet, run, each, apply_program_result(each, behaviour))
     if behaviour.waits is not None:
-        waiting.begin(cluster, kubelet, run, each, behaviour.waits)
+        waiting.start_wait_loop(cluster, kubelet, run, each, behaviour.waits)
     each.is_starting = container.startup_probe is not None
-    probing.begin(cluster, kubelet, run, each, container, behaviour)
-    resizing.started(cluster, run, each)
+    probing.start_probes(cluster, kubelet, run, each, container, behaviour)
+    resizing.apply_allocation_on_start(cluster, run, each)
     cluster.memory_taken(kubelet.node, run.uid)
     cluster.container_started(kubelet.node, each.name)
     pod = cluster.store.get(Pod, run.key) if behaviour.asks else None
     if pod is not None and behaviour.asks:
         cluster.client_started(pod, each.name, behaviour.asks)
     cluster.serves_otherwise(run.key)
-    catch_up(cluster, kubelet, run, each)
+    replace_if_outdated(cluster, kubelet, run, each)
     if each.stage == "running" and hooks.post_start_fails(container, behaviour):
-        hooks.failed(cluster, kubelet, run, each)
-    advance(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+        hooks.on_post_start_failed(cluster, kubelet, run, each)
+    start_next_containers(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
 def _never_ran(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, trouble: str
 ) -> None:
     """Mark a container as exited because the runtime couldn't start its process."""
-    event(cluster, run, "Warning", "Failed", f"Error: {trouble}")
-    each.answer = Answer("", START_ERROR_EXIT_CODE, 0, is_script=True, trouble=trouble)
+    record_event(cluster, run, "Warning", "Failed", f"Error: {trouble}")
+    each.answer = ProgramResult("", START_ERROR_EXIT_CODE, 0, is_script=True, trouble=trouble)
     each.ended_at, each.ended_code = cluster.now, START_ERROR_EXIT_CODE
     data = (run.uid, each.name, each.attempt, each.ended_code, each.ended_at)
     cluster.timeline.at(cluster.now, "kubelet/exited", kubelet.node, data)
 
 
-def with_settings(
+def with_configured_ports(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -189,11 +202,11 @@ def with_settings(
     behaviour: Behavior,
 ) -> Behavior:
     """Return a container's behavior with the ports from its configuration files."""
-    ports = ports_of(cluster, kubelet, run, each) if behaviour.ports else ()
+    ports = configured_ports(cluster, kubelet, run, each) if behaviour.ports else ()
     return replace(behaviour, ports=ports) if ports else behaviour
 
 
-def has_started(
+def on_startup_probe_succeeded(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Mark a container as started, and start any containers that were waiting for it as a sidecar."""
@@ -201,11 +214,11 @@ def has_started(
         return
     each.is_starting = False
     each.ready = each.ready or spec_of(run, each.name).readiness_probe is None
-    advance(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+    start_next_containers(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def await_program(
+def schedule_program_timers(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -213,21 +226,21 @@ def await_program(
     behaviour: Behavior,
 ) -> None:
     """Set timers for the actions that a container's program takes on its own."""
-    filling.go_on(cluster, kubelet, run, each)
+    filling.grow_files(cluster, kubelet, run, each)
     for what, wait in runtime.upcoming_events(behaviour, each.started, cluster.now):
-        timer(cluster, kubelet, run, each, f"kubelet/{what}", wait)
+        set_container_timer(cluster, kubelet, run, each, f"kubelet/{what}", wait)
 
 
-def takes_memory(
+def on_memory_allocated(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Charge a container for all the memory that its program uses. The kernel enforces the limit."""
-    program = program_of(definition_of(run, each), cluster.dice)
+    program = program_of(effective_spec(run, each), cluster.dice)
     if runtime.allocate_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
         cluster.memory_taken(kubelet.node, run.uid)
 
 
-def probe_failed(
+def on_probe_failed(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -244,15 +257,19 @@ def probe_failed(
         # The answers of this program are not known beforehand: all its failures are told now.
         period, before = probe.period_seconds * SECOND, probe.failure_threshold - 1
         rhythm = Recurrence(max(each.started, cluster.now - before * period), period)
-        repeated(cluster, run, each.name, kind, rhythm, "Unhealthy", said)
+        start_event_series(cluster, run, each.name, kind, rhythm, "Unhealthy", said)
     text = f"Container {each.name} failed {kind.lower()} probe, will be restarted"
-    event(cluster, run, "Normal", "Killing", text)
+    record_event(cluster, run, "Normal", "Killing", text)
     own = probe.rest.get("terminationGracePeriodSeconds")
-    grace = stopping.grace_of(run) if own is None else stopping.grace_from(int(own))
-    stopping.terminate(cluster, kubelet, run, each, grace)
+    grace = (
+        stopping.grace_period_of(run)
+        if own is None
+        else stopping.grace_period_from_seconds(int(own))
+    )
+    stopping.terminate_container(cluster, kubelet, run, each, grace)
 
 
-def process_ends(
+def end_process(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, code: int
 ) -> None:
     """End a container's process immediately. The kubelet notices within a second."""
@@ -260,24 +277,26 @@ def process_ends(
         return
     runtime.remove_process(cluster.machines[kubelet.node], run.uid, each.name)
     cluster.serves_otherwise(run.key)
-    quiet(cluster, run, each.name)
+    stop_event_series(cluster, run, each.name)
     each.attempt += 1
     each.ended_at, each.ended_code = cluster.now, code
     cluster.container_ended(kubelet.node, each.name)
-    notice(cluster, kubelet, run, each)
+    schedule_exit_detection(cluster, kubelet, run, each)
 
 
-def redefine(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: Pod) -> None:
+def on_images_changed(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: Pod
+) -> None:
     """Handle a pod update that changes the image of a running or waiting container."""
     known = {each.name: each.image for each in before.spec.init_containers + before.spec.containers}
     for each in run.runs():
         # Checkpoints of earlier releases do not say what a container is made of.
         each.image = each.image or known.get(each.name, "")
-        catch_up(cluster, kubelet, run, each)
-    advance(cluster, kubelet, run)
+        replace_if_outdated(cluster, kubelet, run, each)
+    start_next_containers(cluster, kubelet, run)
 
 
-def catch_up(
+def replace_if_outdated(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Replace a container whose image no longer matches the pod spec.
@@ -288,23 +307,23 @@ def catch_up(
         return
     if each.stage == "running" and each.ended_at < 0:
         text = f"Container {each.name} definition changed, will be restarted"
-        event(cluster, run, "Normal", "Killing", text)
+        record_event(cluster, run, "Normal", "Killing", text)
         each.is_redefined = True
-        stopping.terminate(cluster, kubelet, run, each, stopping.grace_of(run))
-    elif each.stage in WAITING_IN_VAIN:
+        stopping.terminate_container(cluster, kubelet, run, each, stopping.grace_period_of(run))
+    elif each.stage in FAILING_STAGES:
         each.attempt += 1
         each.stage, each.pull_failures = "waiting", 0
         each.crash_delay = 0
 
 
-WAITING_IN_VAIN = tuple(name for name, stage in CONTAINER_STAGES.items() if stage.failing)
+FAILING_STAGES = tuple(name for name, stage in CONTAINER_STAGES.items() if stage.failing)
 
 
-def configure_again(
+def retry_container_config(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Retry starting a container whose environment couldn't be built."""
     if each.stage == "config-error":
         each.stage = "waiting"
-        advance(cluster, kubelet, run)
-        report(cluster, kubelet, run)
+        start_next_containers(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)

@@ -8,11 +8,11 @@ from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet import stopping
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reports import event
-from simulation.kube.kubelet.stages import KubeletState, PodRun, Verdict, phase_of
+from simulation.kube.kubelet.reports import record_event
+from simulation.kube.kubelet.stages import KubeletState, PodFailure, PodRun, phase_of
 from simulation.kube.rules.pods import FINISHED
 
-EXCEEDED = Verdict(
+EXCEEDED = PodFailure(
     "DeadlineExceeded", "Pod was active on the node longer than the specified deadline"
 )
 ACTIVE = ("admitted", "sandbox", "started")
@@ -24,7 +24,7 @@ def deadline_of(run: PodRun) -> Instant | None:
     return None if seconds is None else run.admitted + int(seconds) * SECOND
 
 
-def await_deadline(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def schedule_deadline(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Set a timer for a pod's active deadline, if it has one."""
     due = deadline_of(run)
     if due is not None:
@@ -42,8 +42,8 @@ def passed(cluster: KubeletCluster, happened: Event) -> None:
     if due is None or cluster.now < due or run.stage not in ACTIVE or phase_of(run) in FINISHED:
         return
     run.verdict = EXCEEDED
-    event(cluster, run, "Normal", EXCEEDED.reason, EXCEEDED.message)
-    stopping.stop(cluster, kubelet, run)
+    record_event(cluster, run, "Normal", EXCEEDED.reason, EXCEEDED.message)
+    stopping.stop_pod(cluster, kubelet, run)
 
 
 HANDLERS = {"kubelet/deadline": passed}

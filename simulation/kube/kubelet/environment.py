@@ -25,12 +25,12 @@ EXPANDED = re.compile(r"\$\$|\$\(([^()]+)\)")
 KEYED = re.compile(r"metadata\.(labels|annotations)\['(.+)'\]")
 
 
-def texts_of(view: View, kind: str, where: str) -> dict[str, str]:
+def get_config_data(view: View, kind: str, where: str) -> dict[str, str]:
     """Look up a ConfigMap or Secret and return its data, which is empty if the object doesn't exist."""
-    return texts_in(view.get(kind, where))
+    return extract_config_data(view.get(kind, where))
 
 
-def texts_in(found: object) -> dict[str, str]:
+def extract_config_data(found: object) -> dict[str, str]:
     """Return the data of a ConfigMap or Secret, which is empty for any other object."""
     if isinstance(found, Secret):
         return {key: decoded(text) for key, text in found.data.items()}
@@ -45,25 +45,25 @@ def decoded(text: str) -> str:
         return ""
 
 
-def given(view: View, pod: Pod, container: Container) -> dict[str, str]:
+def resolve_config_env(view: View, pod: Pod, container: Container) -> dict[str, str]:
     """Return the variables that a container gets from ConfigMaps and Secrets."""
     namespace, found = pod.metadata.namespace, dict[str, str]()
     for source in container.rest.get("envFrom") or ():
         for field, kind in (("configMapRef", "ConfigMap"), ("secretRef", "Secret")):
             name = (source.get(field) or {}).get("name")
-            texts = texts_of(view, kind, f"{namespace}/{name}") if name else {}
+            texts = get_config_data(view, kind, f"{namespace}/{name}") if name else {}
             found |= {f"{source.get('prefix') or ''}{key}": text for key, text in texts.items()}
     for variable in container.env:
         chosen = variable.rest.get("valueFrom") or {}
         for field, kind in (("configMapKeyRef", "ConfigMap"), ("secretKeyRef", "Secret")):
             asked = chosen.get(field) or {}
-            texts = texts_of(view, kind, f"{namespace}/{asked.get('name')}") if asked else {}
+            texts = get_config_data(view, kind, f"{namespace}/{asked.get('name')}") if asked else {}
             if str(asked.get("key")) in texts:
                 found[variable.name] = texts[str(asked["key"])]
     return found
 
 
-def from_files(container: Container, written: Mapping[str, str]) -> dict[str, str]:
+def resolve_file_env(container: Container, written: Mapping[str, str]) -> dict[str, str]:
     """Return the variables that come from files written by an init container (fileKeyRef).
 
     written: the files in the pod's emptyDir volumes, as /VOLUME/PATH.
@@ -79,7 +79,7 @@ def from_files(container: Container, written: Mapping[str, str]) -> dict[str, st
     return found
 
 
-def variables(
+def make_environment_variables(
     pod: Pod, container: Container, taken: Mapping[str, str], ip: str, machine: Machine
 ) -> dict[str, str]:
     """Return the variables that a container's spec defines.
@@ -90,23 +90,25 @@ def variables(
     for variable in container.env:
         chosen = variable.rest.get("valueFrom") or {}
         if not chosen:
-            found[variable.name] = expanded(variable.value, found, room)
+            found[variable.name] = expand_variables(variable.value, found, room)
             room -= len(found[variable.name]) - len(variable.value)
         elif "fieldRef" in chosen:
             path = str(chosen["fieldRef"].get("fieldPath") or "")
-            found[variable.name] = field_of(pod, path, ip, machine.address)
+            found[variable.name] = resolve_field_ref(pod, path, ip, machine.address)
         elif "resourceFieldRef" in chosen:
-            found[variable.name] = amount_of(pod, container, chosen["resourceFieldRef"], machine)
+            found[variable.name] = resolve_resource_field_ref(
+                pod, container, chosen["resourceFieldRef"], machine
+            )
     return found
 
 
-def named_in(container: Container) -> set[str]:
+def referenced_variables(container: Container) -> set[str]:
     """Return the variables that a container's command references as $(NAME)."""
     words = container.command + container.args
     return {found[1] for word in words for found in EXPANDED.finditer(word) if found[1]}
 
 
-def addresses(services: Iterable[Service], pod: Pod) -> dict[str, str]:
+def make_service_env(services: Iterable[Service], pod: Pod) -> dict[str, str]:
     """Return the variables for the Services that existed before a pod (pkg/kubelet/envvars)."""
     found: dict[str, str] = {}
     for service in services:
@@ -143,7 +145,9 @@ def is_too_large(container: Container, values: Mapping[str, str]) -> bool:
     return growth > ENVIRONMENT_CHARACTERS_MAX
 
 
-def expanded(text: str, known: Mapping[str, str], room: int = ENVIRONMENT_CHARACTERS_MAX) -> str:
+def expand_variables(
+    text: str, known: Mapping[str, str], room: int = ENVIRONMENT_CHARACTERS_MAX
+) -> str:
     """Expand $(NAME) references to variables that are already defined. $$ is a literal dollar sign."""
     return substitute(
         EXPANDED,
@@ -153,7 +157,9 @@ def expanded(text: str, known: Mapping[str, str], room: int = ENVIRONMENT_CHARAC
     )
 
 
-def amount_of(pod: Pod, container: Container, asked: Mapping[str, Any], machine: Machine) -> str:
+def resolve_resource_field_ref(
+    pod: Pod, container: Container, asked: Mapping[str, Any], machine: Machine
+) -> str:
     """Return a container's request or limit for the downward API, in whole units.
 
     A missing limit defaults to what the node has. See ExtractContainerResourceValue in
@@ -175,7 +181,7 @@ def amount_of(pod: Pod, container: Container, asked: Mapping[str, Any], machine:
     return str(-(-amount // (unit or (1000 if resource == "cpu" else 1))))
 
 
-def field_of(pod: Pod, path: str, ip: str, host_ip: str) -> str:
+def resolve_field_ref(pod: Pod, path: str, ip: str, host_ip: str) -> str:
     """Return the value of a pod field for the downward API."""
     keyed = KEYED.fullmatch(path)
     if keyed is not None:

@@ -15,8 +15,8 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Bytes, Instant
 from simulation.kube.kubelet import environment, held, refreshing, storage, users
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.sharing import processes_of, target_of
-from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, definition_of
+from simulation.kube.kubelet.sharing import target_container, visible_processes
+from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, effective_spec
 from simulation.kube.limits import WRITTEN_BYTES_MAX
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.node import Node
@@ -79,7 +79,7 @@ class Mount(Record):
         }
 
 
-def mounts(
+def list_mounts(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -93,7 +93,7 @@ def mounts(
     view = cluster.watches.view(cluster, kubelet.node)
     known = {volume["name"]: volume for volume in run.pod.spec.rest.get("volumes") or ()}
     found = []
-    for mount in definition_of(run, each).rest.get("volumeMounts") or ():
+    for mount in effective_spec(run, each).rest.get("volumeMounts") or ():
         volume = known.get(mount.get("name"))
         if volume is None:
             continue
@@ -122,10 +122,10 @@ def mounts(
                 takes_group,
             )
         )
-    target = target_of(run, each)
+    target = target_container(run, each)
     if target is not None:
         # As everywhere, /proc shows the files of a process that one sees.
-        inner = mounts(cluster, kubelet, run, target)
+        inner = list_mounts(cluster, kubelet, run, target)
         found += [msgspec.structs.replace(one, path=f"{TARGET}{one.path}") for one in inner]
         found.append(Mount(TARGET, target.written))
     return sorted(found, key=lambda mount: -len(mount.path))
@@ -197,14 +197,14 @@ def may_write(run: PodRun, container: Container, mount: Mount) -> bool:
     """Tell whether a container's user may write in a volume that can be written at all."""
     group = (run.pod.spec.rest.get("securityContext") or {}).get("fsGroup")
     is_grouped = mount.takes_group and group is not None
-    return mount.is_open or is_grouped or not users.numbers_of(run.pod, container)[0]
+    return mount.is_open or is_grouped or not users.effective_uid_gid(run.pod, container)[0]
 
 
-def is_prepared(run: PodRun, mount: Mount) -> bool:
+def is_chowned_by_root(run: PodRun, mount: Mount) -> bool:
     """Return whether a root container in the pod mounts a volume and runs chown or chmod."""
     return any(
         GIVES.search(" ".join(each.command + each.args))
-        and not users.numbers_of(run.pod, each)[0]
+        and not users.effective_uid_gid(run.pod, each)[0]
         and any(one.get("name") == mount.volume for one in each.rest.get("volumeMounts") or ())
         for each in run.pod.spec.every_container
     )
@@ -228,24 +228,26 @@ def _said(view: View, run: PodRun, volume: dict[str, Any], machine: Machine, at:
             found |= {f"/{one['path']}": texts[one["key"]] for one in items if one["key"] in texts}
         for one in (source.get("downwardAPI") or {}).get("items") or ():
             path = str((one.get("fieldRef") or {}).get("fieldPath") or "")
-            text = environment.field_of(pod, path, "", "")
+            text = environment.resolve_field_ref(pod, path, "", "")
             if one.get("resourceFieldRef"):
                 first = pod.spec.containers[0]
-                text = environment.amount_of(pod, first, one["resourceFieldRef"], machine)
+                text = environment.resolve_resource_field_ref(
+                    pod, first, one["resourceFieldRef"], machine
+                )
             found[f"/{one.get('path')}"] = text
     return found
 
 
 def _texts(view: View, run: PodRun, kind: str, name: str, at: Instant) -> Files:
-    before = refreshing.shown(run, kind, name, at)
+    before = refreshing.stale_data_at(run, kind, name, at)
     where = f"{run.pod.metadata.namespace}/{name}"
-    return environment.texts_of(view, kind, where) if before is None else before
+    return environment.get_config_data(view, kind, where) if before is None else before
 
 
 # --- programs that read and write them
 
 
-def place_of(
+def make_exec_context(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -256,18 +258,18 @@ def place_of(
 
     is_entered: whether this is an interactive use, which also needs all variables and the free disk space.
     """
-    container, machine = definition_of(run, each), cluster.machines[kubelet.node]
+    container, machine = effective_spec(run, each), cluster.machines[kubelet.node]
     own = default_files(parse_reference(container.image)) | each.written
     files = {path: text for path, text in own.items() if text is not None}
-    there = mounts(cluster, kubelet, run, each)
+    there = list_mounts(cluster, kubelet, run, each)
     for mount in reversed(there):
         files = {path: files[path] for path in files if not path.startswith(f"{mount.path}/")}
         files |= mount.seen()
-    user, group = map(users.name_of, users.numbers_of(run.pod, container))
+    user, group = map(users.format_user_or_group, users.effective_uid_gid(run.pod, container))
     begun = cluster.calendar.date_of(each.started)
-    known = environment.variables(run.pod, container, each.given, run.ip, machine)
+    known = environment.make_environment_variables(run.pod, container, each.given, run.ip, machine)
     if is_entered:
-        services = environment.addresses(cluster.store.list(Service), run.pod)
+        services = environment.make_service_env(cluster.store.list(Service), run.pod)
         known = {"PATH": environment.PATH, **known, **(services | known), "HOME": "/root"}
     return ExecContext(
         hostname=hostname_of(run.pod),
@@ -276,7 +278,7 @@ def place_of(
         files=seen(files),
         env=tuple(f"{name}={text}" for name, text in known.items()),
         workdir=str(container.rest.get("workingDir") or "/"),
-        processes=processes_of(machine, kubelet, run, each),
+        processes=visible_processes(machine, kubelet, run, each),
         ip=run.ip,
         cpu=machine.cpu,
         memory=machine.memory,
@@ -285,11 +287,15 @@ def place_of(
         folders=tuple(
             msgspec.structs.replace(
                 _folder_of(run, mount, f"{begun:..%Y_%m_%d_%H_%M_%S}.1"),
-                room=storage.room_in(run, machine, mount.volume) if is_entered else None,
+                room=storage.memory_volume_free_space(run, machine, mount.volume)
+                if is_entered
+                else None,
             )
             for mount in there
         ),
-        room=storage.free_disk(machine, storage.on_disk(kubelet, machine)) if is_entered else None,
+        room=storage.free_disk(machine, storage.node_disk_usage(kubelet, machine))
+        if is_entered
+        else None,
         since=f"{begun:%b %e %H:%M}",
         date=cluster.calendar.date_of(cluster.now).strftime("%a %b %e %H:%M:%S UTC %Y"),
     )
@@ -315,13 +321,13 @@ def _folder_of(run: PodRun, mount: Mount, linked: str) -> MountPoint:
     return MountPoint(
         mount.path,
         "drwxrwsrwx" if mount.is_open else "drwxrwsr-x",
-        users.name_of(int(group)),
+        users.format_user_or_group(int(group)),
         gives_group=True,
         linked=linked if mount.is_made else "",
     )
 
 
-def ran(
+def run_in_container(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     pod: PodRun,
@@ -330,16 +336,16 @@ def ran(
 ) -> ExecResult | None:
     """Return the result of a simple program in a container, or None if it is unknown. Writes aren't applied yet."""
     looks = any("env" in word or "$" in word for word in words)
-    said = run(place_of(cluster, kubelet, pod, each, looks), words)
+    said = run(make_exec_context(cluster, kubelet, pod, each, looks), words)
     if said is None or not said.written:
         return said
     trouble = "".join(
-        trouble_with(cluster, kubelet, pod, each, path, text) for path, text in said.written.items()
+        check_write(cluster, kubelet, pod, each, path, text) for path, text in said.written.items()
     )
     return ExecResult(said.stdout, said.stderr + trouble, 1) if trouble else said
 
 
-def trouble_with(
+def check_write(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     pod: PodRun,
@@ -348,25 +354,25 @@ def trouble_with(
     text: str | None,
 ) -> str:
     """Return the shell's error message if a file can't be written in a container."""
-    mount = _mount_of(mounts(cluster, kubelet, pod, each), path)
+    mount = _mount_of(list_mounts(cluster, kubelet, pod, each), path)
     is_own = mount is None and not path.startswith(IN_MEMORY)
-    if mount.read_only if mount is not None else is_own and is_read_only(definition_of(pod, each)):
+    if mount.read_only if mount is not None else is_own and is_read_only(effective_spec(pod, each)):
         return f"sh: can't create {path}: Read-only file system\n"
     if mount is not None:
-        is_denied = not is_prepared(pod, mount) and not may_write(
-            pod, definition_of(pod, each), mount
+        is_denied = not is_chowned_by_root(pod, mount) and not may_write(
+            pod, effective_spec(pod, each), mount
         )
     else:
-        is_denied = is_own and users.is_stranger(pod.pod, definition_of(pod, each))
+        is_denied = is_own and users.has_custom_user(pod.pod, effective_spec(pod, each))
         is_denied = is_denied and not path.startswith(FOR_ALL)
     if is_denied:
         return f"sh: can't create {path}: Permission denied\n"
-    if is_full(cluster, text):
+    if exceeds_write_limit(cluster, text):
         return f"sh: write error: {path}: No space left on device\n"
     return ""
 
 
-def write(
+def write_files(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     pod: PodRun,
@@ -374,7 +380,7 @@ def write(
     written: Mapping[str, str | None],
 ) -> None:
     """Store a program's writes in the volume mounted at each path, or else in the container's writable layer."""
-    there = mounts(cluster, kubelet, pod, each)
+    there = list_mounts(cluster, kubelet, pod, each)
     for path, text in written.items():
         mount = _mount_of(there, path)
         if mount is None:
@@ -382,18 +388,18 @@ def write(
             continue
         name = f"{mount.below}{path.removeprefix(mount.path)}"
         grown = (0 if text is None else size_of(text)) - size_of(mount.files.get(name) or "")
-        storage.charge(cluster, kubelet, pod, each, mount.volume, grown)
+        storage.charge_volume_memory(cluster, kubelet, pod, each, mount.volume, grown)
         if text is None:
             mount.files.pop(name, None)
         else:
             mount.files[name] = stored(text)
         if mount.is_of_node:
             # A pod may have waited for the folder.
-            held.look_again(cluster, kubelet)
-    storage.wrote(cluster, kubelet, pod)
+            held.schedule_setup_retries(cluster, kubelet)
+    storage.schedule_usage_check(cluster, kubelet, pod)
 
 
-def read(there: list[Mount], each: ContainerRun, path: str) -> str | None:
+def read_written_file(there: list[Mount], each: ContainerRun, path: str) -> str | None:
     """Return the stored content of a file that was written earlier. `there` lists the mounts."""
     mount = _mount_of(there, path)
     if mount is None:
@@ -401,20 +407,26 @@ def read(there: list[Mount], each: ContainerRun, path: str) -> str | None:
     return mount.files.get(f"{mount.below}{path.removeprefix(mount.path)}")
 
 
-def room_at(
+def free_space_at(
     cluster: KubeletCluster, kubelet: KubeletState, pod: PodRun, there: list[Mount], path: str
 ) -> Bytes:
     """Return how many more bytes can be written at a path. `there` lists the mounts."""
     machine, mount = cluster.machines[kubelet.node], _mount_of(there, path)
-    room = storage.room_in(pod, machine, mount.volume) if mount is not None else None
-    return storage.free_disk(machine, storage.on_disk(kubelet, machine)) if room is None else room
+    room = (
+        storage.memory_volume_free_space(pod, machine, mount.volume) if mount is not None else None
+    )
+    return (
+        storage.free_disk(machine, storage.node_disk_usage(kubelet, machine))
+        if room is None
+        else room
+    )
 
 
 def _mount_of(there: list[Mount], path: str) -> Mount | None:
     return next((each for each in there if f"{path}/".startswith(f"{each.path}/")), None)
 
 
-def is_full(cluster: KubeletCluster, text: str | None) -> bool:
+def exceeds_write_limit(cluster: KubeletCluster, text: str | None) -> bool:
     """Return whether the lab has reached its limit for storing written files."""
     return _held(cluster) + len(text or "") > WRITTEN_BYTES_MAX
 
@@ -429,7 +441,7 @@ def _held(cluster: KubeletCluster) -> int:
     return sum(len(text or "") for files in kept for text in files.values())
 
 
-def reclaimed(machines: dict[str, Machine], shared: Files, change: Change) -> None:
+def reclaim_volume_files(machines: dict[str, Machine], shared: Files, change: Change) -> None:
     """Delete the files of a deleted PersistentVolume, unless its reclaim policy retains them."""
     volume = change.old
     if change.new is not None or volume is None:

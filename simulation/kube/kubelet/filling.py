@@ -3,31 +3,33 @@
 from simulation.kube.kubelet import files
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, spec_of
-from simulation.kube.kubelet.steps import timer
+from simulation.kube.kubelet.steps import set_container_timer
 from simulation.machines import filled
 from simulation.machines.zeros import Zeros, size_of
 
 
-def go_on(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def grow_files(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Write what a container's script has produced so far, and set a timer for its next write."""
     container = spec_of(run, each.name)
     known = filled.read(container.command + container.args)
     if not known or each.stage != "running":
         return
     folder = str(container.rest.get("workingDir") or "").rstrip("/")
-    there = files.mounts(cluster, kubelet, run, each)
+    there = files.list_mounts(cluster, kubelet, run, each)
     written: dict[str, str | None] = {}
     for name, size in filled.sizes(known, each.started, cluster.now).items():
         path = name if name.startswith("/") else f"{folder}/{name}"
-        before = size_of(files.read(there, each, path) or "")
-        room = files.room_at(cluster, kubelet, run, there, path) + before
-        if min(size, room) != before and not files.trouble_with(
+        before = size_of(files.read_written_file(there, each, path) or "")
+        room = files.free_space_at(cluster, kubelet, run, there, path) + before
+        if min(size, room) != before and not files.check_write(
             cluster, kubelet, run, each, path, ""
         ):
             written[path] = Zeros(min(size, room))
     if written:
-        files.write(cluster, kubelet, run, each, written)
+        files.write_files(cluster, kubelet, run, each, written)
     age = cluster.now - each.started
     coming = [after for one in known if (after := one.next_after(age)) is not None]
     if coming:
-        timer(cluster, kubelet, run, each, "kubelet/fills", min(coming) - age)
+        set_container_timer(cluster, kubelet, run, each, "kubelet/fills", min(coming) - age)

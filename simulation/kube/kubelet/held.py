@@ -8,8 +8,14 @@ becomes an event. Follows pkg/util/goroutinemap/exponentialbackoff and the kubel
 from simulation.kernel.units import MILLISECOND, SECOND, Instant
 from simulation.kube.kubelet import node_folders, references, users
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reports import quiet, repeated
-from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, fails, spec_of
+from simulation.kube.kubelet.reports import start_event_series, stop_event_series
+from simulation.kube.kubelet.stages import (
+    ContainerRun,
+    KubeletState,
+    PodRun,
+    record_start_failure,
+    spec_of,
+)
 from simulation.kube.store.events import Recurrence
 
 MOUNT_FIRST = 500 * MILLISECOND
@@ -18,20 +24,20 @@ START_AGAIN = (10 * SECOND, 15 * SECOND)
 """backOffPeriod with its jitter of a half."""
 
 
-def holds_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
+def block_on_volume_error(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
     """Return whether a volume blocks a pod from starting. If so, start a repeating warning event."""
     run.held_since = -1
-    if not references.has_any(run.pod) and not node_folders.has_wishes(run.pod):
+    if not references.has_references(run.pod) and not node_folders.requires_host_paths(run.pod):
         return False
     text = _volume_trouble(cluster, kubelet, run)
     if not text:
         return False
     run.held_since = cluster.now
-    repeated(cluster, run, "", "mount", _mounts(run.held_since), "FailedMount", text)
+    start_event_series(cluster, run, "", "mount", _mounts(run.held_since), "FailedMount", text)
     return True
 
 
-def holds_container(
+def block_on_config_error(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> bool:
     """Return whether a container's environment can't be built. If so, record the error and start a repeating
@@ -42,25 +48,27 @@ def holds_container(
         return False
     each.attempt += 1
     each.held_since = cluster.now
-    fails(each, "config-error", trouble)
+    record_start_failure(each, "config-error", trouble)
     text = f"Error: {trouble}"
-    repeated(cluster, run, each.name, "config", _starts(cluster, run, each), "Failed", text)
+    start_event_series(
+        cluster, run, each.name, "config", _starts(cluster, run, each), "Failed", text
+    )
     return True
 
 
-def look_again(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+def schedule_setup_retries(cluster: KubeletCluster, kubelet: KubeletState) -> None:
     """Schedule the retries that will succeed now that the kubelet has seen new ConfigMaps or Secrets."""
     for run in kubelet.pods.values():
         is_held = run.held_since >= 0 and run.stage == "admitted"
         if is_held and not _volume_trouble(cluster, kubelet, run):
-            quiet(cluster, run)
+            stop_event_series(cluster, run)
             due = _mounts(run.held_since).next_after(cluster.now)
             data = (run.uid, "", run.attempt)
             cluster.timeline.at(due, "kubelet/mount-again", kubelet.node, data)
         for each in run.runs():
             is_held = each.stage == "config-error"
             if is_held and not _environment_trouble(cluster, kubelet, run, each):
-                quiet(cluster, run, each.name)
+                stop_event_series(cluster, run, each.name)
                 due = _starts(cluster, run, each).next_after(cluster.now)
                 data = (run.uid, each.name, each.attempt)
                 cluster.timeline.at(due, "kubelet/configure-again", kubelet.node, data)
@@ -69,7 +77,7 @@ def look_again(cluster: KubeletCluster, kubelet: KubeletState) -> None:
 def _volume_trouble(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> str:
     view = cluster.watches.view(cluster, kubelet.node)
     machine = cluster.machines[kubelet.node]
-    return references.missing_in_volumes(view, run.pod) or node_folders.missing(
+    return references.check_volume_references(view, run.pod) or node_folders.check_host_paths(
         machine, kubelet, run.pod
     )
 
@@ -78,13 +86,13 @@ def _environment_trouble(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> str:
     container = spec_of(run, each.name)
-    forbidden = users.trouble(run.pod, container)
+    forbidden = users.verify_run_as_non_root(run.pod, container)
     if forbidden:
         return forbidden
-    if not references.has_any(run.pod, container):
+    if not references.has_references(run.pod, container):
         return ""
     view = cluster.watches.view(cluster, kubelet.node)
-    return references.missing_in_environment(view, run.pod, container)
+    return references.check_env_references(view, run.pod, container)
 
 
 def _mounts(since: Instant) -> Recurrence:

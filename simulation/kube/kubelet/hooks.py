@@ -7,7 +7,7 @@ a probe. Follows startContainer in pkg/kubelet/kuberuntime/kuberuntime_container
 from simulation.kernel.units import Duration
 from simulation.kube.kubelet import stopping
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reports import event
+from simulation.kube.kubelet.reports import record_event
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun
 from simulation.kube.objects.pod import Container
 from simulation.machines.images import Behavior
@@ -23,8 +23,10 @@ def post_start_fails(container: Container, program: Behavior) -> bool:
     return stopping.hook_fails(container, "postStart", program)
 
 
-def failed(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def on_post_start_failed(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Kill a container whose postStart hook failed."""
-    event(cluster, run, "Warning", "FailedPostStartHook", "PostStartHook failed")
-    event(cluster, run, "Normal", "Killing", "FailedPostStartHook")
-    stopping.terminate(cluster, kubelet, run, each, stopping.grace_of(run))
+    record_event(cluster, run, "Warning", "FailedPostStartHook", "PostStartHook failed")
+    record_event(cluster, run, "Normal", "Killing", "FailedPostStartHook")
+    stopping.terminate_container(cluster, kubelet, run, each, stopping.grace_period_of(run))

@@ -25,13 +25,18 @@ from simulation.kube.kubelet import (
     stopping,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.deadlines import await_deadline
-from simulation.kube.kubelet.mirrors import described, is_orphan, mirrored_by, write_mirror
+from simulation.kube.kubelet.deadlines import schedule_deadline
+from simulation.kube.kubelet.mirrors import (
+    is_orphaned_mirror,
+    link_mirror_pod,
+    manifest_pod,
+    write_mirror_pod,
+)
 from simulation.kube.kubelet.reports import (
-    forget,
-    heard_status,
-    quiet,
-    report,
+    forget_pod,
+    on_status_observed,
+    stop_event_series,
+    sync_pod_status,
 )
 from simulation.kube.kubelet.stages import (
     SANDBOX_TIME,
@@ -40,7 +45,7 @@ from simulation.kube.kubelet.stages import (
     KubeletState,
     PodRun,
 )
-from simulation.kube.kubelet.status import status_of
+from simulation.kube.kubelet.status import generate_pod_status
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -56,7 +61,7 @@ CONFLICT_RETRY: Duration = SECOND
 """Delay before retrying after a write conflict. By then the kubelet has seen the other client's write."""
 
 
-def heard(cluster: KubeletCluster, node: str, changes: Sequence[Change]) -> None:
+def on_watch_events(cluster: KubeletCluster, node: str, changes: Sequence[Change]) -> None:
     """Handle the changes that a kubelet's watch delivered."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
@@ -64,17 +69,17 @@ def heard(cluster: KubeletCluster, node: str, changes: Sequence[Change]) -> None
     may_go_on = has_room = False
     for change in changes:
         if change.kind == "Node" and change.key == node:
-            node_status.heard(cluster, kubelet, change.new)
+            node_status.on_node_updated(cluster, kubelet, change.new)
         elif change.kind == "Pod":
             _heard_pod(cluster, kubelet, change)
             has_room = has_room or change.new is None
         elif change.kind in references.KINDS:
             may_go_on = True
-            refreshing.heard(cluster, kubelet, change)
+            refreshing.on_config_changed(cluster, kubelet, change)
     if may_go_on:
-        held.look_again(cluster, kubelet)
+        held.schedule_setup_retries(cluster, kubelet)
     if has_room:
-        resizing.retry(cluster, kubelet)
+        resizing.retry_pending_resizes(cluster, kubelet)
 
 
 def _heard_pod(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> None:
@@ -103,7 +108,7 @@ def _has_written(run: PodRun, pod: Pod) -> bool:
     )
 
 
-def relisted(cluster: KubeletCluster, node: str) -> None:
+def on_relist(cluster: KubeletCluster, node: str) -> None:
     """Reconcile a kubelet's pods with a fresh list, including pods that are missing from it."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
@@ -116,12 +121,12 @@ def relisted(cluster: KubeletCluster, node: str) -> None:
         vanished(cluster, kubelet, kubelet.pods[uid])
     for pod in pods:
         _sync(cluster, kubelet, pod, ())
-    held.look_again(cluster, kubelet)
+    held.schedule_setup_retries(cluster, kubelet)
     found = view.get(Node, node)
-    node_status.heard(cluster, kubelet, found if isinstance(found, Node) else None)
+    node_status.on_node_updated(cluster, kubelet, found if isinstance(found, Node) else None)
 
 
-def connected(cluster: KubeletCluster, node: str) -> None:
+def on_connected(cluster: KubeletCluster, node: str) -> None:
     """Handle a kubelet reconnecting to an API server."""
     kubelet = cluster.kubelets.state.kubelets[node]
     if not cluster.kubelets.is_alive(cluster, node):
@@ -129,18 +134,18 @@ def connected(cluster: KubeletCluster, node: str) -> None:
     kubelet.connected = True
     if not kubelet.listed:
         cluster.timeline.at(cluster.now + LIST_TIME, "kubelet/list", node)
-    node_status.post_soon(cluster, kubelet)
+    node_status.schedule_status_update(cluster, kubelet)
     address = cluster.machines[node].address
     for run in kubelet.pods.values():
         run.in_flight = False
         run.asked += 1
-        if run.stage == "removing" or status_of(run, address, cluster.now) != run.posted:
+        if run.stage == "removing" or generate_pod_status(run, address, cluster.now) != run.posted:
             # Let the watch catch up first, so that other clients' writes aren't overwritten.
             due = cluster.now + CONFLICT_RETRY
             cluster.timeline.at(due, "kubelet/report", node, (run.uid, run.asked))
 
 
-def lost(cluster: KubeletCluster, node: str) -> None:
+def on_disconnected(cluster: KubeletCluster, node: str) -> None:
     """Handle a kubelet losing its connection to the API server."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is not None:
@@ -152,35 +157,35 @@ def _sync(
 ) -> None:
     run = kubelet.pods.get(pod.metadata.uid)
     if run is None:
-        run = mirrored_by(cluster, kubelet, pod)
-    if run is None and is_orphan(kubelet, pod):
+        run = link_mirror_pod(cluster, kubelet, pod)
+    if run is None and is_orphaned_mirror(kubelet, pod):
         cluster.timeline.at(cluster.now, "kubelet/manifest", kubelet.node, (key_of(pod),))
         return
     if run is None:
-        admit(cluster, kubelet, pod, causes)
+        admit_pod(cluster, kubelet, pod, causes)
         return
     was_deleted = run.pod.metadata.deletion_timestamp is not None
-    before, old_grace = run.pod, stopping.grace_of(run)
-    heard_status(run, pod)
-    if run.shown is not UNSET and not refreshing.is_alike(before, pod):
-        refreshing.look(run.shown, cluster.now)
+    before, old_grace = run.pod, stopping.grace_period_of(run)
+    on_status_observed(run, pod)
+    if run.shown is not UNSET and not refreshing.is_semantically_equal(before, pod):
+        refreshing.refresh_volumes(run.shown, cluster.now)
     if pod.spec != before.spec:
-        resizing.heard(cluster, kubelet, run, before)
+        resizing.on_resources_changed(cluster, kubelet, run, before)
     if pod.metadata.deletion_timestamp is not None:
         if not was_deleted:
             run.causes = causes or run.causes
             _delete(cluster, kubelet, run)
         elif not cluster.kubelets.works(cluster, kubelet.node):
             run.neglected = True
-        elif run.stage == "stopping" and stopping.grace_of(run) < old_grace:
-            stopping.stop(cluster, kubelet, run)
+        elif run.stage == "stopping" and stopping.grace_period_of(run) < old_grace:
+            stopping.stop_pod(cluster, kubelet, run)
     elif pod.spec != before.spec and cluster.kubelets.works(cluster, kubelet.node):
-        containers.redefine(cluster, kubelet, run, before)
-        await_deadline(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+        containers.on_images_changed(cluster, kubelet, run, before)
+        schedule_deadline(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def admit(
+def admit_pod(
     cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, causes: tuple[int, ...]
 ) -> None:
     """Start managing a pod."""
@@ -199,36 +204,36 @@ def admit(
     )
     run.take(pod)
     verdict = (
-        pressure.rejection(kubelet, pod)
-        or pressure.crowding(cluster, kubelet)
-        or admission.refusal(cluster, kubelet, pod)
+        pressure.check_pressure_admission(kubelet, pod)
+        or pressure.check_pod_capacity(cluster, kubelet)
+        or admission.check_admission(cluster, kubelet, pod)
     )
     kubelet.pods[run.uid] = run
     if verdict is not None and not run.is_static and pod.metadata.deletion_timestamp is None:
-        pressure.reject(cluster, kubelet, run, verdict)
+        pressure.reject_pod(cluster, kubelet, run, verdict)
         return
     if not cluster.kubelets.works(cluster, kubelet.node):
         # "Skipping pod synchronization": it begins when the container runtime answers.
         run.neglected = True
-        report(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)
         return
     if pod.metadata.deletion_timestamp is not None:
         # Nothing of it runs here, so there is nothing to stop.
         run.stage = "stopped"
-        clean_up(cluster, kubelet, run)
+        clean_up_pod(cluster, kubelet, run)
         return
-    new_sandbox(cluster, kubelet, run, cluster.settings.kubelet_latency)
-    await_deadline(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+    create_sandbox(cluster, kubelet, run, cluster.settings.kubelet_latency)
+    schedule_deadline(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def new_sandbox(
+def create_sandbox(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, wait: Duration
 ) -> None:
     """Set up a pod's sandbox, or wait for what the pod needs on the node."""
-    quiet(cluster, run)
+    stop_event_series(cluster, run)
     run.attempt += 1
-    if held.holds_pod(cluster, kubelet, run):
+    if held.block_on_volume_error(cluster, kubelet, run):
         run.stage = "admitted"
         return
     run.stage = "sandbox"
@@ -237,37 +242,37 @@ def new_sandbox(
     cluster.timeline.at(cluster.now + wait, "kubelet/sandbox-made", kubelet.node, data)
 
 
-def mount_again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def retry_mounts(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Retry setting up a pod's volumes."""
     if run.stage == "admitted":
-        new_sandbox(cluster, kubelet, run, 0)
-        report(cluster, kubelet, run)
+        create_sandbox(cluster, kubelet, run, 0)
+        sync_pod_status(cluster, kubelet, run)
 
 
 def _delete(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     if run.is_static:
         # The file on the disk is what counts: the mirror goes, the containers stay.
-        write_mirror(cluster, kubelet, run.pod, "delete", run.causes)
+        write_mirror_pod(cluster, kubelet, run.pod, "delete", run.causes)
     elif not cluster.kubelets.works(cluster, kubelet.node):
         run.neglected = True
     elif run.verdict is not None and run.stage == "stopped":
-        clean_up(cluster, kubelet, run)
+        clean_up_pod(cluster, kubelet, run)
     elif run.stage in ("admitted", "sandbox", "started"):
-        stopping.stop(cluster, kubelet, run)
+        stopping.stop_pod(cluster, kubelet, run)
 
 
 def vanished(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """The API no longer knows a pod: stop what runs of it, without a word."""
     if run.is_static and not run.gone:
-        write_mirror(cluster, kubelet, described(kubelet, run), "create", run.causes)
+        write_mirror_pod(cluster, kubelet, manifest_pod(kubelet, run), "create", run.causes)
         return
     run.gone = True
     if run.stage in ("stopped", "removing"):
-        forget(kubelet, run)
+        forget_pod(kubelet, run)
     elif not cluster.kubelets.works(cluster, kubelet.node):
         run.neglected = True
     elif run.stage != "stopping":
-        stopping.stop(cluster, kubelet, run)
+        stopping.stop_pod(cluster, kubelet, run)
 
 
 def answered(
@@ -284,9 +289,9 @@ def answered(
         run.posted = first.object.status
         run.posted_version = first.version
         if len(results) > 1 and isinstance(results[1], Committed):
-            forget(kubelet, run)
+            forget_pod(kubelet, run)
         else:
-            report(cluster, kubelet, run)
+            sync_pod_status(cluster, kubelet, run)
     elif isinstance(first, Refused) and first.reason == "NotFound":
         vanished(cluster, kubelet, run)
     else:
@@ -295,22 +300,22 @@ def answered(
         cluster.timeline.at(due, "kubelet/report", kubelet.node, (run.uid, run.asked))
 
 
-def clean_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def clean_up_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Drop a pod, or report to the API server that it is fully cleaned up."""
     if run.gone:
-        forget(kubelet, run)
+        forget_pod(kubelet, run)
         if run.is_static:
             cluster.timeline.at(cluster.now, "kubelet/manifest", kubelet.node, (run.key,))
         return
     if run.verdict is not None and run.pod.metadata.deletion_timestamp is None:
         # Ended by its kubelet, not deleted: it stays in the API as Failed.
-        report(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)
         return
     run.stage = "removing"
-    report(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def kill(
+def kill_container_process(
     cluster: KubeletCluster,
     node: str,
     uid: str,
@@ -325,7 +330,7 @@ def kill(
     if run is None or each is None:
         return
     run.causes = (cause,)
-    containers.process_ends(cluster, kubelet, run, each, code)
+    containers.end_process(cluster, kubelet, run, each, code)
 
 
 REPLIES = {

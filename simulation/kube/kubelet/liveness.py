@@ -24,17 +24,19 @@ def _run_of(
     return None if run is None or each is None else (kubelet, run, each)
 
 
-def fails_at(cluster: KubeletCluster, node: str, container: str, since: Instant) -> Instant | None:
+def liveness_failure_time(
+    cluster: KubeletCluster, node: str, container: str, since: Instant
+) -> Instant | None:
     """Return when a liveness probe that starts failing at an instant reaches its failure threshold."""
     found = _run_of(cluster, node, container)
     probe = spec_of(found[1], container).liveness_probe if found else None
     if found is None or probe is None:
         return None
-    return probes.noticed_at(probe, found[2].started, since, probe.failure_threshold)
+    return probes.threshold_reached_at(probe, found[2].started, since, probe.failure_threshold)
 
 
-def fail(cluster: KubeletCluster, node: str, container: str, text: str) -> None:
+def fail_liveness_probe(cluster: KubeletCluster, node: str, container: str, text: str) -> None:
     """Restart a container whose liveness probe reached its failure threshold."""
     found = _run_of(cluster, node, container)
     if found is not None:
-        containers.probe_failed(cluster, *found, "Liveness", text)
+        containers.on_probe_failed(cluster, *found, "Liveness", text)

@@ -9,7 +9,12 @@ from collections.abc import Iterator
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.reaching import logs_error
-from simulation.kube.kubelet.stages import Answer, ContainerRun, Wait, as_run
+from simulation.kube.kubelet.stages import (
+    ContainerRun,
+    ProgramResult,
+    WaitLoopState,
+    apply_runtime_state,
+)
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod
 from simulation.kube.rules.programs import program_of
@@ -26,7 +31,7 @@ WAITING = {
 """Why a container waits, in the kubelet's words; any other reason stands as it is."""
 
 
-def log_of(
+def get_container_logs(
     cluster: KubeletCluster, server: str, pod: Pod, name: str, previous: bool = False
 ) -> list[LogLine] | Refused:
     """Return the container log that an API server requests, or the reason why there is none.
@@ -46,26 +51,32 @@ def log_of(
         return Refused(500, "", trouble)
     running = None if previous else status.state.running
     if running is not None:
-        return lines_of(cluster, pod, name, running.started_at or 0, None, 0)
+        return generate_log_lines(cluster, pod, name, running.started_at or 0, None, 0)
     last = status.last_state.terminated
     ended = last if previous else status.state.terminated or last
     if ended is None:
         assert previous, f"{where} neither runs nor has ended"
         return _bad_request(f"previous terminated {where} not found")
-    return lines_of(cluster, pod, name, ended.started_at or 0, ended.finished_at, ended.exit_code)
+    return generate_log_lines(
+        cluster, pod, name, ended.started_at or 0, ended.finished_at, ended.exit_code
+    )
 
 
-def kept_logs(cluster: KubeletCluster, pod: Pod) -> Iterator[tuple[str, int, list[LogLine]]]:
+def list_stored_logs(cluster: KubeletCluster, pod: Pod) -> Iterator[tuple[str, int, list[LogLine]]]:
     """Yield the logs stored on a pod's node as (container, run number, lines)."""
     for status in pod.status.every_container:
         name, number = status.name, status.restart_count
         running, ended = status.state.running, status.state.terminated
         if running is not None:
-            yield name, number, lines_of(cluster, pod, name, running.started_at or 0, None, 0)
+            yield (
+                name,
+                number,
+                generate_log_lines(cluster, pod, name, running.started_at or 0, None, 0),
+            )
         for run, its_number in ((ended, number), (status.last_state.terminated, number - 1)):
             if run is not None:
                 times = (run.started_at or 0, run.finished_at, run.exit_code)
-                yield name, max(0, its_number), lines_of(cluster, pod, name, *times)
+                yield name, max(0, its_number), generate_log_lines(cluster, pod, name, *times)
 
 
 def _bad_request(message: str) -> Refused:
@@ -80,7 +91,7 @@ def _waits(status: ContainerStatus) -> bool:
     return status.state.waiting is not None and status.last_state.terminated is None
 
 
-def lines_of(
+def generate_log_lines(
     cluster: KubeletCluster,
     pod: Pod,
     name: str,
@@ -92,7 +103,7 @@ def lines_of(
     container = next(each for each in pod.spec.every_container if each.name == name)
     each = _run_of(cluster, pod, name)
     if each is not None:
-        container = as_run(container, each)
+        container = apply_runtime_state(container, each)
     program = program_of(container, cluster.dice)
     if each is not None and each.wait is not None:
         return _waited(each.wait, cluster.now if finished is None else finished, program)
@@ -129,7 +140,7 @@ def _followed(
     cluster: KubeletCluster,
     pod: Pod,
     container: Container,
-    answer: Answer,
+    answer: ProgramResult,
     begun: Instant,
     until: Instant,
 ) -> list[LogLine]:
@@ -146,7 +157,7 @@ def _followed(
     return [line for line in lines if line.at <= until]
 
 
-def _waited(wait: Wait, until: Instant, program: Behavior) -> list[LogLine]:
+def _waited(wait: WaitLoopState, until: Instant, program: Behavior) -> list[LogLine]:
     """Return the lines of a script that waits: each try, then what comes behind the loop."""
     lines = []
     for number in range(max(0, wait.tries - LOG_LINES_MAX), wait.tries):
@@ -159,7 +170,7 @@ def _waited(wait: Wait, until: Instant, program: Behavior) -> list[LogLine]:
     return lines[-LOG_LINES_MAX:]
 
 
-def answer_of(cluster: KubeletCluster, pod: Pod, name: str) -> Answer | None:
+def get_program_result(cluster: KubeletCluster, pod: Pod, name: str) -> ProgramResult | None:
     """Return the result of a container's program if it makes a single network request."""
     each = _run_of(cluster, pod, name)
     return each.answer if each is not None else None

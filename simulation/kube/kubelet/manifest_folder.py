@@ -12,19 +12,21 @@ from msgspec import UNSET
 
 from simulation.kernel.timeline import Event
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.kubelet import admit
-from simulation.kube.kubelet.mirrors import write_mirror
+from simulation.kube.kubelet.kubelet import admit_pod
+from simulation.kube.kubelet.mirrors import write_mirror_pod
 from simulation.kube.kubelet.stages import KubeletState
-from simulation.kube.kubelet.stopping import stop
+from simulation.kube.kubelet.stopping import stop_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR
 
 replace = msgspec.structs.replace
 
-FOLDER = "/etc/kubernetes/manifests"
+STATIC_POD_PATH = "/etc/kubernetes/manifests"
 
 
-def changed(cluster: KubeletCluster, node: str, key: str, pod: Pod | None, cause: int) -> None:
+def on_manifest_changed(
+    cluster: KubeletCluster, node: str, key: str, pod: Pod | None, cause: int
+) -> None:
     """Handle a written manifest. `pod` is None if the file was removed."""
     kubelet = cluster.kubelets.state.kubelets[node]
     if kubelet.manifests is UNSET:
@@ -47,14 +49,14 @@ def _look(
             return
         if wanted is None or wanted.spec != run.pod.spec:
             run.gone, run.causes = True, causes or run.causes
-            stop(cluster, kubelet, run)
+            stop_pod(cluster, kubelet, run)
         elif mirror is not None and _hash(mirror) != _hash(wanted):
             # The mirror pod is recreated once the old one is gone.
-            write_mirror(cluster, kubelet, wanted, "delete", causes)
+            write_mirror_pod(cluster, kubelet, wanted, "delete", causes)
     elif wanted is not None:
         _start(cluster, kubelet, wanted, mirror, causes)
     elif mirror is not None and MIRROR in mirror.metadata.annotations:
-        write_mirror(cluster, kubelet, mirror, "delete", causes)
+        write_mirror_pod(cluster, kubelet, mirror, "delete", causes)
 
 
 def _start(
@@ -67,25 +69,27 @@ def _start(
     """Run a pod; until the API has its mirror it is known by the hash of its file."""
     is_mirrored = mirror is not None and _hash(mirror) == _hash(pod)
     uid = mirror.metadata.uid if mirror is not None else _hash(pod)
-    admit(cluster, kubelet, replace(pod, metadata=replace(pod.metadata, uid=uid)), causes)
+    admit_pod(cluster, kubelet, replace(pod, metadata=replace(pod.metadata, uid=uid)), causes)
     if not is_mirrored:
         # An outdated mirror pod is deleted first, then recreated.
         verb = "create" if mirror is None else "delete"
-        write_mirror(cluster, kubelet, pod, verb, causes)
+        write_mirror_pod(cluster, kubelet, pod, verb, causes)
 
 
 def _hash(pod: Pod) -> str:
     return pod.metadata.annotations.get(MIRROR, "")
 
 
-def read(cluster: KubeletCluster, node: str) -> None:
+def load_manifests(cluster: KubeletCluster, node: str) -> None:
     """Process all manifests when the kubelet starts."""
     kubelet = cluster.kubelets.state.kubelets[node]
     for key in list(kubelet.manifests) if kubelet.manifests is not UNSET else ():
         _look(cluster, kubelet, key)
 
 
-def taken_away(cluster: KubeletCluster, node: str, names: Iterable[str]) -> list[str]:
+def components_without_manifest(
+    cluster: KubeletCluster, node: str, names: Iterable[str]
+) -> list[str]:
     """Return the control plane components whose manifests were removed from a node."""
     known = cluster.kubelets.state.kubelets[node].manifests
     changed = {} if known is UNSET else known

@@ -15,7 +15,7 @@ from simulation.kube.store.writes import Committed, Result, Write
 from simulation.machines.machines import rename_owner
 
 
-def write_mirror(
+def write_mirror_pod(
     cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, verb: str, causes: tuple[int, ...]
 ) -> None:
     """Create or delete a mirror pod to match the manifest on disk."""
@@ -34,20 +34,20 @@ def write_mirror(
     cluster.api.send(cluster, "kubelet", kubelet.node, (write,), reply, causes)
 
 
-def described(kubelet: KubeletState, run: PodRun) -> Pod:
+def manifest_pod(kubelet: KubeletState, run: PodRun) -> Pod:
     """Return a static pod as its manifest defines it."""
     known = None if kubelet.manifests is UNSET else kubelet.manifests.get(run.key)
     return known or run.pod
 
 
-def is_orphan(kubelet: KubeletState, pod: Pod) -> bool:
+def is_orphaned_mirror(kubelet: KubeletState, pod: Pod) -> bool:
     """Return whether a pod mirrors a manifest that was removed."""
     known, key = kubelet.manifests, key_of(pod)
     is_mirror = MIRROR in pod.metadata.annotations
     return is_mirror and known is not UNSET and key in known and known[key] is None
 
 
-def mirrored_by(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> PodRun | None:
+def link_mirror_pod(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> PodRun | None:
     """Give a static pod the UID of its new mirror pod and return it, or return None if there is no match."""
     if MIRROR not in pod.metadata.annotations:
         return None

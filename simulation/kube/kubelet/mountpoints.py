@@ -35,7 +35,7 @@ FOLDERS = {
 """Where a kubelet keeps volumes, by their kind."""
 
 
-def trouble(
+def check_mounts(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -49,7 +49,7 @@ def trouble(
     if not any(mount.get("mountPath") in known for mount in mounts):
         return ""
     volumes = {volume["name"]: volume for volume in run.pod.spec.rest.get("volumes") or ()}
-    there = {mount.path: mount for mount in files.mounts(cluster, kubelet, run, each)}
+    there = {mount.path: mount for mount in files.list_mounts(cluster, kubelet, run, each)}
     for number, mount in enumerate(mounts):
         path = str(mount.get("mountPath"))
         kind = next((name for name in FOLDERS if name in volumes.get(mount["name"], {})), "")

@@ -14,13 +14,13 @@ FOR_PEOPLE = ("home", "media", "mnt", "opt", "srv", "tmp")
 WANTED = {"Directory": "a directory", "File": "a file"}
 
 
-def has_wishes(pod: Pod) -> bool:
+def requires_host_paths(pod: Pod) -> bool:
     """Return whether a pod has a volume that requires a path to exist on its node."""
     volumes = pod.spec.rest.get("volumes") or ()
     return any((each.get("hostPath") or {}).get("type") in WANTED for each in volumes)
 
 
-def missing(machine: Machine, kubelet: KubeletState, pod: Pod) -> str:
+def check_host_paths(machine: Machine, kubelet: KubeletState, pod: Pod) -> str:
     """Return the error for a volume whose host path is missing, or an empty string if all exist."""
     for volume in pod.spec.rest.get("volumes") or ():
         source = volume.get("hostPath") or {}

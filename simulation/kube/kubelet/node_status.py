@@ -66,7 +66,7 @@ UNDER_PRESSURE = {
 SHUTTING_DOWN = "node is shutting down"
 
 
-def node_object(machine: Machine, now: Instant, pods_max: int, ready: bool = True) -> Node:
+def make_initial_node(machine: Machine, now: Instant, pods_max: int, ready: bool = True) -> Node:
     """Return the Node that a machine's kubelet registers."""
     is_control_plane = machine.role == CONTROL_PLANE
     labels = {
@@ -166,7 +166,7 @@ def is_ready(node: Node) -> bool:
     return any(each.type == "Ready" and each.status == "True" for each in node.status.conditions)
 
 
-def heard(cluster: KubeletCluster, kubelet: KubeletState, node: Any) -> None:
+def on_node_updated(cluster: KubeletCluster, kubelet: KubeletState, node: Any) -> None:
     """Handle an update to the kubelet's own Node. A wrong status is corrected at the next check."""
     kubelet.registered = kubelet.registered or isinstance(node, Node)
     is_wrong = not isinstance(node, Node) or not is_ready(node)
@@ -174,7 +174,7 @@ def heard(cluster: KubeletCluster, kubelet: KubeletState, node: Any) -> None:
         _post_at_next_look(cluster, kubelet)
 
 
-def runtime_stopped(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+def on_runtime_stopped(cluster: KubeletCluster, kubelet: KubeletState) -> None:
     """Schedule a status update for when the container runtime has been down long enough to report."""
     _post_at_next_look(cluster, kubelet, RUNTIME_DOWN_AFTER)
 
@@ -189,7 +189,7 @@ def trouble_of(cluster: KubeletCluster, machine: Machine) -> str:
     return ""
 
 
-def post_soon(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+def schedule_status_update(cluster: KubeletCluster, kubelet: KubeletState) -> None:
     """Schedule a status update: immediately after startup, otherwise at the next periodic check."""
     if not kubelet.listed:
         cluster.timeline.at(cluster.now + FIRST_POST, "kubelet/node-status", kubelet.node)
@@ -241,7 +241,9 @@ def post(cluster: KubeletCluster, happened: Event) -> None:
         return
     else:
         reason = Reason("node-registers", {"node": kubelet.node})
-        write = Write("create", node_object(machine, cluster.now, pods_max, ready=False), reason)
+        write = Write(
+            "create", make_initial_node(machine, cluster.now, pods_max, ready=False), reason
+        )
     reply = Reply("kubelet/node-answered", kubelet.node)
     cluster.api.send(cluster, "kubelet", kubelet.node, (write,), reply)
 
@@ -271,7 +273,7 @@ def _tell(cluster: KubeletCluster, node: Node, status: NodeStatus, same_boot: bo
             cluster.events.add(cluster.now, "kubelet", name, node, "Normal", reason, text)
 
 
-def tell_started(cluster: KubeletCluster, node: str) -> None:
+def record_starting_event(cluster: KubeletCluster, node: str) -> None:
     """Record an Event that a kubelet has started. Its Node doesn't need to exist yet."""
     about = Node(metadata=ObjectMeta(name=node, uid=node))
     cluster.events.add(
@@ -293,7 +295,7 @@ def _states(conditions: tuple[Condition, ...]) -> dict[str, str]:
     return {each.type: each.status for each in conditions}
 
 
-def post_now(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+def update_status_now(cluster: KubeletCluster, kubelet: KubeletState) -> None:
     """Post the node's status immediately, without waiting for the next periodic check."""
     cluster.timeline.at(cluster.now, "kubelet/node-status", kubelet.node)
 

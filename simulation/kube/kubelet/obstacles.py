@@ -9,8 +9,8 @@ import re
 from simulation.kernel.messages import message
 from simulation.kube.kubelet import environment, files
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.pages import ports_of
-from simulation.kube.kubelet.stages import Answer, ContainerRun, KubeletState, PodRun
+from simulation.kube.kubelet.pages import configured_ports
+from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, ProgramResult
 from simulation.kube.objects.pod import Container
 from simulation.kube.rules.programs import program_of
 from simulation.machines.images import EXIT_SOON, parse_reference, profile_of
@@ -34,20 +34,22 @@ UPSTREAM = re.compile(
 BLOCK = re.compile(r"^[^#\n]*\bupstream\s+([\w.-]+)", re.MULTILINE)
 
 
-def obstacle(
+def find_startup_error(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
     each: ContainerRun,
     container: Container,
-) -> Answer | None:
+) -> ProgramResult | None:
     """Return the result of a program that can't start serving, or None if it can."""
     if any("$(" in variable.value for variable in container.env):
         machine = cluster.machines[kubelet.node]
-        values = environment.variables(run.pod, container, each.given, run.ip, machine)
+        values = environment.make_environment_variables(
+            run.pod, container, each.given, run.ip, machine
+        )
         if environment.is_too_large(container, values):
             text = message("value-too-large", program="env")
-            return Answer(text, 255, EXIT_SOON, (0,), is_script=True)
+            return ProgramResult(text, 255, EXIT_SOON, (0,), is_script=True)
     reference = parse_reference(container.image)
     if (
         reference is None
@@ -65,7 +67,7 @@ def obstacle(
     if not text:
         return None
     after = (0,) * len(text.splitlines())
-    return Answer(text.replace("{port}", str(port)), 1, EXIT_SOON, after, is_script=True)
+    return ProgramResult(text.replace("{port}", str(port)), 1, EXIT_SOON, after, is_script=True)
 
 
 def _taken(
@@ -77,7 +79,9 @@ def _taken(
 ) -> int:
     """Return a port that the container wants and another one with the same address has."""
     wanted = (
-        ports_of(cluster, kubelet, run, each) or program_of(container, cluster.dice).ports or ()
+        configured_ports(cluster, kubelet, run, each)
+        or program_of(container, cluster.dice).ports
+        or ()
     )
     processes = cluster.machines[kubelet.node].processes
     own = process_key(run.uid, each.name)
@@ -92,7 +96,7 @@ def _taken(
 
 def _lost(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> str:
     """Return what nginx says of a server in its settings whose name nobody knows."""
-    there = files.mounts(cluster, kubelet, run, each)
+    there = files.list_mounts(cluster, kubelet, run, each)
     for path, text in sorted(
         (path, text) for mount in there for path, text in mount.seen().items()
     ):

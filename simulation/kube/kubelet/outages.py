@@ -15,10 +15,10 @@ from simulation.kube.kubelet import (
     stopping,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.deadlines import await_deadline
-from simulation.kube.kubelet.kubelet import connected, new_sandbox, relisted
-from simulation.kube.kubelet.reports import event, quiet, report
-from simulation.kube.kubelet.stages import Ended, KubeletState, PodRun, forget_failure
+from simulation.kube.kubelet.deadlines import schedule_deadline
+from simulation.kube.kubelet.kubelet import create_sandbox, on_connected, on_relist
+from simulation.kube.kubelet.reports import record_event, stop_event_series, sync_pod_status
+from simulation.kube.kubelet.stages import ContainerExit, KubeletState, PodRun, clear_start_failure
 from simulation.kube.kubelet.state import KUBELET
 from simulation.kube.kubelet.status import container_id
 from simulation.kube.rules.pods import FINISHED
@@ -27,7 +27,7 @@ UNKNOWN_EXIT = 255
 """What containerd notes of a container whose end it did not see."""
 
 
-def power_off(cluster: KubeletCluster, node: str) -> None:
+def on_power_off(cluster: KubeletCluster, node: str) -> None:
     """Handle a power loss. Operations in progress never finish."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None:
@@ -41,39 +41,39 @@ def power_off(cluster: KubeletCluster, node: str) -> None:
         run.asked += 1
         run.in_flight = False
         run.interrupted, run.neglected = True, False
-        quiet(cluster, run)
+        stop_event_series(cluster, run)
         for each in run.runs():
-            quiet(cluster, run, each.name)
+            stop_event_series(cluster, run, each.name)
             each.attempt += 1
             each.ended_at = -1
             if each.stage in ("running", "stopping"):
                 each.ready = False
-                each.ended = Ended(
+                each.ended = ContainerExit(
                     UNKNOWN_EXIT, "Unknown", each.started, cluster.now, container_id(run, each)
                 )
                 each.stage = "exited"
 
 
-def power_on(cluster: KubeletCluster, node: str) -> None:
+def on_boot(cluster: KubeletCluster, node: str) -> None:
     """Handle a boot. Static pods start right away, and other pods start after the first list."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None:
         return
-    node_status.tell_started(cluster, node)
+    node_status.record_starting_event(cluster, node)
     for run in list(kubelet.pods.values()):
         if run.is_static and run.interrupted:
             _take_up(cluster, kubelet, run)
-    manifest_folder.read(cluster, node)
+    manifest_folder.load_manifests(cluster, node)
     if cluster.watches.connected(node):
-        connected(cluster, node)
+        on_connected(cluster, node)
 
 
-def first_list(cluster: KubeletCluster, happened: Event) -> None:
+def on_first_list(cluster: KubeletCluster, happened: Event) -> None:
     """Handle the first pod list after a boot: existing pods get new sandboxes."""
     kubelet = cluster.kubelets.state.kubelets.get(happened.subject)
     if kubelet is None or kubelet.listed or not kubelet.connected:
         return
-    relisted(cluster, kubelet.node)
+    on_relist(cluster, kubelet.node)
     for run in list(kubelet.pods.values()):
         if run.interrupted:
             _take_up(cluster, kubelet, run)
@@ -81,7 +81,7 @@ def first_list(cluster: KubeletCluster, happened: Event) -> None:
         _look_after(cluster, kubelet)
 
 
-def stopped(cluster: KubeletCluster, node: str, process: str) -> None:
+def on_service_stopped(cluster: KubeletCluster, node: str, process: str) -> None:
     """Handle an exit of the kubelet or the container runtime. Containers keep running."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None:
@@ -89,9 +89,9 @@ def stopped(cluster: KubeletCluster, node: str, process: str) -> None:
     kubelet.pulling, kubelet.pull_queue = "", []
     for run in kubelet.pods.values():
         run.neglected = True
-        quiet(cluster, run)
+        stop_event_series(cluster, run)
         for each in run.runs():
-            quiet(cluster, run, each.name)
+            stop_event_series(cluster, run, each.name)
         if process == KUBELET:
             run.asked += 1
             run.in_flight = False
@@ -99,33 +99,33 @@ def stopped(cluster: KubeletCluster, node: str, process: str) -> None:
         kubelet.connected = kubelet.listed = kubelet.registered = False
         kubelet.unschedulable = False
     else:
-        node_status.runtime_stopped(cluster, kubelet)
+        node_status.on_runtime_stopped(cluster, kubelet)
 
 
-def started(cluster: KubeletCluster, node: str, process: str) -> None:
+def on_service_started(cluster: KubeletCluster, node: str, process: str) -> None:
     """Handle a restart of the kubelet or the container runtime."""
     kubelet = cluster.kubelets.state.kubelets.get(node)
     if kubelet is None or not cluster.kubelets.is_alive(cluster, node):
         return
     if process == KUBELET:
-        node_status.tell_started(cluster, node)
+        node_status.record_starting_event(cluster, node)
         for run in kubelet.pods.values():
             for each in run.runs():
                 # The back-off and its reason were the old process's memory.
                 each.crash_delay = 0
-                forget_failure(each)
-        pressure.review(cluster, node)
+                clear_start_failure(each)
+        pressure.on_usage_increased(cluster, node)
         for run in list(kubelet.pods.values()):
             if run.is_static and cluster.kubelets.works(cluster, node):
                 run.neglected = False
                 _pick_up(cluster, kubelet, run)
-        manifest_folder.read(cluster, node)
+        manifest_folder.load_manifests(cluster, node)
         if cluster.watches.connected(node):
-            connected(cluster, node)
+            on_connected(cluster, node)
         return
     if kubelet.listed:
         _look_after(cluster, kubelet)
-    node_status.post_soon(cluster, kubelet)
+    node_status.schedule_status_update(cluster, kubelet)
 
 
 def _look_after(cluster: KubeletCluster, kubelet: KubeletState) -> None:
@@ -144,24 +144,24 @@ def _pick_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
     """Resume managing a pod whose processes may have kept running without a kubelet."""
     if _is_to_go(run):
         if run.stage in ("stopped", "removing"):
-            stopping.finish_stop(cluster, kubelet, run)
+            stopping.finish_termination(cluster, kubelet, run)
         else:
-            stopping.stop(cluster, kubelet, run)
+            stopping.stop_pod(cluster, kubelet, run)
     elif run.stage in ("admitted", "sandbox"):
-        new_sandbox(cluster, kubelet, run, 0)
-        await_deadline(cluster, kubelet, run)
-        report(cluster, kubelet, run)
+        create_sandbox(cluster, kubelet, run, 0)
+        schedule_deadline(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)
     elif run.stage == "started":
-        resuming.resume(cluster, kubelet, run)
-        resizing.look(cluster, kubelet, run)
-        await_deadline(cluster, kubelet, run)
+        resuming.resume_containers(cluster, kubelet, run)
+        resizing.sync_resize(cluster, kubelet, run)
+        schedule_deadline(cluster, kubelet, run)
 
 
 def _take_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Resume managing a pod whose processes died in a power loss."""
     run.interrupted = False
     if _is_to_go(run):
-        stopping.finish_stop(cluster, kubelet, run)
+        stopping.finish_termination(cluster, kubelet, run)
     else:
         _recreate(cluster, kubelet, run)
 
@@ -171,7 +171,7 @@ def _recreate(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> No
         return
     run.verdict, run.grace = None, -1
     text = "Pod sandbox changed, it will be killed and re-created."
-    event(cluster, run, "Normal", "SandboxChanged", text)
+    record_event(cluster, run, "Normal", "SandboxChanged", text)
     run.ip = ""
     for each in run.runs():
         each.attempt += 1
@@ -179,7 +179,7 @@ def _recreate(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> No
             # It is known to have run, and is never started again.
             continue
         each.stage, each.ready = "waiting", False
-        forget_failure(each)
-    await_deadline(cluster, kubelet, run)
-    new_sandbox(cluster, kubelet, run, 0)
-    report(cluster, kubelet, run)
+        clear_start_failure(each)
+    schedule_deadline(cluster, kubelet, run)
+    create_sandbox(cluster, kubelet, run, 0)
+    sync_pod_status(cluster, kubelet, run)

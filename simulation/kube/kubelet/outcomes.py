@@ -4,12 +4,12 @@ import msgspec
 
 from simulation.kernel.units import Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.stages import ContainerRun, PodRun, definition_of
+from simulation.kube.kubelet.stages import ContainerRun, PodRun, effective_spec
 from simulation.kube.rules.programs import program_of
 from simulation.machines.images import Behavior
 
 
-def answered(each: ContainerRun, behaviour: Behavior) -> Behavior:
+def apply_program_result(each: ContainerRun, behaviour: Behavior) -> Behavior:
     """Return a program's behavior, updated with the result of its script or its single network request."""
     answer = each.answer
     if answer is not None and answer.is_script:
@@ -23,10 +23,12 @@ def answered(each: ContainerRun, behaviour: Behavior) -> Behavior:
 
 def exit_code_of(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> int:
     """Return the exit code of a program that ends by itself."""
-    return answered(each, program_of(definition_of(run, each), cluster.dice)).exit_code
+    return apply_program_result(each, program_of(effective_spec(run, each), cluster.dice)).exit_code
 
 
-def ends_in(cluster: KubeletCluster, each: ContainerRun, program: Behavior) -> Duration | None:
+def time_until_exit(
+    cluster: KubeletCluster, each: ContainerRun, program: Behavior
+) -> Duration | None:
     """Return the time until a process exits on its own, or None if it never does or that is unknown."""
-    after = None if each.wait is not None else answered(each, program).exits_after
+    after = None if each.wait is not None else apply_program_result(each, program).exits_after
     return None if after is None else max(0, each.started + after - cluster.now)

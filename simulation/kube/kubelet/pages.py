@@ -2,8 +2,8 @@
 
 from simulation.kube.kubelet import sources
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.files import place_of
-from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, definition_of
+from simulation.kube.kubelet.files import make_exec_context
+from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, effective_spec
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.hostnames import hostname_of
 from simulation.machines.greetings import DemoRequest, demo_response
@@ -13,7 +13,7 @@ from simulation.machines.nginx import listen_ports
 from simulation.machines.web_servers import NGINX, OK, WebResponse, serve_path, web_server_of
 
 
-def page(
+def serve_from_pod(
     cluster: KubeletCluster, pod: Pod, port: int, path: str, client: str = ""
 ) -> WebResponse | None:
     """Return a pod's response to a client on a port, or None if it is unknown."""
@@ -24,16 +24,16 @@ def page(
     for process in processes_of(cluster.machines[kubelet.node], run.uid):
         each = run.container(process.container)
         if each is not None and (process.ports is None or port in process.ports):
-            return page_of(cluster, kubelet, run, each, port, path, client)
+            return serve_from_container(cluster, kubelet, run, each, port, path, client)
     return None
 
 
 def is_web_server(run: PodRun, each: ContainerRun) -> bool:
     """Return whether a container serves files from its filesystem."""
-    return web_server_of(parse_reference(definition_of(run, each).image)) is not None
+    return web_server_of(parse_reference(effective_spec(run, each).image)) is not None
 
 
-def page_of(
+def serve_from_container(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -43,12 +43,12 @@ def page_of(
     client: str = "",
 ) -> WebResponse | None:
     """Return the response of a container's program, or None if it is unknown."""
-    container = definition_of(run, each)
+    container = effective_spec(run, each)
     reference = parse_reference(container.image)
     server = web_server_of(reference)
     if server is not None:
-        return serve_path(server, place_of(cluster, kubelet, run, each).files, port, path)
-    source = sources.read(cluster, kubelet, run, each, container)
+        return serve_path(server, make_exec_context(cluster, kubelet, run, each).files, port, path)
+    source = sources.analyze_source_program(cluster, kubelet, run, each, container)
     if source is not None and source.answer:
         return WebResponse(OK, source.answer)
     visit = DemoRequest(hostname_of(run.pod), run.ip, path, client)
@@ -56,11 +56,11 @@ def page_of(
     return None if text is None or container.command else WebResponse(OK, text)
 
 
-def ports_of(
+def configured_ports(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> tuple[int, ...]:
     """Return the ports in a web server's custom configuration, which are empty if it has none."""
-    server = web_server_of(parse_reference(definition_of(run, each).image))
+    server = web_server_of(parse_reference(effective_spec(run, each).image))
     if server is not NGINX:
         return ()
-    return listen_ports(place_of(cluster, kubelet, run, each).files)
+    return listen_ports(make_exec_context(cluster, kubelet, run, each).files)

@@ -2,7 +2,7 @@
 
 from simulation.kube.kubelet import environment, files, users
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.stages import Answer, ContainerRun, KubeletState, PodRun
+from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, ProgramResult
 from simulation.kube.objects.pod import Container
 from simulation.kube.rules.programs import is_read_only
 from simulation.machines.images import EXIT_SOON, Reference, parse_reference
@@ -17,22 +17,22 @@ from simulation.machines.permissions import (
 SETTINGS = "/etc/nginx/"
 
 
-def refused(
+def find_permission_error(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
     each: ContainerRun,
     container: Container,
-) -> Answer | None:
+) -> ProgramResult | None:
     """Return the result of a program that lacks a permission it needs, or None if it has them all."""
     reference = _own_program(container)
     if reference is None:
         return None
-    user, _ = users.numbers_of(run.pod, container)
-    lacks, is_closed = users.lacking(container), is_read_only(container)
+    user, _ = users.effective_uid_gid(run.pod, container)
+    lacks, is_closed = users.dropped_capabilities(container), is_read_only(container)
     if not user and not lacks and not is_closed:
         return None
-    there = files.mounts(cluster, kubelet, run, each)
+    there = files.list_mounts(cluster, kubelet, run, each)
     seen = {path: text for mount in there for path, text in mount.seen().items()}
     standing = Privileges(
         user,
@@ -43,14 +43,14 @@ def refused(
                 mount.path.replace("/var/run", "/run"),
                 mount.read_only,
                 files.may_write(run, container, mount),
-                files.is_prepared(run, mount),
+                files.is_chowned_by_root(run, mount),
             )
             for mount in there
         ),
         "\n".join(text for path, text in seen.items() if path.startswith(SETTINGS)),
     )
     machine = cluster.machines[kubelet.node]
-    known = environment.variables(run.pod, container, each.given, run.ip, machine)
+    known = environment.make_environment_variables(run.pod, container, each.given, run.ip, machine)
 
     def dated(text: str) -> str:
         return cluster.calendar.date_of(cluster.now).strftime(text)
@@ -59,7 +59,7 @@ def refused(
     if need is None:
         return None
     after = (0,) * len(need.text.splitlines())
-    return Answer(need.text, need.exit_code, EXIT_SOON, after, is_script=True)
+    return ProgramResult(need.text, need.exit_code, EXIT_SOON, after, is_script=True)
 
 
 def _own_program(container: Container) -> Reference | None:

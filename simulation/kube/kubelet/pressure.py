@@ -13,8 +13,8 @@ from simulation.kernel.timeline import Event
 from simulation.kernel.units import MINUTE, SECOND, Bytes, Duration
 from simulation.kube.kubelet import containers, node_status, stopping, storage
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reports import event, report
-from simulation.kube.kubelet.stages import KubeletState, PodRun, Verdict, amounts_of
+from simulation.kube.kubelet.reports import record_event, sync_pod_status
+from simulation.kube.kubelet.stages import KubeletState, PodFailure, PodRun, actual_resources
 from simulation.kube.kubelet.storage import free_disk
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod
@@ -54,11 +54,11 @@ def shortages(machine: Machine, written: Bytes = 0) -> list[Shortage]:
     threshold = machine.disk * node_pressure.DISK_THRESHOLD_PERCENT // 100
     free = free_disk(machine, written)
     if free < threshold:
-        found.append(Shortage(DISK, storage.STORAGE, threshold, free))
+        found.append(Shortage(DISK, storage.EPHEMERAL_STORAGE, threshold, free))
     return found
 
 
-def review(cluster: KubeletCluster, node: str, owner: str = "") -> None:
+def on_usage_increased(cluster: KubeletCluster, node: str, owner: str = "") -> None:
     """Handle higher usage on a machine. The kernel acts immediately, and the kubelet at its next check.
 
     If only one pod's usage grew, pass it as `owner` to skip checking the other pods' limits.
@@ -69,7 +69,7 @@ def review(cluster: KubeletCluster, node: str, owner: str = "") -> None:
         return
     _kernel(cluster, kubelet, machine, owner)
     if shortages(machine):
-        _look_at(cluster, kubelet, storage.next_look(cluster, node, cluster.now))
+        _look_at(cluster, kubelet, storage.next_eviction_check(cluster, node, cluster.now))
 
 
 def _look_at(cluster: KubeletCluster, kubelet: KubeletState, due: int) -> None:
@@ -128,7 +128,7 @@ def _amount(kubelet: KubeletState, process: Process, which: str) -> Bytes | None
     run = kubelet.pods.get(process.owner)
     if run is None or run.container(process.container) is None:
         return None
-    amount: Bytes | None = getattr(amounts_of(run, process.container), which).memory
+    amount: Bytes | None = getattr(actual_resources(run, process.container), which).memory
     return amount
 
 
@@ -138,7 +138,7 @@ def _oom(cluster: KubeletCluster, kubelet: KubeletState, process: Process) -> No
     if run is None or each is None:
         return
     each.is_out_of_memory = True
-    containers.process_ends(cluster, kubelet, run, each, SIGKILL_EXIT_CODE)
+    containers.end_process(cluster, kubelet, run, each, SIGKILL_EXIT_CODE)
 
 
 def look(cluster: KubeletCluster, happened: Event) -> None:
@@ -150,10 +150,10 @@ def look(cluster: KubeletCluster, happened: Event) -> None:
     if not cluster.kubelets.is_alive(cluster, kubelet.node):
         return
     machine = cluster.machines[kubelet.node]
-    short = shortages(machine, storage.on_disk(kubelet, machine))
+    short = shortages(machine, storage.node_disk_usage(kubelet, machine))
     if any(each.condition == DISK for each in short):
         _collect_images(kubelet, machine)
-        short = shortages(machine, storage.on_disk(kubelet, machine))
+        short = shortages(machine, storage.node_disk_usage(kubelet, machine))
     before = sorted(kubelet.pressures)
     for each in short:
         kubelet.pressures[each.condition] = cluster.now
@@ -161,12 +161,12 @@ def look(cluster: KubeletCluster, happened: Event) -> None:
         if cluster.now >= since + LINGERS:
             del kubelet.pressures[condition]
     if sorted(kubelet.pressures) != before:
-        node_status.post_soon(cluster, kubelet)
+        node_status.schedule_status_update(cluster, kubelet)
     if short and cluster.kubelets.works(cluster, kubelet.node):
         _tell(cluster, kubelet, f"Attempting to reclaim {short[0].resource}")
         _evict_one(cluster, kubelet, machine, short[0])
     if short:
-        _look_at(cluster, kubelet, cluster.now + storage.LOOK_PERIOD)
+        _look_at(cluster, kubelet, cluster.now + storage.EVICTION_MONITORING_PERIOD)
     elif kubelet.pressures:
         _look_at(cluster, kubelet, min(kubelet.pressures.values()) + LINGERS)
 
@@ -179,18 +179,18 @@ def disk_fills(cluster: KubeletCluster, happened: Event) -> None:
     if kubelet is None or not cluster.kubelets.works(cluster, node):
         return
     machine = cluster.machines[node]
-    if kubelet.pressure_look < 0 and shortages(machine, storage.on_disk(kubelet, machine)):
+    if kubelet.pressure_look < 0 and shortages(machine, storage.node_disk_usage(kubelet, machine)):
         _look_at(cluster, kubelet, cluster.now)
-    if run is None or run.stage not in UNDER_WAY or run.verdict is not None or is_critical(run):
+    if run is None or run.stage not in UNDER_WAY or run.verdict is not None or is_critical_pod(run):
         return
-    too_much = storage.excess(run) if is_counted else None
+    too_much = storage.find_limit_violation(run) if is_counted else None
     if too_much is None:
         return
-    event(cluster, run, "Warning", "Evicted", too_much.message)
+    record_event(cluster, run, "Warning", "Evicted", too_much.message)
     params = {"pod": run.key, "node": node}
     run.causes = (cluster.story("pod-outgrew-storage", f"Pod/{run.key}", run.causes, **params),)
-    verdict = Verdict("Evicted", too_much.message, is_disruption=False)
-    end(cluster, kubelet, run, verdict, EVICTION_GRACE)
+    verdict = PodFailure("Evicted", too_much.message, is_disruption=False)
+    fail_pod(cluster, kubelet, run, verdict, EVICTION_GRACE)
 
 
 def _tell(cluster: KubeletCluster, kubelet: KubeletState, text: str) -> None:
@@ -216,20 +216,20 @@ def _evict_one(
     candidates = {
         run.uid: run
         for run in kubelet.pods.values()
-        if run.stage in UNDER_WAY and run.verdict is None and not is_critical(run)
+        if run.stage in UNDER_WAY and run.verdict is None and not is_critical_pod(run)
     }
     eaters = [_pod_eater(machine, run, short) for run in candidates.values()]
     for eater in node_pressure.in_order_of_eviction(eaters)[:1]:
         run = candidates[eater.uid]
         text = _message(machine, run, short)
-        event(cluster, run, "Warning", "Evicted", text)
+        record_event(cluster, run, "Warning", "Evicted", text)
         params = {"pod": run.key, "node": kubelet.node, "resource": short.resource}
         cause = cluster.story("pod-sacrificed", f"Pod/{run.key}", run.causes, **params)
         run.causes = (cause,)
-        end(cluster, kubelet, run, Verdict("Evicted", text), EVICTION_GRACE)
+        fail_pod(cluster, kubelet, run, PodFailure("Evicted", text), EVICTION_GRACE)
 
 
-def is_critical(run: PodRun) -> bool:
+def is_critical_pod(run: PodRun) -> bool:
     """Return whether a pod is exempt from eviction by its kubelet."""
     return run.is_static or (run.pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY
 
@@ -239,7 +239,7 @@ def _pod_eater(machine: Machine, run: PodRun, short: Shortage) -> Eater:
         asked = sum(
             each.resources.requests.ephemeral_storage or 0 for each in run.pod.spec.containers
         )
-        return Eater(run.uid, storage.total_of(run), asked, run.pod.spec.priority or 0)
+        return Eater(run.uid, storage.pod_disk_usage(run), asked, run.pod.spec.priority or 0)
     used = sum(each.memory for each in processes_of(machine, run.uid))
     requested = sum(each.resources.requests.memory or 0 for each in run.pod.spec.containers)
     return Eater(run.uid, used, requested, run.pod.spec.priority or 0)
@@ -255,26 +255,30 @@ def _message(machine: Machine, run: PodRun, short: Shortage) -> str:
                 greedy.append((container.name, process.memory, requested))
     else:
         for container in run.pod.spec.containers:
-            written = storage.layer_of(run.containers[container.name])
+            written = storage.writable_layer_usage(run.containers[container.name])
             requested = container.resources.requests.ephemeral_storage or 0
             if written > requested:
                 greedy.append((container.name, written, requested))
     return node_pressure.message(short.resource, short.threshold, short.available, greedy)
 
 
-def end(
-    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, verdict: Verdict, grace: Duration
+def fail_pod(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    verdict: PodFailure,
+    grace: Duration,
 ) -> None:
     """Stop a pod on the kubelet's own decision. The pod stays visible in the Failed phase."""
     run.verdict = verdict
     run.grace = grace
-    stopping.stop(cluster, kubelet, run)
+    stopping.stop_pod(cluster, kubelet, run)
 
 
-def rejection(kubelet: KubeletState, pod: Pod) -> Verdict | None:
+def check_pressure_admission(kubelet: KubeletState, pod: Pod) -> PodFailure | None:
     """Return why a node under pressure rejects a pod, or None if it admits it."""
     if kubelet.is_shutting_down:
-        return Verdict("NodeShutdown", "Pod was rejected as the node is shutting down.")
+        return PodFailure("NodeShutdown", "Pod was rejected as the node is shutting down.")
     if not kubelet.pressures or (pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY:
         return None
     if sorted(kubelet.pressures) == [MEMORY] and (
@@ -282,10 +286,10 @@ def rejection(kubelet: KubeletState, pod: Pod) -> Verdict | None:
     ):
         return None
     names = " ".join(sorted(kubelet.pressures))
-    return Verdict("Evicted", f"The node had condition: [{names}]. ")
+    return PodFailure("Evicted", f"The node had condition: [{names}]. ")
 
 
-def crowding(cluster: KubeletCluster, kubelet: KubeletState) -> Verdict | None:
+def check_pod_capacity(cluster: KubeletCluster, kubelet: KubeletState) -> PodFailure | None:
     """Return why the kubelet has no room for another pod, or None if it does.
 
     The scheduler also counts pods, but a pod can bypass it with `spec.nodeName`.
@@ -297,15 +301,17 @@ def crowding(cluster: KubeletCluster, kubelet: KubeletState) -> Verdict | None:
     if held < limit:
         return None
     text = f"Node didn't have enough resource: pods, requested: 1, used: {held}, capacity: {limit}"
-    return Verdict("OutOfpods", text)
+    return PodFailure("OutOfpods", text)
 
 
-def reject(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, verdict: Verdict) -> None:
+def reject_pod(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, verdict: PodFailure
+) -> None:
     """Reject a pod that is bound to this node. It becomes Failed and never starts."""
-    run.verdict = Verdict(verdict.reason, f"Pod was rejected: {verdict.message}")
+    run.verdict = PodFailure(verdict.reason, f"Pod was rejected: {verdict.message}")
     run.stage = "stopped"
-    event(cluster, run, "Warning", verdict.reason, verdict.message)
-    report(cluster, kubelet, run)
+    record_event(cluster, run, "Warning", verdict.reason, verdict.message)
+    sync_pod_status(cluster, kubelet, run)
 
 
 HANDLERS = {"kubelet/disk-fills": disk_fills, "kubelet/pressure": look}

@@ -24,14 +24,14 @@ NEVER = FOREVER
 
 LOOKS_FOR = re.compile(r"^(cat|ls|test -[ef]|\[ -[ef])\s+(/\S+)")
 """A command that fails unless a file is there."""
-MADE = "/tmp/"
+TMP_DIR = "/tmp/"
 """A directory that is empty in every image."""
 
 WORD = re.compile(r"[\w./-]+(?=\s|$)")
 FAILS = re.compile(r"^(?:false|exit\s+0*[1-9][0-9]*)$")
 
 
-class Answers(Record):
+class SuccessWindow(Record):
     """The interval in which a probe succeeds."""
 
     since: Instant = NEVER
@@ -43,7 +43,7 @@ def first_probe(probe: Probe, started: Instant) -> Instant:
     return started + probe.initial_delay_seconds * SECOND
 
 
-def noticed_at(probe: Probe, started: Instant, since: Instant, threshold: int) -> Instant:
+def threshold_reached_at(probe: Probe, started: Instant, since: Instant, threshold: int) -> Instant:
     """Return when `threshold` consecutive probes have observed a state that began at `since`."""
     period = max(probe.period_seconds, 1) * SECOND
     first = first_probe(probe, started)
@@ -55,11 +55,11 @@ def ready_at(probe: Probe | None, started: Instant, serves_from: Instant) -> Ins
     """Return when a container counts as ready; without a probe as soon as it runs."""
     if probe is None:
         return started
-    return noticed_at(probe, started, serves_from, probe.success_threshold)
+    return threshold_reached_at(probe, started, serves_from, probe.success_threshold)
 
 
-def gives_up_at(
-    probe: Probe, started: Instant, begins: Instant, answers: Answers
+def failure_threshold_at(
+    probe: Probe, started: Instant, begins: Instant, answers: SuccessWindow
 ) -> Instant | None:
     """Return when a liveness or startup probe reaches its failure threshold, or None if it never does.
 
@@ -67,47 +67,53 @@ def gives_up_at(
     """
     if begins >= NEVER:
         return None
-    fails = noticed_at(probe, started, begins, probe.failure_threshold)
+    fails = threshold_reached_at(probe, started, begins, probe.failure_threshold)
     if fails < answers.since:
         return fails
     if answers.until >= NEVER:
         return None
-    return noticed_at(probe, started, max(begins, answers.until), probe.failure_threshold)
+    return threshold_reached_at(probe, started, max(begins, answers.until), probe.failure_threshold)
 
 
-def failures(
-    probe: Probe, started: Instant, begins: Instant, answers: Answers
+def failure_series(
+    probe: Probe, started: Instant, begins: Instant, answers: SuccessWindow
 ) -> tuple[Recurrence | None, Recurrence | None]:
     """Return the series of failures before and after a probe's success window. Either can be None."""
     period = max(probe.period_seconds, 1) * SECOND
-    first, ends = noticed_at(probe, started, begins, 1), answers.since + PROBE_TIME
+    first, ends = threshold_reached_at(probe, started, begins, 1), answers.since + PROBE_TIME
     before = Recurrence(first, period, until=ends) if first < ends else None
     if answers.until >= NEVER:
         return before, None
-    return before, Recurrence(noticed_at(probe, started, max(begins, answers.until), 1), period)
+    return before, Recurrence(
+        threshold_reached_at(probe, started, max(begins, answers.until), 1), period
+    )
 
 
-def answers_of(
+def success_window(
     container: Container, probe: Probe, behaviour: Behavior, started: Instant
-) -> Answers:
+) -> SuccessWindow:
     """Return the interval in which a started container's program passes a probe."""
     command = _command(probe)
     if command is None:
         is_known = behaviour.ports is not None and _port(probe)
         listens = not is_known or probe_port(container, probe) in (behaviour.ports or ())
         if not listens:
-            return Answers()
+            return SuccessWindow()
         fails = behaviour.fails_after if probe.http_get is not None else None
         until = NEVER if fails is None else started + fails
-        return Answers(started + behaviour.ready_after, until)
-    wanted = file_of(probe)
-    if wanted.startswith(MADE) and behaviour.files is not None:
+        return SuccessWindow(started + behaviour.ready_after, until)
+    wanted = required_file(probe)
+    if wanted.startswith(TMP_DIR) and behaviour.files is not None:
         there = [each for each in behaviour.files if each.path == wanted]
-        return _while_there(there[0], started) if there else Answers()
-    return Answers() if FAILS.match(command) or _unknown(container, probe) else Answers(started)
+        return _while_there(there[0], started) if there else SuccessWindow()
+    return (
+        SuccessWindow()
+        if FAILS.match(command) or _unknown(container, probe)
+        else SuccessWindow(started)
+    )
 
 
-def error_of(container: Container, probe: Probe, identity: str) -> str:
+def probe_error(container: Container, probe: Probe, identity: str) -> str:
     """Return why a probe can't be run at all, or an empty string if it can (pkg/kubelet/prober/prober.go).
 
     identity: identifies the pod, and is used to name the process that the runtime tried to start.
@@ -138,15 +144,15 @@ def _unknown(container: Container, probe: Probe) -> str:
     )
 
 
-def file_of(probe: Probe) -> str:
+def required_file(probe: Probe) -> str:
     """Return the file that a probe's command needs to succeed, or an empty string if there is none."""
     wanted = LOOKS_FOR.match(_command(probe) or "")
     return wanted[2] if wanted is not None else ""
 
 
-def _while_there(file: File, started: Instant) -> Answers:
+def _while_there(file: File, started: Instant) -> SuccessWindow:
     until = NEVER if file.until is None else started + file.until
-    return Answers(started + file.since, until)
+    return SuccessWindow(started + file.since, until)
 
 
 def _command(probe: Probe) -> str | None:
@@ -176,12 +182,12 @@ def _port(probe: Probe) -> int | str:
     return port if isinstance(port, int) else str(port)
 
 
-def refusal(kind: str, container: Container, probe: Probe, ip: str) -> str:
+def format_probe_failure(kind: str, container: Container, probe: Probe, ip: str) -> str:
     """Return the message of the Unhealthy event for a failed probe."""
     return f"{kind} probe failed: {_detail(container, probe, ip)}"
 
 
-def failing(kind: str, code: int = 500) -> str:
+def format_http_failure(kind: str, code: int = 500) -> str:
     """Return the message for an HTTP probe that gets an error status (pkg/probe/http/http.go)."""
     return f"{kind} probe failed: HTTP probe failed with statuscode: {code}"
 

@@ -8,10 +8,10 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet import probes
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.pages import page_of
-from simulation.kube.kubelet.reports import repeated, report
+from simulation.kube.kubelet.pages import serve_from_container
+from simulation.kube.kubelet.reports import start_event_series, sync_pod_status
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, spec_of
-from simulation.kube.kubelet.steps import timer
+from simulation.kube.kubelet.steps import set_container_timer
 from simulation.kube.objects.pod import Container, Probe
 from simulation.machines.images import Behavior
 
@@ -22,7 +22,7 @@ FAILS_FROM = 400
 class Finding(Record):
     """What a probe will find, and what is said when it fails."""
 
-    answers: probes.Answers
+    answers: probes.SuccessWindow
     before: str
     """Until the program answers."""
     later: str
@@ -31,7 +31,7 @@ class Finding(Record):
     """Whether the probe couldn't be run at all. The only effect is an event."""
 
 
-def begin(
+def start_probes(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -53,7 +53,7 @@ def begin(
         if probe is None or (kind == "Startup" and since is not None and not each.is_starting):
             continue
         found = _found(cluster, kubelet, run, each, kind, probe, behaviour)
-        fails = probes.gives_up_at(probe, first, begins, found.answers)
+        fails = probes.failure_threshold_at(probe, first, begins, found.answers)
         fails = None if found.is_error else fails
         _say_when_it_fails(cluster, run, each, kind, probe, (first, begins), found)
         if kind == "Startup":
@@ -62,7 +62,9 @@ def begin(
             begins = begins if begins < found.answers.until else probes.NEVER
             fails = fails if begins >= probes.NEVER or (fails and fails < begins) else None
             if each.is_starting and begins < probes.NEVER:
-                timer(cluster, kubelet, run, each, "kubelet/has-started", begins - now)
+                set_container_timer(
+                    cluster, kubelet, run, each, "kubelet/has-started", begins - now
+                )
         if fails is not None:
             data = (run.uid, each.name, each.attempt, kind)
             cluster.timeline.at(fails, "kubelet/probe-failed", kubelet.node, data)
@@ -86,24 +88,26 @@ def _found(
 ) -> Finding:
     """Return what a probe finds: what is known of the program, and of files that were written since."""
     container, now = spec_of(run, each.name), cluster.now
-    error = probes.error_of(container, probe, run.uid)
+    error = probes.probe_error(container, probe, run.uid)
     if error:
         text = f"{kind} probe errored and resulted in unknown state: {error}"
-        return Finding(probes.Answers(), text, text, is_error=True)
-    answers = probes.answers_of(container, probe, behaviour, each.started)
-    refused = probes.refusal(kind, container, probe, run.ip)
-    get, path = probe.http_get, probes.file_of(probe)
+        return Finding(probes.SuccessWindow(), text, text, is_error=True)
+    answers = probes.success_window(container, probe, behaviour, each.started)
+    refused = probes.format_probe_failure(kind, container, probe, run.ip)
+    get, path = probe.http_get, probes.required_file(probe)
     if path in each.written:
         is_there = each.written[path] is not None
-        answers = probes.Answers(now) if is_there else probes.Answers(each.started, now)
+        answers = probes.SuccessWindow(now) if is_there else probes.SuccessWindow(each.started, now)
     elif get is not None and answers.since < probes.NEVER:
         port = probes.probe_port(container, probe)
-        page = page_of(cluster, kubelet, run, each, port, get.path or "/")
+        page = serve_from_container(cluster, kubelet, run, each, port, get.path or "/")
         if page is not None and page.code >= FAILS_FROM:
             return Finding(
-                probes.Answers(each.started, now), refused, probes.failing(kind, page.code)
+                probes.SuccessWindow(each.started, now),
+                refused,
+                probes.format_http_failure(kind, page.code),
             )
-    failing = probes.failing(kind) if behaviour.fails_after is not None else refused
+    failing = probes.format_http_failure(kind) if behaviour.fails_after is not None else refused
     return Finding(answers, refused, failing)
 
 
@@ -121,10 +125,10 @@ def _say_when_it_fails(
     found: Finding,
 ) -> None:
     """Let every failure of a probe be an event, without an event of ours for each."""
-    before, later = probes.failures(probe, *span, found.answers)
+    before, later = probes.failure_series(probe, *span, found.answers)
     for what, rhythm, text in ((kind, before, found.before), (f"{kind} later", later, found.later)):
         if rhythm is not None and rhythm.first < probes.NEVER:
-            repeated(cluster, run, each.name, what, rhythm, "Unhealthy", text)
+            start_event_series(cluster, run, each.name, what, rhythm, "Unhealthy", text)
 
 
 def _await_readiness(
@@ -134,30 +138,34 @@ def _await_readiness(
     each: ContainerRun,
     probe: Probe,
     span: Span,
-    answers: probes.Answers,
+    answers: probes.SuccessWindow,
 ) -> None:
     now, (first, begins) = cluster.now, span
     ready_at = probes.ready_at(probe, first, max(begins, answers.since))
     if ready_at < min(answers.until, probes.NEVER):
-        timer(cluster, kubelet, run, each, "kubelet/ready", max(begins, ready_at) - now)
-    unready_at = probes.noticed_at(
+        set_container_timer(
+            cluster, kubelet, run, each, "kubelet/ready", max(begins, ready_at) - now
+        )
+    unready_at = probes.threshold_reached_at(
         probe, first, max(begins, answers.until), probe.failure_threshold
     )
     if unready_at < probes.NEVER:
-        timer(cluster, kubelet, run, each, "kubelet/unready", unready_at - now)
+        set_container_timer(cluster, kubelet, run, each, "kubelet/unready", unready_at - now)
 
 
-def ready(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def mark_ready(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Handle a readiness probe reaching its success threshold."""
     if each.stage == "running" and not each.ready:
         each.ready = True
-        report(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)
 
 
-def unready(
+def mark_not_ready(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Handle a readiness probe reaching its failure threshold."""
     if each.stage == "running":
         each.ready = False
-        report(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)

@@ -6,16 +6,16 @@ A pull takes a registry lookup plus the image size divided by the bandwidth. A f
 
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reports import event, report
+from simulation.kube.kubelet.reports import record_event, sync_pod_status
 from simulation.kube.kubelet.stages import (
     LOOKUP_TIME,
     ContainerRun,
     KubeletState,
     PodRun,
-    fails,
     image_of,
     owner_of,
     pull_delay,
+    record_start_failure,
     spec_of,
 )
 from simulation.machines import runtime
@@ -38,9 +38,9 @@ def ensure_image(
             f'Failed to apply default image tag "{container.image}": couldn\'t parse image name '
             f'"{container.image}": {invalid_reference_message(container.image)}'
         )
-        fails(each, "invalid-name", trouble)
-        event(cluster, run, "Warning", "InspectFailed", each.message)
-        event(cluster, run, "Warning", "Failed", "Error: InvalidImageName")
+        record_start_failure(each, "invalid-name", trouble)
+        record_event(cluster, run, "Warning", "InspectFailed", each.message)
+        record_event(cluster, run, "Warning", "Failed", "Error: InvalidImageName")
         return False
     present = runtime.has_image(cluster.machines[kubelet.node], reference)
     policy = container.image_pull_policy or (
@@ -48,13 +48,13 @@ def ensure_image(
     )
     if present and policy != "Always":
         text = f'Container image "{container.image}" already present on machine'
-        event(cluster, run, "Normal", "Pulled", f"{text} and can be accessed by the pod")
+        record_event(cluster, run, "Normal", "Pulled", f"{text} and can be accessed by the pod")
         return True
     if policy == "Never":
         trouble = f'Container image "{container.image}" is not present with pull policy of Never'
-        fails(each, "never-pull", trouble)
-        event(cluster, run, "Warning", "ErrImageNeverPull", each.message)
-        event(cluster, run, "Warning", "Failed", "Error: ErrImageNeverPull")
+        record_start_failure(each, "never-pull", trouble)
+        record_event(cluster, run, "Warning", "ErrImageNeverPull", each.message)
+        record_event(cluster, run, "Warning", "Failed", "Error: ErrImageNeverPull")
         return False
     ask(cluster, kubelet, run, each)
     return False
@@ -65,7 +65,7 @@ def ask(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: Conta
     each.attempt += 1
     each.stage = "pulling"
     image = image_of(run, each)
-    event(cluster, run, "Normal", "Pulling", f'Pulling image "{image}"')
+    record_event(cluster, run, "Normal", "Pulling", f'Pulling image "{image}"')
     kubelet.pull_queue.append(f"{run.uid}/{each.name}/{each.attempt}/{cluster.now}")
     _next(cluster, kubelet)
 
@@ -103,7 +103,7 @@ def _duration(
     return runtime.pull_time(machine, image, lookup, bandwidth, cluster.dice)
 
 
-def pulled(
+def finish_pull(
     cluster: KubeletCluster, kubelet: KubeletState, ticket: str
 ) -> tuple[PodRun, ContainerRun, bool] | None:
     """Finish a pull. Return its pod, its container and whether the image is now present."""
@@ -132,7 +132,7 @@ def _finish(
         f'Successfully pulled image "{image}" in {_seconds(cluster.now - begun)} '
         f"({_seconds(cluster.now - asked)} including waiting). Image size: {size} bytes."
     )
-    event(cluster, run, "Normal", "Pulled", text)
+    record_event(cluster, run, "Normal", "Pulled", text)
     return True
 
 
@@ -149,9 +149,9 @@ def _failed(
     image = image_of(run, each)
     each.attempt += 1
     each.pull_failures += 1
-    fails(each, "pull-failed", f'failed to pull image "{image}": {error}')
-    event(cluster, run, "Warning", "Failed", f'Failed to pull image "{image}": {error}')
-    event(cluster, run, "Warning", "Failed", "Error: ErrImagePull")
+    record_start_failure(each, "pull-failed", f'failed to pull image "{image}": {error}')
+    record_event(cluster, run, "Warning", "Failed", f'Failed to pull image "{image}": {error}')
+    record_event(cluster, run, "Warning", "Failed", "Error: ErrImagePull")
     if each.pull_failures == 1:
         cluster.story(
             "image-pull-failed", f"Pod/{run.key}", run.causes,
@@ -162,24 +162,26 @@ def _failed(
     cluster.timeline.at(shown, "kubelet/pull-backs-off", kubelet.node, data)
     again = cluster.now + pull_delay(each.pull_failures)
     cluster.timeline.at(again, "kubelet/pull-again", kubelet.node, data)
-    report(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def backs_off(
+def enter_pull_backoff(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Move a container from ErrImagePull to ImagePullBackOff."""
     if each.stage != "pull-failed":
         return
     image = image_of(run, each)
-    fails(each, "pull-backoff", f'Back-off pulling image "{image}": {each.message}')
-    event(cluster, run, "Normal", "BackOff", f'Back-off pulling image "{image}"')
-    event(cluster, run, "Warning", "Failed", "Error: ImagePullBackOff")
-    report(cluster, kubelet, run)
+    record_start_failure(each, "pull-backoff", f'Back-off pulling image "{image}": {each.message}')
+    record_event(cluster, run, "Normal", "BackOff", f'Back-off pulling image "{image}"')
+    record_event(cluster, run, "Warning", "Failed", "Error: ImagePullBackOff")
+    sync_pod_status(cluster, kubelet, run)
 
 
-def again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def retry_pull(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Retry a pull after its back-off."""
     if each.stage in ("pull-failed", "pull-backoff"):
         ask(cluster, kubelet, run, each)
-        report(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)

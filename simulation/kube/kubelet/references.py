@@ -34,7 +34,7 @@ class Needed(Record):
     """Those that a volume makes files of."""
 
 
-def missing_in_volumes(view: View, pod: Pod) -> str:
+def check_volume_references(view: View, pod: Pod) -> str:
     """Return the error for a volume that can't be set up, or an empty string if all can."""
     for needed in _of_volumes(pod):
         trouble = _trouble(view, pod, needed)
@@ -48,13 +48,13 @@ def missing_in_volumes(view: View, pod: Pod) -> str:
     return ""
 
 
-def missing_in_environment(view: View, pod: Pod, container: Container) -> str:
+def check_env_references(view: View, pod: Pod, container: Container) -> str:
     """Return why a container's environment can't be built, or an empty string if it can."""
     found = (_trouble(view, pod, needed) for needed in _of_environment(container))
     return next((trouble for trouble in found if trouble), "")
 
 
-def has_any(pod: Pod, container: Container | None = None) -> bool:
+def has_references(pod: Pod, container: Container | None = None) -> bool:
     """Return whether a pod's volumes, or a container's environment, reference other objects."""
     needed = _of_volumes(pod) if container is None else _of_environment(container)
     return next(needed, None) is not None

@@ -12,9 +12,9 @@ from msgspec import UNSET
 from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.environment import texts_in
+from simulation.kube.kubelet.environment import extract_config_data
 from simulation.kube.kubelet.references import is_mounted
-from simulation.kube.kubelet.stages import KubeletState, PodRun, Shown
+from simulation.kube.kubelet.stages import KubeletState, PodRun, StaleVolumeData
 from simulation.kube.limits import SHOWN_BEFORE_MAX, SHOWN_CHARS_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
@@ -24,7 +24,7 @@ SYNC_TIME = (60 * SECOND, 90 * SECOND)
 """syncFrequency with its jitter of a half."""
 
 
-def heard(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> None:
+def on_config_changed(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> None:
     """Remember the old data that pods keep seeing after a ConfigMap or Secret changes."""
     texts = _texts_of(change.old)
     if texts == _texts_of(change.new):
@@ -40,7 +40,7 @@ def heard(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> Non
         if latest is not None and latest.until is None:
             latest.until = until
         else:
-            kept = [*kept, Shown(change.kind, name, texts, until)]
+            kept = [*kept, StaleVolumeData(change.kind, name, texts, until)]
         run.shown = [each for each in kept if _is_worth_keeping(each, cluster.now)]
         run.shown = run.shown[-SHOWN_BEFORE_MAX:]
 
@@ -48,29 +48,29 @@ def heard(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> Non
 @memoize_by_identity
 def _texts_of(found: AnyObject | None) -> dict[str, str]:
     """Return the texts of an object, the very same ones to all kubelets that hear of it."""
-    return texts_in(found)
+    return extract_config_data(found)
 
 
-def _is_worth_keeping(shown: Shown, now: Instant) -> bool:
+def _is_worth_keeping(shown: StaleVolumeData, now: Instant) -> bool:
     """Tell whether a text is shown still, or small enough for what looks back."""
     is_over = shown.until is not None and shown.until <= now
     return not is_over or sum(map(len, shown.texts.values())) <= SHOWN_CHARS_MAX
 
 
-def is_alike(before: Pod, pod: Pod) -> bool:
+def is_semantically_equal(before: Pod, pod: Pod) -> bool:
     """Return whether a pod update changes nothing that would trigger a sync."""
     one, other = before.metadata, pod.metadata
     return (before.spec, one.labels, one.annotations) == (pod.spec, other.labels, other.annotations)
 
 
-def look(shown: Iterable[Shown], now: Instant) -> None:
+def refresh_volumes(shown: Iterable[StaleVolumeData], now: Instant) -> None:
     """Bring a pod's ConfigMap and Secret files up to date during a sync."""
     for each in shown:
         if each.until is not None:
             each.until = min(each.until, now)
 
 
-def shown(run: PodRun, kind: str, name: str, at: Instant) -> dict[str, str] | None:
+def stale_data_at(run: PodRun, kind: str, name: str, at: Instant) -> dict[str, str] | None:
     """Return the outdated data that a pod's files held at an instant, or None if they matched the current object."""
     if run.shown is UNSET:
         return None
@@ -78,7 +78,7 @@ def shown(run: PodRun, kind: str, name: str, at: Instant) -> dict[str, str] | No
     return next((each.texts for each in found if each.until is None or at < each.until), None)
 
 
-def _is_of(shown: Shown, kind: str, name: str) -> bool:
+def _is_of(shown: StaleVolumeData, kind: str, name: str) -> bool:
     return (shown.kind, shown.name) == (kind, name)
 
 

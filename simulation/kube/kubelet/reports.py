@@ -11,14 +11,16 @@ from simulation.kernel.reasons import Reason
 from simulation.kube.api.servers import Reply
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import KubeletState, PodRun
-from simulation.kube.kubelet.status import facts, last_known, status_of
+from simulation.kube.kubelet.status import generate_pod_status, last_known_status, status_inputs
 from simulation.kube.limits import REPORTS_REMEMBERED_MAX
 from simulation.kube.objects.pod import Pod, PodStatus
 from simulation.kube.store.events import Recurrence
 from simulation.kube.store.writes import Write
 
 
-def event(cluster: KubeletCluster, run: PodRun, kind: str, reason: str, message: str) -> None:
+def record_event(
+    cluster: KubeletCluster, run: PodRun, kind: str, reason: str, message: str
+) -> None:
     """Record a Kubernetes Event about a pod."""
     node = run.pod.spec.node_name
     cluster.events.add(cluster.now, "kubelet", node, run.pod, kind, reason, message)
@@ -33,7 +35,7 @@ SAID_AGAIN = (
 after that, and what is missing."""
 
 
-def repeated(
+def start_event_series(
     cluster: KubeletCluster,
     run: PodRun,
     container: str,
@@ -48,7 +50,7 @@ def repeated(
     cluster.events.begin(name, rhythm, cluster.now, *about)
 
 
-def quiet(cluster: KubeletCluster, run: PodRun, container: str = "") -> None:
+def stop_event_series(cluster: KubeletCluster, run: PodRun, container: str = "") -> None:
     """Stop the repeating warnings about a container, or about the pod's volumes."""
     series = cluster.events.state.series
     if not series:
@@ -59,7 +61,7 @@ def quiet(cluster: KubeletCluster, run: PodRun, container: str = "") -> None:
             cluster.events.end(begins + what, cluster.now)
 
 
-def report(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def sync_pod_status(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Send a pod's status if it differs from the last one sent."""
     if run.gone or run.in_flight or not kubelet.connected:
         return
@@ -94,26 +96,26 @@ def _status(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> PodS
 
     Worked out from itself a status is the same again: only facts change it.
     """
-    latest, look, uid = cluster.kubelets.latest, facts(run), run.uid
+    latest, look, uid = cluster.kubelets.latest, status_inputs(run), run.uid
     found = latest.get(uid)
-    if found is not None and found == (look, last_known(run)):
+    if found is not None and found == (look, last_known_status(run)):
         return found[1]
-    status = status_of(run, cluster.machines[kubelet.node].address, cluster.now)
+    status = generate_pod_status(run, cluster.machines[kubelet.node].address, cluster.now)
     if len(latest) >= REPORTS_REMEMBERED_MAX:
         latest.clear()
     latest[uid] = (look, status)
     return status
 
 
-def report_again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def retry_pod_status(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Send a pod's status again, based on the newest version that the kubelet's watch has seen."""
     pod = cluster.watches.view(cluster, kubelet.node).get(Pod, run.key)
     if isinstance(pod, Pod) and pod.metadata.uid == run.uid:
-        heard_status(run, pod)
-    report(cluster, kubelet, run)
+        on_status_observed(run, pod)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def heard_status(run: PodRun, pod: Pod) -> None:
+def on_status_observed(run: PodRun, pod: Pod) -> None:
     """Accept a pod's status from the watch, unless the kubelet has newer information."""
     # The file on the disk defines a static pod, whatever is written into its mirror.
     run.take(msgspec.structs.replace(pod, spec=run.pod.spec) if run.is_static else pod)
@@ -122,6 +124,6 @@ def heard_status(run: PodRun, pod: Pod) -> None:
         run.posted_version = pod.metadata.resource_version
 
 
-def forget(kubelet: KubeletState, run: PodRun) -> None:
+def forget_pod(kubelet: KubeletState, run: PodRun) -> None:
     """Drop a pod that is fully cleaned up."""
     kubelet.pods.pop(run.uid, None)

@@ -7,7 +7,7 @@ to the containers. They differ only while a resize is pending or in progress. Ot
 from simulation.kernel.records import Record
 from simulation.kube.objects.pod import ResourceRequirements
 
-Amounts = dict[str, ResourceRequirements]
+ResourcesByContainer = dict[str, ResourceRequirements]
 """By the container's name."""
 PENDING, IN_PROGRESS = "PodResizePending", "PodResizeInProgress"
 CONDITIONS = (PENDING, IN_PROGRESS)
@@ -16,9 +16,9 @@ CONDITIONS = (PENDING, IN_PROGRESS)
 class Resize(Record):
     """A resize that waits or is under way."""
 
-    allocated: Amounts
+    allocated: ResourcesByContainer
     """What the node has set aside."""
-    actual: Amounts
+    actual: ResourcesByContainer
     """What the containers have."""
     pending: str = ""
     """Why the node does not give what is asked for: "Deferred", "Infeasible", or nothing."""
@@ -31,7 +31,7 @@ class Resize(Record):
     """Why that does not succeed."""
 
 
-def told_of(resize: Resize) -> list[tuple[str, str, str, int]]:
+def resize_conditions(resize: Resize) -> list[tuple[str, str, str, int]]:
     """Return a pod's resize conditions as (type, reason, message, generation)."""
     found = []
     if resize.pending:

@@ -16,18 +16,18 @@ from simulation.kernel.timeline import Event
 from simulation.kernel.units import MILLISECOND, MINUTE, SECOND, Duration, MilliCpu
 from simulation.kube.api.manifests.codec import format_resources
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reports import event, report
-from simulation.kube.kubelet.resize_state import Amounts, Resize
+from simulation.kube.kubelet.reports import record_event, sync_pod_status
+from simulation.kube.kubelet.resize_state import Resize, ResourcesByContainer
 from simulation.kube.kubelet.stages import (
     ContainerRun,
     KubeletState,
     PodRun,
-    definition_of,
+    effective_spec,
     is_sidecar,
     phase_of,
     spec_of,
 )
-from simulation.kube.kubelet.stopping import grace_of, terminate
+from simulation.kube.kubelet.stopping import grace_period_of, terminate_container
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, Pod, ResourceRequirements
 from simulation.kube.rules.amounts import MILLI, of_pod
@@ -48,7 +48,9 @@ RESYNC: Duration = MINUTE
 """--sync-frequency: what failed is tried again this often."""
 
 
-def heard(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: Pod) -> None:
+def on_resources_changed(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: Pod
+) -> None:
     """Record and handle a change to a pod's desired resources."""
     had = _asked(before)
     if run.is_static or had == _asked(run.pod):
@@ -56,16 +58,16 @@ def heard(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, before: P
     if run.resize is UNSET:
         run.resize = Resize(had, had)
     if cluster.kubelets.works(cluster, kubelet.node):
-        look(cluster, kubelet, run)
+        sync_resize(cluster, kubelet, run)
 
 
-def _asked(pod: Pod) -> Amounts:
+def _asked(pod: Pod) -> ResourcesByContainer:
     """Return what the containers ask for that can be resized."""
     sidecars = (each for each in pod.spec.init_containers if is_sidecar(each))
     return {each.name: each.resources for each in (*sidecars, *pod.spec.containers)}
 
 
-def look(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def sync_resize(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Decide whether a pod's resize fits, and apply the resources that are already allocated."""
     resize, wanted = run.resize, _asked(run.pod)
     if resize is UNSET:
@@ -75,14 +77,14 @@ def look(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     if reason:
         if (reason, message, generation) != (resize.pending, resize.message, resize.asked):
             text = f"Pod resize {reason}: {_summary(run.pod, generation, message)}"
-            event(cluster, run, "Warning", f"Resize{reason}", text)
+            record_event(cluster, run, "Warning", f"Resize{reason}", text)
         run.resize = replace(resize, pending=reason, message=message, asked=generation)
         if reason == DEFERRED:
             _come_back(cluster, kubelet, run, RETRY)
     elif wanted != resize.allocated:
         run.resize = Resize(wanted, resize.actual, begun=generation)
         text = f"Pod resize started: {_summary(run.pod, generation)}"
-        event(cluster, run, "Normal", "ResizeStarted", text)
+        record_event(cluster, run, "Normal", "ResizeStarted", text)
     else:
         run.resize = replace(resize, pending="", message="", asked=0)
     if run.resize.allocated != run.resize.actual:
@@ -144,16 +146,16 @@ def again(cluster: KubeletCluster, happened: Event) -> None:
     if run.resize.allocated != run.resize.actual:
         _bring_about(cluster, kubelet, run, run.resize)
     elif run.resize.pending == DEFERRED:
-        look(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+        sync_resize(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def retry(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+def retry_pending_resizes(cluster: KubeletCluster, kubelet: KubeletState) -> None:
     """Retry deferred resizes after resources were freed on a node."""
     for run in list(kubelet.pods.values()):
         if run.resize is not UNSET and run.resize.pending == DEFERRED and run.stage == "started":
-            look(cluster, kubelet, run)
-            report(cluster, kubelet, run)
+            sync_resize(cluster, kubelet, run)
+            sync_pod_status(cluster, kubelet, run)
 
 
 def _bring_about(
@@ -164,7 +166,7 @@ def _bring_about(
     if error:
         if error != resize.error:
             text = f"Pod resize error: {_summary(_allocated(run), resize.begun, error)}"
-            event(cluster, run, "Warning", "ResizeError", text)
+            record_event(cluster, run, "Warning", "ResizeError", text)
         run.resize = replace(resize, error=error)
         _come_back(cluster, kubelet, run, RESYNC)
         return
@@ -175,14 +177,16 @@ def _bring_about(
             # One that stops gets it when it starts again.
             continue
         if each.stage == "running" and _needs_restart(spec_of(run, name), old, new):
-            event(cluster, run, "Normal", "Killing", f"Container {name} resize requires restart")
+            record_event(
+                cluster, run, "Normal", "Killing", f"Container {name} resize requires restart"
+            )
             each.is_redefined = True
-            terminate(cluster, kubelet, run, each, grace_of(run))
+            terminate_container(cluster, kubelet, run, each, grace_period_of(run))
             continue
         _have(run, name)
         process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, name))
-        container = definition_of(run, each)
-        cpu = cpu_of(container, program_of(container, cluster.dice))
+        container = effective_spec(run, each)
+        cpu = base_cpu_usage(container, program_of(container, cluster.dice))
         if process is not None and cpu:
             process.idle_cpu = cpu
     cluster.memory_taken(kubelet.node, run.uid)
@@ -221,7 +225,7 @@ def _needs_restart(
     )
 
 
-def started(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> None:
+def apply_allocation_on_start(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> None:
     """Give a starting container its allocated resources."""
     if run.resize is not UNSET and each.name in run.resize.allocated:
         _have(run, each.name)
@@ -241,7 +245,7 @@ def _settle(cluster: KubeletCluster, run: PodRun) -> None:
         return
     if resize.begun:
         text = f"Pod resize completed: {_summary(_allocated(run), resize.begun)}"
-        event(cluster, run, "Normal", "ResizeCompleted", text)
+        record_event(cluster, run, "Normal", "ResizeCompleted", text)
     is_done = resize.allocated == _asked(run.pod)
     run.resize = UNSET if is_done else replace(resize, begun=0, error="")
 
@@ -265,7 +269,7 @@ def _told(container: Container) -> Json:
     return {"name": container.name, "resources": {key: e for key, e in amounts.items() if e}}
 
 
-def cpu_of(container: Container, behaviour: Behavior) -> MilliCpu:
+def base_cpu_usage(container: Container, behaviour: Behavior) -> MilliCpu:
     """Return the CPU that a program uses on its own, capped at its limit."""
     return min(behaviour.cpu, container.resources.limits.cpu or behaviour.cpu)
 

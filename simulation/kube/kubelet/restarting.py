@@ -9,31 +9,31 @@ from simulation.kube.kubelet import (
     stopping,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.containers import advance, start
-from simulation.kube.kubelet.last_words import last_words
-from simulation.kube.kubelet.reports import event, report
+from simulation.kube.kubelet.containers import start_container, start_next_containers
+from simulation.kube.kubelet.last_words import get_termination_message
+from simulation.kube.kubelet.reports import record_event, sync_pod_status
 from simulation.kube.kubelet.stages import (
-    CRASHES,
+    CRASH_BACKOFF,
+    ContainerExit,
     ContainerRun,
-    Ended,
     KubeletState,
     PodRun,
+    clear_start_failure,
     crash_delay,
-    fails,
-    forget_failure,
-    is_done,
+    increase_crash_backoff,
+    is_pod_finished,
     is_sidecar,
-    next_crash_delay,
     owner_of,
-    restarts_after,
+    record_start_failure,
+    should_restart,
     spec_of,
 )
 from simulation.kube.kubelet.status import START_ERROR, container_id
-from simulation.kube.kubelet.steps import timer
+from simulation.kube.kubelet.steps import set_container_timer
 from simulation.kube.objects.pod import Container
 
 
-def exited(
+def on_container_exited(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -47,31 +47,31 @@ def exited(
     each.ready = False
     reason = _reason(each, code)
     each.is_out_of_memory = False
-    started, words = each.started, last_words(cluster, run, each, code)
+    started, words = each.started, get_termination_message(cluster, run, each, code)
     if reason == START_ERROR:
         # Nobody ever wrote down when it was started.
         started = cluster.calendar.instant_of("1970-01-01T00:00:00Z")
-    each.ended = Ended(code, reason, started, finished, container_id(run, each), words)
+    each.ended = ContainerExit(code, reason, started, finished, container_id(run, each), words)
     each.stage = "exited"
     if run.shown is not UNSET:
-        refreshing.look(run.shown, cluster.now)
+        refreshing.refresh_volumes(run.shown, cluster.now)
     if run.stage == "stopping":
-        report(cluster, kubelet, run)
+        sync_pod_status(cluster, kubelet, run)
         if not any(other.stage in ("running", "stopping") for other in run.runs()):
-            stopping.finish_stop(cluster, kubelet, run)
+            stopping.finish_termination(cluster, kubelet, run)
         return
     if each.is_redefined:
         # The back-off belongs to the old definition, and so does the restart policy.
         each.is_redefined, each.crash_delay = False, 0
-        restart(cluster, kubelet, run, each)
+        restart_container(cluster, kubelet, run, each)
         return
-    if starts_again(run, each, code):
-        restart_later(cluster, kubelet, run, each, finished)
+    if should_restart_container(run, each, code):
+        schedule_restart(cluster, kubelet, run, each, finished)
     else:
-        advance(cluster, kubelet, run)
-    if is_done(run):
+        start_next_containers(cluster, kubelet, run)
+    if is_pod_finished(run):
         _stop_the_others(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
 def _reason(each: ContainerRun, code: int) -> str:
@@ -84,25 +84,27 @@ def _reason(each: ContainerRun, code: int) -> str:
     return "Error"
 
 
-def starts_again(run: PodRun, each: ContainerRun, code: int) -> bool:
+def should_restart_container(run: PodRun, each: ContainerRun, code: int) -> bool:
     """Return whether an exited container is restarted. A sidecar is restarted as long as other containers run."""
     container = spec_of(run, each.name)
-    if is_sidecar(container) and is_done(run):
+    if is_sidecar(container) and is_pod_finished(run):
         return False
     is_init = each.name in run.init_containers and not is_sidecar(container)
-    return restarts_after(_policy(run, container, is_init), code)
+    return should_restart(_policy(run, container, is_init), code)
 
 
 def _stop_the_others(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Stop sidecars and ephemeral containers of a pod that is done, or it would never end."""
     for other in (*run.init_containers.values(), *run.ephemeral_containers.values()):
         if other.stage == "running" and other.ended_at < 0:
-            event(cluster, run, "Normal", "Killing", f"Stopping container {other.name}")
-            stopping.terminate(cluster, kubelet, run, other, stopping.grace_of(run))
+            record_event(cluster, run, "Normal", "Killing", f"Stopping container {other.name}")
+            stopping.terminate_container(
+                cluster, kubelet, run, other, stopping.grace_period_of(run)
+            )
         elif other.stage == "crash-backoff":
             other.attempt += 1
             other.stage = "exited"
-            forget_failure(other)
+            clear_start_failure(other)
 
 
 def _policy(run: PodRun, container: Container, is_init: bool) -> str:
@@ -117,26 +119,26 @@ def _policy(run: PodRun, container: Container, is_init: bool) -> str:
     return policy
 
 
-def restart_later(
+def schedule_restart(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, finished: int
 ) -> None:
     """Restart a container when its back-off expires."""
     delay = crash_delay(each, finished)
     if delay == 0:
-        restart(cluster, kubelet, run, each)
+        restart_container(cluster, kubelet, run, each)
         return
     pod = f"{run.pod.metadata.name}_{run.pod.metadata.namespace}({run.uid})"
     each.message = f"back-off {clock(delay)} restarting failed container={each.name} pod={pod}"
     text = f"Back-off restarting failed container {each.name} in pod {pod}"
-    event(cluster, run, "Warning", "BackOff", text)
-    if delay == CRASHES.first:
+    record_event(cluster, run, "Warning", "BackOff", text)
+    if delay == CRASH_BACKOFF.first:
         cluster.story(
             "container-crashes", f"Pod/{run.key}", run.causes,
             pod=run.key, container=each.name, owner=owner_of(run), seconds=delay // SECOND,
         )  # fmt: skip
     # The state Terminated is seen for the moment between two looks of the kubelet.
-    timer(cluster, kubelet, run, each, "kubelet/backing-off", SECOND)
-    timer(
+    set_container_timer(cluster, kubelet, run, each, "kubelet/backing-off", SECOND)
+    set_container_timer(
         cluster, kubelet, run, each, "kubelet/restart", max(finished + delay - cluster.now, SECOND)
     )
 
@@ -147,22 +149,22 @@ def clock(duration: Duration) -> str:
     return f"{minutes}m{seconds}s" if minutes else f"{seconds}s"
 
 
-def backing_off(
+def enter_crash_backoff(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Move an exited container to CrashLoopBackOff."""
     if each.stage == "exited":
-        fails(each, "crash-backoff", each.message)
-        report(cluster, kubelet, run)
+        record_start_failure(each, "crash-backoff", each.message)
+        sync_pod_status(cluster, kubelet, run)
 
 
-def restart(
+def restart_container(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Restart a container, checking its image first."""
     finished = each.ended.finished if each.ended else cluster.now
-    next_crash_delay(each, finished, cluster.now)
+    increase_crash_backoff(each, finished, cluster.now)
     each.stage = "waiting"
     if pulls.ensure_image(cluster, kubelet, run, each):
-        start(cluster, kubelet, run, each)
-    report(cluster, kubelet, run)
+        start_container(cluster, kubelet, run, each)
+    sync_pod_status(cluster, kubelet, run)

@@ -9,29 +9,29 @@ from simulation.kube.kubelet import (
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.containers import (
-    WAITING_IN_VAIN,
-    advance,
-    await_program,
-    catch_up,
-    with_settings,
+    FAILING_STAGES,
+    replace_if_outdated,
+    schedule_program_timers,
+    start_next_containers,
+    with_configured_ports,
 )
-from simulation.kube.kubelet.outcomes import answered
+from simulation.kube.kubelet.outcomes import apply_program_result
 from simulation.kube.kubelet.pages import is_web_server
-from simulation.kube.kubelet.probes import file_of
-from simulation.kube.kubelet.reports import quiet, report
-from simulation.kube.kubelet.restarting import restart_later, starts_again
+from simulation.kube.kubelet.probes import required_file
+from simulation.kube.kubelet.reports import stop_event_series, sync_pod_status
+from simulation.kube.kubelet.restarting import schedule_restart, should_restart_container
 from simulation.kube.kubelet.stages import (
     ContainerRun,
     KubeletState,
     PodRun,
-    definition_of,
+    effective_spec,
     spec_of,
 )
-from simulation.kube.kubelet.steps import notice
+from simulation.kube.kubelet.steps import schedule_exit_detection
 from simulation.kube.rules.programs import program_of
 
 
-def resume(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def resume_containers(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Resume managing a pod's containers after a kubelet outage.
 
     Running containers keep running and are probed from now on. Exits during the outage are handled now, and
@@ -40,25 +40,25 @@ def resume(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     for each in run.runs():
         if each.ended_at >= 0:
             each.attempt += 1
-            notice(cluster, kubelet, run, each)
+            schedule_exit_detection(cluster, kubelet, run, each)
         elif each.stage == "running":
             _rearm(cluster, kubelet, run, each)
-            catch_up(cluster, kubelet, run, each)
+            replace_if_outdated(cluster, kubelet, run, each)
         elif each.stage in UNDER_WAY:
             each.attempt += 1
             each.stage = "waiting"
         elif each.stage in ("exited", "crash-backoff") and each.ended is not None:
-            if starts_again(run, each, each.ended.exit_code):
+            if should_restart_container(run, each, each.ended.exit_code):
                 each.attempt += 1
-                restart_later(cluster, kubelet, run, each, each.ended.finished)
-    advance(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+                schedule_restart(cluster, kubelet, run, each, each.ended.finished)
+    start_next_containers(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-UNDER_WAY = ("pulling", "starting", *(each for each in WAITING_IN_VAIN if each != "crash-backoff"))
+UNDER_WAY = ("pulling", "starting", *(each for each in FAILING_STAGES if each != "crash-backoff"))
 
 
-def look_again(
+def on_files_written(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -70,10 +70,10 @@ def look_again(
         container = spec_of(run, each.name)
         probes = (container.startup_probe, container.liveness_probe, container.readiness_probe)
         known = [probe for probe in probes if probe is not None]
-        by_file = each is writer and any(file_of(probe) in written for probe in known)
+        by_file = each is writer and any(required_file(probe) in written for probe in known)
         by_page = any(probe.http_get for probe in known) and is_web_server(run, each)
         if each.stage == "running" and each.ended_at < 0 and (by_file or by_page):
-            quiet(cluster, run, each.name)
+            stop_event_series(cluster, run, each.name)
             _rearm(cluster, kubelet, run, each, each.started)
 
 
@@ -85,11 +85,11 @@ def _rearm(
     probed_since: Instant | None = None,
 ) -> None:
     """Set the timers of a container that runs, counted from when it was started."""
-    container = definition_of(run, each)
+    container = effective_spec(run, each)
     usual = program_of(container, cluster.dice)
-    behaviour = with_settings(cluster, kubelet, run, each, usual)
+    behaviour = with_configured_ports(cluster, kubelet, run, each, usual)
     each.attempt += 1
-    await_program(cluster, kubelet, run, each, answered(each, behaviour))
+    schedule_program_timers(cluster, kubelet, run, each, apply_program_result(each, behaviour))
     if behaviour.waits is not None and each.wait is not None:
-        waiting.ask(cluster, kubelet, run, each, behaviour.waits)
-    probing.begin(cluster, kubelet, run, each, container, behaviour, probed_since)
+        waiting.poll_once(cluster, kubelet, run, each, behaviour.waits)
+    probing.start_probes(cluster, kubelet, run, each, container, behaviour, probed_since)

@@ -9,13 +9,13 @@ import msgspec
 from simulation.kernel.units import SECOND
 from simulation.kube.kubelet import files, obstacles, permissions, sources
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.last_words import file_of
-from simulation.kube.kubelet.probes import MADE
+from simulation.kube.kubelet.last_words import termination_message_path
+from simulation.kube.kubelet.probes import TMP_DIR
 from simulation.kube.kubelet.stages import (
-    Answer,
     ContainerRun,
     KubeletState,
     PodRun,
+    ProgramResult,
     is_sidecar,
     spec_of,
 )
@@ -27,7 +27,7 @@ ONE_THING = (3 * SECOND, 10 * SECOND)
 """How long a program takes of which nobody knows what it does."""
 
 
-def begin(
+def run_entrypoint(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -42,20 +42,20 @@ def begin(
             path if path.startswith("/") else f"{folder}/{path}": text
             for path, text in each.answer.saved.items()
         }
-        files.write(cluster, kubelet, run, each, saved)
+        files.write_files(cluster, kubelet, run, each, saved)
         each.answer = msgspec.structs.replace(each.answer, saved={})
     if behaviour.exits_after is None:
         given = cluster, kubelet, run, each, container
-        ends = permissions.refused(*given) or obstacles.obstacle(*given)
+        ends = permissions.find_permission_error(*given) or obstacles.find_startup_error(*given)
         if ends is not None:
             each.answer = ends
             return
-    if sources.begin(cluster, kubelet, run, each, container):
+    if sources.start_source_program(cluster, kubelet, run, each, container):
         return
     words = container.command + container.args
     volumes = container.rest.get("volumeMounts") or ()
     mounted = tuple(f"{str(each.get('mountPath') or '').rstrip('/')}/" for each in volumes)
-    writes = bool(mounted) or file_of(container) in " ".join(words)
+    writes = bool(mounted) or termination_message_path(container) in " ".join(words)
     is_known = behaviour.is_shell or (behaviour.tells_all and not writes)
     if not words or behaviour.trouble or behaviour.looks_up or behaviour.waits or is_known:
         _guess(cluster, run, each, container, behaviour)
@@ -64,19 +64,19 @@ def begin(
     played = cluster.played(run.pod, each.name, words, now, now + FOREVER)
     if played is not None:
         # What is in /tmp comes and goes by the clock, as far as the script's text tells.
-        timed = [one.path for one in behaviour.files or () if one.path.startswith(MADE)]
+        timed = [one.path for one in behaviour.files or () if one.path.startswith(TMP_DIR)]
         kept = {
             path: text
             for path, text in played.written.items()
             if path.startswith(mounted) or path not in timed
         }
-        files.write(cluster, kubelet, run, each, kept)
+        files.write_files(cluster, kubelet, run, each, kept)
     if played is None or played.breaks_off:
         each.is_server = _is_server(run, each, container, behaviour)
         _guess(cluster, run, each, container, behaviour)
         return
     text = "".join(f"{line.text}\n" for line in played.lines)
-    each.answer = Answer(
+    each.answer = ProgramResult(
         "" if played.ended is None else text,
         played.exit_code,
         0 if played.ended is None else played.ended - now + EXIT_SOON,
@@ -97,7 +97,7 @@ def _guess(
     if _does_one_thing(run, each, container, behaviour):
         takes = cluster.dice.between(*ONE_THING, "one thing done", run.uid, each.name)
         text = f"starting {each.name} ({container.image})\ndone\n"
-        each.answer = Answer(text, 0, takes, (0, takes), is_script=True)
+        each.answer = ProgramResult(text, 0, takes, (0, takes), is_script=True)
 
 
 def _does_one_thing(
@@ -116,7 +116,7 @@ def _does_one_thing(
     )
 
 
-def after_start(
+def store_post_start_files(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Store the files that a container's postStart hook writes."""
@@ -125,7 +125,7 @@ def after_start(
     now = cluster.now
     played = cluster.played(run.pod, each.name, words, now, now + FOREVER) if words else None
     if played is not None:
-        files.write(cluster, kubelet, run, each, played.written)
+        files.write_files(cluster, kubelet, run, each, played.written)
 
 
 def _is_server(run: PodRun, each: ContainerRun, container: Container, behaviour: Behavior) -> bool:

@@ -5,7 +5,7 @@ Processes are represented by their command lines, in start order.
 
 from collections.abc import Iterator
 
-from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, definition_of
+from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, effective_spec
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kube.objects.pod import Container
 from simulation.machines.hub import ORIGINS
@@ -13,7 +13,7 @@ from simulation.machines.images import SHELL_METACHARACTERS, SHELLS, parse_refer
 from simulation.machines.inside import PAUSE
 from simulation.machines.machines import Machine
 
-SYSTEM = {
+SYSTEM_PROCESSES = {
     "": "/sbin/init",
     RUNTIME: "/usr/bin/containerd",
     KUBELET: "/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml",
@@ -23,7 +23,7 @@ NGINX = "nginx: master process nginx -g daemon off;"
 """It writes its own title."""
 
 
-def processes_of(
+def visible_processes(
     machine: Machine, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> tuple[str, ...]:
     """Return the processes that a container sees."""
@@ -31,30 +31,34 @@ def processes_of(
         return node_processes(machine, kubelet)
     if run.pod.spec.rest.get("shareProcessNamespace"):
         return (PAUSE, *_of_pod(run))
-    own_title, target = title_of(definition_of(run, each)), target_of(run, each)
-    return (own_title,) if target is None else (title_of(definition_of(run, target)), own_title)
+    own_title, target = command_line_of(effective_spec(run, each)), target_container(run, each)
+    return (
+        (own_title,)
+        if target is None
+        else (command_line_of(effective_spec(run, target)), own_title)
+    )
 
 
 def node_processes(machine: Machine, kubelet: KubeletState) -> tuple[str, ...]:
     """Return all processes of a node: its own services, and those of its pods."""
-    own = tuple(title for name, title in SYSTEM.items() if name not in machine.stopped)
+    own = tuple(title for name, title in SYSTEM_PROCESSES.items() if name not in machine.stopped)
     return (*own, *(title for pod in kubelet.pods.values() for title in _of_pod(pod)))
 
 
 def _of_pod(run: PodRun) -> Iterator[str]:
     for each in run.runs():
         if each.stage in ("running", "stopping"):
-            yield title_of(definition_of(run, each))
+            yield command_line_of(effective_spec(run, each))
 
 
-def target_of(run: PodRun, each: ContainerRun) -> ContainerRun | None:
+def target_container(run: PodRun, each: ContainerRun) -> ContainerRun | None:
     """Return the target container of an ephemeral container, if it is running."""
-    name = str(definition_of(run, each).rest.get("targetContainerName") or "")
+    name = str(effective_spec(run, each).rest.get("targetContainerName") or "")
     target = run.container(name)
     return target if target is not None and target.stage in ("running", "stopping") else None
 
 
-def title_of(container: Container) -> str:
+def command_line_of(container: Container) -> str:
     """Return the command line of a container's program, as far as it is known from the image."""
     words = container.command + container.args
     if len(words) == 3 and words[0] in SHELLS and words[1] == "-c":

@@ -9,18 +9,18 @@ from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.kubelet import node_status
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.pressure import end, is_critical
-from simulation.kube.kubelet.stages import KubeletState, PodRun, Verdict
+from simulation.kube.kubelet.pressure import fail_pod, is_critical_pod
+from simulation.kube.kubelet.stages import KubeletState, PodFailure, PodRun
 
-TERMINATED = Verdict("Terminated", "Pod was terminated in response to imminent node shutdown.")
+TERMINATED = PodFailure("Terminated", "Pod was terminated in response to imminent node shutdown.")
 ENDED = ("stopped", "removing")
 
 
-def begin(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+def start_shutdown(cluster: KubeletCluster, kubelet: KubeletState) -> None:
     """Report that the node is shutting down, and stop the regular pods."""
     settings = cluster.settings
     kubelet.is_shutting_down = True
-    node_status.post_now(cluster, kubelet)
+    node_status.update_status_now(cluster, kubelet)
     critical = settings.shutdown_grace_critical
     _stop(cluster, kubelet, False, settings.shutdown_grace - critical)
     data = (cluster.machines[kubelet.node].boots, cluster.now, 0)
@@ -29,10 +29,10 @@ def begin(cluster: KubeletCluster, kubelet: KubeletState) -> None:
 
 def _stop(cluster: KubeletCluster, kubelet: KubeletState, critical: bool, slot: Duration) -> None:
     for run in list(kubelet.pods.values()):
-        if is_critical(run) is critical and run.stage not in ENDED:
+        if is_critical_pod(run) is critical and run.stage not in ENDED:
             own = run.pod.spec.termination_grace_period_seconds
             grace = min((30 if own is None else own) * SECOND, slot)
-            end(cluster, kubelet, run, TERMINATED, grace)
+            fail_pod(cluster, kubelet, run, TERMINATED, grace)
 
 
 def step(cluster: KubeletCluster, happened: Event) -> None:
@@ -58,7 +58,7 @@ def step(cluster: KubeletCluster, happened: Event) -> None:
 
 
 def _group(kubelet: KubeletState, critical: bool) -> list[PodRun]:
-    return [run for run in kubelet.pods.values() if is_critical(run) is critical]
+    return [run for run in kubelet.pods.values() if is_critical_pod(run) is critical]
 
 
 HANDLERS = {"kubelet/shutdown": step}

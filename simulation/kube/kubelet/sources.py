@@ -9,7 +9,7 @@ import shlex
 
 from simulation.kube.kubelet import files
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.stages import Answer, ContainerRun, KubeletState, PodRun
+from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, ProgramResult
 from simulation.kube.objects.pod import Container
 from simulation.machines import shell, sources
 from simulation.machines.images import EXIT_SOON, SHELLS, parse_reference
@@ -24,7 +24,7 @@ INSTALLS = re.compile(r"(?:pip3?|python3? -m pip|npm)\s+(?:install|i)\s+(.*)")
 NO_FILE = 2
 
 
-def begin(
+def start_source_program(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -32,13 +32,13 @@ def begin(
     container: Container,
 ) -> bool:
     """Simulate the source file that a container runs. Return whether it has one."""
-    program = read(cluster, kubelet, run, each, container)
+    program = analyze_source_program(cluster, kubelet, run, each, container)
     process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, each.name))
     if program is None or process is None:
         return False
     process.ports, process.memory = program.ports, max(process.memory, program.memory)
     process.serves_from = each.started + sources.STARTUP_TIME
-    each.answer = Answer(
+    each.answer = ProgramResult(
         "".join(f"{said.text}\n" for said in program.says),
         program.exit_code,
         EXIT_SOON,
@@ -49,7 +49,7 @@ def begin(
     return True
 
 
-def read(
+def analyze_source_program(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -60,7 +60,7 @@ def read(
     words, packages = _interpreted(container.command + container.args)
     if not words:
         return _without_archive(container)
-    place = files.place_of(cluster, kubelet, run, each)
+    place = files.make_exec_context(cluster, kubelet, run, each)
     path = next((word for word in words[1:] if not word.startswith("-")), "")
     there, name = place.whole(path), words[0].rpartition("/")[2]
     text = place.files.get(there)

@@ -10,7 +10,7 @@ from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import MILLISECOND, SECOND, Duration, Instant
-from simulation.kube.kubelet.environment import expanded
+from simulation.kube.kubelet.environment import expand_variables
 from simulation.kube.kubelet.resize_state import Resize
 from simulation.kube.limits import PULL_BACKOFF_MAX
 from simulation.kube.objects.pod import Container, EnvVar, Pod, PodStatus, ResourceRequirements
@@ -21,14 +21,14 @@ from simulation.machines.logs import LogLine
 PULL_BACKOFF_FIRST: Duration = 10 * SECOND
 STATUS_RETRY: Duration = 10 * SECOND
 """The kubelet's status manager tries again this often."""
-TERM_MINIMUM: Duration = 2 * SECOND
+MINIMUM_GRACE_PERIOD: Duration = 2 * SECOND
 """The minimum time between SIGTERM and SIGKILL, however short the grace period is."""
 
 SANDBOX_TIME = (150 * MILLISECOND, 450 * MILLISECOND)
 """The pod's network and cgroups."""
 START_TIME = (350 * MILLISECOND, 750 * MILLISECOND)
 """Creating and starting a container; docs put the mean at 0.57 s."""
-NOTICE_TIME = (50 * MILLISECOND, SECOND)
+PLEG_RELIST_TIME = (50 * MILLISECOND, SECOND)
 """The delay until the kubelet notices an exit. It relists its containers once a second."""
 LOOKUP_TIME = (300 * MILLISECOND, 900 * MILLISECOND)
 """Asking a registry for a manifest."""
@@ -64,7 +64,7 @@ REALITY_ORDER = ("running", "stopping", "pulling", "starting", "stopped", "none"
 """A pod's word is the first of these that one of its containers has."""
 
 
-class Ended(Record):
+class ContainerExit(Record):
     """The details of a container's exit."""
 
     exit_code: int
@@ -76,7 +76,7 @@ class Ended(Record):
     """Its last words, if it left any."""
 
 
-class Answer(Record):
+class ProgramResult(Record):
     """The result of a program that was simulated when its container started."""
 
     text: str
@@ -94,7 +94,7 @@ class Answer(Record):
     """Why there never was a process."""
 
 
-class Played(Record):
+class ScriptResult(Record):
     """What a container's command does between two instants."""
 
     lines: tuple[LogLine, ...]
@@ -107,7 +107,7 @@ class Played(Record):
     """Whether nothing but these files is known: then it called a program that nobody knows."""
 
 
-class Wait(State):
+class WaitLoopState(State):
     """The progress of a script's wait loop, during and after the wait."""
 
     since: Instant
@@ -144,9 +144,9 @@ class ContainerRun(State):
     """Why it could not be started last, in the API's word: that stands until it has started."""
     message: str = ""
     """The same as a sentence."""
-    ended: Ended | None = None
+    ended: ContainerExit | None = None
     """How the present incarnation ended."""
-    last: Ended | None = None
+    last: ContainerExit | None = None
     """How the one before ended."""
     crash_delay: Duration = 0
     crash_delay_set: Instant = 0
@@ -162,9 +162,9 @@ class ContainerRun(State):
     """Whether it is being stopped because its image changed. It then restarts immediately."""
     image: str = ""
     """What it is made of, from the pull on; the pod may ask for another image by now."""
-    answer: Answer | None = None
+    answer: ProgramResult | None = None
     """What its program printed, if it asks the network once and ends."""
-    wait: Wait | None = None
+    wait: WaitLoopState | None = None
     given: dict[str, str] = {}
     """The variables that ConfigMaps and Secrets gave it when it started."""
     written: dict[str, str | None] = {}
@@ -173,7 +173,7 @@ class ContainerRun(State):
     """Whether its script ends with an unknown program that is assumed to keep running."""
 
 
-class Verdict(Record):
+class PodFailure(Record):
     """The status reason and message for a pod that the kubelet itself failed."""
 
     reason: str
@@ -182,7 +182,7 @@ class Verdict(Record):
     """Whether it goes for its node's sake: then its status has the condition DisruptionTarget."""
 
 
-class Shown(State):
+class StaleVolumeData(State):
     """The old data that a pod's ConfigMap or Secret volume holds until it is refreshed."""
 
     kind: str
@@ -224,7 +224,7 @@ class PodRun(State):
     causes: tuple[int, ...] = ()
     held_since: Instant = -1
     """Since when a missing ConfigMap or Secret keeps its volumes from being set up."""
-    verdict: Verdict | None = None
+    verdict: PodFailure | None = None
     """Why the kubelet itself ended or rejected it."""
     grace: Duration = -1
     """What the kubelet gives it after SIGTERM when it ends it by itself; -1 if it does not."""
@@ -232,7 +232,7 @@ class PodRun(State):
     """The files of its emptyDirs, as /VOLUME/PATH."""
     resize: Resize | UnsetType = UNSET
     """Only while its containers have other amounts than it asks for."""
-    shown: list[Shown] | UnsetType = UNSET
+    shown: list[StaleVolumeData] | UnsetType = UNSET
     """Only if a ConfigMap or Secret was changed that it has as files, the oldest first."""
     is_stored: bool = False
     """In a checkpoint: `pod` equals the stored object, so only its name is saved here."""
@@ -299,7 +299,7 @@ class KubeletState(State):
     """Only if files of static pods were changed: what they describe, None for those that are gone."""
 
 
-def fails(each: ContainerRun, stage: str, message: str) -> None:
+def record_start_failure(each: ContainerRun, stage: str, message: str) -> None:
     """Record why a container can't start. Its status shows the reason until it runs.
 
     The reason stays unchanged while the kubelet retries. See pkg/kubelet/reason_cache.go.
@@ -308,7 +308,7 @@ def fails(each: ContainerRun, stage: str, message: str) -> None:
     each.failing = CONTAINER_STAGES[stage].failing
 
 
-def forget_failure(each: ContainerRun) -> None:
+def clear_start_failure(each: ContainerRun) -> None:
     """Clear the recorded failure when the container starts or the kubelet exits."""
     each.failing = each.message = ""
 
@@ -326,9 +326,9 @@ def spec_of(run: PodRun, name: str) -> Container:
     raise AssertionError(f"{run.key} has no container {name}")
 
 
-def definition_of(run: PodRun, each: ContainerRun) -> Container:
+def effective_spec(run: PodRun, each: ContainerRun) -> Container:
     """Return the spec that a container is running with. Pod updates affect only its next instance."""
-    container = as_run(spec_of(run, each.name), each)
+    container = apply_runtime_state(spec_of(run, each.name), each)
     if run.resize is UNSET or each.name not in run.resize.allocated:
         return container
     return msgspec.structs.replace(container, resources=run.resize.allocated[each.name])
@@ -339,14 +339,14 @@ def image_of(run: PodRun, each: ContainerRun) -> str:
     return each.image or spec_of(run, each.name).image
 
 
-def amounts_of(run: PodRun, name: str) -> ResourceRequirements:
+def actual_resources(run: PodRun, name: str) -> ResourceRequirements:
     """Return the CPU and memory that a container currently has."""
     if run.resize is UNSET or name not in run.resize.actual:
         return spec_of(run, name).resources
     return run.resize.actual[name]
 
 
-def as_run(container: Container, each: ContainerRun) -> Container:
+def apply_runtime_state(container: Container, each: ContainerRun) -> Container:
     """Return a container's spec, updated with what is known about its running instance."""
     if each.given:
         own = tuple(one for one in container.env if one.name not in each.given)
@@ -373,7 +373,7 @@ def _filled(container: Container) -> Container:
     known = {one.name: one.value for one in container.env if not one.rest}
     room = ENVIRONMENT_CHARACTERS_MAX // sum("$" in word for word in words)
     command, arguments = (
-        tuple(expanded(word, known, room) for word in part)
+        tuple(expand_variables(word, known, room) for word in part)
         for part in (container.command, container.args)
     )
     return msgspec.structs.replace(container, command=command, args=arguments)
@@ -384,12 +384,12 @@ def is_sidecar(container: Container) -> bool:
     return container.restart_policy == "Always"
 
 
-def restarts_after(policy: str, exit_code: int) -> bool:
+def should_restart(policy: str, exit_code: int) -> bool:
     """Return whether a restart policy restarts a container that exited with this code."""
     return policy in ("", "Always") or (policy == "OnFailure" and exit_code != 0)
 
 
-def is_done(run: PodRun) -> bool:
+def is_pod_finished(run: PodRun) -> bool:
     """Return whether a pod has no work left, in which case its sidecars are stopped too."""
     policy = run.pod.spec.restart_policy
     steps = [
@@ -403,7 +403,7 @@ def is_done(run: PodRun) -> bool:
     return all(
         each.stage == "exited"
         and each.ended is not None
-        and not restarts_after(policy, each.ended.exit_code)
+        and not should_restart(policy, each.ended.exit_code)
         for each in run.containers.values()
     )
 
@@ -432,13 +432,13 @@ def phase_of(run: PodRun) -> str:
         return "Running"
     codes = [each.ended.exit_code if each.ended else 0 for each in apps]
     if run.stage not in ("stopping", "stopped", "removing") and any(
-        restarts_after(policy, code) for code in codes
+        should_restart(policy, code) for code in codes
     ):
         return "Running"
     return "Failed" if any(codes) else "Succeeded"
 
 
-CRASHES = backoff.configured()
+CRASH_BACKOFF = backoff.configured()
 
 
 def _failures(run: ContainerRun) -> backoff.Failures:
@@ -447,12 +447,12 @@ def _failures(run: ContainerRun) -> backoff.Failures:
 
 def crash_delay(run: ContainerRun, finished: Instant) -> Duration:
     """Return how long after its end a container must wait; the first time not at all."""
-    return backoff.wait_after(CRASHES, _failures(run), finished)
+    return backoff.wait_after(CRASH_BACKOFF, _failures(run), finished)
 
 
-def next_crash_delay(run: ContainerRun, finished: Instant, now: Instant) -> None:
+def increase_crash_backoff(run: ContainerRun, finished: Instant, now: Instant) -> None:
     """Count a restart and double the next delay, up to five minutes."""
-    failures = backoff.counted(CRASHES, _failures(run), finished, now)
+    failures = backoff.counted(CRASH_BACKOFF, _failures(run), finished, now)
     run.crash_delay, run.crash_delay_set = failures.wait, failures.counted_at
 
 
@@ -472,7 +472,7 @@ def owner_of(run: PodRun) -> str:
     return next((each.name for each in meta.owner_references if each.controller), meta.name)
 
 
-def reality_of(run: PodRun) -> str:
+def actual_state_label(run: PodRun) -> str:
     """Return the visualization's label for a pod's actual state on its machine."""
     if run.stage in ("admitted", "sandbox"):
         return "starting"

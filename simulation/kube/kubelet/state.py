@@ -7,7 +7,7 @@ from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import State
 from simulation.kube.cluster import Cluster
-from simulation.kube.kubelet.stages import KubeletState, reality_of
+from simulation.kube.kubelet.stages import KubeletState, actual_state_label
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodStatus
 
@@ -58,4 +58,4 @@ class Kubelets:
         """Return the picture's word for what really happens to a pod."""
         kubelet = self.state.kubelets.get(pod.spec.node_name)
         run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
-        return reality_of(run) if run is not None else "none"
+        return actual_state_label(run) if run is not None else "none"

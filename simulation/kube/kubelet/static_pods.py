@@ -88,7 +88,7 @@ COMPONENTS = (
 )
 
 
-def static_pods(machine: Machine, node_uid: str = "") -> tuple[Pod, ...]:
+def make_control_plane_pods(machine: Machine, node_uid: str = "") -> tuple[Pod, ...]:
     """Return a machine's mirror pods. Workers have none."""
     if machine.role != CONTROL_PLANE:
         return ()

@@ -9,10 +9,10 @@ import msgspec
 from msgspec import UNSET
 
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.kubelet.resize_state import CONDITIONS, Resize, told_of
+from simulation.kube.kubelet.resize_state import CONDITIONS, Resize, resize_conditions
 from simulation.kube.kubelet.stages import (
+    ContainerExit,
     ContainerRun,
-    Ended,
     PodRun,
     image_of,
     is_sidecar,
@@ -46,9 +46,9 @@ MET = ("True", "", "")
 """Status, reason and message of a condition that there is nothing to say about."""
 
 
-def status_of(run: PodRun, address: str, now: Instant) -> PodStatus:
+def generate_pod_status(run: PodRun, address: str, now: Instant) -> PodStatus:
     """Return the status that the kubelet would report for a pod now."""
-    known = last_known(run)
+    known = last_known_status(run)
     phase = phase_of(run)
     ip = run.ip
     # Of a pod that it did not take a kubelet says why, and nothing of containers (rejectPod).
@@ -81,7 +81,7 @@ def _by_name(containers: Sequence[Container]) -> Sequence[Container]:
     return containers if len(containers) < 2 else sorted(containers, key=lambda each: each.name)
 
 
-def facts(run: PodRun) -> tuple[object, ...]:
+def status_inputs(run: PodRun) -> tuple[object, ...]:
     """Return the inputs of a pod's status, except for the previous status and the transition time."""
     return (
         run.pod.spec,
@@ -93,7 +93,7 @@ def facts(run: PodRun) -> tuple[object, ...]:
     )
 
 
-def last_known(run: PodRun) -> PodStatus:
+def last_known_status(run: PodRun) -> PodStatus:
     """Return the newest status that the kubelet knows, from its own last update or from the watch."""
     if run.posted is not None and run.posted_version > run.pod.metadata.resource_version:
         return run.posted
@@ -128,7 +128,7 @@ def _of_resize(resize: Resize, known: dict[str, Condition], now: Instant) -> lis
         _since(
             Condition(type_, "True", reason, text, None, observed_generation=generation), known, now
         )
-        for type_, reason, text, generation in told_of(resize)
+        for type_, reason, text, generation in resize_conditions(resize)
     ]
 
 
@@ -187,7 +187,7 @@ def _initialised(run: PodRun) -> tuple[str, str, str]:
 
 
 def _closed_gates(run: PodRun) -> list[str]:
-    open_ones = [each.type for each in last_known(run).conditions if each.status == "True"]
+    open_ones = [each.type for each in last_known_status(run).conditions if each.status == "True"]
     gates = (each.condition_type for each in run.pod.spec.readiness_gates)
     return [gate for gate in gates if gate not in open_ones]
 
@@ -240,7 +240,7 @@ def _image_shown(run: PodRun, each: ContainerRun) -> tuple[str, str]:
     if not each.creations:
         return spec_of(run, each.name).image, ""
     if each.stage not in ("running", "stopping"):
-        for known in last_known(run).every_container:
+        for known in last_known_status(run).every_container:
             if known.container_id == container_id(run, each):
                 return known.image, known.image_id
     image = image_of(run, each)
@@ -275,7 +275,7 @@ def _is_tried_again(run: PodRun, each: ContainerRun) -> bool:
     return each.name not in run.ephemeral_containers and run.pod.spec.restart_policy != "Never"
 
 
-def _terminated(ended: Ended | None) -> ContainerStateTerminated | None:
+def _terminated(ended: ContainerExit | None) -> ContainerStateTerminated | None:
     if ended is None:
         return None
     return ContainerStateTerminated(

@@ -2,10 +2,10 @@
 
 from simulation.kernel.units import Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.stages import NOTICE_TIME, ContainerRun, KubeletState, PodRun
+from simulation.kube.kubelet.stages import PLEG_RELIST_TIME, ContainerRun, KubeletState, PodRun
 
 
-def roll(
+def random_duration(
     cluster: KubeletCluster, span: tuple[int, int], purpose: str, run: PodRun, name: str
 ) -> int:
     """Return a random duration for one step of a container's lifecycle."""
@@ -14,7 +14,7 @@ def roll(
     return cluster.dice.between(span[0], span[1], purpose, run.uid, name, count)
 
 
-def timer(
+def set_container_timer(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -27,8 +27,10 @@ def timer(
     cluster.timeline.at(cluster.now + wait, purpose, kubelet.node, data)
 
 
-def notice(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def schedule_exit_detection(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Schedule the moment when the kubelet notices that a process has exited."""
-    wait = roll(cluster, NOTICE_TIME, "exit noticed", run, each.name)
+    wait = random_duration(cluster, PLEG_RELIST_TIME, "exit noticed", run, each.name)
     data = (run.uid, each.name, each.attempt, each.ended_code, each.ended_at)
     cluster.timeline.at(cluster.now + wait, "kubelet/exited", kubelet.node, data)

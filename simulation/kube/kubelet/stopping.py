@@ -8,17 +8,17 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Phase
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.outcomes import ends_in, exit_code_of
-from simulation.kube.kubelet.reports import event, quiet, report
+from simulation.kube.kubelet.outcomes import exit_code_of, time_until_exit
+from simulation.kube.kubelet.reports import record_event, stop_event_series, sync_pod_status
 from simulation.kube.kubelet.stages import (
     CLEANUP_TIME,
-    TERM_MINIMUM,
+    MINIMUM_GRACE_PERIOD,
     ContainerRun,
     KubeletState,
     PodRun,
-    definition_of,
+    effective_spec,
 )
-from simulation.kube.kubelet.steps import notice
+from simulation.kube.kubelet.steps import schedule_exit_detection
 from simulation.kube.limits import SECONDS_MAX
 from simulation.kube.objects.pod import Container
 from simulation.kube.rules.programs import program_of
@@ -29,43 +29,43 @@ _NO_DICE = Dice(0)
 """Well-known images need no roll."""
 
 
-def grace_of(run: PodRun) -> Duration:
+def grace_period_of(run: PodRun) -> Duration:
     """Return how long a pod's containers have to exit after SIGTERM."""
     if run.grace >= 0:
-        return max(run.grace, TERM_MINIMUM)
+        return max(run.grace, MINIMUM_GRACE_PERIOD)
     asked = run.pod.metadata.deletion_grace_period_seconds
     if asked is None:
         asked = run.pod.spec.termination_grace_period_seconds
-    return grace_from(30 if asked is None else asked)
+    return grace_period_from_seconds(30 if asked is None else asked)
 
 
-def grace_from(seconds: int) -> Duration:
+def grace_period_from_seconds(seconds: int) -> Duration:
     """Convert a grace period in seconds to a duration."""
-    return max(min(seconds, SECONDS_MAX) * SECOND, TERM_MINIMUM)
+    return max(min(seconds, SECONDS_MAX) * SECOND, MINIMUM_GRACE_PERIOD)
 
 
-def stop(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def stop_pod(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Stop all containers of a pod. The grace period starts when the kubelet sees the request."""
     run.stage = "stopping"
     run.attempt += 1
-    quiet(cluster, run)
-    grace = grace_of(run)
+    stop_event_series(cluster, run)
+    grace = grace_period_of(run)
     alive = [each for each in run.runs() if each.stage in ("running", "stopping")]
     for each in alive:
         if each.stage == "running":
             text = f"Stopping container {each.name}"
-            event(cluster, run, "Normal", "Killing", text)
-        terminate(cluster, kubelet, run, each, grace)
+            record_event(cluster, run, "Normal", "Killing", text)
+        terminate_container(cluster, kubelet, run, each, grace)
     for each in run.runs():
         if each not in alive:
-            quiet(cluster, run, each.name)
+            stop_event_series(cluster, run, each.name)
             each.attempt += 1
     if not alive:
-        finish_stop(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+        finish_termination(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
-def terminate(
+def terminate_container(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -73,23 +73,23 @@ def terminate(
     grace: Duration,
 ) -> None:
     """Send SIGTERM, then SIGKILL when the grace period expires."""
-    container = definition_of(run, each)
+    container = effective_spec(run, each)
     behaviour = program_of(container, cluster.dice)
     hook = hook_time(container, "preStop")
     if hook_fails(container, "preStop", behaviour):
-        event(cluster, run, "Warning", "FailedPreStopHook", "PreStopHook failed")
-    quiet(cluster, run, each.name)
+        record_event(cluster, run, "Warning", "FailedPreStopHook", "PreStopHook failed")
+    stop_event_series(cluster, run, each.name)
     each.attempt += 1
     each.stage = "stopping"
     machine = cluster.machines[kubelet.node]
     if each.ended_at >= 0:
         # It had ended by itself, and nobody had noticed yet.
-        notice(cluster, kubelet, run, each)
+        schedule_exit_detection(cluster, kubelet, run, each)
         return
     ending = runtime.stop(machine, run.uid, each.name, behaviour, hook, grace)
     if ending.was_running:
         cluster.serves_otherwise(run.key)
-    own = ends_in(cluster, each, behaviour)
+    own = time_until_exit(cluster, each, behaviour)
     if own is not None and own < ending.after:
         after, code = own, exit_code_of(cluster, run, each)
     else:
@@ -126,7 +126,7 @@ def hook_fails(container: Container, name: str, program: Behavior) -> bool:
     return behaviour.exits_after is not None and behaviour.exit_code != 0
 
 
-def finish_stop(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+def finish_termination(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
     """Clean up after all containers have exited, then report to the API server."""
     run.stage = "stopped"
     run.attempt += 1

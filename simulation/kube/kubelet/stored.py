@@ -7,7 +7,7 @@ Stale volume data that many pods share is saved only once.
 import msgspec
 from msgspec import UNSET
 
-from simulation.kube.kubelet.stages import PodRun, Shown
+from simulation.kube.kubelet.stages import PodRun, StaleVolumeData
 from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
@@ -16,7 +16,7 @@ from simulation.kube.store.store import Store
 replace = msgspec.structs.replace
 
 
-def without_pods(state: KubeletsState, store: Store) -> KubeletsState:
+def compact_kubelet_state(state: KubeletsState, store: Store) -> KubeletsState:
     """Return the kubelets' state without the data that the store already holds."""
     texts = Texts()
     kubelets = {
@@ -35,7 +35,7 @@ class Texts:
         self.every: list[dict[str, str]] = []
         self._numbers: dict[int, int] = {}
 
-    def numbered(self, shown: Shown) -> Shown:
+    def numbered(self, shown: StaleVolumeData) -> StaleVolumeData:
         """Return what files showed, with the number of its texts in their place."""
         number = self._numbers.setdefault(id(shown.texts), len(self.every))
         if number == len(self.every):
@@ -56,7 +56,7 @@ def _without(run: PodRun, store: Store, texts: Texts) -> PodRun:
     return replace(run, pod=named, posted=posted, is_stored=True, is_posted=is_posted)
 
 
-def give_back(state: KubeletsState, store: Store) -> None:
+def restore_kubelet_state(state: KubeletsState, store: Store) -> None:
     """Restore the data that a checkpoint omitted from the kubelets' state."""
     texts = [] if state.texts is UNSET else state.texts
     state.texts = UNSET

@@ -19,9 +19,9 @@ from simulation.kube.kubelet import (
     waiting,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.kubelet import clean_up, mount_again
+from simulation.kube.kubelet.kubelet import clean_up_pod, retry_mounts
 from simulation.kube.kubelet.outcomes import exit_code_of
-from simulation.kube.kubelet.reports import report, report_again
+from simulation.kube.kubelet.reports import retry_pod_status, sync_pod_status
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun
 from simulation.machines.machines import next_pod_ip
 
@@ -78,20 +78,20 @@ def _sandbox_made(cluster: KubeletCluster, happened: Event) -> None:
     run.stage = "started"
     run.sandboxes += 1
     run.ip = machine.address if run.pod.spec.host_network else next_pod_ip(machine)
-    containers.advance(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+    containers.start_next_containers(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
 def _mount_again(cluster: KubeletCluster, happened: Event) -> None:
     found = _current_pod(cluster, happened)
     if found is not None:
-        mount_again(cluster, *found)
+        retry_mounts(cluster, *found)
 
 
 def _cleaned_up(cluster: KubeletCluster, happened: Event) -> None:
     found = _current_pod(cluster, happened)
     if found is not None:
-        clean_up(cluster, *found)
+        clean_up_pod(cluster, *found)
 
 
 def _report_again(cluster: KubeletCluster, happened: Event) -> None:
@@ -100,49 +100,53 @@ def _report_again(cluster: KubeletCluster, happened: Event) -> None:
     if not cluster.kubelets.is_alive(cluster, happened.subject):
         return
     if kubelet is not None and run is not None and run.asked == happened.data[1]:
-        report_again(cluster, kubelet, run)
+        retry_pod_status(cluster, kubelet, run)
 
 
 def _pulled(cluster: KubeletCluster, happened: Event) -> None:
     kubelet = cluster.kubelets.state.kubelets.get(happened.subject)
-    found = pulls.pulled(cluster, kubelet, str(happened.data[0])) if kubelet is not None else None
+    found = (
+        pulls.finish_pull(cluster, kubelet, str(happened.data[0])) if kubelet is not None else None
+    )
     if kubelet is None or found is None or not cluster.kubelets.works(cluster, kubelet.node):
         return
     run, each, is_there = found
     if is_there:
-        containers.start(cluster, kubelet, run, each)
+        containers.start_container(cluster, kubelet, run, each)
         if each.stage == "starting":
             # To others it waits as before.
             return
     else:
-        containers.catch_up(cluster, kubelet, run, each)
-        containers.advance(cluster, kubelet, run)
-    report(cluster, kubelet, run)
+        containers.replace_if_outdated(cluster, kubelet, run, each)
+        containers.start_next_containers(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
 
 
 def _process_ends(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     code = exit_code_of(cluster, run, each)
-    containers.process_ends(cluster, kubelet, run, each, code)
+    containers.end_process(cluster, kubelet, run, each, code)
 
 
 def _process_killed(cluster: KubeletCluster, happened: Event) -> None:
     found = _attempt(cluster, happened)
     if found is not None:
-        containers.process_ends(cluster, *found, int(happened.data[3]))
+        containers.end_process(cluster, *found, int(happened.data[3]))
 
 
 def _exited(cluster: KubeletCluster, happened: Event) -> None:
     found = _current(cluster, happened)
     if found is not None:
-        restarting.exited(cluster, *found, int(happened.data[3]), int(happened.data[4]))
+        restarting.on_container_exited(
+            cluster, *found, int(happened.data[3]), int(happened.data[4])
+        )
 
 
 def _probe_failed(cluster: KubeletCluster, happened: Event) -> None:
     found = _current(cluster, happened)
     if found is not None:
-        containers.probe_failed(cluster, *found, str(happened.data[3]))
+        containers.on_probe_failed(cluster, *found, str(happened.data[3]))
 
 
 def _serves(
@@ -152,27 +156,27 @@ def _serves(
 
 
 HANDLERS: dict[str, Callable[[KubeletCluster, Event], None]] = {
-    "kubelet/list": outages.first_list,
+    "kubelet/list": outages.on_first_list,
     "kubelet/sandbox-made": _sandbox_made,
     "kubelet/mount-again": _mount_again,
-    "kubelet/configure-again": _of_container(containers.configure_again),
+    "kubelet/configure-again": _of_container(containers.retry_container_config),
     "kubelet/pulled": _pulled,
-    "kubelet/pull-backs-off": _of_container(pulls.backs_off),
-    "kubelet/pull-again": _of_container(pulls.again),
-    "kubelet/started": _of_container(containers.started),
-    "kubelet/has-started": _of_container(containers.has_started),
+    "kubelet/pull-backs-off": _of_container(pulls.enter_pull_backoff),
+    "kubelet/pull-again": _of_container(pulls.retry_pull),
+    "kubelet/started": _of_container(containers.on_container_started),
+    "kubelet/has-started": _of_container(containers.on_startup_probe_succeeded),
     "kubelet/serves": _of_container(_serves, is_reality=True),
-    "kubelet/fills": _of_container(filling.go_on, is_reality=True),
-    "kubelet/takes-memory": _of_container(containers.takes_memory, is_reality=True),
-    "kubelet/ready": _of_container(probing.ready),
-    "kubelet/unready": _of_container(probing.unready),
+    "kubelet/fills": _of_container(filling.grow_files, is_reality=True),
+    "kubelet/takes-memory": _of_container(containers.on_memory_allocated, is_reality=True),
+    "kubelet/ready": _of_container(probing.mark_ready),
+    "kubelet/unready": _of_container(probing.mark_not_ready),
     "kubelet/probe-failed": _probe_failed,
     "kubelet/process-ends": _of_container(_process_ends, is_reality=True),
     "kubelet/process-killed": _process_killed,
     "kubelet/exited": _exited,
-    "kubelet/asks-again": _of_container(waiting.again, is_reality=True),
-    "kubelet/backing-off": _of_container(restarting.backing_off),
-    "kubelet/restart": _of_container(restarting.restart),
+    "kubelet/asks-again": _of_container(waiting.resume_wait_loop, is_reality=True),
+    "kubelet/backing-off": _of_container(restarting.enter_crash_backoff),
+    "kubelet/restart": _of_container(restarting.restart_container),
     "kubelet/cleaned-up": _cleaned_up,
     "kubelet/report": _report_again,
     **node_status.HANDLERS,

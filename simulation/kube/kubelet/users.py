@@ -28,7 +28,7 @@ USUAL = frozenset(
 """The capabilities that containerd gives."""
 
 
-def trouble(pod: Pod, container: Container) -> str:
+def verify_run_as_non_root(pod: Pod, container: Container) -> str:
     """Return why a container may not run as its user, or an empty string if it may."""
     if not _told(pod, container, "runAsNonRoot"):
         return ""
@@ -48,7 +48,7 @@ def trouble(pod: Pod, container: Container) -> str:
     )
 
 
-def numbers_of(pod: Pod, container: Container) -> tuple[int, int]:
+def effective_uid_gid(pod: Pod, container: Container) -> tuple[int, int]:
     """Return the user and group IDs of a container's processes."""
     user, group = (_told(pod, container, field) for field in ("runAsUser", "runAsGroup"))
     if user is None:
@@ -58,7 +58,7 @@ def numbers_of(pod: Pod, container: Container) -> tuple[int, int]:
     return int(user), int(group or 0)
 
 
-def lacking(container: Container) -> frozenset[str]:
+def dropped_capabilities(container: Container) -> frozenset[str]:
     """Return the default capabilities that a container has dropped."""
     context = container.rest.get("securityContext") or {}
     given = context.get("capabilities") or {}
@@ -71,14 +71,14 @@ def lacking(container: Container) -> frozenset[str]:
     return (USUAL if "ALL" in dropped else USUAL & dropped) - added
 
 
-def name_of(number: int) -> str:
+def format_user_or_group(number: int) -> str:
     """Return the display name of a user or group ID. Only root has a name in every image."""
     return str(number) if number else "root"
 
 
-def identity(pod: Pod, container: Container) -> str:
+def format_id_output(pod: Pod, container: Container) -> str:
     """Return what `id` prints in a container."""
-    user, own = numbers_of(pod, container)
+    user, own = effective_uid_gid(pod, container)
     context = pod.spec.rest.get("securityContext") or {}
     others = (context.get("fsGroup"), *(context.get("supplementalGroups") or ()))
     groups = sorted({own, *(int(each) for each in others if each is not None)})
@@ -86,7 +86,7 @@ def identity(pod: Pod, container: Container) -> str:
     return f"uid={_numbered(user)} gid={_numbered(own)} groups={listed}"
 
 
-def is_stranger(pod: Pod, container: Container) -> bool:
+def has_custom_user(pod: Pod, container: Container) -> bool:
     """Return whether runAsUser overrides the image's user with a non-root user."""
     return bool(_told(pod, container, "runAsUser"))
 

@@ -9,12 +9,12 @@ from simulation.kernel.timeline import Phase
 from simulation.kube.kubelet import environment, files
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import (
-    Answer,
     ContainerRun,
     KubeletState,
     PodRun,
-    Wait,
-    definition_of,
+    ProgramResult,
+    WaitLoopState,
+    effective_spec,
     first_cause,
 )
 from simulation.kube.rules.programs import program_of
@@ -28,7 +28,7 @@ NAMESPACE = re.compile(r"(?:\$\(|`)\s*cat\s+\S*serviceaccount/namespace\s*(?:\)|
 VARIABLE = re.compile(r"\$(?:\{(\w+)\}|\((\w+)\)|(\w+))")
 
 
-def begin(
+def start_wait_loop(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -38,18 +38,20 @@ def begin(
 ) -> None:
     """Make the first attempt when a script reaches its loop. `left` is the script from the loop onward."""
     said = each.wait.found if each.wait is not None else ""
-    each.wait = Wait(since=cluster.now, says=waiting.says, found=said, left=left)
-    ask(cluster, kubelet, run, each, waiting)
+    each.wait = WaitLoopState(since=cluster.now, says=waiting.says, found=said, left=left)
+    poll_once(cluster, kubelet, run, each, waiting)
 
 
-def again(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+def resume_wait_loop(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
     """Make the next attempt after the loop's pause."""
-    waiting = program_of(definition_of(run, each), cluster.dice).waits
+    waiting = program_of(effective_spec(run, each), cluster.dice).waits
     if waiting is not None and each.wait is not None and each.stage == "running":
-        ask(cluster, kubelet, run, each, waiting)
+        poll_once(cluster, kubelet, run, each, waiting)
 
 
-def ask(
+def poll_once(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,
@@ -84,7 +86,9 @@ def _expanded(
 ) -> str:
     """Return a command with the container's variables in their places."""
     machine = cluster.machines[kubelet.node]
-    known = environment.variables(run.pod, definition_of(run, each), each.given, run.ip, machine)
+    known = environment.make_environment_variables(
+        run.pod, effective_spec(run, each), each.given, run.ip, machine
+    )
     text = NAMESPACE.sub(run.pod.metadata.namespace, text)
     return substitute(
         VARIABLE, lambda found: known.get(found[1] or found[2] or found[3], found[0]), text
@@ -97,12 +101,16 @@ def _answer(
     run: PodRun,
     each: ContainerRun,
     words: Words,
-) -> Answer:
+) -> ProgramResult:
     if words[0] in FILES:
-        said = files.ran(cluster, kubelet, run, each, words)
-        return Answer(said.stdout + said.stderr, said.exit_code, 0) if said else Answer("", 0, 0)
+        said = files.run_in_container(cluster, kubelet, run, each, words)
+        return (
+            ProgramResult(said.stdout + said.stderr, said.exit_code, 0)
+            if said
+            else ProgramResult("", 0, 0)
+        )
     # Of what lies outside of the lab nobody knows anything bad.
-    return cluster.looked_up(run.pod, words) or Answer("", 0, 0)
+    return cluster.looked_up(run.pod, words) or ProgramResult("", 0, 0)
 
 
 def _go_on(
@@ -111,9 +119,9 @@ def _go_on(
     """Let a script do what comes behind its loop."""
     assert each.wait is not None, "it has waited"
     each.wait.until, each.wait.left = cluster.now, then or "exit 0"
-    behaviour = program_of(definition_of(run, each), cluster.dice)
+    behaviour = program_of(effective_spec(run, each), cluster.dice)
     if behaviour.waits is not None:
-        begin(cluster, kubelet, run, each, behaviour.waits, then)
+        start_wait_loop(cluster, kubelet, run, each, behaviour.waits, then)
         return
     process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, each.name))
     if process is not None:

@@ -4,14 +4,14 @@ Sends user requests to every server that passed its last health check on the rou
 """
 
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.flows import Rates, Target, solve
+from simulation.kube.network.flows import Rates, Target, solve_flow
 from simulation.machines import published
 
 CAPACITY = 400_000
 """Thousandths of requests a second that one copy of a program answers: two cores' worth."""
 
 
-def fare(cluster: NetworkCluster, route: str, rate: int) -> Rates:
+def balance_route(cluster: NetworkCluster, route: str, rate: int) -> Rates:
     """Return the outcome rates for a route, in thousandths of a request per second."""
     port = cluster.outside.balancer.get(route, 0)
     known = [
@@ -26,4 +26,4 @@ def fare(cluster: NetworkCluster, route: str, rate: int) -> Rates:
         found = published.connect(cluster, server, port)
         late = 2 * cluster.links.round_trip_lag("internet", server)
         targets.append(Target(f"{server}/{found.container}", found.state, CAPACITY, late))
-    return solve(rate, targets)
+    return solve_flow(rate, targets)

@@ -9,13 +9,13 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.network import dns
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import rps_per_core, target_of
-from simulation.kube.network.flows import ANSWERS, GIVES_UP_AFTER, SILENT, Rates, Target
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.policies import Guard
+from simulation.kube.network.endpoints import resolve_target, rps_per_core
+from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, SILENT, Rates, Target
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.services import TCP
 from simulation.kube.network.state import Client
-from simulation.kube.network.trace import Request, from_pod
+from simulation.kube.network.trace import Request, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.machines.machines import process_key
 from simulation.machines.shell import Asking
@@ -25,7 +25,7 @@ ROUND_TRIP: Duration = 2
 MILLI = 1_000
 
 
-def add(cluster: NetworkCluster, pod: Pod, container: str, asks: Asking) -> None:
+def add_client(cluster: NetworkCluster, pod: Pod, container: str, asks: Asking) -> None:
     """Register a program that has started sending requests."""
     key = process_key(pod.metadata.uid, container)
     name = f"{pod.metadata.namespace}/{pod.metadata.name}"
@@ -43,7 +43,7 @@ class _Offer(Record):
     trouble: str = ""
 
 
-def solve(cluster: NetworkCluster) -> None:
+def solve_client_rates(cluster: NetworkCluster) -> None:
     """Compute the clients' rates from now on, and drop clients whose program has exited."""
     clients = cluster.traffic.state.clients
     for key in [key for key in clients if not _runs(cluster, clients[key])]:
@@ -82,8 +82,8 @@ def _offer(cluster: NetworkCluster, client: Client) -> _Offer:
 def _answer_time(cluster: NetworkCluster, target: Target) -> Duration:
     """Return how long an endpoint that has nothing else to do takes for an answer."""
     if target.state == SILENT:
-        return GIVES_UP_AFTER
-    if target.state != ANSWERS:
+        return CLIENT_TIMEOUT
+    if target.state != RESPONDS:
         return 0
     pod = cluster.store.get(Pod, target.pod)
     per_core = rps_per_core(cluster, pod) if pod is not None else 1
@@ -100,18 +100,18 @@ def _reached(
         if not found.addresses:
             return "", (), "no-name"
         address = found.addresses[0]
-    at = services_known(cluster, node).at(address, asks.port)
+    at = get_service_map(cluster, node).at(address, asks.port)
     if at is None:
-        done = from_pod(cluster, pod, Request(asks.host, asks.path, asks.port))
-        return "", (Target(done.pod, ANSWERS),) if done.pod else (), done.trouble
+        done = trace_from_pod(cluster, pod, Request(asks.host, asks.path, asks.port))
+        return "", (Target(done.pod, RESPONDS),) if done.pod else (), done.trouble
     service, front = at
     ports = (each for each in front.ports if each.protocol == TCP)
     port = next((each for each in ports if each.number == asks.port), None)
     if port is None:
         return service, (), "connect-timeout"
-    guard = Guard(cluster, pod)
+    guard = PacketFilter(cluster, pod)
     targets = tuple(
-        target_of(cluster, node, each.pod, each.ip, each.port, guard) for each in port.backends
+        resolve_target(cluster, node, each.pod, each.ip, each.port, guard) for each in port.backends
     )
     return service, targets, "" if targets else "refused"
 
@@ -124,7 +124,7 @@ def _fared(offer: _Offer, rate: int) -> Rates:
     ok, failed, pods = 0, dict[str, int](), []
     for number, target in enumerate(offer.targets):
         share = each + (number < left)
-        if target.state == ANSWERS:
+        if target.state == RESPONDS:
             ok += share
             pods.append((target.pod, share))
         elif share:

@@ -18,7 +18,7 @@ CHANGES = ("endpoints-listed", "endpoints-lost", *LOADS)
 OVERLOADED = "overloaded"
 
 
-def failing(routes: dict[str, Route]) -> list[str]:
+def failing_services(routes: dict[str, Route]) -> list[str]:
     """Return the Services whose requests fail, or the route itself if it leads to no Service."""
     found = {
         route.service.rpartition("/")[2] or name
@@ -28,12 +28,12 @@ def failing(routes: dict[str, Route]) -> list[str]:
     return sorted(found)
 
 
-def overloaded(routes: dict[str, Route]) -> list[str]:
+def overloaded_routes(routes: dict[str, Route]) -> list[str]:
     """Return the routes whose pods receive more requests than they can handle."""
     return [name for name, route in routes.items() if route.rates.failed.get(OVERLOADED)]
 
 
-def tell(
+def record_failure_change(
     cluster: NetworkCluster, before: list[str], after: list[str], crowded: Collection[str] = ()
 ) -> None:
     """Record that user requests have started failing, or that all of them have recovered.

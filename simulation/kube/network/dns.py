@@ -13,12 +13,12 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.network import sites
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import target_of
-from simulation.kube.network.flows import ANSWERS, SILENT
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.policies import Guard
-from simulation.kube.network.resolver import NAMESERVER, PUBLIC_SERVERS, resolver_of
-from simulation.kube.network.services import Backend, Front, FrontPort, Services
+from simulation.kube.network.endpoints import resolve_target
+from simulation.kube.network.flows import RESPONDS, SILENT
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.resolver import NAMESERVER, PUBLIC_SERVERS, get_pod_dns
+from simulation.kube.network.services import Backend, ServiceInfo, ServiceMap, ServicePortInfo
 from simulation.kube.objects.config import ConfigMap
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress
@@ -39,9 +39,9 @@ ATTEMPTS = 2
 ATTEMPT_TIMEOUT: Duration = 5 * SECOND
 """resolv.conf(5): two attempts of five seconds each."""
 
-FOUND = "NOERROR"
-NO_SUCH_NAME = "NXDOMAIN"
-CANNOT_SAY = "SERVFAIL"
+NOERROR = "NOERROR"
+NXDOMAIN = "NXDOMAIN"
+SERVFAIL = "SERVFAIL"
 TIMED_OUT = "timed out"
 LOOPBACK = "127.0.0.1"
 """The name server of a resolver that was given none."""
@@ -78,7 +78,7 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
 
     3. Query the server that responds for each name in the search list until one exists.
     """
-    name, resolver, guard = name.lower(), resolver_of(pod), Guard(cluster, pod)
+    name, resolver, guard = name.lower(), get_pod_dns(pod), PacketFilter(cluster, pod)
     spent = 0
     why: Text = ""
     names = resolver.candidates(name)
@@ -95,9 +95,9 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
             if server is None:
                 continue
             node = pod.spec.node_name
-            target = target_of(cluster, node, server.pod, server.ip, DNS_PORT, guard, UDP)
+            target = resolve_target(cluster, node, server.pod, server.ip, DNS_PORT, guard, UDP)
             why = target.why
-            if target.state == ANSWERS:
+            if target.state == RESPONDS:
                 status, found = _ask_pod(cluster, server.pod, names, name)
                 return Lookup(status, *found, server.pod, spent + 1)
             spent += ATTEMPT_TIMEOUT if target.state == SILENT else 1
@@ -107,7 +107,7 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
 
 def _server(cluster: NetworkCluster, pod: Pod, name: str, attempt: int) -> Backend | None:
     """Return the CoreDNS pod that a packet to the nameserver reaches, None if it is rejected."""
-    front = services_known(cluster, pod.spec.node_name).fronts.get(DNS_SERVICE)
+    front = get_service_map(cluster, pod.spec.node_name).fronts.get(DNS_SERVICE)
     ports = front.ports if front is not None else ()
     backends = next((port.backends for port in ports if port.number == DNS_PORT), ())
     if not backends:
@@ -126,8 +126,8 @@ def _ask_pod(
 ) -> tuple[str, Answer]:
     """Return (status, answer) of one CoreDNS pod about a name and its search list."""
     if _has_heard_nothing(cluster, server):
-        return CANNOT_SAY, (name, (), ())
-    known = services_known(cluster, _node_of(cluster, server))
+        return SERVFAIL, (name, (), ())
+    known = get_service_map(cluster, _node_of(cluster, server))
     blocks = _settings(cluster)
     return (
         _ask_by(cluster, known, blocks, names, name)
@@ -147,7 +147,11 @@ def _settings(cluster: NetworkCluster) -> tuple[Block, ...]:
 
 
 def _ask_by(
-    cluster: NetworkCluster, known: Services, blocks: tuple[Block, ...], names: list[str], name: str
+    cluster: NetworkCluster,
+    known: ServiceMap,
+    blocks: tuple[Block, ...],
+    names: list[str],
+    name: str,
 ) -> tuple[str, Answer]:
     """Return (status, answer) of a CoreDNS with other settings than the usual ones."""
     for full in names:
@@ -158,23 +162,23 @@ def _ask_by(
         elif way.forward and not any(
             each in (RESOLV_CONF, *PUBLIC_SERVERS) for each in way.forward
         ):
-            return CANNOT_SAY, (name, (), ())
+            return SERVFAIL, (name, (), ())
         elif way.forward:
             found = _resolve(cluster, None, way.name)
         if found is not None:
-            return FOUND, (full, *found)
-    return NO_SUCH_NAME, (name, (), ())
+            return NOERROR, (full, *found)
+    return NXDOMAIN, (name, (), ())
 
 
 def _ask(
-    cluster: NetworkCluster, known: Services | None, names: list[str], name: str
+    cluster: NetworkCluster, known: ServiceMap | None, names: list[str], name: str
 ) -> tuple[str, Answer]:
     """Return (status, answer) of a name server; one outside the cluster knows no Services."""
     for full in names:
         found = _resolve(cluster, known, full)
         if found is not None:
-            return FOUND, (full, *found)
-    return NO_SUCH_NAME, (name, (), ())
+            return NOERROR, (full, *found)
+    return NXDOMAIN, (name, (), ())
 
 
 def _node_of(cluster: NetworkCluster, server: str) -> str:
@@ -196,14 +200,14 @@ def _has_heard_nothing(cluster: NetworkCluster, server: str) -> bool:
 
 
 def _resolve(
-    cluster: NetworkCluster, known: Services | None, name: str, before: tuple[str, ...] = ()
+    cluster: NetworkCluster, known: ServiceMap | None, name: str, before: tuple[str, ...] = ()
 ) -> Found | None:
     """Return (addresses, aliases) of a full name, None if it does not exist.
 
     An ExternalName is followed, inside the cluster and outside: plugin/backend_lookup.go of CoreDNS.
     """
     if known is None or not name.endswith(f".{ZONE}"):
-        found = outside(cluster, name)
+        found = lookup_external(cluster, name)
         return found if found[0] else None
     labels = name.removesuffix(f".{ZONE}").split(".")
     if labels[-1] == "pod" and len(labels) == 3 and DASHED_IP.fullmatch(labels[0]):
@@ -227,13 +231,13 @@ def _resolve(
     return addresses, (alias, *aliases)
 
 
-def _service(front: Front) -> Found | None:
+def _service(front: ServiceInfo) -> Found | None:
     if not front.is_headless:
         return (front.cluster_ip,), ()
     return (front.ready, ()) if front.ready else None
 
 
-def _endpoint(front: Front, label: str) -> Found | None:
+def _endpoint(front: ServiceInfo, label: str) -> Found | None:
     """Return an endpoint of a headless Service by its hostname, or by its address with dashes."""
     if not front.is_headless:
         return None
@@ -243,7 +247,7 @@ def _endpoint(front: Front, label: str) -> Found | None:
     return ((address,), ()) if address in front.ready else None
 
 
-def outside(cluster: NetworkCluster, name: str) -> Found:
+def lookup_external(cluster: NetworkCluster, name: str) -> Found:
     """Resolve a name with external name servers, which know the lab's public hosts and a few sites."""
     hosts = [route.partition("/")[0] for route in cluster.traffic.state.routes]
     hosts += [rule.host for each in cluster.store.list(Ingress) for rule in each.spec.rules]
@@ -251,7 +255,7 @@ def outside(cluster: NetworkCluster, name: str) -> Found:
         hosts += texts(part(each.rest, "spec"), "hostnames")
     if has_host([*filter(None, hosts)], name):
         return (BALANCER_ADDRESS,), ()
-    site = sites.address_of(name)
+    site = sites.site_address(name)
     return ((site,) if site else (), ())
 
 
@@ -263,12 +267,12 @@ class Target(Record):
     weight: int = 100
 
 
-def served(cluster: NetworkCluster, pod: Pod, name: str) -> tuple[str, tuple[Target, ...]]:
+def lookup_srv(cluster: NetworkCluster, pod: Pod, name: str) -> tuple[str, tuple[Target, ...]]:
     """Return the fully qualified name and SRV records for `_PORT._PROTOCOL.SERVICE…`, or for all ports of a
     Service.
     """
-    known = services_known(cluster, pod.spec.node_name)
-    for full in resolver_of(pod).candidates(name.lower()):
+    known = get_service_map(cluster, pod.spec.node_name)
+    for full in get_pod_dns(pod).candidates(name.lower()):
         labels = full.removesuffix(f".{ZONE}").split(".")
         front = known.fronts.get(f"{labels[-2]}/{labels[-3]}") if len(labels) in (3, 5) else None
         if front is None or labels[-1] != "svc" or not full.endswith(f".{ZONE}"):
@@ -286,7 +290,9 @@ def served(cluster: NetworkCluster, pod: Pod, name: str) -> tuple[str, tuple[Tar
     return name.rstrip("."), ()
 
 
-def _targets(front: Front, ports: list[FrontPort], service: str) -> list[tuple[str, int]]:
+def _targets(
+    front: ServiceInfo, ports: list[ServicePortInfo], service: str
+) -> list[tuple[str, int]]:
     """Return the names and numbers behind ports: a Service's own, or those of its pods if it is headless."""
     if not front.is_headless:
         return [(service, port.number) for port in ports]
@@ -298,9 +304,9 @@ def _targets(front: Front, ports: list[FrontPort], service: str) -> list[tuple[s
     ]
 
 
-def name_of(cluster: NetworkCluster, pod: Pod, address: str) -> str:
+def reverse_lookup(cluster: NetworkCluster, pod: Pod, address: str) -> str:
     """Return the fully qualified name that CoreDNS has for a Service or endpoint address."""
-    for key, front in services_known(cluster, pod.spec.node_name).fronts.items():
+    for key, front in get_service_map(cluster, pod.spec.node_name).fronts.items():
         namespace, _, name = key.partition("/")
         full = f"{name}.{namespace}.svc.{ZONE}"
         if front.cluster_ip == address:

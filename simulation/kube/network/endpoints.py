@@ -2,15 +2,15 @@
 
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import (
-    ANSWERS,
     CONNECT_TIMEOUT,
     REFUSES,
+    RESPONDS,
     ROUND_TRIPS,
     SILENT,
     Target,
 )
-from simulation.kube.network.policies import Guard
-from simulation.kube.network.traffic import INGRESS
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.traffic import INGRESS_NAMESPACE
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.isolation import TCP
 from simulation.kube.rules.pod_resources import in_effect, shared
@@ -27,27 +27,27 @@ def ingress_pods(cluster: NetworkCluster) -> list[tuple[str, Pod]]:
     """Return the ingress controller's pods that have been placed."""
     return [
         (key, pod)
-        for key, pod in cluster.store.by(PODS_BY_NAMESPACE, INGRESS)
+        for key, pod in cluster.store.by(PODS_BY_NAMESPACE, INGRESS_NAMESPACE)
         if isinstance(pod, Pod)
         and INGRESS_LABELS.items() <= pod.metadata.labels.items()
         and pod.spec.node_name
     ]
 
 
-def target_of(
+def resolve_target(
     cluster: NetworkCluster,
     machine: str,
     key: str,
     ip: str,
     port: int,
-    guard: Guard,
+    guard: PacketFilter,
     protocol: str = TCP,
 ) -> Target:
     """Return the actual state of an endpoint for a request from a machine.
 
     key: the endpoint's pod as "namespace/name", or empty if the address has no known owner.
     """
-    key = key or pod_at(cluster, ip)
+    key = key or find_pod_by_ip(cluster, ip)
     pod = cluster.store.get(Pod, key)
     if not isinstance(pod, Pod):
         return Target(key, _address_state(cluster, machine, ip))
@@ -62,10 +62,10 @@ def target_of(
         return Target(key, SILENT)
     if not is_serving(cluster, pod, port):
         return Target(key, REFUSES)
-    return Target(key, ANSWERS, _capacity(cluster, pod), ROUND_TRIPS * lag, port=port)
+    return Target(key, RESPONDS, _capacity(cluster, pod), ROUND_TRIPS * lag, port=port)
 
 
-def pod_at(cluster: NetworkCluster, ip: str) -> str:
+def find_pod_by_ip(cluster: NetworkCluster, ip: str) -> str:
     """Return the pod that has an IP address, or an empty string if there is none."""
     for name in sorted(cluster.machines):
         for process in cluster.machines[name].processes.values():

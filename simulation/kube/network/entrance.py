@@ -7,12 +7,12 @@ import msgspec
 from simulation.kernel.messages import Text, phrase
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods
-from simulation.kube.network.flows import GIVES_UP_AFTER, ROUND_TRIPS
+from simulation.kube.network.flows import CLIENT_TIMEOUT, ROUND_TRIPS
 from simulation.kube.network.hops import HTTPS_PORT, NO_TLS, OUTSIDE, Hop, Request, Trace
-from simulation.kube.network.knowledge import tables_known
-from simulation.kube.network.tables import Tables
-from simulation.kube.network.throttles import refusal
-from simulation.kube.network.upstreams import Key, Visit, served
+from simulation.kube.network.knowledge import get_ingress_tables
+from simulation.kube.network.tables import IngressTables
+from simulation.kube.network.throttles import check_rate_limit
+from simulation.kube.network.upstreams import IngressRequest, RequestKey, serve_request
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ingress import urls
 from simulation.kube.rules.ingress.certificates import FAKE, Certificate
@@ -42,23 +42,23 @@ Ask = Callable[[NetworkCluster, Pod, Request], Trace]
 """Follows a request that a pod sends."""
 
 
-def by_ingress(cluster: NetworkCluster, request: Request, ask: Ask) -> Trace:
+def trace_ingress_request(cluster: NetworkCluster, request: Request, ask: Ask) -> Trace:
     """Trace one user request through an ingress controller, including retries."""
     host, path = request.header or request.host, request.path
     controllers = [
         pod for key, pod in ingress_pods(cluster) if cluster.traffic.state.rotation.get(key)
     ]
     if not controllers:
-        return Trace(0, "", GIVES_UP_AFTER, (Hop(0, OUTSIDE, phrase("hop-no-controller")),))
+        return Trace(0, "", CLIENT_TIMEOUT, (Hop(0, OUTSIDE, phrase("hop-no-controller")),))
     controller = cluster.dice.pick(controllers, "request", *_key(cluster, request))
     machine, name = controller.spec.node_name, controller.metadata.name
     hops = [Hop(0, OUTSIDE, f"{host}{path}")]
     if not cluster.is_up(machine) or not cluster.links.both_ways(INTERNET, machine):
-        return Trace(0, "", GIVES_UP_AFTER, (*hops, Hop(0, machine, phrase("hop-no-response"))))
+        return Trace(0, "", CLIENT_TIMEOUT, (*hops, Hop(0, machine, phrase("hop-no-response"))))
     spent = 1 + ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, machine)
     hops.append(Hop(spent, name, phrase("hop-on-node", node=machine)))
     spent += 1
-    tables = tables_known(cluster, machine)
+    tables = get_ingress_tables(cluster, machine)
     is_tls_port = request.port == HTTPS_PORT
     if request.protocol == HTTPS and not is_tls_port:
         hops.append(Hop(spent, name, phrase("hop-http-only")))
@@ -68,32 +68,32 @@ def by_ingress(cluster: NetworkCluster, request: Request, ask: Ask) -> Trace:
         return Trace(BAD_REQUEST, "", spent, tuple(hops))
     certificate = None
     if request.protocol == HTTPS:
-        certificate = shown(tables, request.host)
+        certificate = select_certificate(tables, request.host)
         hops.append(Hop(spent, name, _told(certificate)))
     asked = Asked(
         host, path, request.protocol, request.query, request.headers, method=request.method
     )
     means = Means(
         lambda each: bool(has_host([*tables.certificates], each)),
-        lambda rule: refusal(cluster, name, request, rule),
-        lambda url: permission(cluster, controller, url, request.headers, ask),
+        lambda rule: check_rate_limit(cluster, name, request, rule),
+        lambda url: call_external_auth(cluster, controller, url, request.headers, ask),
     )
     judged = judge(list(tables.rules), asked, means)
-    visit = Visit(cluster, controller, tables, asked, judged, _key(cluster, request))
-    done = served(visit, hops, spent)
+    visit = IngressRequest(cluster, controller, tables, asked, judged, _key(cluster, request))
+    done = serve_request(visit, hops, spent)
     if certificate is None:
         return done
     strict = {"Strict-Transport-Security": STRICT} if certificate.secret and judged.rule else {}
     return replace(done, certificate=certificate, headers={**done.headers, **strict})
 
 
-def _key(cluster: NetworkCluster, request: Request) -> Key:
+def _key(cluster: NetworkCluster, request: Request) -> RequestKey:
     again = (request.connection,) if request.connection else ()
     asked = (request.query,) if request.query else ()
     return request.header or request.host, request.path, cluster.now, *again, *asked
 
 
-def shown(tables: Tables, host: str) -> Certificate:
+def select_certificate(tables: IngressTables, host: str) -> Certificate:
     """Return the certificate that an ingress controller presents for a host."""
     named = has_host(list(tables.certificates), host)
     return tables.certificates[named] if named else FAKE
@@ -106,7 +106,7 @@ def _told(certificate: Certificate) -> Text:
     return phrase("hop-fake-certificate", cause=why)
 
 
-def permission(
+def call_external_auth(
     cluster: NetworkCluster, controller: Pod, url: str, headers: Mapping[str, str], ask: Ask
 ) -> Permit:
     """Send an ingress controller's authentication subrequest, and return the status and challenge."""

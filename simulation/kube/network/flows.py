@@ -18,10 +18,10 @@ CONNECT_TIMEOUT: Duration = SECOND
 READ_TIMEOUT: Duration = 60 * SECOND
 """proxy-read-timeout of ingress-nginx, longer than any client of the lab waits."""
 
-SLOW_FROM: Duration = SECOND
+SLOW_THRESHOLD: Duration = SECOND
 """A response counts as slow from this latency, which equals one connect timeout."""
 
-GIVES_UP_AFTER: Duration = 3 * SECOND
+CLIENT_TIMEOUT: Duration = 3 * SECOND
 """How long the lab's users wait for a response."""
 
 ROUND_TRIPS = 2
@@ -30,7 +30,7 @@ ROUND_TRIPS = 2
 BUSY_PERCENT = 90
 """Above this much of its capacity a pod answers noticeably later."""
 
-ANSWERS = "answers"
+RESPONDS = "answers"
 SILENT = "silent"
 REFUSES = "refuses"
 
@@ -65,7 +65,7 @@ class Rates(Record):
         return self.ok + self.slow + sum(self.failed.values())
 
 
-class Patience(Record):
+class RetryPolicy(Record):
     """nginx's upstream timeouts and its maximum number of tries."""
 
     connect_timeout: Duration = CONNECT_TIMEOUT
@@ -73,23 +73,23 @@ class Patience(Record):
     read_timeout: Duration = READ_TIMEOUT
 
 
-USUAL = Patience()
+USUAL = RetryPolicy()
 
 
-def solve(rate: MilliRate, targets: list[Target], patience: Patience = USUAL) -> Rates:
+def solve_flow(rate: MilliRate, targets: list[Target], patience: RetryPolicy = USUAL) -> Rates:
     """Return the outcome rates for a request rate sent to these endpoints."""
     if rate == 0:
         return Rates()
     if not targets:
         return Rates(failed={"no-endpoints": rate}, latency_ms=2)
-    heard = [target for target in targets if target.state == ANSWERS]
+    heard = [target for target in targets if target.state == RESPONDS]
     answering = [target for target in heard if target.late_ms < patience.read_timeout]
     silent = sum(target.state == SILENT for target in targets)
     if len(answering) < len(heard):
         # Who answers too late costs a try as who says nothing does, and the longer of both waits.
         silent += len(heard) - len(answering)
         wait = max(patience.connect_timeout, patience.read_timeout)
-        patience = Patience(wait, patience.tries)
+        patience = RetryPolicy(wait, patience.tries)
     if not answering:
         cause = "read-timeout" if heard else "connect-timeout" if silent else "refused"
         if silent and not heard and all(t.why for t in targets if t.state == SILENT):
@@ -108,7 +108,7 @@ def solve(rate: MilliRate, targets: list[Target], patience: Patience = USUAL) ->
         failed["overloaded"] = overflow
     pods = tuple((target.pod, served) for target, _, served in shares)
     latency = _latency(shares) + max(target.late_ms for target in answering)
-    return Rates(ok, slow, failed, min(latency, GIVES_UP_AFTER), pods)
+    return Rates(ok, slow, failed, min(latency, CLIENT_TIMEOUT), pods)
 
 
 Share = tuple[Target, MilliRate, MilliRate]
@@ -120,8 +120,8 @@ def _waiting(
 ) -> tuple[MilliRate, MilliRate, MilliRate]:
     """Return the (fast, slow, timed out) rates when some endpoints respond late."""
     total = ok + slow
-    gone = sum(served for target, _, served in shares if target.late_ms >= GIVES_UP_AFTER)
-    late = sum(served for target, _, served in shares if target.late_ms >= SLOW_FROM) - gone
+    gone = sum(served for target, _, served in shares if target.late_ms >= CLIENT_TIMEOUT)
+    late = sum(served for target, _, served in shares if target.late_ms >= SLOW_THRESHOLD) - gone
     if not total or not gone + late:
         return ok, slow, 0
     ok_gone = gone * ok // total
@@ -130,7 +130,7 @@ def _waiting(
     return ok - moved, slow + moved, gone
 
 
-def _shares(rate: MilliRate, patience: Patience, silent: int, answering: int) -> tuple[int, int]:
+def _shares(rate: MilliRate, patience: RetryPolicy, silent: int, answering: int) -> tuple[int, int]:
     """Return the rate served on the first try, and the rate served after one or two connect timeouts.
 
     Each try goes to a different endpoint. With `count` endpoints, the probability that the first k are silent
@@ -143,7 +143,7 @@ def _shares(rate: MilliRate, patience: Patience, silent: int, answering: int) ->
     waiting, lost = first_silent, silent - 1
     late = 0
     # A client has left before a try that would begin later.
-    tries = min(patience.tries, -(-GIVES_UP_AFTER // patience.connect_timeout))
+    tries = min(patience.tries, -(-CLIENT_TIMEOUT // patience.connect_timeout))
     for _ in range(tries - 1):
         alive_left = lost + answering
         still = waiting * lost // alive_left if alive_left else 0

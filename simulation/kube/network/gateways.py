@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from simulation.kernel.records import Record
-from simulation.kube.network.ingresses import certificate_of
+from simulation.kube.network.ingresses import load_certificate
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules.gateways import is_served, listeners_of
 from simulation.kube.rules.ingress.certificates import Certificate
@@ -36,7 +36,7 @@ class Place(Record):
     scheme: str
 
 
-def rules_of(view: View) -> list[Rule]:
+def build_gateway_rules(view: View) -> list[Rule]:
     """Return the locations of all HTTPRoutes that one of the lab's Gateways has accepted."""
     found: list[Rule] = []
     for route in _listed(view, "HTTPRoute"):
@@ -147,7 +147,7 @@ def _redirect(given: Json) -> str:
     return f"{scheme}://{host}{'' if is_usual else f':{port}'}{path}"
 
 
-def certificates_of(view: View) -> dict[str, Certificate]:
+def build_gateway_certificates(view: View) -> dict[str, Certificate]:
     """Return the certificate for each host that an HTTPS listener names."""
     found: dict[str, Certificate] = {}
     for gateway in _listed(view, "Gateway"):
@@ -157,5 +157,5 @@ def certificates_of(view: View) -> dict[str, Certificate]:
             if references and host:
                 space = text(references[0], "namespace", gateway.metadata.namespace)
                 key = f"{space}/{text(references[0], 'name')}"
-                found[host] = certificate_of(view, key, host)
+                found[host] = load_certificate(view, key, host)
     return found

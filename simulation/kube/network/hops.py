@@ -4,11 +4,11 @@ from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.records import Record
 from simulation.kube.rules.ingress.certificates import Certificate
 
-NO_NAME = "no-name"
-NO_ANSWER = "no-answer"
+UNRESOLVED_HOST = "no-name"
+NO_RESPONSE = "no-answer"
 REFUSED = "refused"
 NO_TLS = "no-tls"
-EMPTY = "empty"
+EMPTY_REPLY = "empty"
 
 HTTPS_PORT = 443
 
@@ -39,7 +39,7 @@ class Trace(Record):
     pod: str
     duration_ms: int
     hops: tuple[Hop, ...]
-    trouble: str = NO_ANSWER
+    trouble: str = NO_RESPONSE
     """Why no answer came: no-name, no-answer, refused, no-tls where HTTPS met plain HTTP, or empty
     where the connection was opened and closed again."""
     headers: dict[str, str] = {}

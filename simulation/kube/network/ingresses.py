@@ -39,7 +39,7 @@ SETTINGS = "ingress-nginx/ingress-nginx-controller"
 IMPLEMENTATION = "ImplementationSpecific"
 
 
-def served(view: View) -> list[Ingress]:
+def list_served_ingresses(view: View) -> list[Ingress]:
     """Return the Ingresses of ingress-nginx's classes, oldest first.
 
     API timestamps have one-second resolution. Ties are sorted by name in descending order (sortIngressSlice in
@@ -47,17 +47,17 @@ def served(view: View) -> list[Ingress]:
     """
     classes = view.list(IngressClass)
     found = [each for each in view.list(Ingress) if is_served(classes, each)]
-    found.sort(key=name_of, reverse=True)
+    found.sort(key=ingress_key, reverse=True)
     found.sort(key=lambda each: (each.metadata.creation_timestamp or 0) // SECOND)
     return found
 
 
-def name_of(ingress: Ingress) -> str:
+def ingress_key(ingress: Ingress) -> str:
     """Return "namespace/name"."""
     return f"{ingress.metadata.namespace}/{ingress.metadata.name}"
 
 
-def rules_of(view: View, ingresses: list[Ingress]) -> tuple[Rule, ...]:
+def build_ingress_rules(view: View, ingresses: list[Ingress]) -> tuple[Rule, ...]:
     """Return every location, along with the canary that shares its requests."""
     rules: list[Rule] = []
     canaries: list[Rule] = []
@@ -77,7 +77,7 @@ def _defaults(ingresses: list[Ingress], sources: Sources) -> list[Rule]:
     """
     found: dict[str, Rule] = {}
     for ingress in ingresses:
-        backend, name = ingress.spec.default_backend, name_of(ingress)
+        backend, name = ingress.spec.default_backend, ingress_key(ingress)
         if canary_of(ingress, "") is not None:
             continue
         is_service = backend is not None and backend.service is not None
@@ -110,7 +110,7 @@ def _sources(view: View) -> Sources:
 
 
 def _locations(ingress: Ingress, sources: Sources) -> list[Rule]:
-    spec, name = ingress.spec, name_of(ingress)
+    spec, name = ingress.spec, ingress_key(ingress)
     options = options_of(ingress, sources) if ingress.metadata.annotations else PLAIN
     found = []
 
@@ -147,7 +147,7 @@ def _merge(rules: list[Rule], canary: Rule) -> None:
             rules[number] = replace(rule, canary=canary.canary)
 
 
-def certificates_of(view: View, ingresses: list[Ingress]) -> dict[str, Certificate]:
+def build_ingress_certificates(view: View, ingresses: list[Ingress]) -> dict[str, Certificate]:
     """Return the certificate for each host named by an Ingress that has a TLS section."""
     found: dict[str, Certificate] = {}
     for ingress in ingresses:
@@ -168,15 +168,15 @@ def _certificate(view: View, ingress: Ingress, host: str) -> Certificate:
     namespace = ingress.metadata.namespace
     named = [each.secret_name for each in ingress.spec.tls if host in each.hosts]
     if named and named[0]:
-        return certificate_of(view, f"{namespace}/{named[0]}", host)
+        return load_certificate(view, f"{namespace}/{named[0]}", host)
     for each in ingress.spec.tls if not named else ():
-        found = certificate_of(view, f"{namespace}/{each.secret_name}", host)
+        found = load_certificate(view, f"{namespace}/{each.secret_name}", host)
         if found.secret:
             return found
-    return replace(FAKE, why=phrase("tls-no-secret-name", ingress=name_of(ingress), host=host))
+    return replace(FAKE, why=phrase("tls-no-secret-name", ingress=ingress_key(ingress), host=host))
 
 
-def certificate_of(view: View, key: str, host: str) -> Certificate:
+def load_certificate(view: View, key: str, host: str) -> Certificate:
     """Return a Secret's certificate for a host, or the controller's default certificate and the reason for using
     it.
     """

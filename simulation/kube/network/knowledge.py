@@ -5,13 +5,13 @@ frozen: kube-proxy's rules, nginx's upstreams and CoreDNS's records all stay as 
 """
 
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.services import Services, services_of
-from simulation.kube.network.state import Common
-from simulation.kube.network.tables import Tables, sources_of, tables_of
+from simulation.kube.network.services import ServiceMap, build_service_map
+from simulation.kube.network.state import SharedProxyCache
+from simulation.kube.network.tables import IngressTables, build_ingress_tables, source_versions
 from simulation.kube.store.view import View
 
 
-def tables_known(cluster: NetworkCluster, machine: str) -> Tables:
+def get_ingress_tables(cluster: NetworkCluster, machine: str) -> IngressTables:
     """Return the routing tables that an ingress controller on a machine has now."""
     frozen = cluster.traffic.state.frozen.get(machine)
     if frozen is not None:
@@ -19,28 +19,28 @@ def tables_known(cluster: NetworkCluster, machine: str) -> Tables:
     view, known = _view(cluster, machine), cluster.traffic.tables
     if machine in known:
         sources, tables = known[machine]
-        if sources is not None and sources == sources_of(view, tables):
+        if sources is not None and sources == source_versions(view, tables):
             return tables
     common = _common(cluster, view)
-    tables = common.tables = common.tables or tables_of(view)
-    known[machine] = sources_of(view, tables), tables
+    tables = common.tables = common.tables or build_ingress_tables(view)
+    known[machine] = source_versions(view, tables), tables
     return tables
 
 
-def services_known(cluster: NetworkCluster, machine: str) -> Services:
+def get_service_map(cluster: NetworkCluster, machine: str) -> ServiceMap:
     """Return the Services that kube-proxy and CoreDNS on a machine know now."""
     frozen = cluster.traffic.state.frozen.get(machine)
     if frozen is not None:
         return frozen.services
     view = _view(cluster, machine)
-    return services_of(view, machine, _common(cluster, view).fronts)
+    return build_service_map(view, machine, _common(cluster, view).fronts)
 
 
-def _common(cluster: NetworkCluster, view: View) -> Common:
+def _common(cluster: NetworkCluster, view: View) -> SharedProxyCache:
     """Return the data already derived from this view for other machines. Hundreds can lose their watch together."""
     versions = view.version, cluster.store.version
     if cluster.traffic.common.versions != versions:
-        cluster.traffic.common = Common(versions)
+        cluster.traffic.common = SharedProxyCache(versions)
     return cluster.traffic.common
 
 

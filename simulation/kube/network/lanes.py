@@ -8,27 +8,27 @@ from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.store import Change
 
 
-def is_system(service: Service) -> bool:
+def is_system_service(service: Service) -> bool:
     """Return whether a Service belongs to the cluster itself. Visualizations omit these."""
     meta = service.metadata
     return meta.namespace in SYSTEM_NAMESPACES or meta.name == "kubernetes"
 
 
-def heard(cluster: NetworkCluster, change: Change) -> None:
+def on_service_changed(cluster: NetworkCluster, change: Change) -> None:
     """Assign a color to a new Service, or free the color of a deleted one."""
     old, new = change.old, change.new
     if change.kind != "Service" or (old is not None and new is not None):
         return
     state = cluster.traffic.state
     leaving = [old] if isinstance(old, Service) else []
-    state.lanes = lanes_of([*cluster.store.list(Service), *leaving], state.lanes)
+    state.lanes = assign_lanes([*cluster.store.list(Service), *leaving], state.lanes)
     if leaving:
         state.lanes.pop(change.key, None)
 
 
-def lanes_of(services: Iterable[Service], before: dict[str, int]) -> dict[str, int]:
+def assign_lanes(services: Iterable[Service], before: dict[str, int]) -> dict[str, int]:
     """Return each Service's lane. Existing Services keep theirs, and new ones get the lowest free lane."""
-    shown = [each for each in services if not is_system(each)]
+    shown = [each for each in services if not is_system_service(each)]
     shown.sort(key=lambda each: each.metadata.creation_timestamp or 0)
     keys = [f"{each.metadata.namespace}/{each.metadata.name}" for each in shown]
     found = {key: before[key] for key in keys if key in before}

@@ -10,7 +10,7 @@ import msgspec
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.network.flows import ANSWERS, Target
+from simulation.kube.network.flows import RESPONDS, Target
 
 CONSTANT, RAMP, SPIKE, WAVE = "", "ramp", "spike", "wave"
 SHAPES = (RAMP, SPIKE, WAVE)
@@ -21,7 +21,7 @@ STEP_LEAST: Duration = SECOND
 WHOLE = 1_000
 
 
-class Course(Record):
+class LoadPattern(Record):
     """A change from one rate to another, in requests per second."""
 
     shape: str
@@ -66,16 +66,16 @@ class Kept(Protocol):
     held: dict[str, dict[str, int]]
 
 
-def weighed(route: Kept, backend: str, targets: list[Target]) -> list[Target]:
+def weight_targets(route: Kept, backend: str, targets: list[Target]) -> list[Target]:
     """Return endpoints weighted by their share of a route's requests. Shares are equal without keep-alive."""
     if not route.keeps:
         return targets
-    answering = [each.pod for each in targets if each.state == ANSWERS]
-    held = route.held[backend] = reconnected(route.held.get(backend, {}), answering)
+    answering = [each.pod for each in targets if each.state == RESPONDS]
+    held = route.held[backend] = redistribute_connections(route.held.get(backend, {}), answering)
     return [msgspec.structs.replace(each, weight=held.get(each.pod, 0)) for each in targets]
 
 
-def reconnected(held: dict[str, int], answering: list[str]) -> dict[str, int]:
+def redistribute_connections(held: dict[str, int], answering: list[str]) -> dict[str, int]:
     """Return each pod's share of the connections after pods were added or removed.
 
     Broken connections are reopened evenly across all responding pods. A new pod gets no other connections.

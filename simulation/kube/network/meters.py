@@ -13,7 +13,7 @@ from simulation.kernel.units import Duration, Instant, MilliCpu
 FOREVER: Instant = 2**62
 
 
-class Scrapes(Record):
+class ScrapeSchedule(Record):
     """When the metrics-server reads the kubelets' counters."""
 
     first: Instant
@@ -24,7 +24,7 @@ class Scrapes(Record):
         return now - (now - self.first) % self.period
 
 
-class Meter(State):
+class CpuCounter(State):
     """One pod's CPU counter, in millicore-milliseconds."""
 
     cpu: MilliCpu
@@ -38,27 +38,30 @@ class Meter(State):
     seen_before: int = 0
     """… and at the scrape before that."""
 
-    def at(self, scrape: Instant, scrapes: Scrapes) -> int:
+    def at(self, scrape: Instant, scrapes: ScrapeSchedule) -> int:
         """Return what it shows at an instant, or showed at one of its two last scrapes."""
         if scrape >= self.since:
             return self.used + self.cpu * (scrape - self.since)
         return self.seen if scrape == scrapes.latest(self.since) else self.seen_before
 
-    def turn(self, cpu: MilliCpu, now: Instant, scrapes: Scrapes) -> None:
+    def turn(self, cpu: MilliCpu, now: Instant, scrapes: ScrapeSchedule) -> None:
         """Switch to a new rate."""
         latest = scrapes.latest(now)
         seen, seen_before = self.at(latest, scrapes), self.at(latest - scrapes.period, scrapes)
         self.used = self.at(now, scrapes)
         self.cpu, self.since, self.seen, self.seen_before = cpu, now, seen, seen_before
 
-    def between_scrapes(self, now: Instant, scrapes: Scrapes) -> int:
+    def between_scrapes(self, now: Instant, scrapes: ScrapeSchedule) -> int:
         """Return how far it came between the last two scrapes."""
         latest = scrapes.latest(now)
         return self.at(latest, scrapes) - self.at(latest - scrapes.period, scrapes)
 
 
-def follow(
-    meters: dict[str, Meter], load: Mapping[str, MilliCpu], now: Instant, scrapes: Scrapes
+def update_counters(
+    meters: dict[str, CpuCounter],
+    load: Mapping[str, MilliCpu],
+    now: Instant,
+    scrapes: ScrapeSchedule,
 ) -> Instant:
     """Apply a new load to the counters, and drop any that have been idle for two scrapes.
 
@@ -75,5 +78,5 @@ def follow(
             until = min(until, meter.since + 2 * scrapes.period)
     for pod, cpu in load.items():
         if cpu and pod not in meters:
-            meters[pod] = Meter(cpu, now)
+            meters[pod] = CpuCounter(cpu, now)
     return until

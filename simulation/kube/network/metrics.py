@@ -11,7 +11,7 @@ from typing import Any
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Bytes, Duration, Instant, MilliCpu
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.meters import Scrapes
+from simulation.kube.network.meters import ScrapeSchedule
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling.recommendations import CPU, Milli, NotMeasured, Sample
 from simulation.kube.rules.autoscaling.sources import Samples
@@ -44,7 +44,7 @@ class Use(Record):
     memory: Bytes
 
 
-class Reading(Record):
+class PodMetrics(Record):
     """The resource usage of a pod's containers in a window that ended at an instant."""
 
     at: Instant
@@ -58,18 +58,18 @@ class Reading(Record):
         return Use(sum(each.cpu for each in uses), sum(each.memory for each in uses))
 
 
-def scrapes_of(cluster: NetworkCluster) -> Scrapes:
+def get_scrape_schedule(cluster: NetworkCluster) -> ScrapeSchedule:
     """Return when the metrics-server scrapes."""
     period = cluster.settings.metrics_resolution
-    return Scrapes(cluster.dice.below(period, "metrics-server"), period)
+    return ScrapeSchedule(cluster.dice.below(period, "metrics-server"), period)
 
 
-def reading_of(cluster: NetworkCluster, pod: Pod) -> Reading | None:
+def get_pod_metrics(cluster: NetworkCluster, pod: Pod) -> PodMetrics | None:
     """Return a pod's latest metrics, or None if none are available."""
     machine = _reached(cluster, pod.spec.node_name)
     if machine is None:
         return None
-    scrapes = scrapes_of(cluster)
+    scrapes = get_scrape_schedule(cluster)
     latest = scrapes.latest(cluster.now)
     known = [each for each in processes_of(machine, pod.metadata.uid) if each.started < latest]
     if not known or any(latest - each.started < FRESH for each in known):
@@ -77,18 +77,18 @@ def reading_of(cluster: NetworkCluster, pod: Pod) -> Reading | None:
     begun = max(latest - scrapes.period, *(each.started for each in known))
     meter = cluster.traffic.state.meters.get(_key(pod))
     taken = meter.between_scrapes(cluster.now, scrapes) if meter is not None else 0
-    return Reading(latest, latest - begun, _uses(known, taken // (latest - begun)))
+    return PodMetrics(latest, latest - begun, _uses(known, taken // (latest - begun)))
 
 
-def present_of(cluster: NetworkCluster, pod: Pod) -> Reading | None:
+def present_of(cluster: NetworkCluster, pod: Pod) -> PodMetrics | None:
     """Return what a pod uses at this instant, which no kubelet measures; None if it does not run."""
     machine = cluster.machines.get(pod.spec.node_name)
     running = processes_of(machine, pod.metadata.uid) if machine is not None else []
     taken = cluster.traffic.state.load.get(_key(pod), 0)
-    return Reading(cluster.now, 0, _uses(running, taken)) if running else None
+    return PodMetrics(cluster.now, 0, _uses(running, taken)) if running else None
 
 
-def cpu_now(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
+def current_cpu_usage(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
     """Return the CPU that a pod uses at this instant."""
     machine = cluster.machines.get(pod.spec.node_name)
     if machine is None:
@@ -99,9 +99,9 @@ def cpu_now(cluster: NetworkCluster, pod: Pod) -> MilliCpu:
     return sum(each.idle_cpu for each in running) + taken
 
 
-def node_use(cluster: NetworkCluster, name: str) -> Usage | None:
+def get_node_metrics(cluster: NetworkCluster, name: str) -> Usage | None:
     """Return a node's latest metrics, or None if its kubelet is unreachable."""
-    machine, scrapes = _reached(cluster, name), scrapes_of(cluster)
+    machine, scrapes = _reached(cluster, name), get_scrape_schedule(cluster)
     if machine is None or scrapes.latest(cluster.now) - scrapes.period < machine.since:
         return None
     taken = {}
@@ -140,7 +140,7 @@ class MetricsApi:
     def __init__(self, cluster: NetworkCluster, is_present: bool = False) -> None:
         """is_present: answer with what is used at this instant, as no real API can."""
         self._cluster = cluster
-        self._reading = present_of if is_present else reading_of
+        self._reading = present_of if is_present else get_pod_metrics
 
     def of_resource(
         self, namespace: str, pods: Sequence[str], resource: str, container: str

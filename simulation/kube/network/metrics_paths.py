@@ -9,7 +9,13 @@ from typing import Any
 
 from simulation.kernel.units import SECOND
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.metrics import MetricsApi, Reading, node_use, reading_of, scrapes_of
+from simulation.kube.network.metrics import (
+    MetricsApi,
+    PodMetrics,
+    get_node_metrics,
+    get_pod_metrics,
+    get_scrape_schedule,
+)
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
@@ -32,7 +38,7 @@ class NotThere(Exception):
     """No metric has such a path, or nothing is known of it; the text is the API server's."""
 
 
-def answer(cluster: NetworkCluster, path: str) -> Json | Refused | None:
+def serve_metrics_path(cluster: NetworkCluster, path: str) -> Json | Refused | None:
     """Return the response for a metrics API path, or None for any other path."""
     root, _, rest = path.strip("/").partition("/")
     for api, read in ((RESOURCE, _resource), (CUSTOM, _custom), (EXTERNAL, _external)):
@@ -80,7 +86,7 @@ def _resource(cluster: NetworkCluster, words: list[str]) -> Json:
         pods = [each for _, each in cluster.store.by(PODS_BY_NAMESPACE, namespace)]
     else:
         pods = cluster.store.list(Pod)
-    measured = [(pod, reading_of(cluster, pod)) for pod in pods]
+    measured = [(pod, get_pod_metrics(cluster, pod)) for pod in pods]
     items = [_pod(cluster, pod, reading) for pod, reading in measured if reading is not None]
     name = f"{namespace}/{words[1]}" if len(words) == 2 else ""
     return _one_or_all(items, "PodMetrics", "pods", name)
@@ -106,7 +112,7 @@ def _usage(cpu: int, memory: int) -> Json:
     return {"cpu": f"{cpu * NANO}n" if cpu else "0", "memory": f"{memory // 1024}Ki"}
 
 
-def _pod(cluster: NetworkCluster, pod: Pod, reading: Reading) -> Json:
+def _pod(cluster: NetworkCluster, pod: Pod, reading: PodMetrics) -> Json:
     return {
         "metadata": _meta(cluster, pod.metadata),
         "timestamp": _stamp(cluster, reading.at),
@@ -121,8 +127,8 @@ def _pod(cluster: NetworkCluster, pod: Pod, reading: Reading) -> Json:
 def _node(cluster: NetworkCluster, name: str) -> Json | None:
     node, used, scrapes = (
         cluster.store.get(Node, name),
-        node_use(cluster, name),
-        scrapes_of(cluster),
+        get_node_metrics(cluster, name),
+        get_scrape_schedule(cluster),
     )
     if node is None or used is None:
         return None

@@ -12,14 +12,14 @@ READING = ("GET", "HEAD")
 NOT_ALLOWED = 405
 
 
-def read(cluster: NetworkCluster, done: Trace, path: str, method: str = "GET") -> Trace:
+def attach_response(cluster: NetworkCluster, done: Trace, path: str, method: str = "GET") -> Trace:
     """Return a trace with the serving pod's response for a path."""
     pod = cluster.store.get(Pod, done.pod) if done.code == 200 and done.body is None else None
     if pod is None:
         return done
-    is_proxy = done.pod.startswith(proxy_pages.OWNER)
+    is_proxy = done.pod.startswith(proxy_pages.KUBE_PROXY_POD_PREFIX)
     page = (
-        proxy_pages.page(cluster, pod, done.port, path)
+        proxy_pages.serve_proxy_path(cluster, pod, done.port, path)
         if is_proxy
         else cluster.page(pod, done.port, path, done.client)
     )

@@ -5,15 +5,27 @@ import msgspec
 from simulation.kernel.records import Record
 from simulation.kube.network import flows
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.entrance import permission
-from simulation.kube.network.flows import ANSWERS, ROUND_TRIPS, MilliRate, Patience, Rates, Target
-from simulation.kube.network.load import weighed
-from simulation.kube.network.tables import Tables
-from simulation.kube.network.throttles import LIMITED, at_once, let_through
-from simulation.kube.network.trace import from_pod
-from simulation.kube.network.upstream_targets import targets_of
-from simulation.kube.network.upstreams import hashed
-from simulation.kube.network.visits import End, followed, patience_of, shares
+from simulation.kube.network.entrance import call_external_auth
+from simulation.kube.network.flows import (
+    RESPONDS,
+    ROUND_TRIPS,
+    MilliRate,
+    Rates,
+    RetryPolicy,
+    Target,
+)
+from simulation.kube.network.load import weight_targets
+from simulation.kube.network.tables import IngressTables
+from simulation.kube.network.throttles import LIMITED, allowed_rate, connection_limited_rate
+from simulation.kube.network.trace import trace_from_pod
+from simulation.kube.network.upstream_targets import resolve_upstream_targets
+from simulation.kube.network.upstreams import order_by_hash
+from simulation.kube.network.visits import (
+    Destination,
+    build_retry_policy,
+    follow_redirects,
+    split_canary_traffic,
+)
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ingress.requests import Asked
 from simulation.kube.rules.ingress.throttling import Throttle
@@ -23,12 +35,12 @@ from simulation.machines.cables import INTERNET
 replace = msgspec.structs.replace
 
 
-class Controller(Record):
+class IngressController(Record):
     """An ingress controller that receives user traffic."""
 
     pod: Pod
     answers: bool
-    tables: Tables
+    tables: IngressTables
 
 
 class Passed(Record):
@@ -40,8 +52,8 @@ class Passed(Record):
     canary: str = ""
 
 
-def through(
-    cluster: NetworkCluster, controller: Controller, name: str, rate: MilliRate, count: int
+def solve_ingress_flow(
+    cluster: NetworkCluster, controller: IngressController, name: str, rate: MilliRate, count: int
 ) -> Passed:
     """Return the outcomes of a route's requests through one of `count` controllers."""
     end = _end(cluster, controller, name)
@@ -52,22 +64,22 @@ def through(
     passing = rate
     if options.throttle is not None:
         total = _asked_of(cluster, controller, end.rule) // count
-        passing = let_through(options.throttle, rate, total)
+        passing = allowed_rate(options.throttle, rate, total)
     parts = [Rates(failed={LIMITED: rate - passing} if rate > passing else {})]
     late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, controller.pod.spec.node_name)
     asked = _first(name)
-    for backend, part in shares(controller.tables, end.rule, passing):
+    for backend, part in split_canary_traffic(controller.tables, end.rule, passing):
         canary = backend if end.rule.canary and backend != service else canary
-        found = targets_of(cluster, controller.pod, controller.tables, backend)
+        found = resolve_upstream_targets(cluster, controller.pod, controller.tables, backend)
         halved = [
             replace(each, capacity=each.capacity // count, late_ms=each.late_ms + late)
             for each in found
         ]
         if options.hash_by:
-            in_turn = hashed(cluster, options, asked, tuple(halved))
-            halved = [each for each in in_turn if each.state == ANSWERS][:1] or halved
-        spread = weighed(cluster.traffic.state.routes[name], backend, halved)
-        parts += _solved(part, spread, patience_of(options, late), options.throttle)
+            in_turn = order_by_hash(cluster, options, asked, tuple(halved))
+            halved = [each for each in in_turn if each.state == RESPONDS][:1] or halved
+        spread = weight_targets(cluster.traffic.state.routes[name], backend, halved)
+        parts += _solved(part, spread, build_retry_policy(options, late), options.throttle)
     return Passed(tuple(parts), service, canary)
 
 
@@ -76,17 +88,17 @@ def _first(name: str) -> Asked:
     return Asked(host, f"/{path}")
 
 
-def _end(cluster: NetworkCluster, controller: Controller, name: str) -> End:
+def _end(cluster: NetworkCluster, controller: IngressController, name: str) -> Destination:
     asked = _first(name)
-    return followed(
+    return follow_redirects(
         controller.tables,
         asked.host,
         asked.path,
-        lambda url: permission(cluster, controller.pod, url, {}, from_pod),
+        lambda url: call_external_auth(cluster, controller.pod, url, {}, trace_from_pod),
     )
 
 
-def _asked_of(cluster: NetworkCluster, controller: Controller, rule: Rule) -> MilliRate:
+def _asked_of(cluster: NetworkCluster, controller: IngressController, rule: Rule) -> MilliRate:
     """Return how much users ask of an Ingress by all routes: its limits count them together."""
     total = 0
     for name, route in cluster.traffic.state.routes.items():
@@ -96,11 +108,11 @@ def _asked_of(cluster: NetworkCluster, controller: Controller, rule: Rule) -> Mi
 
 
 def _solved(
-    rate: MilliRate, targets: list[Target], patience: Patience, throttle: Throttle | None
+    rate: MilliRate, targets: list[Target], patience: RetryPolicy, throttle: Throttle | None
 ) -> list[Rates]:
     """Return the outcome rates for a set of endpoints under a limit on concurrent requests."""
-    solved = flows.solve(rate, targets, patience)
-    most = at_once(throttle, solved.latency_ms)
+    solved = flows.solve_flow(rate, targets, patience)
+    most = connection_limited_rate(throttle, solved.latency_ms)
     if not most or rate <= most:
         return [solved]
-    return [flows.solve(most, targets, patience), Rates(failed={LIMITED: rate - most})]
+    return [flows.solve_flow(most, targets, patience), Rates(failed={LIMITED: rate - most})]

@@ -34,7 +34,7 @@ def policies_of(cluster: NetworkCluster) -> list[Policy]:
     ]
 
 
-class Guard:
+class PacketFilter:
     """Applies NetworkPolicies to the packets of one sender."""
 
     def __init__(self, cluster: NetworkCluster, sender: Pod | str) -> None:
@@ -67,7 +67,7 @@ class Guard:
         return in_the_way(self._policies, self._sender, receiver, Wanted(port, protocol))
 
 
-def isolating(cluster: NetworkCluster, pod: Pod) -> dict[str, list[str]]:
+def isolating_policies(cluster: NetworkCluster, pod: Pod) -> dict[str, list[str]]:
     """Return the policies that isolate a pod, by direction."""
     policies = policies_of(cluster)
     if not policies or pod.spec.host_network:
@@ -110,7 +110,7 @@ def machine_end(cluster: NetworkCluster, node: str) -> End:
     return End(machine.address if machine is not None else USER_ADDRESS, node or INTERNET)
 
 
-def concerns(cluster: NetworkCluster, change: Change) -> bool:
+def affects_filtering(cluster: NetworkCluster, change: Change) -> bool:
     """Return whether a change alters which packets are dropped."""
     if change.kind == KIND:
         return True

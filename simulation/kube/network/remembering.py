@@ -7,9 +7,9 @@ data.
 from typing import TypeVar
 
 from simulation.kernel.records import Record, State
-from simulation.kube.network.services import Front, Services
-from simulation.kube.network.state import Frozen
-from simulation.kube.network.tables import Tables
+from simulation.kube.network.services import ServiceInfo, ServiceMap
+from simulation.kube.network.state import FrozenProxyCache
+from simulation.kube.network.tables import IngressTables
 
 T = TypeVar("T")
 
@@ -21,18 +21,18 @@ class Memory(Record):
     fronts: dict[str, int]
 
 
-class Remembered(State):
+class PackedProxyCaches(State):
     """The frozen proxy caches of all machines, deduplicated."""
 
-    tables: list[Tables] = []
-    fronts: dict[str, list[Front]] = {}
+    tables: list[IngressTables] = []
+    fronts: dict[str, list[ServiceInfo]] = {}
     """By Service, each way in which a machine sees it."""
     machines: dict[str, Memory] = {}
 
 
-def together(frozen: dict[str, Frozen]) -> Remembered:
+def pack_proxy_caches(frozen: dict[str, FrozenProxyCache]) -> PackedProxyCaches:
     """Deduplicate the machines' frozen caches for a checkpoint."""
-    found = Remembered()
+    found = PackedProxyCaches()
     for machine, known in frozen.items():
         fronts = {
             service: _place(front, found.fronts.setdefault(service, []))
@@ -42,12 +42,12 @@ def together(frozen: dict[str, Frozen]) -> Remembered:
     return found
 
 
-def apart(remembered: Remembered) -> dict[str, Frozen]:
+def unpack_proxy_caches(remembered: PackedProxyCaches) -> dict[str, FrozenProxyCache]:
     """Return each machine's frozen cache from a checkpoint."""
     return {
-        machine: Frozen(
+        machine: FrozenProxyCache(
             remembered.tables[known.tables],
-            Services(
+            ServiceMap(
                 {service: remembered.fronts[service][at] for service, at in known.fronts.items()}
             ),
         )

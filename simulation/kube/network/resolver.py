@@ -12,9 +12,9 @@ from simulation.kube.rules.hostnames import ZONE, full_name_of, hostname_of
 
 NAMESERVER = "10.96.0.10"
 """The tenth address of the Service CIDR (cmd/kubeadm/app/constants)."""
-OUTSIDE_SERVER = "203.0.113.53"
+UPSTREAM_NAMESERVER = "203.0.113.53"
 """The name server that the machines themselves ask; from a block that RFC 5737 keeps for examples."""
-PUBLIC_SERVERS = (OUTSIDE_SERVER, "1.1.1.1", "8.8.4.4", "8.8.8.8", "9.9.9.9")
+PUBLIC_SERVERS = (UPSTREAM_NAMESERVER, "1.1.1.1", "8.8.4.4", "8.8.8.8", "9.9.9.9")
 """Name servers of the world outside that answer in a lab."""
 DOTS = "5"
 """Option ndots of ClusterFirst: shorter names go through the search list first."""
@@ -26,7 +26,7 @@ SERVERS_ASKED = 3
 CLUSTER, HOST, NONE = "ClusterFirst", "Default", "None"
 
 
-class Resolver(Record):
+class ResolvConf(Record):
     """A pod's name servers and resolver options."""
 
     servers: tuple[str, ...] = ()
@@ -61,25 +61,25 @@ def search_list(namespace: str) -> tuple[str, ...]:
     return f"{namespace}.svc.{ZONE}", f"svc.{ZONE}", ZONE
 
 
-def resolver_of(pod: Pod) -> Resolver:
+def get_pod_dns(pod: Pod) -> ResolvConf:
     """Return a pod's resolver configuration from its dnsPolicy and dnsConfig."""
     policy = pod.spec.rest.get("dnsPolicy") or CLUSTER
     if policy == CLUSTER and pod.spec.host_network:
         policy = HOST
     usual = {
-        NONE: Resolver(),
-        HOST: Resolver((OUTSIDE_SERVER,)),
-    }.get(policy, Resolver((NAMESERVER,), search_list(pod.metadata.namespace), {"ndots": DOTS}))
+        NONE: ResolvConf(),
+        HOST: ResolvConf((UPSTREAM_NAMESERVER,)),
+    }.get(policy, ResolvConf((NAMESERVER,), search_list(pod.metadata.namespace), {"ndots": DOTS}))
     config: dict[str, Any] = pod.spec.rest.get("dnsConfig") or {}
     options = {each["name"]: each.get("value") or "" for each in config.get("options") or ()}
-    return Resolver(
+    return ResolvConf(
         tuple(dict.fromkeys((*usual.servers, *(config.get("nameservers") or ()))))[:SERVERS_ASKED],
         tuple(dict.fromkeys((*usual.searches, *(config.get("searches") or ())))),
         {**usual.options, **options},
     )
 
 
-def hosts_of(pod: Pod, ip: str) -> str:
+def render_hosts_file(pod: Pod, ip: str) -> str:
     """Return the /etc/hosts file for a pod with an IP address."""
     full = full_name_of(pod)
     # Within its domain it has its short name, too.
@@ -100,7 +100,7 @@ def hosts_of(pod: Pod, ip: str) -> str:
     return text
 
 
-def alias_of(pod: Pod, name: str) -> str:
+def lookup_host_alias(pod: Pod, name: str) -> str:
     """Return the address that a pod's hostAliases give a name, or an empty string if there is none."""
     for each in pod.spec.rest.get("hostAliases") or ():
         if name in (each.get("hostnames") or ()):

@@ -35,7 +35,7 @@ class Backend(Record):
     """namespace/name, as the EndpointSlice names it."""
 
 
-class FrontPort(Record):
+class ServicePortInfo(Record):
     """One port of a Service and its backends."""
 
     number: int
@@ -64,12 +64,12 @@ class NodePort(Record):
     """timeoutSeconds of its configuration."""
 
 
-class Front(Record):
+class ServiceInfo(Record):
     """A Service as kube-proxy and CoreDNS see it."""
 
     cluster_ip: str = ""
     external_name: str = ""
-    ports: tuple[FrontPort, ...] = ()
+    ports: tuple[ServicePortInfo, ...] = ()
     ready: tuple[str, ...] = ()
     """Addresses of ready endpoints: what DNS answers for a headless Service."""
     node_ports: tuple[NodePort, ...] = ()
@@ -90,12 +90,12 @@ class Front(Record):
         return self.cluster_ip == HEADLESS
 
 
-class Services(Record):
+class ServiceMap(Record):
     """Everything a kube-proxy and a CoreDNS know, by "namespace/name"."""
 
-    fronts: dict[str, Front] = {}
+    fronts: dict[str, ServiceInfo] = {}
 
-    def at(self, address: str, number: int = 0) -> tuple[str, Front] | None:
+    def at(self, address: str, number: int = 0) -> tuple[str, ServiceInfo] | None:
         """Return (namespace/name, Service) of a ClusterIP, None if no Service has it.
 
         number: a port for which a Service may have taken another address, too.
@@ -105,14 +105,14 @@ class Services(Record):
                 return key, front
         return self.outward(address, number) if number else None
 
-    def outward(self, address: str, number: int) -> tuple[str, Front] | None:
+    def outward(self, address: str, number: int) -> tuple[str, ServiceInfo] | None:
         """Return (namespace/name, Service) that takes an address of the world outside for a port."""
         for key, front in self.fronts.items():
             if address in front.outward and any(port.number == number for port in front.ports):
                 return key, front
         return None
 
-    def checked_at(self, number: int) -> tuple[str, Front] | None:
+    def checked_at(self, number: int) -> tuple[str, ServiceInfo] | None:
         """Return (namespace/name, Service) whose endpoints on a machine are told at a port of that."""
         found = ((key, each) for key, each in self.fronts.items() if number == each.check_port)
         return next(found, None) if number else None
@@ -126,7 +126,9 @@ class Services(Record):
         return None
 
 
-def services_of(view: View, node: str, alike: dict[str, Front] | None = None) -> Services:
+def build_service_map(
+    view: View, node: str, alike: dict[str, ServiceInfo] | None = None
+) -> ServiceMap:
     """Build the Service map that a node's kube-proxy programs from a view.
 
     alike: entries that were built from this view for another node and are the same on every node.
@@ -142,7 +144,7 @@ def services_of(view: View, node: str, alike: dict[str, Front] | None = None) ->
         fronts[key] = _front(service, slices, place)
         if not _differs(service):
             alike[key] = fronts[key]
-    return Services(fronts)
+    return ServiceMap(fronts)
 
 
 def _differs(service: Service) -> bool:
@@ -152,11 +154,11 @@ def _differs(service: Service) -> bool:
     return is_local or "trafficDistribution" in spec.rest
 
 
-def _front(service: Service, slices: list[EndpointSlice], place: Place) -> Front:
+def _front(service: Service, slices: list[EndpointSlice], place: Place) -> ServiceInfo:
     spec = service.spec
     ready = [e.addresses[0] for each in slices for e in each.endpoints if _is_ready(e)]
     ports = tuple(
-        FrontPort(
+        ServicePortInfo(
             port.port,
             _inside(service, _endpoints(slices, port.name, place)),
             port.protocol,
@@ -176,7 +178,7 @@ def _front(service: Service, slices: list[EndpointSlice], place: Place) -> Front
             hostnames[name] = (*hostnames.get(name, ()), endpoint.addresses[0])
     addresses = tuple(dict.fromkeys(ready))
     keeps = spec.session_affinity == CLIENT_IP
-    return Front(
+    return ServiceInfo(
         spec.cluster_ip,
         spec.external_name,
         ports,
@@ -275,7 +277,7 @@ def _hints(given: dict[str, Any]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     return zones, nodes
 
 
-def near(slices: Iterable[EndpointSlice], node: str) -> int:
+def count_local_endpoints(slices: Iterable[EndpointSlice], node: str) -> int:
     """Return how many ready endpoints are on a node."""
     return sum(e.node_name == node and _is_ready(e) for each in slices for e in each.endpoints)
 

@@ -20,17 +20,17 @@ ADDRESSES = {name: f"192.0.2.{number}" for number, name in enumerate(NAMES, 1)}
 WEB_PORTS = (80, 443)
 
 
-def address_of(name: str) -> str:
+def site_address(name: str) -> str:
     """Return a site's IP address, or an empty string if the site is unknown."""
     return ADDRESSES.get(name.removeprefix("www."), "")
 
 
-def is_site(address: str) -> bool:
+def is_external_site(address: str) -> bool:
     """Return whether an external host responds at an address."""
     return address in ADDRESSES.values() or address in PUBLIC_SERVERS
 
 
-def answer(host: str, address: str, port: int, hops: tuple[Hop, ...], spent: int) -> Trace:
+def serve_site(host: str, address: str, port: int, hops: tuple[Hop, ...], spent: int) -> Trace:
     """Return an external site's response."""
     if port not in WEB_PORTS or address in PUBLIC_SERVERS:
         return Trace(0, "", spent, (*hops, Hop(spent, host, phrase("hop-refused"))), REFUSED)

@@ -10,11 +10,11 @@ from simulation.kube.network import balanced, clients, complaints, meters, polic
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_core
 from simulation.kube.network.flows import Rates
-from simulation.kube.network.knowledge import services_known, tables_known
-from simulation.kube.network.metrics import scrapes_of
-from simulation.kube.network.passing import Controller, through
-from simulation.kube.network.state import Frozen
-from simulation.kube.network.traffic import PODS, Solved
+from simulation.kube.network.knowledge import get_ingress_tables, get_service_map
+from simulation.kube.network.metrics import get_scrape_schedule
+from simulation.kube.network.passing import IngressController, solve_ingress_flow
+from simulation.kube.network.state import FrozenProxyCache
+from simulation.kube.network.traffic import PODS, SolverInputs
 from simulation.kube.objects.pod import Pod
 from simulation.machines import published
 from simulation.machines.cables import INTERNET
@@ -26,37 +26,37 @@ HEALTH_CHECK: Duration = 4 * SECOND
 """The balancer outside finds out that an ingress controller is gone, or back."""
 
 
-def news(cluster: NetworkCluster, machine: str) -> None:
+def schedule_proxy_sync(cluster: NetworkCluster, machine: str) -> None:
     """Schedule a sync for a machine's proxies after they see new endpoints.
 
     User traffic enters only through ingress controllers, so other machines are skipped unless they run a
     client.
     """
-    if machine not in asked_from(cluster):
+    if machine not in machines_routing_traffic(cluster):
         return
     due = cluster.now + cluster.dice.between(200, 1000, "proxy sync", machine, cluster.now)
     cluster.timeline.at(due, "traffic/solve", machine, (due,), Phase.TRAFFIC)
 
 
-def asked_from(cluster: NetworkCluster) -> set[str]:
+def machines_routing_traffic(cluster: NetworkCluster) -> set[str]:
     """Return the machines whose proxies currently forward requests."""
     clients = {each.node for each in cluster.traffic.state.clients.values()}
     return clients | {pod.spec.node_name for _, pod in ingress_pods(cluster)}
 
 
-def freeze(cluster: NetworkCluster, machine: str) -> None:
+def freeze_proxy_cache(cluster: NetworkCluster, machine: str) -> None:
     """Freeze a machine's proxy cache when its watch breaks."""
-    cluster.traffic.state.frozen[machine] = Frozen(
-        tables_known(cluster, machine), services_known(cluster, machine)
+    cluster.traffic.state.frozen[machine] = FrozenProxyCache(
+        get_ingress_tables(cluster, machine), get_service_map(cluster, machine)
     )
     cluster.traffic.solved = None
 
 
-def thaw(cluster: NetworkCluster, machine: str) -> None:
+def unfreeze_proxy_cache(cluster: NetworkCluster, machine: str) -> None:
     """Resume updating a machine's proxy cache when its watch reconnects."""
     if cluster.traffic.state.frozen.pop(machine, None) is not None:
         cluster.traffic.solved = None
-        news(cluster, machine)
+        schedule_proxy_sync(cluster, machine)
 
 
 def solve(cluster: NetworkCluster, event: Event) -> None:
@@ -70,20 +70,22 @@ def solve(cluster: NetworkCluster, event: Event) -> None:
     cluster.traffic.settle(cluster)
     _check_rotation(cluster)
     controllers = _controllers(cluster)
-    before = complaints.failing(state.routes)
+    before = complaints.failing_services(state.routes)
     load: dict[str, MilliCpu] = {}
     for name in sorted(state.routes):
         each = state.routes[name]
         each.rates, each.service, each.canary = _rates_of(cluster, name, each.rps, controllers)
-    clients.solve(cluster)
+    clients.solve_client_rates(cluster)
     for one in cluster.traffic.senders():
         for pod, rate in one.rates.pods:
             load[pod] = load.get(pod, 0) + _cpu_of(cluster, pod, rate)
     state.load = load
     cluster.traffic.metered_until = -1
     _measure(cluster)
-    crowded = complaints.overloaded(state.routes)
-    complaints.tell(cluster, before, complaints.failing(state.routes), crowded)
+    crowded = complaints.overloaded_routes(state.routes)
+    complaints.record_failure_change(
+        cluster, before, complaints.failing_services(state.routes), crowded
+    )
     cluster.traffic.solved = _solved(cluster, controllers)
     cluster.traffic_solved()
 
@@ -92,7 +94,9 @@ def _measure(cluster: NetworkCluster) -> None:
     """Let the meters of all pods follow the load; while it is the same they have mostly nothing to do."""
     state = cluster.traffic.state
     if cluster.now > cluster.traffic.metered_until:
-        until = meters.follow(state.meters, state.load, cluster.now, scrapes_of(cluster))
+        until = meters.update_counters(
+            state.meters, state.load, cluster.now, get_scrape_schedule(cluster)
+        )
         cluster.traffic.metered_until = until
 
 
@@ -119,11 +123,11 @@ def _is_as_solved(cluster: NetworkCluster) -> bool:
     """Tell whether solving would find what it found last."""
     solved = cluster.traffic.solved
     return solved is not None and all(
-        tables_known(cluster, machine) is tables for machine, tables in solved.tables
+        get_ingress_tables(cluster, machine) is tables for machine, tables in solved.tables
     )
 
 
-def _solved(cluster: NetworkCluster, controllers: list[Controller]) -> Solved | None:
+def _solved(cluster: NetworkCluster, controllers: list[IngressController]) -> SolverInputs | None:
     """Return what the rates follow from; None if that is more than can be told easily."""
     state = cluster.traffic.state
     if cluster.outside.balancer or state.clients or cluster.store.keys(policies.KIND):
@@ -135,7 +139,7 @@ def _solved(cluster: NetworkCluster, controllers: list[Controller]) -> Solved | 
     pods = frozenset(each.pod for each in peers)
     if any(cluster.store.get(Pod, key) is None for key in pods):
         return None
-    return Solved(tuple(tables.items()), pods)
+    return SolverInputs(tuple(tables.items()), pods)
 
 
 def _cpu_of(cluster: NetworkCluster, key: str, rate: int) -> MilliCpu:
@@ -173,24 +177,24 @@ def check_health(cluster: NetworkCluster, event: Event) -> None:
         cluster.traffic.changed(cluster)
 
 
-def _controllers(cluster: NetworkCluster) -> list[Controller]:
+def _controllers(cluster: NetworkCluster) -> list[IngressController]:
     """Return the ingress controllers that users are sent to."""
     found = []
     for key, pod in ingress_pods(cluster):
         if cluster.traffic.state.rotation.get(key):
             machine = pod.spec.node_name
             answers = is_serving(cluster, pod) and cluster.links.both_ways(INTERNET, machine)
-            found.append(Controller(pod, answers, tables_known(cluster, machine)))
+            found.append(IngressController(pod, answers, get_ingress_tables(cluster, machine)))
     return found
 
 
 def _rates_of(
-    cluster: NetworkCluster, name: str, rps: int, controllers: list[Controller]
+    cluster: NetworkCluster, name: str, rps: int, controllers: list[IngressController]
 ) -> tuple[Rates, str, str]:
     """Return how the requests of a route fare, the Service they are for, and its canary."""
     rate = rps * 1000
     if cluster.outside.balancer:
-        return balanced.fare(cluster, name, rate), "", ""
+        return balanced.balance_route(cluster, name, rate), "", ""
     if not controllers:
         return Rates(failed={"unreachable": rate} if rate else {}), "", ""
     parts, service, canary, count = [], "", "", len(controllers)
@@ -199,7 +203,7 @@ def _rates_of(
         if not controller.answers:
             parts.append(Rates(failed={"connect-timeout": share} if share else {}))
             continue
-        found = through(cluster, controller, name, share, count)
+        found = solve_ingress_flow(cluster, controller, name, share, count)
         parts += found.parts
         service, canary = found.service or service, found.canary if found.service else canary
     return combine(parts), service.partition(":")[0], canary.partition(":")[0]

@@ -5,10 +5,10 @@ import msgspec
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant, MilliCpu
 from simulation.kube.network.flows import Rates
-from simulation.kube.network.load import Course
-from simulation.kube.network.meters import Meter
-from simulation.kube.network.services import Front, Services
-from simulation.kube.network.tables import Tables
+from simulation.kube.network.load import LoadPattern
+from simulation.kube.network.meters import CpuCounter
+from simulation.kube.network.services import ServiceInfo, ServiceMap
+from simulation.kube.network.tables import IngressTables
 from simulation.kube.rules.ingress.throttling import Bucket
 from simulation.machines.shell import Asking
 
@@ -26,7 +26,7 @@ class Route(State):
     failed: dict[str, int] = {}
     canary: str = ""
     """The Service that gets a part of its requests."""
-    course: Course | None = None
+    course: LoadPattern | None = None
     """How `rps` changes by itself."""
     turns: int = 0
     """Counts what users were told, so that steps of an earlier course are stale."""
@@ -52,14 +52,14 @@ class Client(State):
     failed: dict[str, int] = {}
 
 
-class Frozen(Record):
+class FrozenProxyCache(Record):
     """The data that a machine's proxies had when their watch broke."""
 
-    tables: Tables = Tables()
-    services: Services = Services()
+    tables: IngressTables = IngressTables()
+    services: ServiceMap = ServiceMap()
 
 
-class Common:
+class SharedProxyCache:
     """Proxy data shared by all machines with the same view version. Never checkpointed."""
 
     __slots__ = ("fronts", "tables", "versions")
@@ -67,15 +67,15 @@ class Common:
     def __init__(self, versions: tuple[int, int]) -> None:
         self.versions = versions
         """Of the view, and of the store that it is read from."""
-        self.tables: Tables | None = None
-        self.fronts: dict[str, Front] = {}
+        self.tables: IngressTables | None = None
+        self.fronts: dict[str, ServiceInfo] = {}
 
 
 class TrafficState(State):
     """What a checkpoint keeps of the traffic."""
 
     routes: dict[str, Route] = {}
-    frozen: dict[str, Frozen] = {}
+    frozen: dict[str, FrozenProxyCache] = {}
     """Machine to what its proxies knew when their watch broke."""
     rotation: dict[str, bool] = {}
     """Ingress pods that the balancer outside sends users to."""
@@ -89,7 +89,7 @@ class TrafficState(State):
     """What `etcd/leadership.py` last told of the quorum: checkpoints hold it here."""
     load: dict[str, MilliCpu] = {}
     """Pod to the CPU that its requests take."""
-    meters: dict[str, Meter] = {}
+    meters: dict[str, CpuCounter] = {}
     """Pod to the CPU that its requests have taken so far."""
     clients: dict[str, Client] = {}
     """Programs in pods that ask again and again, by their processes."""

@@ -2,7 +2,11 @@
 
 from simulation.kernel.records import Record
 from simulation.kube.network import gateways
-from simulation.kube.network.ingresses import certificates_of, rules_of, served
+from simulation.kube.network.ingresses import (
+    build_ingress_certificates,
+    build_ingress_rules,
+    list_served_ingresses,
+)
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.ingress.certificates import Certificate
 from simulation.kube.rules.routing import Rule
@@ -10,7 +14,7 @@ from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 
 
-class Peer(Record):
+class UpstreamServer(Record):
     """One pod behind a Service, as the ingress controller knows it."""
 
     pod: str
@@ -28,30 +32,33 @@ RULING = (
 )
 """Kinds of which a change may be one of the rules."""
 
-Sources = tuple[object, ...]
+SourceVersions = tuple[object, ...]
 """Versions of all that tables are read from."""
 
 
-class Tables(Record):
+class IngressTables(Record):
     """Everything an ingress controller needs: rules and endpoints."""
 
     rules: tuple[Rule, ...] = ()
     """Backends are "namespace/service:port"."""
-    peers: dict[str, tuple[Peer, ...]] = {}
+    peers: dict[str, tuple[UpstreamServer, ...]] = {}
     """By "namespace/service:port", of the Services that some rule leads to."""
     certificates: dict[str, Certificate] = {}
     """By the hosts that are served over TLS."""
 
 
-def tables_of(view: View) -> Tables:
+def build_ingress_tables(view: View) -> IngressTables:
     """Build the routing tables from a view."""
-    ingresses = served(view)
-    rules = (*rules_of(view, ingresses), *gateways.rules_of(view))
-    certificates = {**gateways.certificates_of(view), **certificates_of(view, ingresses)}
-    return Tables(rules, _peers(view, rules), certificates)
+    ingresses = list_served_ingresses(view)
+    rules = (*build_ingress_rules(view, ingresses), *gateways.build_gateway_rules(view))
+    certificates = {
+        **gateways.build_gateway_certificates(view),
+        **build_ingress_certificates(view, ingresses),
+    }
+    return IngressTables(rules, _peers(view, rules), certificates)
 
 
-def sources_of(view: View, tables: Tables) -> Sources | None:
+def source_versions(view: View, tables: IngressTables) -> SourceVersions | None:
     """Return the current versions of the objects that these tables depend on, or None if they are unknown."""
     ruling = tuple(view.changed_at(kind) for kind in RULING)
     if None in ruling:
@@ -74,8 +81,8 @@ def backends_of(rule: Rule) -> list[str]:
     return [each for each in (rule.backend, *others) if each]
 
 
-def _peers(view: View, rules: tuple[Rule, ...]) -> dict[str, tuple[Peer, ...]]:
-    found: dict[str, tuple[Peer, ...]] = {}
+def _peers(view: View, rules: tuple[Rule, ...]) -> dict[str, tuple[UpstreamServer, ...]]:
+    found: dict[str, tuple[UpstreamServer, ...]] = {}
     for key in _services(rules):
         service = view.get(Service, key)
         if service is None:
@@ -86,7 +93,7 @@ def _peers(view: View, rules: tuple[Rule, ...]) -> dict[str, tuple[Peer, ...]]:
         slices = view.by(SLICES_BY_SERVICE, key)
         for port in service.spec.ports:
             peers = tuple(
-                Peer(f"{to.namespace}/{to.name}" if to else "", e.addresses[0], number)
+                UpstreamServer(f"{to.namespace}/{to.name}" if to else "", e.addresses[0], number)
                 for each in slices
                 for number in [_number(each.ports, port.name)]
                 for e in each.endpoints
@@ -101,12 +108,14 @@ def _peers(view: View, rules: tuple[Rule, ...]) -> dict[str, tuple[Peer, ...]]:
     return found
 
 
-def _named(service: Service, backends: list[str], key: str) -> dict[str, tuple[Peer, ...]]:
+def _named(
+    service: Service, backends: list[str], key: str
+) -> dict[str, tuple[UpstreamServer, ...]]:
     """Return the name that an ExternalName stands for, at each port that some rule leads to.
 
     The Service need not list the port (externalNamePorts of internal/ingress/controller/controller.go).
     """
-    found: dict[str, tuple[Peer, ...]] = {}
+    found: dict[str, tuple[UpstreamServer, ...]] = {}
     for backend in backends:
         at, _, port = backend.partition(":")
         if at != key:
@@ -114,7 +123,7 @@ def _named(service: Service, backends: list[str], key: str) -> dict[str, tuple[P
         listed = [each for each in service.spec.ports if port in (str(each.port), each.name)]
         target = listed[0].target_port if listed else port
         number = int(target or 0) if str(target).isdecimal() else HTTP_PORT
-        found[backend] = (Peer("", service.spec.external_name, number, is_name=True),)
+        found[backend] = (UpstreamServer("", service.spec.external_name, number, is_name=True),)
     return found
 
 

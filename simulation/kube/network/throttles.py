@@ -17,7 +17,7 @@ REMEMBERED = HOUR
 """After that a bucket of any sensible limit has run dry."""
 
 
-def refusal(cluster: NetworkCluster, controller: str, request: Request, rule: Rule) -> int:
+def check_rate_limit(cluster: NetworkCluster, controller: str, request: Request, rule: Rule) -> int:
     """Return the HTTP status for a client that exceeds a rate limit, or 0 if it doesn't."""
     throttle = rule.options.throttle
     if throttle is None or not throttle.rates or request.leaves == NOTHING or not _holds(throttle):
@@ -43,13 +43,13 @@ def _holds(throttle: Throttle) -> bool:
     return not is_within(USER_ADDRESS, throttle.spared)
 
 
-def let_through(throttle: Throttle | None, rate: MilliRate, total: MilliRate) -> MilliRate:
+def allowed_rate(throttle: Throttle | None, rate: MilliRate, total: MilliRate) -> MilliRate:
     """Return how much of a rate is allowed, given the total rate of requests to the Ingress."""
     most = throttle.milli_rps if throttle is not None and _holds(throttle) else 0
     return rate * most // total if most and total > most else rate
 
 
-def at_once(throttle: Throttle | None, latency_ms: int) -> MilliRate:
+def connection_limited_rate(throttle: Throttle | None, latency_ms: int) -> MilliRate:
     """Return the request rate at which a client reaches its connection limit, or 0 if there is no limit."""
     if throttle is None or not throttle.connections or not _holds(throttle):
         return 0

@@ -14,25 +14,25 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.network import dns, proxy_pages, sites
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import pod_at, target_of
-from simulation.kube.network.entrance import by_ingress
-from simulation.kube.network.flows import ANSWERS, GIVES_UP_AFTER, ROUND_TRIPS, SILENT
+from simulation.kube.network.endpoints import find_pod_by_ip, resolve_target
+from simulation.kube.network.entrance import trace_ingress_request
+from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, ROUND_TRIPS, SILENT
 from simulation.kube.network.hops import (
-    EMPTY,
+    EMPTY_REPLY,
     LOAD_BALANCER,
-    NO_NAME,
     OUTSIDE,
     REFUSED,
+    UNRESOLVED_HOST,
     Hop,
     Request,
     Trace,
 )
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.pages import read
-from simulation.kube.network.policies import Guard
-from simulation.kube.network.resolver import alias_of
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.pages import attach_response
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.resolver import lookup_host_alias
 from simulation.kube.network.services import TCP, Backend
-from simulation.kube.network.upstreams import ANSWER_TIME
+from simulation.kube.network.upstreams import RESPONSE_TIME
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.hostnames import ZONE, hostname_of
 from simulation.kube.rules.programs import program_of
@@ -69,36 +69,40 @@ class _Sender(Record):
     """Who asks: a machine or the internet, and the pod there, if it is one."""
 
     place: str
-    guard: Guard
+    guard: PacketFilter
     """What drops its packets."""
     pod: str = ""
     """Its uid."""
 
 
-def from_outside(cluster: NetworkCluster, request: Request) -> Trace:
+def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     """Trace one user request to a node port or through an ingress controller."""
     if _is_inside(request.host):
         return _not_from_outside(request.host)
     machine = _machine_at(cluster, request.host)
     if machine and (request.port not in INGRESS_PORTS or _is_taken(cluster, machine, request)):
         hops = [Hop(0, OUTSIDE, f"{request.host}:{request.port}{request.path}")]
-        sender = _Sender(INTERNET, Guard(cluster, INTERNET))
+        sender = _Sender(INTERNET, PacketFilter(cluster, INTERNET))
         done = _at_machine(cluster, sender, machine, request, hops, 0)
-        return read(cluster, done, request.path, request.method)
-    found = (request.host,) if _is_address(request.host) else dns.outside(cluster, request.host)[0]
-    if found and sites.is_site(found[0]):
-        return sites.answer(request.host, found[0], request.port, (), LOOPED_TIME)
+        return attach_response(cluster, done, request.path, request.method)
+    found = (
+        (request.host,)
+        if _is_address(request.host)
+        else dns.lookup_external(cluster, request.host)[0]
+    )
+    if found and sites.is_external_site(found[0]):
+        return sites.serve_site(request.host, found[0], request.port, (), LOOPED_TIME)
     if not machine and _is_address(request.host) and request.host != BALANCER_ADDRESS:
         return _no_answer([], OUTSIDE, phrase("hop-no-route", host=request.host), 0)
     if request.port not in INGRESS_PORTS:
         refused = Hop(1, LOAD_BALANCER, phrase("hop-not-listening", port=request.port))
         return Trace(0, "", 1, (refused,), REFUSED)
-    return by_ingress(cluster, request, from_pod)
+    return trace_ingress_request(cluster, request, trace_from_pod)
 
 
 def _is_taken(cluster: NetworkCluster, machine: str, request: Request) -> bool:
     """Return whether a machine forwards a port on its address to a Service or a pod."""
-    is_known = services_known(cluster, machine).outward(request.host, request.port) is not None
+    is_known = get_service_map(cluster, machine).outward(request.host, request.port) is not None
     return is_known or _host_port(cluster, machine, request.port) is not None
 
 
@@ -114,25 +118,25 @@ def _not_from_outside(host: str) -> Trace:
     if _is_address(host):
         hops = [Hop(0, OUTSIDE, phrase("hop-internal-address", host=host))]
         return Trace(
-            0, "", GIVES_UP_AFTER, (*hops, Hop(GIVES_UP_AFTER, OUTSIDE, phrase("hop-timed-out")))
+            0, "", CLIENT_TIMEOUT, (*hops, Hop(CLIENT_TIMEOUT, OUTSIDE, phrase("hop-timed-out")))
         )
     hop = Hop(0, OUTSIDE, phrase("hop-internal-name", host=host))
-    return Trace(0, "", 1, (hop,), NO_NAME)
+    return Trace(0, "", 1, (hop,), UNRESOLVED_HOST)
 
 
-def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
+def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
     """Trace one request from a pod: name resolution, routing and response."""
     hops = [Hop(0, pod.metadata.name, phrase("hop-on-node", node=pod.spec.node_name))]
     machine = cluster.machines[pod.spec.node_name]
     if _is_itself(pod, process_pod_ip(machine, pod.metadata.uid), request.host):
-        return read(
+        return attach_response(
             cluster,
             _looped(cluster, machine, pod, request.port, hops),
             request.path,
             request.method,
         )
     address, spent = request.host, 0
-    address = alias_of(pod, address) or address
+    address = lookup_host_alias(pod, address) or address
     if not _is_address(address):
         found = dns.lookup(cluster, pod, request.host)
         spent = found.took_ms
@@ -140,10 +144,10 @@ def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
         if not found.addresses:
             status = found.why or f"{found.name}: {', '.join(found.aliases) or found.status}"
             hops.append(Hop(spent, server, status))
-            return Trace(0, "", spent, tuple(hops), NO_NAME)
+            return Trace(0, "", spent, tuple(hops), UNRESOLVED_HOST)
         address = cluster.dice.pick(found.addresses, "dns answer", found.name, cluster.now)
         hops.append(Hop(spent, server, phrase("hop-resolved", name=found.name, address=address)))
-    sender = _Sender(pod.spec.node_name, Guard(cluster, pod), pod.metadata.uid)
+    sender = _Sender(pod.spec.node_name, PacketFilter(cluster, pod), pod.metadata.uid)
     if address == BALANCER_ADDRESS:
         why = sender.guard.to_address(address, INTERNET, request.port)
         if why:
@@ -153,31 +157,31 @@ def from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace:
         around = (
             replace(request, host=address, header=header) if _is_inside(request.host) else request
         )
-        done = _around(from_outside(cluster, around), hops, spent)
+        done = _around(trace_from_outside(cluster, around), hops, spent)
     else:
         header = request.header or request.host
         there = replace(request, host=address, header=header)
         done = _connected(cluster, sender, there, hops, spent)
-        done = read(cluster, done, request.path, request.method)
+        done = attach_response(cluster, done, request.path, request.method)
     return replace(done, address=address)
 
 
-def by_kubelet(cluster: NetworkCluster, pod: Pod, port: int, path: str, first: Hop) -> Trace:
+def trace_via_kubelet(cluster: NetworkCluster, pod: Pod, port: int, path: str, first: Hop) -> Trace:
     """Trace a request that the kubelet forwards to 127.0.0.1 inside a pod."""
     machine = cluster.machines[pod.spec.node_name]
     kubelet = phrase("place-process", process="kubelet", node=machine.name)
     hops = [first, Hop(1, kubelet, phrase("hop-kubelet-connects", port=port))]
     done = _looped(cluster, machine, pod, port, hops)
-    return read(cluster, done, path) if done.code else replace(done, trouble=EMPTY)
+    return attach_response(cluster, done, path) if done.code else replace(done, trouble=EMPTY_REPLY)
 
 
-def from_machine(
+def trace_from_machine(
     cluster: NetworkCluster, machine: str, request: Request, before: tuple[Hop, ...]
 ) -> Trace:
     """Trace a request from a program on a machine to a cluster address."""
-    sender = _Sender(machine, Guard(cluster, machine))
+    sender = _Sender(machine, PacketFilter(cluster, machine))
     done = _connected(cluster, sender, request, [*before], before[-1].at_ms)
-    return read(cluster, done, request.path, request.method)
+    return attach_response(cluster, done, request.path, request.method)
 
 
 def _is_itself(pod: Pod, ip: str, host: str) -> bool:
@@ -212,12 +216,12 @@ def _connected(
 ) -> Trace:
     """Open a connection to an address: a Service's by way of kube-proxy, a machine's, or a pod's."""
     node, address = sender.place, request.host
-    at = services_known(cluster, node).at(address, request.port)
+    at = get_service_map(cluster, node).at(address, request.port)
     if at is None:
         machine = _machine_at(cluster, address)
         if machine:
             return _at_machine(cluster, sender, machine, request, hops, spent)
-        if sites.is_site(address):
+        if sites.is_external_site(address):
             return _elsewhere(cluster, sender, request, hops, spent)
         return _answered(cluster, node, sender, Backend(address, request.port), hops, spent)
     service, front = at
@@ -243,7 +247,7 @@ def _elsewhere(
     why = sender.guard.to_address(request.host, INTERNET, request.port)
     if why or not cluster.links.both_ways(sender.place, INTERNET):
         return _no_answer(hops, name, why or phrase("hop-no-response"), spent)
-    return sites.answer(name, request.host, request.port, tuple(hops), spent + ANSWER_TIME)
+    return sites.serve_site(name, request.host, request.port, tuple(hops), spent + RESPONSE_TIME)
 
 
 def _at_machine(
@@ -270,9 +274,9 @@ def _at_machine(
     if not cluster.is_up(machine) or not cluster.links.both_ways(sender.place, machine):
         return _no_answer(hops, place, phrase("hop-no-response"), spent)
     spent += ROUND_TRIPS * cluster.links.round_trip_lag(sender.place, machine)
-    if spent >= GIVES_UP_AFTER:
+    if spent >= CLIENT_TIMEOUT:
         return _no_answer(hops, place, phrase("hop-too-slow"), 0)
-    known = services_known(cluster, machine)
+    known = get_service_map(cluster, machine)
     at = known.on_nodes(request.port)
     if at is None and known.outward(request.host, request.port) is not None:
         return _connected(cluster, replace(sender, place=machine), request, hops, spent)
@@ -293,7 +297,7 @@ def _at_machine(
     name = f"{service}:{port.port}"
     # The machine puts its own address in place of the client's, but for externalTrafficPolicy Local.
     seen = sender.place if port.shows_client else machine
-    sender = replace(sender, guard=Guard(cluster, seen))
+    sender = replace(sender, guard=PacketFilter(cluster, seen))
     keeps = port.sticks_for if port.is_sticky else 0
     return _proxied(cluster, machine, sender, name, backends, request, hops, spent, keeps)
 
@@ -384,20 +388,20 @@ def _answered(
         if not cluster.is_up(server) or not cluster.links.both_ways(node, server):
             return _no_answer(hops, server, phrase("hop-no-response"), spent)
         return _on_machine(cluster, server, backend.port, hops, spent)
-    key = backend.pod or pod_at(cluster, backend.ip)
+    key = backend.pod or find_pod_by_ip(cluster, backend.ip)
     name = key.rpartition("/")[2] or backend.ip
-    target = target_of(cluster, node, key, backend.ip, backend.port, sender.guard)
+    target = resolve_target(cluster, node, key, backend.ip, backend.port, sender.guard)
     if target.state == SILENT:
         return _no_answer(hops, name, target.why or phrase("hop-no-response"), spent)
-    if target.state != ANSWERS:
+    if target.state != RESPONDS:
         hops.append(Hop(spent + 1, name, phrase("hop-refused")))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
     spent += target.late_ms
-    if spent >= GIVES_UP_AFTER:
+    if spent >= CLIENT_TIMEOUT:
         return _no_answer(hops, name, phrase("hop-too-slow"), 0)
     hops.append(Hop(spent + 5, name, phrase("hop-responded")))
     code, client = _status_of(cluster, key, backend.port), sender.guard.address
-    return Trace(code, key, spent + ANSWER_TIME, tuple(hops), port=backend.port, client=client)
+    return Trace(code, key, spent + RESPONSE_TIME, tuple(hops), port=backend.port, client=client)
 
 
 def _status_of(cluster: NetworkCluster, key: str, port: int) -> int:
@@ -428,16 +432,16 @@ def _on_machine(
         # A client without a token may read nothing there.
         place = f"kube-apiserver-{machine}"
         hops.append(Hop(spent + 3, place, phrase("hop-forbidden")))
-        return Trace(403, f"kube-system/{place}", spent + ANSWER_TIME, tuple(hops))
+        return Trace(403, f"kube-system/{place}", spent + RESPONSE_TIME, tuple(hops))
     there = cluster.machines[machine]
-    key = find_listener(there, there.address, port, cluster.now) or proxy_pages.listener(
-        cluster, machine, port, is_loopback
-    )
+    key = find_listener(
+        there, there.address, port, cluster.now
+    ) or proxy_pages.find_listening_proxy(cluster, machine, port, is_loopback)
     if not key:
         hops.append(Hop(spent + 1, machine, phrase("hop-refused")))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
     hops.append(Hop(spent + 5, key.rpartition("/")[2], phrase("hop-responded")))
-    return Trace(200, key, spent + ANSWER_TIME, tuple(hops), port=port)
+    return Trace(200, key, spent + RESPONSE_TIME, tuple(hops), port=port)
 
 
 def _machine_at(cluster: NetworkCluster, address: str) -> str:
@@ -448,8 +452,8 @@ def _machine_at(cluster: NetworkCluster, address: str) -> str:
 
 def _no_answer(hops: list[Hop], place: Text, event: Text, spent: Duration) -> Trace:
     hops.append(Hop(spent, place, event))
-    hops.append(Hop(spent + GIVES_UP_AFTER, phrase("place-client"), phrase("hop-timed-out")))
-    return Trace(0, "", spent + GIVES_UP_AFTER, tuple(hops))
+    hops.append(Hop(spent + CLIENT_TIMEOUT, phrase("place-client"), phrase("hop-timed-out")))
+    return Trace(0, "", spent + CLIENT_TIMEOUT, tuple(hops))
 
 
 OCTET = re.compile(r"[0-9]{1,3}")

@@ -8,30 +8,30 @@ from simulation.kernel.records import Record
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.cluster import Cluster
-from simulation.kube.network.load import Course
-from simulation.kube.network.state import Client, Common, Route, TrafficState
-from simulation.kube.network.tables import Sources, Tables, tables_of
+from simulation.kube.network.load import LoadPattern
+from simulation.kube.network.state import Client, Route, SharedProxyCache, TrafficState
+from simulation.kube.network.tables import IngressTables, SourceVersions, build_ingress_tables
 from simulation.kube.rules.ingress.throttling import Bucket
 from simulation.kube.rules.routing import route
 from simulation.kube.store.view import View
 
 PODS = "pods"
 """The subject of a look that is due because programs began or ceased to listen."""
-INGRESS = "ingress-nginx"
+INGRESS_NAMESPACE = "ingress-nginx"
 """The namespace of the ingress controller's pods."""
 
 
-class Solved(Record):
+class SolverInputs(Record):
     """The inputs of the last solve, apart from the changes reported through `Traffic.changed`."""
 
-    tables: tuple[tuple[str, Tables], ...]
+    tables: tuple[tuple[str, IngressTables], ...]
     """Machine to what the ingress controller there knew."""
     pods: frozenset[str]
     """Endpoints that it knew."""
 
     def meets(self, key: str) -> bool:
         """Tell whether requests come to a pod."""
-        return key in self.pods or key.startswith(f"{INGRESS}/")
+        return key in self.pods or key.startswith(f"{INGRESS_NAMESPACE}/")
 
 
 class Traffic:
@@ -39,13 +39,13 @@ class Traffic:
 
     def __init__(self, state: TrafficState) -> None:
         self.state = state
-        self.tables: dict[str, tuple[Sources | None, Tables]] = {}
+        self.tables: dict[str, tuple[SourceVersions | None, IngressTables]] = {}
         """Machine to what its ingress controller last knew, and from which versions."""
         self._looked_at: Instant = -1
-        self.common = Common((-1, -1))
+        self.common = SharedProxyCache((-1, -1))
         self.notes: dict[str, Bucket] = {}
         """What requests that nobody stores have left of the limits of Ingresses."""
-        self.solved: Solved | None = None
+        self.solved: SolverInputs | None = None
         """What the present rates follow from, unless something has changed since."""
         self.metered_until: Instant = -1
         """Until when the meters of pods have nothing to do, if the load stays as it is."""
@@ -68,7 +68,7 @@ class Traffic:
         route = self.state.routes.setdefault(name, Route())
         route.turns += 1
         usual = route.course.low if route.course and route.course.returns else route.rps
-        route.course = Course(shape, usual, rps, cluster.now, over) if shape else None
+        route.course = LoadPattern(shape, usual, rps, cluster.now, over) if shape else None
         if keeps != route.keeps:
             route.keeps, route.held = keeps, {}
         if route.course is None:
@@ -101,7 +101,7 @@ class Traffic:
         if cluster.outside.balancer:
             return name in cluster.outside.balancer
         host, slash, path = name.partition("/")
-        rules = tables_of(View(cluster.store)).rules
+        rules = build_ingress_tables(View(cluster.store)).rules
         return route(list(rules), host, slash + path) is not None
 
     def changed(self, cluster: Cluster) -> None:

@@ -2,35 +2,39 @@
 
 from simulation.kube.network import dns
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.network.endpoints import target_of
+from simulation.kube.network.endpoints import resolve_target
 from simulation.kube.network.flows import Target
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.policies import Guard
-from simulation.kube.network.tables import Peer, Tables
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.tables import IngressTables, UpstreamServer
 from simulation.kube.objects.pod import Pod
 
 
-def targets_of(
-    cluster: NetworkCluster, controller: Pod, tables: Tables, backend: str
+def resolve_upstream_targets(
+    cluster: NetworkCluster, controller: Pod, tables: IngressTables, backend: str
 ) -> tuple[Target, ...]:
     """Return the endpoints that an ingress controller knows for a Service port."""
-    guard, machine = Guard(cluster, controller), controller.spec.node_name
+    guard, machine = PacketFilter(cluster, controller), controller.spec.node_name
     return tuple(
-        target_of(cluster, machine, each.pod, each.ip, each.port, guard)
+        resolve_target(cluster, machine, each.pod, each.ip, each.port, guard)
         for peer in tables.peers.get(backend, ())
         for each in (_named(cluster, controller, peer) if peer.is_name else (peer,))
     )
 
 
-def _named(cluster: NetworkCluster, controller: Pod, peer: Peer) -> tuple[Peer, ...]:
+def _named(
+    cluster: NetworkCluster, controller: Pod, peer: UpstreamServer
+) -> tuple[UpstreamServer, ...]:
     """Return what a name leads to: what it stands for, and behind the address of a Service its pods."""
-    found: list[Peer] = []
-    services = services_known(cluster, controller.spec.node_name)
+    found: list[UpstreamServer] = []
+    services = get_service_map(cluster, controller.spec.node_name)
     for address in dns.lookup(cluster, controller, peer.ip).addresses:
         at = services.at(address)
         if at is None:
-            found.append(Peer("", address, peer.port))
+            found.append(UpstreamServer("", address, peer.port))
             continue
         ports = [port for port in at[1].ports if port.number == peer.port]
-        found += [Peer(each.pod, each.ip, each.port) for port in ports for each in port.backends]
+        found += [
+            UpstreamServer(each.pod, each.ip, each.port) for port in ports for each in port.backends
+        ]
     return tuple(found)

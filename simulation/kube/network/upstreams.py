@@ -10,17 +10,17 @@ from simulation.kernel.units import Duration
 from simulation.kube.limits import TRIES_MAX
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import (
-    ANSWERS,
+    CLIENT_TIMEOUT,
     CONNECT_TIMEOUT,
-    GIVES_UP_AFTER,
     READ_TIMEOUT,
+    RESPONDS,
     SILENT,
     Target,
 )
 from simulation.kube.network.hops import OUTSIDE, Hop, Trace
-from simulation.kube.network.pages import read
-from simulation.kube.network.tables import Tables
-from simulation.kube.network.upstream_targets import targets_of
+from simulation.kube.network.pages import attach_response
+from simulation.kube.network.tables import IngressTables
+from simulation.kube.network.upstream_targets import resolve_upstream_targets
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ingress.options import Options
 from simulation.kube.rules.ingress.requests import (
@@ -37,27 +37,27 @@ from simulation.kube.rules.ingress.requests import (
 
 replace = msgspec.structs.replace
 
-ANSWER_TIME: Duration = 8
+RESPONSE_TIME: Duration = 8
 BAD_GATEWAY, GATEWAY_TIMEOUT = 502, 504
 HASH_ROLL = 1_000_000
 """Each endpoint rolls once for each key; the highest keeps it, so others may come and go."""
 
-Key = tuple[str | int, ...]
+RequestKey = tuple[str | int, ...]
 """Identifies a request, so that each request gets independent random choices."""
 
 
-class Visit(NamedTuple):
+class IngressRequest(NamedTuple):
     """A request that has reached an ingress controller."""
 
     cluster: NetworkCluster
     controller: Pod
-    tables: Tables
+    tables: IngressTables
     asked: Asked
     judged: Judged
-    key: Key
+    key: RequestKey
 
 
-def served(visit: Visit, hops: list[Hop], spent: Duration) -> Trace:
+def serve_request(visit: IngressRequest, hops: list[Hop], spent: Duration) -> Trace:
     """Return an ingress controller's response, either generated locally or proxied from an endpoint."""
     asked, judged, name = visit.asked, visit.judged, visit.controller.metadata.name
     if judged.status:
@@ -85,7 +85,7 @@ def _own_headers(judged: Judged) -> dict[str, str]:
     return {}
 
 
-def _backend(visit: Visit, hops: list[Hop], spent: Duration) -> str:
+def _backend(visit: IngressRequest, hops: list[Hop], spent: Duration) -> str:
     """Return the Service port that gets a request: that of the rule, its canary, or the default one."""
     rule, tables, name = visit.judged.rule, visit.tables, visit.controller.metadata.name
     assert rule is not None, f"{visit.asked.host}{visit.asked.path} is led nowhere"
@@ -100,33 +100,35 @@ def _backend(visit: Visit, hops: list[Hop], spent: Duration) -> str:
     return backend
 
 
-def _roll(visit: Visit) -> Callable[[int], int]:
+def _roll(visit: IngressRequest) -> Callable[[int], int]:
     def roll(total: int) -> int:
         return visit.cluster.dice.below(total, "canary", *visit.key)
 
     return roll
 
 
-def _asked(visit: Visit, backend: str, path: str, hops: list[Hop], spent: Duration) -> Trace:
+def _asked(
+    visit: IngressRequest, backend: str, path: str, hops: list[Hop], spent: Duration
+) -> Trace:
     """Ask the endpoints of a Service port."""
     cluster, rule = visit.cluster, visit.judged.rule
     assert rule is not None, f"{visit.asked.host}{visit.asked.path} is led nowhere"
     options = rule.options
-    targets = targets_of(cluster, visit.controller, visit.tables, backend)
+    targets = resolve_upstream_targets(cluster, visit.controller, visit.tables, backend)
     service = phrase("place-service", name=backend.partition(":")[0])
     count = phrase("hop-one-endpoint" if len(targets) == 1 else "hop-endpoints", n=len(targets))
     hops.append(Hop(spent, service, count))
     if not targets:
         return Trace(UNAVAILABLE, "", spent, tuple(hops))
     first = cluster.dice.below(len(targets), "endpoint", *visit.key)
-    order = hashed(cluster, options, visit.asked, (*targets[first:], *targets[:first]))
+    order = order_by_hash(cluster, options, visit.asked, (*targets[first:], *targets[:first]))
     cookie = options.cookie
     kept = visit.asked.cookie(cookie) if cookie else ""
     if kept:
         order.sort(key=lambda target: cookie_of(target.pod) != kept)
     tried = _tried(order, options, hops, spent)
     tried = replace(tried, client=visit.controller.status.pod_ip)
-    done = read(cluster, tried, path, visit.asked.method)
+    done = attach_response(cluster, tried, path, visit.asked.method)
     headers = {name: text for name, text in done.headers.items() if name != "Server"}
     if cookie and done.pod and cookie_of(done.pod) != kept:
         parts = (
@@ -146,7 +148,7 @@ def _expires(cluster: NetworkCluster, options: Options) -> str:
     return f"Expires={end:%a, %d-%b-%y %H:%M:%S} GMT"
 
 
-def hashed(
+def order_by_hash(
     cluster: NetworkCluster, options: Options, asked: Asked, targets: tuple[Target, ...]
 ) -> list[Target]:
     """Return endpoints in the order in which they are tried, using `upstream-hash-by` if it is set."""
@@ -158,7 +160,7 @@ def hashed(
     )
 
 
-def _replaced(visit: Visit, done: Trace) -> Trace:
+def _replaced(visit: IngressRequest, done: Trace) -> Trace:
     """Return what the default backend says in place of an endpoint: `custom-http-errors`."""
     rule, hops = visit.judged.rule, [*done.hops]
     backend = rule.options.default_backend if rule is not None else ""
@@ -170,7 +172,7 @@ def _replaced(visit: Visit, done: Trace) -> Trace:
     return _asked(visit, backend, "/", hops, done.duration_ms)
 
 
-def tries_of(options: Options) -> int:
+def max_tries(options: Options) -> int:
     """Return how many endpoints are tried. A Service's cluster IP counts as one."""
     return 1 if options.service_upstream else options.tries or TRIES_MAX
 
@@ -180,14 +182,14 @@ def _tried(order: list[Target], options: Options, hops: list[Hop], spent: Durati
     connect_timeout = options.connect_timeout or CONNECT_TIMEOUT
     read_timeout = options.read_timeout or READ_TIMEOUT
     has_waited = False
-    for target in order[: tries_of(options)]:
-        is_late = target.state == ANSWERS and target.late_ms >= read_timeout
-        if target.state == ANSWERS and not is_late:
+    for target in order[: max_tries(options)]:
+        is_late = target.state == RESPONDS and target.late_ms >= read_timeout
+        if target.state == RESPONDS and not is_late:
             spent += target.late_ms
-            if spent >= GIVES_UP_AFTER:
+            if spent >= CLIENT_TIMEOUT:
                 break
             hops.append(Hop(spent + 5, target.pod, phrase("hop-responded")))
-            return Trace(200, target.pod, spent + ANSWER_TIME, tuple(hops), port=target.port)
+            return Trace(200, target.pod, spent + RESPONSE_TIME, tuple(hops), port=target.port)
         silent = target.state == SILENT
         event = phrase(
             "hop-connect-timeout" if silent else "hop-read-timeout" if is_late else "hop-refused"
@@ -197,10 +199,10 @@ def _tried(order: list[Target], options: Options, hops: list[Hop], spent: Durati
         hops.append(Hop(spent, target.pod, event))
         spent += connect_timeout if silent else read_timeout if is_late else 1
         has_waited = has_waited or silent or is_late
-        if spent >= GIVES_UP_AFTER:
+        if spent >= CLIENT_TIMEOUT:
             break
-    if spent >= GIVES_UP_AFTER:
+    if spent >= CLIENT_TIMEOUT:
         return Trace(
-            0, "", GIVES_UP_AFTER, (*hops, Hop(GIVES_UP_AFTER, OUTSIDE, phrase("hop-timed-out")))
+            0, "", CLIENT_TIMEOUT, (*hops, Hop(CLIENT_TIMEOUT, OUTSIDE, phrase("hop-timed-out")))
         )
     return Trace(GATEWAY_TIMEOUT if has_waited else BAD_GATEWAY, "", spent, tuple(hops))

@@ -9,10 +9,10 @@ from collections.abc import Callable
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
-from simulation.kube.network.entrance import shown
-from simulation.kube.network.flows import CONNECT_TIMEOUT, READ_TIMEOUT, MilliRate, Patience
-from simulation.kube.network.tables import Tables
-from simulation.kube.network.upstreams import tries_of
+from simulation.kube.network.entrance import select_certificate
+from simulation.kube.network.flows import CONNECT_TIMEOUT, READ_TIMEOUT, MilliRate, RetryPolicy
+from simulation.kube.network.tables import IngressTables
+from simulation.kube.network.upstreams import max_tries
 from simulation.kube.rules.ingress import urls
 from simulation.kube.rules.ingress.options import Options
 from simulation.kube.rules.ingress.requests import (
@@ -31,7 +31,7 @@ REDIRECTS_FOLLOWED = 20
 """What Chrome and Firefox follow."""
 
 
-class End(Record):
+class Destination(Record):
     """Where a user's request ends up after redirects."""
 
     rule: Rule | None = None
@@ -40,7 +40,9 @@ class End(Record):
     """Why not; empty if the user was sent to a place outside the cluster."""
 
 
-def followed(tables: Tables, host: str, path: str, permission: Permission) -> End:
+def follow_redirects(
+    tables: IngressTables, host: str, path: str, permission: Permission
+) -> Destination:
     """Return where a request for http://HOST/PATH ends up.
 
     permission: returns the external authentication service's response.
@@ -49,24 +51,26 @@ def followed(tables: Tables, host: str, path: str, permission: Permission) -> En
     means = Means(lambda each: bool(has_host([*tables.certificates], each)), permission=permission)
     asked = Asked(host, path)
     for _ in range(REDIRECTS_FOLLOWED):
-        if asked.scheme == HTTPS and not shown(tables, asked.host).secret:
-            return End(failed="certificate")
+        if asked.scheme == HTTPS and not select_certificate(tables, asked.host).secret:
+            return Destination(failed="certificate")
         judged = judge(rules, asked, means)
         if not judged.status:
-            return End(judged.rule)
+            return Destination(judged.rule)
         if not judged.location:
-            return End(failed="not-found" if judged.status == NO_LOCATION else "denied")
+            return Destination(failed="not-found" if judged.status == NO_LOCATION else "denied")
         url = urls.read(judged.location)
         if url is None:
-            return End()
+            return Destination()
         is_here = any(each.host and has_host([each.host], url.host) for each in rules)
         if url.host != asked.host and not is_here:
-            return End()
+            return Destination()
         asked = Asked(url.host, url.path, url.scheme, url.query)
-    return End(failed="redirects")
+    return Destination(failed="redirects")
 
 
-def shares(tables: Tables, rule: Rule, rate: MilliRate) -> list[tuple[str, MilliRate]]:
+def split_canary_traffic(
+    tables: IngressTables, rule: Rule, rate: MilliRate
+) -> list[tuple[str, MilliRate]]:
     """Return how a location's requests are split between its Service and the canary."""
     backend = rule.backend
     if not tables.peers.get(backend) and rule.options.default_backend:
@@ -78,13 +82,13 @@ def shares(tables: Tables, rule: Rule, rate: MilliRate) -> list[tuple[str, Milli
     return [(backend, rate - part), (canary.backend, part)]
 
 
-def patience_of(options: Options, way: Duration) -> Patience:
+def build_retry_policy(options: Options, way: Duration) -> RetryPolicy:
     """Return nginx's upstream timeouts and number of tries.
 
     Latency is measured from the user's first packet, but nginx's timeouts exclude the time to reach nginx.
     """
-    return Patience(
+    return RetryPolicy(
         options.connect_timeout or CONNECT_TIMEOUT,
-        tries_of(options),
+        max_tries(options),
         way + (options.read_timeout or READ_TIMEOUT),
     )

@@ -13,8 +13,8 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.kubelet import kubelet
-from simulation.kube.kubelet.logs import answer_of, log_of
-from simulation.kube.kubelet.stages import Answer
+from simulation.kube.kubelet.logs import get_container_logs, get_program_result
+from simulation.kube.kubelet.stages import ProgramResult
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.pods import is_finished
@@ -198,7 +198,7 @@ def interrupt(world: "World", session: Session) -> bool:
     if process_key(pod.metadata.uid, container) not in world.machines[node].processes:
         return False
     code = 0 if session.shell else INTERRUPTED
-    kubelet.kill(world, node, pod.metadata.uid, container, session.cause, code)
+    kubelet.kill_container_process(world, node, pod.metadata.uid, container, session.cause, code)
     session.shell = LEFT if session.shell else ""
     return True
 
@@ -248,11 +248,11 @@ def _attached(pod: Pod, name: str) -> Container | None:
 
 def _once(world: "World", pod: Pod, container: Container) -> str:
     """Return what a program prints that looks something up and ends, or what any other has said."""
-    if _is_script(answer_of(world, pod, container.name)):
+    if _is_script(get_program_result(world, pod, container.name)):
         return ""
     words = container.command + container.args
     if program_of(container, world.dice).looks_up:
-        answer = answer_of(world, pod, container.name)
+        answer = get_program_result(world, pod, container.name)
         return answer.text if answer is not None else ""
     try:
         output = inside.run_network_program(world, pod, words) if words else None
@@ -260,18 +260,18 @@ def _once(world: "World", pod: Pod, container: Container) -> str:
             return output.stdout + output.stderr
     except CommandError:
         return ""
-    log = log_of(world, world.api.pick(world, "internet"), pod, container.name)
+    log = get_container_logs(world, world.api.pick(world, "internet"), pod, container.name)
     return "" if isinstance(log, Refused) else "".join(f"{line.text}\n" for line in log)
 
 
-def _is_script(answer: Answer | None) -> bool:
+def _is_script(answer: ProgramResult | None) -> bool:
     """Tell whether all that a program prints is known, and printed when it has ended."""
     return answer is not None and answer.is_script and not answer.goes_on
 
 
 def _say_all(world: "World", session: Session, pod: Pod, container: Container) -> None:
     """Print what a program has said from its beginning to its end."""
-    answer = answer_of(world, pod, container.name)
+    answer = get_program_result(world, pod, container.name)
     if answer is not None and _is_script(answer) and answer.text:
         session.say(world.now, answer.text)
 

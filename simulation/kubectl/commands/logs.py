@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.kubelet.logs import log_of
+from simulation.kube.kubelet.logs import get_container_logs
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
@@ -109,7 +109,7 @@ def _shown(world: "World", call: Call, pod: Pod, name: str) -> list[str]:
 
 
 def _read(world: "World", pod: Pod, name: str, previous: bool) -> list[LogLine]:
-    found = log_of(world, world.api.pick(world, "internet"), pod, name, previous)
+    found = get_container_logs(world, world.api.pick(world, "internet"), pod, name, previous)
     if isinstance(found, Refused):
         reason = f" ({found.reason})" if found.reason else ""
         raise CommandError(f"Error from server{reason}: {found.message}")

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import MIB, MINUTE, SECOND, Bytes, Duration, MilliCpu
-from simulation.kube.network.metrics import Reading, node_use, reading_of
+from simulation.kube.network.metrics import PodMetrics, get_node_metrics, get_pod_metrics
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
@@ -57,7 +57,7 @@ def top_node(world: "World", call: Call) -> Output:
 
 
 def _node(world: "World", node: Node) -> Measured:
-    name, used = node.metadata.name, node_use(world, node.metadata.name)
+    name, used = node.metadata.name, get_node_metrics(world, node.metadata.name)
     if used is None:
         return Measured(-1, -1, [name, *[UNKNOWN] * 4])
     machine, room = world.machines[name], node.status.allocatable
@@ -78,7 +78,7 @@ def top_pod(world: "World", call: Call) -> Output:
     everywhere = call.on("all-namespaces")
     measured: list[Measured] = []
     for pod in pods:
-        reading = reading_of(world, pod)
+        reading = get_pod_metrics(world, pod)
         if reading is not None:
             measured += _pod(pod, reading, call.on("containers"), everywhere)
     if not measured:
@@ -107,7 +107,7 @@ def _explain(world: "World", call: Call, pods: Sequence[Pod]) -> None:
         raise CommandError(NOT_YET)
 
 
-def _pod(pod: Pod, reading: Reading, by_container: bool, everywhere: bool) -> list[Measured]:
+def _pod(pod: Pod, reading: PodMetrics, by_container: bool, everywhere: bool) -> list[Measured]:
     """Return the line of a pod, or one for each of its containers."""
     named = reading.containers if by_container else {"": reading.whole}
     before = [pod.metadata.namespace] if everywhere else []

@@ -10,7 +10,7 @@ from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
-from simulation.kube.kubelet.stages import Answer, Played
+from simulation.kube.kubelet.stages import ProgramResult, ScriptResult
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError, internal_error_text, summarize_exception
 from simulation.kubectl.limits import ANSWER_BYTES_MAX
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def run_network_command(world: "World", pod: Pod, words: tuple[str, ...]) -> Answer | None:
+def run_network_command(world: "World", pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
     """Return the result of a pod's one-off network command, or None if it is unknown.
 
     A ClusterLab bug ends the program, not the lab.
@@ -33,26 +33,26 @@ def run_network_command(world: "World", pod: Pod, words: tuple[str, ...]) -> Ans
         with use_budget(Budget(SCRIPT_WORK_MAX)):
             output = inside.run_network_program(world, pod, words)
     except BudgetExceeded:
-        return Answer(message("over-budget") + "\n", 1, 0)
+        return ProgramResult(message("over-budget") + "\n", 1, 0)
     except CommandError as problem:
-        return Answer(f"{problem.text}\n", problem.exit_code, 0)
+        return ProgramResult(f"{problem.text}\n", problem.exit_code, 0)
     except (AssertionError, Refused):
         raise
     except Exception as problem:
-        return Answer(f"{internal_error_text(summarize_exception(problem))}\n", 1, 0)
+        return ProgramResult(f"{internal_error_text(summarize_exception(problem))}\n", 1, 0)
     text = truncate_to_bytes(output.stderr + output.stdout, ANSWER_BYTES_MAX)
     saved = {path: text or "" for path, text in output.written.items()}
-    return Answer(text, output.exit_code, output.took_ms, saved=saved)
+    return ProgramResult(text, output.exit_code, output.took_ms, saved=saved)
 
 
-def _brought(words: tuple[str, ...]) -> Answer | None:
+def _brought(words: tuple[str, ...]) -> ProgramResult | None:
     """Return a stand-in for a page of the world outside that a program saves, None if it saves none."""
     name = inside.download_path(words)
     if not name:
         return None
     host = parse_url(words[-1]).host
     page = f"<html><head><title>http://{host}</title></head></html>\n"
-    return Answer(f"Connecting to {host}\n'{name}' saved\n", 0, 0, saved={name: page})
+    return ProgramResult(f"Connecting to {host}\n'{name}' saved\n", 0, 0, saved={name: page})
 
 
 def run_entrypoint(
@@ -62,7 +62,7 @@ def run_entrypoint(
     words: tuple[str, ...],
     begun: Instant,
     until: Instant,
-) -> Played | None:
+) -> ScriptResult | None:
     """Return what a container's command does between two instants, or None if it is unknown.
 
     A ClusterLab bug also makes it unknown.

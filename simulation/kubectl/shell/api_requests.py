@@ -12,8 +12,8 @@ from simulation.kube.api.authorization import check_access, request_attributes
 from simulation.kube.api.paths import handle_get, parse_request_path
 from simulation.kube.api.statuses import render_status
 from simulation.kube.network.hops import LOAD_BALANCER, REFUSED, Hop, Request, Trace
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.trace import from_machine
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.trace import trace_from_machine
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.rbac import Question
 from simulation.kube.store.writes import Refused, Requester, not_found
@@ -75,12 +75,12 @@ def trace_proxy_request(world: "World", request: Request, who: Requester) -> Tra
         return _refused(Trace(200, f"{SERVER}{server}", 1, hops), refused, asked)
     host, number = _place(found, port or "")
     inner = msgspec.structs.replace(request, host=host, port=number, path=path or "/")
-    done = from_machine(world, server, inner, hops)
+    done = trace_from_machine(world, server, inner, hops)
     if done.code:
         return msgspec.structs.replace(done, path=inner.path)
     text = f"error trying to reach service: dial tcp {host}:{number}: connect: connection refused"
     # The server's node learns of a new Service only after a moment.
-    front = services_known(world, server).fronts.get(f"{namespace}/{name}")
+    front = get_service_map(world, server).fronts.get(f"{namespace}/{name}")
     if kind == "Service" and (front is None or not front.ready):
         text = f'no endpoints available for service "{name}"'
     why = Refused(503, "ServiceUnavailable", text)

@@ -10,8 +10,8 @@ from simulation.kernel.budget import allow_slice, charge_text
 from simulation.kernel.messages import Text, message, phrase
 from simulation.kube.faults.processes import kill_container
 from simulation.kube.kubelet import files, resuming, users
-from simulation.kube.kubelet.manifest_folder import FOLDER
-from simulation.kube.kubelet.stages import definition_of
+from simulation.kube.kubelet.manifest_folder import STATIC_POD_PATH
+from simulation.kube.kubelet.stages import effective_spec
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.programs import program_of
 from simulation.kubectl.grammar.errors import CommandError
@@ -72,7 +72,9 @@ class ContainerHost(RemoteHost):
                 f'error: unable to upgrade connection: container not found ("{name}")'
             )
         self.own = found
-        super().__init__(world, files.place_of(world, kubelet, self.run_of_pod, found, True))
+        super().__init__(
+            world, files.make_exec_context(world, kubelet, self.run_of_pod, found, True)
+        )
         self.place = msgspec.structs.replace(
             self.place,
             files={**self._made(), **mounted, **self._of_node(), **self.place.files},
@@ -92,14 +94,14 @@ class ContainerHost(RemoteHost):
             path: inside.run_network_program(self.world, self.pod, ("cat", path)).stdout
             for path in ("/etc/hosts", "/etc/resolv.conf", "/etc/hostname")
         }
-        if self.place.system and "busybox" not in definition_of(self.run_of_pod, self.own).image:
+        if self.place.system and "busybox" not in effective_spec(self.run_of_pod, self.own).image:
             made["/etc/os-release"] = machines.release_of(self.place.system)
         accounts = ACCOUNTS.get(self.place.system)
         return made | ({"/etc/passwd": accounts} if accounts else {})
 
     def _of_script(self) -> dict[str, str]:
         """Return the files that its own command has made by now, as far as its text tells."""
-        program = program_of(definition_of(self.run_of_pod, self.own), self.world.dice)
+        program = program_of(effective_spec(self.run_of_pod, self.own), self.world.dice)
         age = self.world.now - self.own.started
         return {
             each.path: ""
@@ -112,7 +114,7 @@ class ContainerHost(RemoteHost):
     def _of_node(self) -> dict[str, str]:
         """Return the files of the node, where one of its folders is mounted."""
         node, found = self.kubelet.node, dict[str, str]()
-        there = files.mounts(self.world, self.kubelet, self.run_of_pod, self.own)
+        there = files.list_mounts(self.world, self.kubelet, self.run_of_pod, self.own)
         there = [each for each in there if each.files is self.machine.written]
         known = node_files.files_of(self.world, node) if there else {}
         for mount in there:
@@ -165,14 +167,14 @@ class ContainerHost(RemoteHost):
 
     def _lacks(self, name: str) -> bool:
         """Tell whether a small image has no program for names beside nslookup."""
-        image = definition_of(self.run_of_pod, self.own).image.partition(":")[0]
+        image = effective_spec(self.run_of_pod, self.own).image.partition(":")[0]
         return name in lookups.PROGRAMS and name not in PROGRAMS_BY_IMAGE.get(
             image, lookups.PROGRAMS
         )
 
     def _identity(self, words: list[str]) -> Output:
         """Return whom its processes run as: `id`, `id -u`, `whoami`."""
-        told = users.identity(self.pod, definition_of(self.run_of_pod, self.own))
+        told = users.format_id_output(self.pod, effective_spec(self.run_of_pod, self.own))
         number = told.removeprefix("uid=").partition(" ")[0].partition("(")[0]
         if words[0].endswith("whoami"):
             unknown = Output("", f"whoami: unknown uid {number}\n", 1)
@@ -191,10 +193,8 @@ class ContainerHost(RemoteHost):
     def put(self, path: str, text: str | None) -> str:
         """Write or remove a file; return what a shell says if that cannot be done."""
         real = f"{self.root}{path}"
-        trouble = files.trouble_with(
-            self.world, self.kubelet, self.run_of_pod, self.own, real, text
-        )
-        if real.startswith(self.kept) and not self._on_node(real).startswith(f"{FOLDER}/"):
+        trouble = files.check_write(self.world, self.kubelet, self.run_of_pod, self.own, real, text)
+        if real.startswith(self.kept) and not self._on_node(real).startswith(f"{STATIC_POD_PATH}/"):
             trouble = message("node-file-read-only", shell="sh", path=path) + "\n"
         charge_text(text or "", 50 + len(self.place.files) // 4)
         if not trouble:
@@ -209,8 +209,8 @@ class ContainerHost(RemoteHost):
         written, self.written = self.written, {}
         if written:
             self._lay_manifests(written)
-            files.write(self.world, self.kubelet, self.run_of_pod, self.own, written)
-            resuming.look_again(self.world, self.kubelet, self.run_of_pod, self.own, written)
+            files.write_files(self.world, self.kubelet, self.run_of_pod, self.own, written)
+            resuming.on_files_written(self.world, self.kubelet, self.run_of_pod, self.own, written)
         ended, self.ended = self.ended, ()
         for each in ended:
             kill_container(self.world, self.run_of_pod.key, each.name, each.code)
@@ -219,7 +219,7 @@ class ContainerHost(RemoteHost):
         """Let the node's kubelet follow what was written into its folder of static pods."""
         for path, text in written.items():
             there = self._on_node(path)
-            if there.startswith(f"{FOLDER}/"):
+            if there.startswith(f"{STATIC_POD_PATH}/"):
                 manifests.write_manifest(self.world, self.kubelet.node, there, text)
 
     def rooted(self, path: str) -> bool:

@@ -11,8 +11,15 @@ from urllib.parse import urljoin
 import msgspec
 
 from simulation.kernel.budget import charge
-from simulation.kube.network.hops import EMPTY, NO_NAME, NO_TLS, REFUSED, Request, Trace
-from simulation.kube.network.trace import from_outside, from_pod
+from simulation.kube.network.hops import (
+    EMPTY_REPLY,
+    NO_TLS,
+    REFUSED,
+    UNRESOLVED_HOST,
+    Request,
+    Trace,
+)
+from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ingress.certificates import Certificate, is_for
 from simulation.kubectl.limits import REQUESTS_MAX
@@ -97,17 +104,21 @@ def _asked(
         leaves=world.sessions.repeats.leaves,
     )
     if pod is not None:
-        return wanted, add_api_response(world, wanted, from_pod(world, pod, wanted))
+        return wanted, add_api_response(world, wanted, trace_from_pod(world, pod, wanted))
     if wanted.host in forwarded.LOCAL_HOSTS:
         return wanted, forwarded.trace_local_request(world, wanted)
     to_servers = trace_api_endpoint(world, wanted)
-    return wanted, to_servers or add_api_response(world, wanted, from_outside(world, wanted))
+    return wanted, to_servers or add_api_response(world, wanted, trace_from_outside(world, wanted))
 
 
 def _problem(steps: list[Step], options: CurlOptions) -> tuple[str, int] | None:
     """Return curl's line about a request that it gives up, and its exit status."""
     request, done = steps[-1]
-    if options.wait_max and done.duration_ms >= options.wait_max and done.trouble != NO_NAME:
+    if (
+        options.wait_max
+        and done.duration_ms >= options.wait_max
+        and done.trouble != UNRESOLVED_HOST
+    ):
         return f"curl: (28) Connection timed out after {options.wait_max} milliseconds", 28
     if done.certificate is not None and not options.trusts:
         problem = _distrust(done.certificate, request.host, options)
@@ -223,11 +234,11 @@ def output_file(name: str, done: Trace) -> dict[str, str | None]:
 
 def failure(done: Trace, request: Request) -> tuple[str, int]:
     """Return curl's line about a request without an answer, and its exit status."""
-    if done.trouble == NO_NAME:
+    if done.trouble == UNRESOLVED_HOST:
         return f"curl: (6) Could not resolve host: {request.host}", 6
     if done.trouble == NO_TLS:
         return "curl: (35) TLS connect error: error:0A00010B:SSL routines::wrong version number", 35
-    if done.trouble == EMPTY:
+    if done.trouble == EMPTY_REPLY:
         return "curl: (52) Empty reply from server", 52
     if done.trouble == REFUSED:
         where = f"{request.host} port {request.port}"

@@ -20,7 +20,7 @@ from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.kubelet import files
-from simulation.kube.kubelet.stages import Played, PodRun, definition_of, spec_of
+from simulation.kube.kubelet.stages import PodRun, ScriptResult, effective_spec, spec_of
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.limits import (
@@ -96,7 +96,7 @@ class Process(ContainerHost):
         self.lines: deque[LogLine] = deque(maxlen=LOG_LINES_MAX)
         self.begun_line = ""
         self.is_endless = False
-        reference = parse_reference(definition_of(self.run_of_pod, self.own).image)
+        reference = parse_reference(effective_spec(self.run_of_pod, self.own).image)
         self.image = reference.path.removeprefix("library/") if reference is not None else ""
         self.first: dict[str, str | None] = {}
         """What an endless loop wrote in its first round."""
@@ -112,7 +112,7 @@ class Process(ContainerHost):
         run = self.run_of_pod
         if run.shown is UNSET:
             return
-        there = files.mounts(self.world, self.kubelet, run, self.own, self.clock)
+        there = files.list_mounts(self.world, self.kubelet, run, self.own, self.clock)
         made = [each for each in there if each.is_made]
         below = tuple(f"{each.path}/" for each in made)
         known = {
@@ -251,7 +251,7 @@ class Screen(Sink):
 
 def simulate_entrypoint(
     world: "World", pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
-) -> Played | None:
+) -> ScriptResult | None:
     """Run a container's command from one instant to another. Return None if its behavior is unknown."""
     program = words[0].rpartition("/")[2] if words else ""
     if program not in (*SHELLS, *KNOWN, *CONTAINER_BUILTINS, *INTERPRETERS):
@@ -261,7 +261,7 @@ def simulate_entrypoint(
 
 def _followed(
     process: Process, words: tuple[str, ...], budget: Budget | None = None
-) -> Played | None:
+) -> ScriptResult | None:
     """Run a command as far as time goes."""
     is_script = words[0].rpartition("/")[2] in SHELLS and len(words) > 2 and words[1] in GIVEN_TEXT
     code, ended = 0, None
@@ -276,13 +276,15 @@ def _followed(
     except BudgetExceeded:
         # What the script would do next is unknown, so the container keeps running.
         process.lines.append(LogLine(process.clock, message("script-over-budget")))
-        return Played(tuple(process.lines), written=process.written)
+        return ScriptResult(tuple(process.lines), written=process.written)
     except (Unknown, CommandError):
-        return Played((), written=process.written, breaks_off=True) if process.written else None
+        return (
+            ScriptResult((), written=process.written, breaks_off=True) if process.written else None
+        )
     if process.begun_line:
         process.print("\n")
     written = process.first if process.is_endless else process.written
-    return Played(tuple(process.lines), code, ended, written)
+    return ScriptResult(tuple(process.lines), code, ended, written)
 
 
 def _words_of(run: PodRun, name: str) -> tuple[str, ...]:
@@ -290,7 +292,7 @@ def _words_of(run: PodRun, name: str) -> tuple[str, ...]:
     each = run.containers.get(name)
     if each is None or each.answer is None or not each.answer.is_script:
         return ()
-    container = definition_of(run, each)
+    container = effective_spec(run, each)
     return container.command + container.args
 
 

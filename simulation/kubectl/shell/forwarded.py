@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import phrase
 from simulation.kube.kubelet.reaching import exec_error
-from simulation.kube.network.hops import EMPTY, REFUSED, Hop, Request, Trace
-from simulation.kube.network.trace import by_kubelet
+from simulation.kube.network.hops import EMPTY_REPLY, REFUSED, Hop, Request, Trace
+from simulation.kube.network.trace import trace_via_kubelet
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.shell.api_requests import trace_proxy_request
 
@@ -30,7 +30,7 @@ def trace_local_request(world: "World", request: Request) -> Trace:
             exec_error(world, server, pod.spec.node_name) if server else phrase("hop-no-api-server")
         )
         if trouble:
-            return Trace(0, "", 1, (first, Hop(1, "kubectl", trouble)), EMPTY)
-        return by_kubelet(world, pod, remote, request.path, first)
+            return Trace(0, "", 1, (first, Hop(1, "kubectl", trouble)), EMPTY_REPLY)
+        return trace_via_kubelet(world, pod, remote, request.path, first)
     hop = Hop(0, f"localhost:{request.port}", phrase("hop-no-forward"))
     return Trace(0, "", 0, (hop,), REFUSED)

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from simulation.kube.network import dns
-from simulation.kube.network.resolver import hosts_of, resolver_of
+from simulation.kube.network.resolver import get_pod_dns, render_hosts_file
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.hostnames import hostname_of
@@ -51,7 +51,7 @@ def calls_external_site(world: "World", pod: Pod, words: tuple[str, ...]) -> boo
     hosts = [each[1] for each in found if each is not None]
     return any(
         world.store.get(Namespace, host.rpartition(".")[2]) is None
-        and dns.lookup(world, pod, host).status == dns.NO_SUCH_NAME
+        and dns.lookup(world, pod, host).status == dns.NXDOMAIN
         for host in hosts
     )
 
@@ -80,11 +80,11 @@ def _cat(world: "World", pod: Pod, words: list[str]) -> Output:
 
 
 def _resolv_conf(world: "World", pod: Pod) -> str:
-    return resolver_of(pod).text()
+    return get_pod_dns(pod).text()
 
 
 def _hosts(world: "World", pod: Pod) -> str:
-    return hosts_of(pod, reaching.actual_pod_ip(world, pod))
+    return render_hosts_file(pod, reaching.actual_pod_ip(world, pod))
 
 
 def _hostname_file(world: "World", pod: Pod) -> str:

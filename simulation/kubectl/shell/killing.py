@@ -5,8 +5,8 @@ A shell or `sleep` survives any signal. A server exits, and the kubelet restarts
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
-from simulation.kube.kubelet.sharing import title_of
-from simulation.kube.kubelet.stages import ContainerRun, PodRun, definition_of
+from simulation.kube.kubelet.sharing import command_line_of
+from simulation.kube.kubelet.stages import ContainerRun, PodRun, effective_spec
 from simulation.kube.rules.programs import program_of
 from simulation.kubectl.output.forms import Output
 from simulation.machines.runtime import SIGKILL_EXIT_CODE
@@ -46,14 +46,14 @@ def send_signal(
             if (
                 str(number) == target
                 if words[0] == "kill"
-                else target in title_of(definition_of(run, each))
+                else target in command_line_of(effective_spec(run, each))
             )
         ]
         if not found and not (shared and target == "1"):
             is_missed = True
             stderr += MISSED.get(words[0], "").format(target)
         for each in found:
-            program = program_of(definition_of(run, each), dice)
+            program = program_of(effective_spec(run, each), dice)
             if signal in ("INT", "QUIT", "TERM") and program.stops_after is not None:
                 ended.append(Termination(each.name, 0))
             elif shared and signal in ENDING.values():

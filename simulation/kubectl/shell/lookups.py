@@ -11,8 +11,8 @@ from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.network import dns
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.resolver import NAMESERVER, NONE, alias_of, resolver_of
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.resolver import NAMESERVER, NONE, get_pod_dns, lookup_host_alias
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
@@ -57,17 +57,17 @@ def reply(world: "World", pod: Pod, name: str, sort: str) -> Reply:
         name = found.name.rstrip(".")
         return Reply(found.status, name, tuple(records), found.asked, found.took_ms)
     heard = dns.lookup(world, pod, REACHABLE)
-    if heard.status != dns.FOUND:
+    if heard.status != dns.NOERROR:
         # Nobody answers, or somebody outside, who knows no records of the cluster.
         return Reply(heard.status, name.rstrip("."), (), heard.asked, heard.took_ms)
     full, texts = name.rstrip("."), list[str]()
     if sort == "SRV":
-        full, targets = dns.served(world, pod, name)
+        full, targets = dns.lookup_srv(world, pod, name)
         texts = [f"0 {each.weight} {each.port} {each.name}." for each in targets]
     else:
-        known = dns.name_of(world, pod, ".".join(reversed(full.split(".")[:4])))
+        known = dns.reverse_lookup(world, pod, ".".join(reversed(full.split(".")[:4])))
         texts = [f"{known}."] if known else []
-    status = dns.FOUND if texts else dns.lookup(world, pod, name).status
+    status = dns.NOERROR if texts else dns.lookup(world, pod, name).status
     records = [(full, sort, text) for text in texts]
     return Reply(status, full, tuple(records), heard.asked, heard.took_ms)
 
@@ -80,10 +80,10 @@ def asking(world: "World", pod: Pod, program: str, server: str) -> Pod:
     found = (server,) if is_address else dns.lookup(world, pod, server).addresses
     if not found:
         raise CommandError(f"{program}: couldn't get address for '{server}': not found", FATAL)
-    front = services_known(world, pod.spec.node_name).fronts.get(dns.DNS_SERVICE)
+    front = get_service_map(world, pod.spec.node_name).fronts.get(dns.DNS_SERVICE)
     # Every pod of the cluster's DNS server gives the same answers.
     is_own = front is not None and found[0] in (front.cluster_ip, *front.ready)
-    usual = resolver_of(pod)
+    usual = get_pod_dns(pod)
     config = {
         "nameservers": [NAMESERVER if is_own else found[0]],
         "searches": list(usual.searches),
@@ -124,8 +124,8 @@ def nslookup(world: "World", pod: Pod, words: list[str]) -> Output:
         return Output(f"{SILENCE}\n", "", 1, took_ms=found.took_ms)
     head = f"Server:\t\t{found.server}\nAddress:\t{found.server}#{dns.DNS_PORT}\n\n"
     if not found.records and sort == "PTR":
-        return Output(f"** server can't find {found.name}: {dns.NO_SUCH_NAME}\n\n", "", 1)
-    if not found.records and found.status == dns.FOUND:
+        return Output(f"** server can't find {found.name}: {dns.NXDOMAIN}\n\n", "", 1)
+    if not found.records and found.status == dns.NOERROR:
         # The name is there, and has no record of that type.
         return Output(f"{head}*** Can't find {found.name}: No answer\n\n", "", 1)
     if not found.records:
@@ -141,7 +141,7 @@ def _as_before(world: "World", pod: Pod, name: str) -> Output:
     addresses = (name,) if ADDRESS.fullmatch(name) and not is_silent else found.addresses
 
     def shown(address: str) -> str:
-        return f"{address} {'' if is_silent else dns.name_of(world, pod, address)}".rstrip()
+        return f"{address} {'' if is_silent else dns.reverse_lookup(world, pod, address)}".rstrip()
 
     head = f"Server:    {found.asked}\nAddress 1: {shown(found.asked)}\n\n"
     if not addresses:
@@ -211,7 +211,7 @@ def host(world: "World", pod: Pod, words: list[str]) -> Output:
     found = reply(world, pod, name, sort)
     if found.status == dns.TIMED_OUT:
         return Output(SILENCE, "", 1, took_ms=found.took_ms)
-    if found.status != dns.FOUND:
+    if found.status != dns.NOERROR:
         return Output(f"Host {name.rstrip('.')} not found: 3({found.status})\n", "", 1)
     said = {
         "A": "has address",
@@ -227,7 +227,7 @@ def getent(world: "World", pod: Pod, words: list[str]) -> Output:
     """Answer `getent hosts NAME`: what a program gets that asks the C library."""
     if len(words) != 3 or words[1] not in ("ahosts", "ahostsv4", "hosts"):
         raise not_simulated_error(" ".join(words), "getent hosts NAME")
-    address = alias_of(pod, words[2])
+    address = lookup_host_alias(pod, words[2])
     if address:
         return Output(f"{address:<15} {words[2]}\n")
     found = dns.lookup(world, pod, words[2])

@@ -10,10 +10,10 @@ from msgspec import UNSET
 
 from simulation.kube.api.manifests.codec import to_json, to_yaml
 from simulation.kube.kubelet.files import Mount
-from simulation.kube.kubelet.logs import kept_logs
-from simulation.kube.kubelet.manifest_folder import FOLDER
+from simulation.kube.kubelet.logs import list_stored_logs
+from simulation.kube.kubelet.manifest_folder import STATIC_POD_PATH
 from simulation.kube.kubelet.stages import PodRun
-from simulation.kube.network.resolver import NAMESERVER, OUTSIDE_SERVER, hosts_of
+from simulation.kube.network.resolver import NAMESERVER, UPSTREAM_NAMESERVER, render_hosts_file
 from simulation.kube.rules.hostnames import ZONE
 from simulation.kubectl.grammar.errors import API_ENDPOINT
 from simulation.machines.machines import CONTROL_PLANE
@@ -48,10 +48,10 @@ def files_of(world: "World", node: str) -> dict[str, str]:
     """Return the files of a node by their paths."""
     machine, kubelet = world.machines[node], world.kubelets.get(node)
     found = {
-        f"{FOLDER}/": "",
+        f"{STATIC_POD_PATH}/": "",
         "/etc/hosts": f"127.0.0.1 localhost\n{machine.address} {node}\n",
         "/etc/kubernetes/kubelet.conf": to_yaml(_client(f"system:node:{node}")),
-        "/etc/resolv.conf": f"nameserver {OUTSIDE_SERVER}\n",
+        "/etc/resolv.conf": f"nameserver {UPSTREAM_NAMESERVER}\n",
         "/var/lib/kubelet/config.yaml": to_yaml(CONFIG),
     }
     if machine.role == CONTROL_PLANE:
@@ -67,7 +67,7 @@ def default_manifests(world: "World", node: str) -> dict[str, str]:
     for run in kubelet.pods.values() if kubelet.manifests is UNSET else ():
         if run.is_static:
             name = run.pod.spec.containers[0].name
-            found[f"{FOLDER}/{name}.yaml"] = _manifest(world, run, name)
+            found[f"{STATIC_POD_PATH}/{name}.yaml"] = _manifest(world, run, name)
     return found
 
 
@@ -79,7 +79,7 @@ CONFIG: dict[str, Any] = {
     "containerRuntimeEndpoint": SOCKET,
     "kind": "KubeletConfiguration",
     "rotateCertificates": True,
-    "staticPodPath": FOLDER,
+    "staticPodPath": STATIC_POD_PATH,
 }
 
 
@@ -101,7 +101,7 @@ def _of_pod(world: "World", run: PodRun) -> dict[str, str]:
     """Return the files that a node has for one of its pods."""
     meta = run.pod.metadata
     uid = meta.annotations.get(HASH, meta.uid)
-    found = {f"/var/lib/kubelet/pods/{uid}/etc-hosts": hosts_of(run.pod, run.ip)}
+    found = {f"/var/lib/kubelet/pods/{uid}/etc-hosts": render_hosts_file(run.pod, run.ip)}
     for path, text in run.written.items():
         found[f"/var/lib/kubelet/pods/{uid}/volumes/kubernetes.io~empty-dir{path}"] = text
     for name, number, text in _logs(world, run):
@@ -124,7 +124,7 @@ def _logs(world: "World", run: PodRun) -> Iterator[tuple[str, int, str]]:
     if any("hostPath" in each for each in run.pod.spec.rest.get("volumes") or ()):
         # Its program may read the logs of others, and they would be read for its own log.
         return
-    for name, number, lines in kept_logs(world, run.pod):
+    for name, number, lines in list_stored_logs(world, run.pod):
         text = "".join(
             f"{world.calendar.rfc3339(line.at)[:-1]}.{line.at % 1000:03d}000000Z stdout F {line.text}\n"
             for line in lines

@@ -5,16 +5,16 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from simulation.kube.network.hops import (
-    EMPTY,
-    NO_ANSWER,
-    NO_NAME,
+    EMPTY_REPLY,
+    NO_RESPONSE,
     NO_TLS,
     REFUSED,
+    UNRESOLVED_HOST,
     Request,
     Trace,
 )
-from simulation.kube.network.knowledge import services_known
-from simulation.kube.network.trace import from_pod
+from simulation.kube.network.knowledge import get_service_map
+from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.wording import PORT_MAX
 from simulation.kubectl.grammar.numbers import is_unsigned_int
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 DISCARD = 9
 """A port at which nobody listens: who refuses there is alive."""
-ANSWERED = (EMPTY, NO_TLS)
+ANSWERED = (EMPTY_REPLY, NO_TLS)
 """What goes wrong after a connection was made."""
 
 
@@ -38,7 +38,7 @@ def actual_pod_ip(world: "World", pod: Pod) -> str:
 
 
 def _tried(world: "World", pod: Pod, host: str, port: int) -> Trace:
-    return from_pod(world, pod, Request(host, port=port))
+    return trace_from_pod(world, pod, Request(host, port=port))
 
 
 def _no_port(program: str, port: str) -> Output | None:
@@ -61,7 +61,7 @@ def nc(world: "World", pod: Pod, words: list[str]) -> Output:
     if refused := _no_port("nc", port):
         return refused
     done = _tried(world, pod, host, int(port))
-    if done.trouble == NO_NAME and not done.code:
+    if done.trouble == UNRESOLVED_HOST and not done.code:
         return Output("", f"nc: bad address '{host}'\n", 1, took_ms=done.duration_ms)
     where = f"{host} ({done.address or host}:{port})"
     if done.code or done.trouble in ANSWERED:
@@ -82,7 +82,7 @@ def telnet(world: "World", pod: Pod, words: list[str]) -> Output:
     if refused := _no_port("telnet", port):
         return refused
     done = _tried(world, pod, host, int(port))
-    if done.trouble == NO_NAME and not done.code:
+    if done.trouble == UNRESOLVED_HOST and not done.code:
         return Output("", f"telnet: bad address '{host}'\n", 1, took_ms=done.duration_ms)
     if done.code or done.trouble in ANSWERED:
         return Output(f"Connected to {host}\nConnection closed by foreign host\n", "", 1)
@@ -99,11 +99,11 @@ def ping(world: "World", pod: Pod, words: list[str]) -> Output:
         raise not_simulated_error(" ".join(words), "ping -c 3 HOST")
     host, sent = names[0], min(int(count[1]), PINGS_MAX)
     done = _tried(world, pod, host, DISCARD)
-    if done.trouble == NO_NAME and not done.code:
+    if done.trouble == UNRESOLVED_HOST and not done.code:
         return Output("", f"ping: bad address '{host}'\n", 1, took_ms=done.duration_ms)
     address = done.address or host
-    is_service = services_known(world, pod.spec.node_name).at(address) is not None
-    is_alive = not is_service and done.trouble != NO_ANSWER
+    is_service = get_service_map(world, pod.spec.node_name).at(address) is not None
+    is_alive = not is_service and done.trouble != NO_RESPONSE
     lines = [f"PING {host} ({address}): 56 data bytes"]
     if is_alive:
         lines += [f"64 bytes from {address}: seq={n} ttl=62 time=0.5 ms" for n in range(sent)]

@@ -9,7 +9,7 @@ import msgspec
 
 from simulation.kernel.messages import message
 from simulation.kube.network.hops import Trace
-from simulation.kube.network.trace import from_outside, from_pod
+from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.output.forms import Output
@@ -32,7 +32,7 @@ def request(world: "World", words: list[str]) -> Output:
     url, sender = parse_request_args(words)
     wanted = replace(parse_url(url), connection=world.sessions.repeats.again)
     if not sender:
-        return Output(_text(from_outside(world, wanted)))
+        return Output(_text(trace_from_outside(world, wanted)))
     key = resolve_pod_key(world, sender)
     pod = world.store.get(Pod, key)
     if pod is None:
@@ -42,7 +42,7 @@ def request(world: "World", words: list[str]) -> Output:
         )
     if not world.is_up(pod.spec.node_name) or not pod.spec.node_name:
         raise CommandError(message("request-pod-not-running", name=pod.metadata.name))
-    return Output(_text(from_pod(world, pod, wanted)))
+    return Output(_text(trace_from_pod(world, pod, wanted)))
 
 
 def parse_request_args(words: list[str]) -> tuple[str, str]:

@@ -6,8 +6,8 @@ from urllib.parse import urljoin
 import msgspec
 
 from simulation.kernel.units import SECOND
-from simulation.kube.network.hops import NO_NAME, REFUSED, Request, Trace
-from simulation.kube.network.trace import from_pod
+from simulation.kube.network.hops import REFUSED, UNRESOLVED_HOST, Request, Trace
+from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.grammar.numbers import is_unsigned_int
 from simulation.kubectl.output.forms import Output
@@ -46,7 +46,7 @@ def wget(world: "World", pod: Pod, words: list[str]) -> Output:
         request = msgspec.structs.replace(
             parse_url(url), headers=headers, header=host, connection=world.sessions.repeats.again
         )
-        done = from_pod(world, pod, request)
+        done = trace_from_pod(world, pod, request)
         trouble = _trouble(done, request, given.get("T", ""))
         if trouble:
             return Output("", f"{told}wget: {trouble}\n", 1, took_ms=done.duration_ms)
@@ -106,7 +106,7 @@ def _header(text: str) -> tuple[str, str]:
 
 def _trouble(done: Trace, request: Request, wait: str) -> str:
     """Return what wget says of a request without an answer; it looks at no certificate."""
-    if done.trouble == NO_NAME and done.code == 0:
+    if done.trouble == UNRESOLVED_HOST and done.code == 0:
         return f"bad address '{request.host}'"
     if is_unsigned_int(wait) and int(wait) and done.duration_ms >= int(wait) * SECOND:
         return "download timed out"

@@ -23,7 +23,7 @@ class Cut(CommandRecord, frozen=True, tag="cut"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Cut."""
-        cables.cut(world, self.a, self.b, self.one_way)
+        cables.cut_link(world, self.a, self.b, self.one_way)
 
 
 class Delay(CommandRecord, frozen=True, tag="delay"):
@@ -36,7 +36,7 @@ class Delay(CommandRecord, frozen=True, tag="delay"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Slow down."""
-        cables.delay(world, self.a, self.b, self.ms, self.one_way)
+        cables.delay_link(world, self.a, self.b, self.ms, self.one_way)
 
 
 class Loss(CommandRecord, frozen=True, tag="loss"):
@@ -49,7 +49,7 @@ class Loss(CommandRecord, frozen=True, tag="loss"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Lose them."""
-        cables.lose(world, self.a, self.b, self.percent, self.one_way)
+        cables.set_packet_loss(world, self.a, self.b, self.percent, self.one_way)
 
 
 class Hold(CommandRecord, frozen=True, tag="hold"):
@@ -61,7 +61,7 @@ class Hold(CommandRecord, frozen=True, tag="hold"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Hold."""
-        cables.hold(world, self.a, self.b, self.one_way)
+        cables.hold_link(world, self.a, self.b, self.one_way)
 
 
 class Release(CommandRecord, frozen=True, tag="release"):
@@ -72,7 +72,7 @@ class Release(CommandRecord, frozen=True, tag="release"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Release."""
-        cables.release(world, self.a, self.b)
+        cables.release_link(world, self.a, self.b)
 
 
 class Heal(CommandRecord, frozen=True, tag="heal"):

@@ -20,7 +20,7 @@ class Leak(CommandRecord, frozen=True, tag="leak"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Take it."""
-        processes.leak(world, self.pod, self.memory)
+        processes.leak_memory(world, self.pod, self.memory)
 
 
 class KillContainer(CommandRecord, frozen=True, tag="kill-container"):

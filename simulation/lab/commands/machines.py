@@ -66,7 +66,7 @@ class ProvokeSplitVote(CommandRecord, frozen=True, tag="provoke-split-vote"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Set their timers."""
-        elections.provoke_split_vote(world)
+        elections.force_split_vote(world)
 
 
 class AddWorker(CommandRecord, frozen=True, tag="add-worker"):

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from simulation.kube.network.flows import ANSWERS, Target, solve
+from simulation.kube.network.flows import RESPONDS, Target, solve_flow
 from simulation.kube.rules.routing import PREFIX, Rule, route
 
 Given = dict[str, Any]
@@ -35,8 +35,8 @@ def ingress_class(given: Given) -> Given:
 
 
 def load_balancing(given: Given) -> Given:
-    pods = [Target(f"pod-{n}", ANSWERS) for n in range(given["backend_ready_pods"])]
-    rates = solve(given["requests"] * 1000, pods)
+    pods = [Target(f"pod-{n}", RESPONDS) for n in range(given["backend_ready_pods"])]
+    rates = solve_flow(given["requests"] * 1000, pods)
     return {
         "status_of_every_response": 200 if rates.ok == rates.total() else 500,
         "distinct_pods_that_answered": sum(rate > 0 for _, rate in rates.pods),

@@ -9,7 +9,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.api.mutating import mutate_object
 from simulation.kube.controllers.heartbeats import SEEN_AFTER, NodeLease
 from simulation.kube.controllers.node_lifecycle import POD, no_schedule
-from simulation.kube.kubelet.stages import ContainerRun, crash_delay, next_crash_delay
+from simulation.kube.kubelet.stages import ContainerRun, crash_delay, increase_crash_backoff
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Pod, PodSpec, PodStatus, Toleration
 from simulation.kube.rules import backoff, zones
@@ -272,7 +272,7 @@ def crashloop_runs(given: Given) -> Given:
         finished = now + round(seconds * SECOND)
         delays.append(crash_delay(container, finished) / SECOND)
         now = finished + crash_delay(container, finished)
-        next_crash_delay(container, finished, now)
+        increase_crash_backoff(container, finished, now)
     return {"delay_before_restart_after_failure_s": delays}
 
 

@@ -5,8 +5,8 @@ from typing import Any
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Phase, Timeline
-from simulation.kube.etcd.group import Consensus
-from simulation.kube.etcd.state import ConsensusState
+from simulation.kube.etcd.group import RaftGroup
+from simulation.kube.etcd.state import RaftGroupState
 from simulation.raft.roles import Role
 
 Applied = tuple[str, int, int, Any, int]
@@ -40,9 +40,9 @@ class SmallWorld:
         self.thaw(None)
         self.consensus.start(self.names, 0, leader)
 
-    def thaw(self, state: ConsensusState | None) -> None:
+    def thaw(self, state: RaftGroupState | None) -> None:
         """Go on with what a checkpoint kept; None founds a new group."""
-        self.consensus = Consensus(
+        self.consensus = RaftGroup(
             self.timeline,
             self.dice,
             self,

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from simulation.docker.texts import human_duration, human_size
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
-from simulation.kube.kubelet.logs import kept_logs
-from simulation.kube.kubelet.stages import ContainerRun, PodRun, definition_of
+from simulation.kube.kubelet.logs import list_stored_logs
+from simulation.kube.kubelet.stages import ContainerRun, PodRun, effective_spec
 from simulation.kube.kubelet.state import RUNTIME
 from simulation.kube.kubelet.status import container_id
 from simulation.kubectl.grammar.errors import CommandError
@@ -115,7 +115,7 @@ def _ps(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     rows += [
         [
             each.number[:ID],
-            _number(definition_of(each.run, each.own).image)[:ID],
+            _number(effective_spec(each.run, each.own).image)[:ID],
             f"{human_duration(world.now - each.started)} ago",
             each.state,
             each.own.name,
@@ -168,7 +168,7 @@ def _logs(world: "World", machine: Machine, line: ParsedArgs) -> Output:
         raise CommandError(f"FATA[0000] rpc error: code = NotFound desc = {what}", 1)
     kept = {
         number: lines
-        for name, number, lines in kept_logs(world, made.run.pod)
+        for name, number, lines in list_stored_logs(world, made.run.pod)
         if name == made.own.name
     }
     lines = kept.get(made.attempt, [])

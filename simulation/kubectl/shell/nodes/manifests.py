@@ -11,7 +11,7 @@ from simulation.kube.api.manifests.defaults import with_defaults
 from simulation.kube.api.manifests.reading import LoadError, load_value
 from simulation.kube.api.updating import decode_manifest
 from simulation.kube.kubelet import manifest_folder
-from simulation.kube.kubelet.manifest_folder import FOLDER
+from simulation.kube.kubelet.manifest_folder import STATIC_POD_PATH
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.meta import OwnerReference
 from simulation.kube.objects.node import Node
@@ -50,13 +50,17 @@ def write_manifest(world: "World", node: str, path: str, text: str | None) -> No
     old, new = _pods(world, node, before), _pods(world, node, list_manifests(world, node))
     for key in sorted(old.keys() | new.keys()):
         if old.get(key) != new.get(key):
-            manifest_folder.changed(world, node, key, new.get(key), cause)
+            manifest_folder.on_manifest_changed(world, node, key, new.get(key), cause)
 
 
 def list_manifests(world: "World", node: str) -> dict[str, str]:
     """Return the files in the directory."""
     known = node_files.default_manifests(world, node) | world.machines[node].written
-    return {path: text for path, text in known.items() if path.startswith(f"{FOLDER}/") and text}
+    return {
+        path: text
+        for path, text in known.items()
+        if path.startswith(f"{STATIC_POD_PATH}/") and text
+    }
 
 
 def _pods(world: "World", node: str, files: Mapping[str, str]) -> dict[str, Pod]:

@@ -9,7 +9,7 @@ from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import power
 from simulation.kube.kubelet import files, held
-from simulation.kube.kubelet.manifest_folder import FOLDER
+from simulation.kube.kubelet.manifest_folder import STATIC_POD_PATH
 from simulation.kube.kubelet.sharing import node_processes
 from simulation.kube.reasons import REASONS
 from simulation.kubectl.grammar.errors import CommandError
@@ -142,7 +142,7 @@ class NodeHost(RemoteHost):
 
     def refusal(self, path: str) -> str:
         """Return what a shell says of a file that stays as it is; empty if it may change."""
-        if path not in self.own or path.startswith(f"{FOLDER}/"):
+        if path not in self.own or path.startswith(f"{STATIC_POD_PATH}/"):
             return ""
         return message("node-file-read-only", shell="bash", path=path) + "\n"
 
@@ -153,15 +153,15 @@ class NodeHost(RemoteHost):
         if refused:
             return refused
         self.act()
-        if files.is_full(world, text):
+        if files.exceeds_write_limit(world, text):
             return f"bash: {path}: No space left on device\n"
-        if path.startswith(f"{FOLDER}/"):
+        if path.startswith(f"{STATIC_POD_PATH}/"):
             manifests.write_manifest(world, name, path, text)
         elif text is None:
             self.machine.written.pop(path, None)
         else:
             self.machine.written[path] = text
-        held.look_again(world, world.kubelets.get(name))
+        held.schedule_setup_retries(world, world.kubelets.get(name))
         known = {**self.place.files, path: text}
         kept = {each: held_text for each, held_text in known.items() if held_text is not None}
         self.place = msgspec.structs.replace(self.place, files=kept)

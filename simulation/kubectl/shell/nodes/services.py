@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Protocol
 
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.faults import processes
-from simulation.kube.kubelet.sharing import SYSTEM
+from simulation.kube.kubelet.sharing import SYSTEM_PROCESSES
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
@@ -126,7 +126,7 @@ def _status(node: ServiceHost, name: str, verb: str) -> Output:
         text += [
             f"   Main PID: {number} ({name})",
             f"     CGroup: /system.slice/{name}.service",
-            f"             └─{number} {SYSTEM[process]}",
+            f"             └─{number} {SYSTEM_PROCESSES[process]}",
         ]
     else:
         text += [f"   Main PID: {number} (code=exited, status=0/SUCCESS)"]

@@ -16,7 +16,7 @@ from simulation.kernel.timeline import Timeline
 from simulation.kernel.units import SECOND
 from simulation.kube.api.admission import commit
 from simulation.kube.kubelet import kubelet, outages, timers
-from simulation.kube.kubelet.node_status import node_object
+from simulation.kube.kubelet.node_status import make_initial_node
 from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.meta import ObjectMeta, Resources
@@ -97,7 +97,7 @@ class SmallWorld:
         self.machines[name] = machine
         self.kubelets.add(self, name, connected=True)
         self.kubelets.get(name).listed = True
-        self._put(node_object(machine, 0, 110))
+        self._put(make_initial_node(machine, 0, 110))
 
     def _put(self, obj: Any) -> None:
         result = commit(self, Write("create", obj, BECAUSE), "test", ())
@@ -180,24 +180,24 @@ class SmallWorld:
         self.scheduler.heard(self, changes)
         for name in sorted(self.machines):
             if name not in self.cut:
-                kubelet.heard(self, name, changes)
+                kubelet.on_watch_events(self, name, changes)
 
     def disconnect(self, name: str) -> None:
         self.cut.append(name)
-        kubelet.lost(self, name)
+        kubelet.on_disconnected(self, name)
 
     def reconnect(self, name: str) -> None:
         self.cut.remove(name)
-        kubelet.relisted(self, name)
-        kubelet.connected(self, name)
+        kubelet.on_relist(self, name)
+        kubelet.on_connected(self, name)
 
     def power_off(self, name: str) -> None:
-        outages.power_off(self, name)
+        outages.on_power_off(self, name)
         machines.switch_off(self.machines[name], self.now)
 
     def power_on(self, name: str) -> None:
         machines.finish_boot(self.machines[name], self.now)
-        outages.power_on(self, name)
+        outages.on_boot(self, name)
 
     def said(self, reason: str) -> list[str]:
         """Return every message of a reason so far, as often as it was said."""

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from simulation.kube.kubelet import kubelet
-from simulation.kube.kubelet.adoption import adopt
+from simulation.kube.kubelet.adoption import add_running_pod
 from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.scheduler.state import SchedulerState
 from simulation.kube.settings import Settings
@@ -36,9 +36,9 @@ def test_a_pod_of_a_new_lab_runs_from_the_start_and_needs_no_report():
     world = SmallWorld()
     world.create(a_pod("web"))
     world.timeline = type(world.timeline)()
-    pod = adopt(world, world.pod("web"), 0)
+    pod = add_running_pod(world, world.pod("web"), 0)
 
-    kubelet.relisted(world, "worker-1")
+    kubelet.on_relist(world, "worker-1")
 
     assert pod.status.phase == "Running"
     assert is_serving(world.machines["worker-1"], pod.metadata.uid, 0, 80)

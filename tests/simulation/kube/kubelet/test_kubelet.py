@@ -346,7 +346,7 @@ def test_a_killed_container_comes_back_in_the_same_pod():
     world.advance(10)
     uid = world.pod("web").metadata.uid
 
-    kubelet.kill(world, "worker-1", uid, "main", 1)
+    kubelet.kill_container_process(world, "worker-1", uid, "main", 1)
     assert world.machines["worker-1"].processes == {}
     world.advance(3)
 
@@ -434,7 +434,7 @@ def test_a_pod_whose_image_became_a_typo_can_be_deleted_while_its_end_is_noticed
     world = SmallWorld()
     world.create(a_pod("web"))
     world.advance(10)
-    kubelet.kill(world, "worker-1", world.pod("web").metadata.uid, "main", 0)
+    kubelet.kill_container_process(world, "worker-1", world.pod("web").metadata.uid, "main", 0)
 
     with_image(world, "web", "Nginx")
     world.delete("web")
@@ -587,7 +587,7 @@ def test_a_new_kubelet_that_lists_what_it_has_already_heard_of_changes_nothing()
     world = SmallWorld()
     world.kubelets.get("worker-1").listed = False
     world.create(a_pod("web"))
-    kubelet.connected(world, "worker-1")
+    kubelet.on_connected(world, "worker-1")
 
     world.advance(15)
 
@@ -602,7 +602,7 @@ def test_a_kubelet_that_is_cut_off_goes_on_with_what_it_knows():
     world.disconnect("worker-1")
     world.delete("old")
     world.create(a_pod("new"))
-    kubelet.kill(world, "worker-1", world.pod("web").metadata.uid, "main", 1)
+    kubelet.kill_container_process(world, "worker-1", world.pod("web").metadata.uid, "main", 1)
     world.advance(60)
     running = sorted(each.owner_name for each in world.machines["worker-1"].processes.values())
     assert running == ["default/old", "default/web"]
@@ -672,7 +672,9 @@ def test_the_mirror_of_a_static_pod_is_written_anew_while_its_containers_stay():
     assert len(world.machines["worker-1"].processes) == 1
     assert restarts(world, "etcd-worker-1") == 0
 
-    kubelet.kill(world, "worker-1", world.pod("etcd-worker-1").metadata.uid, "main", 1)
+    kubelet.kill_container_process(
+        world, "worker-1", world.pod("etcd-worker-1").metadata.uid, "main", 1
+    )
     world.advance(10)
 
     assert is_ready(world, "etcd-worker-1")

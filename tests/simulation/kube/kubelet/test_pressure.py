@@ -7,7 +7,7 @@ import pytest
 
 from simulation.kernel.units import GIB, MIB, MINUTE, SECOND
 from simulation.kube.api.printing.pods import pod_status
-from simulation.kube.kubelet.pressure import DISK, MEMORY, rejection
+from simulation.kube.kubelet.pressure import DISK, MEMORY, check_pressure_admission
 from simulation.kube.kubelet.stages import KubeletState
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.rules.node_pressure import (
@@ -177,7 +177,7 @@ TOLERANT = Toleration("node.kubernetes.io/memory-pressure", "Exists")
 def test_who_is_let_in_under_pressure(name: str, pressure: str, pod: Any, is_taken: bool) -> None:
     kubelet = KubeletState(node="worker-1", pressures={pressure: 0})
 
-    assert (rejection(kubelet, pod) is None) is is_taken, name
+    assert (check_pressure_admission(kubelet, pod) is None) is is_taken, name
 
 
 def test_a_machine_that_is_shut_down_in_order_stops_its_pods_first() -> None:

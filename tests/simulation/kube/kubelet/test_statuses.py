@@ -3,7 +3,7 @@
 import msgspec
 
 from simulation.kernel.units import SECOND
-from simulation.kube.kubelet.status import status_of
+from simulation.kube.kubelet.status import generate_pod_status
 from simulation.lab import commands
 from simulation.scenarios.player import Player
 from simulation.scenarios.script import parse_script
@@ -114,11 +114,11 @@ def test_a_status_worked_out_from_itself_is_the_same() -> None:
             for name, kubelet in lab.world.kubelets.state.kubelets.items():
                 address = lab.world.machines[name].address
                 for run in kubelet.pods.values():
-                    status = status_of(run, address, lab.now)
+                    status = generate_pod_status(run, address, lab.now)
                     again = msgspec.structs.replace(
                         run, posted=status, posted_version=lab.world.store.version + 1
                     )
-                    assert status_of(again, address, lab.now + SECOND) == status
+                    assert generate_pod_status(again, address, lab.now + SECOND) == status
 
 
 def test_the_others_wait_until_the_startup_probe_of_a_sidecar_has_succeeded() -> None:

@@ -32,7 +32,7 @@ def a_route(service: str = "default/web", **failed: int) -> Route:
 def test_users_fail_from_one_failure_in_two_seconds_on(
     routes: dict[str, Route], failing: list[str]
 ) -> None:
-    assert complaints.failing(routes) == failing
+    assert complaints.failing_services(routes) == failing
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_the_change_of_a_moment_ago_is_the_cause(key: str, age: int, is_cause: b
         story=lambda key, subject, causes, **params: told.append(causes),
     )
 
-    complaints.tell(world, [], ["web"])
+    complaints.record_failure_change(world, [], ["web"])
 
     assert told == [(number,) if is_cause else ()]
 
@@ -72,7 +72,7 @@ def test_the_latest_fault_is_a_cause_of_its_own_kind() -> None:
         story=lambda key, subject, causes, **params: told.append((key, causes)),
     )
 
-    complaints.tell(world, ["web"], [])
-    complaints.tell(world, ["web"], ["web"])
+    complaints.record_failure_change(world, ["web"], [])
+    complaints.record_failure_change(world, ["web"], ["web"])
 
     assert told == [("users-recover", (fault,))]

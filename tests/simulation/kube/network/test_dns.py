@@ -4,9 +4,9 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.network import dns
-from simulation.kube.network.hops import NO_ANSWER, NO_NAME, REFUSED, Request, Trace
-from simulation.kube.network.resolver import Resolver, search_list
-from simulation.kube.network.trace import from_pod
+from simulation.kube.network.hops import NO_RESPONSE, REFUSED, UNRESOLVED_HOST, Request, Trace
+from simulation.kube.network.resolver import ResolvConf, search_list
+from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
 from tests.simulation.kube.faults.test_power import do
@@ -47,7 +47,7 @@ def with_services() -> Lab:
 
 
 def asked(lab: Lab, host: str, port: int = 80) -> Trace:
-    return from_pod(lab.world, pod_of(lab), Request(host, "/", port))
+    return trace_from_pod(lab.world, pod_of(lab), Request(host, "/", port))
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def asked(lab: Lab, host: str, port: int = 80) -> Trace:
     ],
 )
 def test_a_resolver_goes_through_its_search_list(name, first, count):
-    names = Resolver((), search_list("default"), {"ndots": "5"}).candidates(name)
+    names = ResolvConf((), search_list("default"), {"ndots": "5"}).candidates(name)
 
     assert (names[0], len(names)) == (first, count)
 
@@ -68,15 +68,15 @@ def test_a_resolver_goes_through_its_search_list(name, first, count):
 @pytest.mark.parametrize(
     ("name", "status", "full"),
     [
-        ("web", dns.FOUND, "web.default.svc.cluster.local"),
-        ("WEB.default", dns.FOUND, "web.default.svc.cluster.local"),
-        ("kube-dns.kube-system", dns.FOUND, "kube-dns.kube-system.svc.cluster.local"),
-        ("kube-dns", dns.NO_SUCH_NAME, "kube-dns"),
-        ("10-244-11-5.default.pod", dns.FOUND, "10-244-11-5.default.pod.cluster.local"),
-        ("shop.local", dns.FOUND, "shop.local"),
-        ("example.org", dns.FOUND, "example.org"),
-        ("shop.example.org", dns.NO_SUCH_NAME, "shop.example.org"),
-        ("nobody", dns.FOUND, "nobody.default.svc.cluster.local"),
+        ("web", dns.NOERROR, "web.default.svc.cluster.local"),
+        ("WEB.default", dns.NOERROR, "web.default.svc.cluster.local"),
+        ("kube-dns.kube-system", dns.NOERROR, "kube-dns.kube-system.svc.cluster.local"),
+        ("kube-dns", dns.NXDOMAIN, "kube-dns"),
+        ("10-244-11-5.default.pod", dns.NOERROR, "10-244-11-5.default.pod.cluster.local"),
+        ("shop.local", dns.NOERROR, "shop.local"),
+        ("example.org", dns.NOERROR, "example.org"),
+        ("shop.example.org", dns.NXDOMAIN, "shop.example.org"),
+        ("nobody", dns.NOERROR, "nobody.default.svc.cluster.local"),
     ],
 )
 def test_names_are_found_as_in_a_cluster(name, status, full):
@@ -181,12 +181,12 @@ def test_a_pod_asks_whom_its_dns_policy_names():
     ("host", "port", "code", "trouble"),
     [
         ("web", 80, 200, ""),
-        ("web", 81, 0, NO_ANSWER),
+        ("web", 81, 0, NO_RESPONSE),
         ("nobody", 80, 0, REFUSED),
-        ("missing", 80, 0, NO_NAME),
+        ("missing", 80, 0, UNRESOLVED_HOST),
         ("all", 8080, 200, ""),
         ("kubernetes", 443, 403, ""),
-        ("10.244.99.9", 80, 0, NO_ANSWER),
+        ("10.244.99.9", 80, 0, NO_RESPONSE),
     ],
 )
 def test_a_request_from_a_pod_ends_as_kube_proxy_lets_it(host, port, code, trouble):
@@ -211,10 +211,10 @@ def test_a_coredns_that_is_cut_off_goes_on_with_what_it_knew():
         found = dns.lookup(lab.world, pod_of(lab), "late")
         node = pod_of(lab, found.server).spec.node_name
         answers[node] = found.status
-        assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.FOUND
+        assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.NOERROR
         lab.advance(lab.now + SECOND)
 
-    assert answers == {"worker-2": dns.NO_SUCH_NAME, "worker-4": dns.FOUND}
+    assert answers == {"worker-2": dns.NXDOMAIN, "worker-4": dns.NOERROR}
 
 
 def test_a_coredns_that_starts_without_the_api_knows_nothing():
@@ -222,13 +222,13 @@ def test_a_coredns_that_starts_without_the_api_knows_nothing():
     for name in ("cp-1", "cp-2", "cp-3"):
         do(lab, **{"do": "power-off", "node": name})
     lab.advance(lab.now + 5 * SECOND)
-    assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.FOUND
+    assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.NOERROR
 
     for key in [key for key in lab.world.store.keys(Pod) if key.startswith("kube-system/coredns")]:
         do(lab, **{"do": "kill-container", "pod": key, "container": "coredns"})
     lab.advance(lab.now + 20 * SECOND)
 
-    assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.CANNOT_SAY
+    assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.SERVFAIL
 
 
 def test_without_a_coredns_that_answers_a_lookup_times_out():

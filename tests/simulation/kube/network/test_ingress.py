@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kube.network.hops import Request
-from simulation.kube.network.trace import from_outside
+from simulation.kube.network.trace import trace_from_outside
 from simulation.kube.rules.routing import BALANCER_ADDRESS
 from simulation.kubectl.shell.urls import parse_url
 from simulation.lab.lab import Lab
@@ -183,15 +183,15 @@ def test_without_its_secret_a_host_shows_the_false_certificate(lab: Lab) -> None
 
 def test_a_path_may_be_a_regular_expression_and_be_rewritten(lab: Lab) -> None:
     for asked, path in (("/app/users/7", "/users/7"), ("/APP/", "/"), ("/app", "/")):
-        found = from_outside(lab.world, Request("rw.test", asked))
+        found = trace_from_outside(lab.world, Request("rw.test", asked))
         assert (found.code, found.path) == (200, path)
 
-    assert from_outside(lab.world, Request("rw.test", "/apple")).code == 404
+    assert trace_from_outside(lab.world, Request("rw.test", "/apple")).code == 404
 
 
 def answering(lab: Lab, url: str) -> str:
     """Return the workload that answers, or the status."""
-    done = from_outside(lab.world, parse_url(url))
+    done = trace_from_outside(lab.world, parse_url(url))
     return done.pod.partition("/")[2].partition("-")[0] or str(done.code)
 
 

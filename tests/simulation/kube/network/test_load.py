@@ -3,8 +3,8 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.network.load import RAMP, SPIKE, WAVE, Course, reconnected
-from simulation.kube.network.meters import Meter, Scrapes, follow
+from simulation.kube.network.load import RAMP, SPIKE, WAVE, LoadPattern, redistribute_connections
+from simulation.kube.network.meters import CpuCounter, ScrapeSchedule, update_counters
 from simulation.lab import commands
 from simulation.lab.conditions import Observer, Watch
 from simulation.lab.lab import Lab, RefusedCommand
@@ -31,7 +31,7 @@ def load(lab: Lab, **given: object) -> object:
     ],
 )
 def test_a_course_is_where_it_should_be_at_each_instant(shape, rates):
-    course = Course(shape, 100, 700, 5 * SECOND, 60 * SECOND)
+    course = LoadPattern(shape, 100, 700, 5 * SECOND, 60 * SECOND)
 
     assert {at: course.rate_at((5 + at) * SECOND) for at in rates} == rates
 
@@ -91,33 +91,33 @@ def test_connections_that_are_kept_leave_new_pods_idle_until_some_break():
 
 
 def test_no_connection_is_lost_or_made_up():
-    held = reconnected({}, ["a", "b", "c"])
+    held = redistribute_connections({}, ["a", "b", "c"])
     for answering in (["a", "b", "c", "new"], ["b", "new"], [], ["x", "y", "z", "b"]):
-        held = reconnected(held, answering)
+        held = redistribute_connections(held, answering)
         assert sum(held.values()) == 3_000
     assert held["b"] > held["x"]
 
 
 def test_a_meter_tells_what_lies_between_two_scrapes():
-    scrapes, meters = Scrapes(3, 15), {}
+    scrapes, meters = ScrapeSchedule(3, 15), {}
     used = dict.fromkeys(range(40), 0)
     for now in range(39, 200):
         load = {"web": (now * 7 // 20) % 5}
-        follow(meters, load, now, scrapes)
+        update_counters(meters, load, now, scrapes)
         used[now + 1] = used[now] + load["web"]
         latest = scrapes.latest(now)
         told = meters["web"].between_scrapes(now, scrapes) if "web" in meters else 0
         assert told == used[latest] - used[latest - 15], now
 
-    follow(meters, {}, 200, scrapes)
-    follow(meters, {}, 260, scrapes)
+    update_counters(meters, {}, 200, scrapes)
+    update_counters(meters, {}, 260, scrapes)
     assert meters == {}
 
 
 def test_a_meter_that_stands_still_shows_what_it_showed():
-    meter = Meter(100, 0)
-    meter.turn(0, 20, Scrapes(0, 15))
+    meter = CpuCounter(100, 0)
+    meter.turn(0, 20, ScrapeSchedule(0, 15))
 
-    assert meter.between_scrapes(29, Scrapes(0, 15)) == 1_500
-    assert meter.between_scrapes(30, Scrapes(0, 15)) == 500
-    assert meter.between_scrapes(45, Scrapes(0, 15)) == 0
+    assert meter.between_scrapes(29, ScrapeSchedule(0, 15)) == 1_500
+    assert meter.between_scrapes(30, ScrapeSchedule(0, 15)) == 500
+    assert meter.between_scrapes(45, ScrapeSchedule(0, 15)) == 0

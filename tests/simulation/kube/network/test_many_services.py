@@ -65,7 +65,7 @@ def test_an_ingress_controller_looks_only_at_services_that_its_rules_lead_to(
         View, "by", lambda self, index, value: asked.append(value) or by(self, index, value)
     )
 
-    tables = ingress_tables.tables_of(view)
+    tables = ingress_tables.build_ingress_tables(view)
 
     assert len(view.list(Service)) > MANY
     led_to = {each for rule in tables.rules for each in ingress_tables.backends_of(rule)}

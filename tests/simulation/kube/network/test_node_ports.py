@@ -3,8 +3,8 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.network.hops import NO_ANSWER, REFUSED, Request, Trace
-from simulation.kube.network.trace import from_outside, from_pod
+from simulation.kube.network.hops import NO_RESPONSE, REFUSED, Request, Trace
+from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.ingress.requests import USER_ADDRESS
@@ -38,7 +38,9 @@ def nodes_of(lab: Lab) -> list[str]:
 def asked(lab: Lab, node: str, port: int = PORT, sender: str = "") -> Trace:
     request = Request(lab.world.machines[node].address, "/", port)
     pod = lab.world.store.get(Pod, sender) if sender else None
-    return from_pod(lab.world, pod, request) if pod else from_outside(lab.world, request)
+    return (
+        trace_from_pod(lab.world, pod, request) if pod else trace_from_outside(lab.world, request)
+    )
 
 
 @pytest.mark.parametrize("kind", ["NodePort", "LoadBalancer"])
@@ -72,7 +74,7 @@ def test_local_traffic_goes_to_endpoints_of_the_node_and_is_dropped_elsewhere():
             pod = lab.world.store.get(Pod, done.pod)
             assert pod is not None and pod.spec.node_name == node
         else:
-            assert (done.code, done.trouble, done.duration_ms) == (0, NO_ANSWER, 3_000)
+            assert (done.code, done.trouble, done.duration_ms) == (0, NO_RESPONSE, 3_000)
 
 
 def test_a_pod_reaches_all_endpoints_by_the_port_of_its_own_node():
@@ -100,7 +102,7 @@ def test_a_node_that_is_off_is_silent_and_the_others_answer():
 
     silent = asked(lab, idle)
 
-    assert (silent.code, silent.trouble) == (0, NO_ANSWER)
+    assert (silent.code, silent.trouble) == (0, NO_RESPONSE)
     assert asked(lab, nodes_of(lab)[0]).code == 200
 
 
@@ -112,7 +114,7 @@ def test_a_node_that_hears_nothing_leads_to_the_old_endpoints():
     typed(lab, "kubectl scale deployment n --replicas=0")
     lab.advance(lab.now + 20 * SECOND)
 
-    assert asked(lab, idle).trouble == NO_ANSWER
+    assert asked(lab, idle).trouble == NO_RESPONSE
     other = next(node for node in WORKERS if node != idle)
     assert str(asked(lab, other).hops[-1].event).endswith("has no endpoints: rejected")
     assert not str(asked(lab, idle).hops[-1].event).endswith("rejected")
@@ -156,7 +158,7 @@ def test_a_service_for_udp_answers_no_request():
 
     assert (port.protocol, port.node_port > 0) == ("UDP", True)
     assert asked(lab, "worker-1", port.node_port).trouble == REFUSED
-    inside = from_pod(
+    inside = trace_from_pod(
         lab.world, lab.world.store.get(Pod, "default/report"), Request(service.spec.cluster_ip)
     )
     assert (inside.code, str(inside.hops[-2].event)) == (0, "has no port 80")

@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.network.hops import Request, Trace
-from simulation.kube.network.trace import from_outside
+from simulation.kube.network.trace import trace_from_outside
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab
 from tests.simulation.kube.network.test_ingress import an_ingress
@@ -45,7 +45,7 @@ def a_node_of_web(lab: Lab) -> str:
 
 def asked(lab: Lab, host: str) -> list[Trace]:
     """Return what many requests came to."""
-    return [from_outside(lab.world, Request(host, connection=n + 1)) for n in range(ASKED)]
+    return [trace_from_outside(lab.world, Request(host, connection=n + 1)) for n in range(ASKED)]
 
 
 def waits(trace: Trace, event: str) -> int:
