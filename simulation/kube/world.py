@@ -26,7 +26,7 @@ from simulation.kube.api.watches import Watch, Watches, WatchesState
 from simulation.kube.controllers import heartbeats, leader_election, leases, manager
 from simulation.kube.controllers.heartbeats import Heartbeats, HeartbeatsState
 from simulation.kube.controllers.leader_election import LeaderElection, LeaderElectionState
-from simulation.kube.controllers.manager import Manager, ManagerState
+from simulation.kube.controllers.manager import ControllerManager, ManagerState
 from simulation.kube.etcd import leadership
 from simulation.kube.etcd.group import RaftGroup
 from simulation.kube.etcd.leadership import LeadershipObserver, LeadershipState
@@ -124,7 +124,7 @@ class World(FaultsCluster):
         self.api = Api(state.api)
         self.server_health = ServerHealth(state.server_health)
         self.watches = Watches(state.watches)
-        self.manager = Manager(controllers.RECONCILERS, state.manager)
+        self.manager = ControllerManager(controllers.RECONCILERS, state.manager)
         self.scheduler = Scheduler(state.scheduler)
         restore_kubelet_state(state.kubelets, self.store)
         self.kubelets = Kubelets(state.kubelets)
@@ -226,7 +226,7 @@ class World(FaultsCluster):
         return reads.lookup_by_key(self, kind, key) if can_change else None
 
     def silent_leases(self) -> list[AnyObject]:
-        return leases.silent_leases(self)
+        return leases.compute_leases(self)
 
     def kubelet_works(self, node: str) -> bool:
         return self.kubelets.works(self, node)

@@ -9,7 +9,7 @@ from simulation.kube.api.authorization import (
     check_access,
     request_attributes,
 )
-from simulation.kube.rules.rbac import Question
+from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Requester, Write
 from simulation.kubectl.grammar.errors import CommandError, refusal_text
 from simulation.kubectl.grammar.parse import Call
@@ -73,10 +73,10 @@ def authorize_url(world: "World", call: Call, url: str) -> None:
     """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
     who = impersonated_user(call)
     if who is not None:
-        _raise(world, who, Question("get", url=url), "")
+        _raise(world, who, RequestAttributes("get", url=url), "")
 
 
-def _raise(world: "World", who: Requester, asked: Question, context: str) -> None:
+def _raise(world: "World", who: Requester, asked: RequestAttributes, context: str) -> None:
     refused = check_access(world, who, asked)
     if refused is not None:
         raise ForbiddenError(refusal_text(refused, context))

@@ -19,9 +19,9 @@ from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.workload import CronJob, Job
 from simulation.kube.rules.autoscaling.behaviors import DOWNSCALE_WINDOW
-from simulation.kube.rules.eviction import Timer
+from simulation.kube.rules.eviction import EvictionTimer
 from simulation.kube.rules.jobs import retries
-from simulation.kube.rules.pods import condition
+from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.taints import NO_EXECUTE
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.lab import scaling
@@ -99,7 +99,7 @@ def is_monitoring_nodes(world: "World") -> bool:
 
 def _judged_at(world: "World", node: str) -> Instant | None:
     found = world.store.get(Node, node)
-    ready = condition(found, "Ready") if found is not None else None
+    ready = get_condition(found, "Ready") if found is not None else None
     if ready is None or ready.status == "Unknown":
         return None
     return world.heartbeats.judged_at(world, node)
@@ -119,7 +119,7 @@ def next_eviction_at(world: "World", node: str) -> Instant | None:
         return None
     pods = [pod.metadata.uid for _, pod in world.store.by(PODS_BY_NODE, node)]
     notes = [queue.notes.get(f"{node}/{uid}") for uid in pods]
-    dues = [Timer(*note).due for note in notes if note is not None]
+    dues = [EvictionTimer(*note).due for note in notes if note is not None]
     return min((due for due in dues if due > world.now), default=None)
 
 
@@ -210,8 +210,8 @@ def _jobs(world: "World") -> list[Countdown]:
         note = queue.notes.get(job.metadata.uid) if job is not None else None
         if job is None or note is None or job.status.active:
             continue
-        failures = retries.Failures(*note)
-        due = retries.due(failures.in_a_row, failures.latest)
+        failures = retries.BackoffRecord(*note)
+        due = retries.next_retry_at(failures.in_a_row, failures.latest)
         reason = Reason("waiting-for-replacement", {"job": job.metadata.name})
         is_long = due - failures.latest >= REPEAT_FROM
         waits.append(Countdown(due, failures.latest, reason, is_long))

@@ -81,7 +81,7 @@ def _found(world: World, scenario: dict[str, Any], calendar: Calendar) -> None:
     for obj in (*_objects_of(world, scenario.get("manifests", "")), *storage_classes()):
         _commit(world, obj)
     for daemonset in world.store.list(DaemonSet):
-        for write in history.newest(daemonset, [], world.calendar)[1]:
+        for write in history.ensure_update_revision(daemonset, [], world.calendar)[1]:
             _commit(world, write.object)
     if scenario.get("settled"):
         settling.create_initial_pods(world)

@@ -22,7 +22,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import Deployment
 from simulation.kube.rules import pods as rules
-from simulation.kube.rules.revisions import NUMBER, REVISION
+from simulation.kube.rules.revisions import INTEGER_PATTERN, REVISION
 from simulation.kube.scheduler.pod_infos import requests_of
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
 from simulation.kubectl.shell import curl as client
@@ -88,7 +88,7 @@ def reaches(facts: Facts, a: str, b: str) -> bool:
 
 
 def _is_ready(node: Node) -> bool:
-    found = rules.condition(node, "Ready")
+    found = rules.get_condition(node, "Ready")
     return found is not None and found.status == "True"
 
 
@@ -142,7 +142,7 @@ POD: dict[str, Field] = {
     "node": ("", lambda facts, pod: pod.spec.node_name),
     "status": ("", lambda facts, pod: pod_status(pod)),
     "ready": (False, lambda facts, pod: rules.is_ready(pod)),
-    "restarts": (0, lambda facts, pod: rules.restarts(pod)),
+    "restarts": (0, lambda facts, pod: rules.max_container_restarts(pod)),
     "ip": ("", lambda facts, pod: pod.status.pod_ip),
     "image": ("", lambda facts, pod: pod.spec.containers[0].image),
     "running": (False, _runs),
@@ -175,13 +175,13 @@ def pods(facts: Facts, app: str) -> list[Fact]:
 
 
 def _is_stuck(facts: Facts, deployment: Deployment) -> bool:
-    found = rules.condition(deployment, "Progressing")
+    found = rules.get_condition(deployment, "Progressing")
     return found is not None and found.status == "False"
 
 
 def _revision(facts: Facts, deployment: Deployment) -> int:
     text = deployment.metadata.annotations.get(REVISION, "")
-    return int(text) if NUMBER.fullmatch(text) else 0
+    return int(text) if INTEGER_PATTERN.fullmatch(text) else 0
 
 
 def _images(facts: Facts, deployment: Deployment) -> list[str]:

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING
 from simulation.kernel.units import Instant
 from simulation.kube.controllers.horizontal_pod_autoscaler import (
     HorizontalPodAutoscalerController,
-    NoScale,
-    scale_of,
-    target_of,
+    ScaleUnavailableError,
+    get_scale,
+    get_scale_target,
 )
 from simulation.kube.network.metrics import MetricsApi
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.kinds import key_of
-from simulation.kube.rules.autoscaling.decisions import Decision, Memory, decide
+from simulation.kube.rules.autoscaling.decisions import Decision, ScalingHistory, decide
 from simulation.kube.store.view import View
 
 if TYPE_CHECKING:
@@ -40,8 +40,10 @@ def preview_decision(world: "World", autoscaler: HorizontalPodAutoscaler) -> Dec
     """Return what an autoscaler would decide right now, or None if it has nothing to scale."""
     view, namespace = View(world.store), autoscaler.metadata.namespace
     try:
-        target = target_of(view, namespace, autoscaler.spec.scale_target_ref)
-    except NoScale:
+        target = get_scale_target(view, namespace, autoscaler.spec.scale_target_ref)
+    except ScaleUnavailableError:
         return None
-    scale = scale_of(view, autoscaler, target)
-    return decide(autoscaler, scale, Memory(()), MetricsApi(world, is_present=True), world.now)
+    scale = get_scale(view, autoscaler, target)
+    return decide(
+        autoscaler, scale, ScalingHistory(()), MetricsApi(world, is_present=True), world.now
+    )

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
-from simulation.kube.rules.autoscaling.behaviors import WITHIN
+from simulation.kube.rules.autoscaling.behaviors import DESIRED_WITHIN_RANGE
 from simulation.kube.rules.autoscaling.decisions import Decision
 from simulation.kube.rules.autoscaling.recommendations import Recommendation
 from simulation.lab import scaling
@@ -52,7 +52,7 @@ def _goal(decision: Decision) -> int:
 
 def _limited_by(decision: Decision) -> str:
     limited = decision.limited
-    return limited.reason if limited is not None and limited.reason != WITHIN else ""
+    return limited.reason if limited is not None and limited.reason != DESIRED_WITHIN_RANGE else ""
 
 
 AUTOSCALER: dict[str, Field] = {

@@ -13,8 +13,8 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.admission import commit
 from simulation.kube.controllers import deployment, replicas
-from simulation.kube.controllers.daemonset import DaemonSetController, target_node
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.daemonset import DaemonSetController, target_node_name
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.kubelet.adoption import add_running_pod
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
@@ -82,7 +82,7 @@ def create_initial_pods(world: World) -> None:
         key = f"{daemonset.metadata.namespace}/{daemonset.metadata.name}"
         for pod in _created(daemons.reconcile(key, View(world.store), world.now, _tools(world))):
             assert isinstance(pod, Pod), "a DaemonSet creates pods"
-            _run(world, pod, room, target_node(pod))
+            _run(world, pod, room, target_node_name(pod))
     for each in world.store.list(Deployment):
         key = f"{each.metadata.namespace}/{each.metadata.name}"
         outcome = deployments.reconcile(key, View(world.store), world.now, _tools(world))
@@ -93,13 +93,13 @@ def create_initial_pods(world: World) -> None:
                 _run(world, replicas.new_pod(made), room)
 
 
-def _created(outcome: Outcome) -> list[AnyObject]:
+def _created(outcome: SyncResult) -> list[AnyObject]:
     return [each.object for batch in outcome.batches for each in batch if each.verb == "create"]
 
 
-def _tools(world: World) -> Tools:
+def _tools(world: World) -> SyncContext:
     """Return what controllers may use; what they tell now happened long ago, and is forgotten."""
-    return Tools(world.dice, world.settings, lambda *told: None, calendar=world.calendar)
+    return SyncContext(world.dice, world.settings, lambda *told: None, calendar=world.calendar)
 
 
 def _run(world: World, pod: Pod, room: Room, on: str = "") -> None:

@@ -13,7 +13,7 @@ from simulation.kube.faults.aftermath import (
     count_affected_requests,
 )
 from simulation.kube.objects.node import Node
-from simulation.kube.rules.pods import condition
+from simulation.kube.rules.pods import get_condition
 from simulation.lab.anticipation import next_eviction_at, not_ready_at
 from simulation.machines.machines import OFF
 
@@ -38,7 +38,7 @@ def clocks_row(world: "World") -> dict[str, Any] | None:
     name = mark.node
     machine = world.machines.get(name)
     node = world.store.get(Node, name)
-    ready = condition(node, "Ready") if node is not None else None
+    ready = get_condition(node, "Ready") if node is not None else None
     lease = world.heartbeats.state.leases.get(name)
     silent = lease is not None and not lease.renewing
     judged = not_ready_at(world, name)

@@ -19,9 +19,9 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
-from simulation.kube.rules.ingress.options import canary_of
+from simulation.kube.rules.ingress.options import parse_canary
 from simulation.kube.rules.names import HASH_LABEL, SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import condition, is_finished, is_ready
+from simulation.kube.rules.pods import get_condition, is_finished, is_ready
 from simulation.kube.rules.revisions import revision_of
 from simulation.kube.rules.routing import CLASS_ANNOTATION
 from simulation.kube.rules.zones import POOL_LABEL
@@ -75,7 +75,7 @@ def node_row(world: "World", node: Node) -> Row:
     """Return one node."""
     name = node.metadata.name
     requested = _requested(world, name)
-    ready = condition(node, "Ready")
+    ready = get_condition(node, "Ready")
     pool = node.metadata.labels.get(POOL_LABEL)
     return {
         "ready": ready.status if ready else "Unknown",
@@ -153,7 +153,7 @@ def pod_row(world: "World", key: str, pod: Pod, slot: int, services: list[str]) 
     workload = owner_of(world, pod)
     status = pod_status(pod)
     requests = requests_of(pod)
-    unscheduled = condition(pod, "PodScheduled") if not pod.spec.node_name else None
+    unscheduled = get_condition(pod, "PodScheduled") if not pod.spec.node_name else None
     return {
         "name": meta.name,
         "ns": meta.namespace,
@@ -276,7 +276,7 @@ def workload_rows(world: "World") -> Rows:
 
 def _is_stuck(deployment: Deployment) -> bool:
     """Tell whether a rollout has made no progress for longer than its deadline."""
-    progressing = condition(deployment, "Progressing")
+    progressing = get_condition(deployment, "Progressing")
     return progressing is not None and progressing.reason == "ProgressDeadlineExceeded"
 
 
@@ -324,7 +324,7 @@ def ingress_rows(world: "World") -> Rows:
     names = {ingress_key(each) for each in ingresses}
     for ingress in world.store.list(Ingress):
         meta = ingress.metadata
-        canary = canary_of(ingress, "")
+        canary = parse_canary(ingress, "")
         rules = [
             {
                 "host": rule.host,

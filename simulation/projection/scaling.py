@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.rules.autoscaling import behaviors
-from simulation.kube.rules.autoscaling.decisions import Decision, Sum
-from simulation.kube.rules.autoscaling.telling import is_share, name_of
+from simulation.kube.rules.autoscaling.decisions import Decision, MetricResult
+from simulation.kube.rules.autoscaling.telling import is_utilization_metric, metric_name
 from simulation.lab import scaling
 from simulation.lab.limits import PRESENT_SUMS_MAX
 
@@ -57,24 +57,24 @@ def _decided(decision: Decision) -> Row:
         "sums": [_sum(each) for each in decision.sums],
         "recommended": decision.recommended,
         "stabilized": stabilized.replicas if stabilized is not None else None,
-        "stabilized_by": _unless(stabilized, behaviors.READY),
-        "limited_by": _unless(limited, behaviors.WITHIN),
+        "stabilized_by": _unless(stabilized, behaviors.READY_FOR_NEW_SCALE),
+        "limited_by": _unless(limited, behaviors.DESIRED_WITHIN_RANGE),
         "held_until": decision.held_until,
         "trouble": decision.trouble,
     }
 
 
-def _unless(verdict: behaviors.Verdict | None, usual: str) -> str:
+def _unless(verdict: behaviors.NormalizedReplicas | None, usual: str) -> str:
     return verdict.reason if verdict is not None and verdict.reason != usual else ""
 
 
-def _sum(each: Sum) -> Row:
+def _sum(each: MetricResult) -> Row:
     """Return pods × used ÷ target = exact / 1000, rounded up to replicas."""
     found = each.recommendation
     return {
-        "metric": name_of(each.metric),
+        "metric": metric_name(each.metric),
         "type": each.metric.get("type", ""),
-        "percent": is_share(each.metric),
+        "percent": is_utilization_metric(each.metric),
         "pods": found.pods if found else 0,
         "used": found.used if found else 0,
         "target": found.target if found else 0,

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from simulation.kube.api.printing.tables import pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.pods import condition, is_ready
+from simulation.kube.rules.pods import get_condition, is_ready
 from simulation.projection import rows
 from simulation.projection.changes import Row, Rows, update_rows
 from simulation.projection.limits import UNWELL_PODS_TOLD_MAX
@@ -53,7 +53,7 @@ def letter_of(world: "World", pod: Pod) -> str:
     if pod.metadata.deletion_timestamp is not None:
         return "t"
     if not pod.spec.node_name:
-        scheduled = condition(pod, "PodScheduled")
+        scheduled = get_condition(pod, "PodScheduled")
         is_unfit = scheduled is not None and scheduled.reason == "Unschedulable"
         return UNFIT if is_unfit else WAITING
     parted = rows.pod_discrepancy(world, pod)

@@ -14,7 +14,7 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.api.manifests.codec import from_json, to_json
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.controllers.manager import Note, Reconciler, Tools
+from simulation.kube.controllers.manager import Note, Reconciler, SyncContext
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished, is_terminating
@@ -45,7 +45,7 @@ class Alone:
         end = self.now + PATIENCE
         for _ in range(VISITS_MAX):
             version = self.store.version
-            tools = Tools(Dice(1), Settings(), _unheard, notes=notes, calendar=self.calendar)
+            tools = SyncContext(Dice(1), Settings(), _unheard, notes=notes, calendar=self.calendar)
             outcome = controller.reconcile(key, View(self.store), self.now, tools)
             for write in (write for batch in outcome.batches for write in batch):
                 self._apply(write)

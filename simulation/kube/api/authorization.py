@@ -16,8 +16,13 @@ from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
-from simulation.kube.rules.pods import matches
-from simulation.kube.rules.rbac import Question, Rule, allows, beyond
+from simulation.kube.rules.pods import matches_selector
+from simulation.kube.rules.rbac import (
+    PolicyRule,
+    RequestAttributes,
+    find_uncovered_rules,
+    rule_allows,
+)
 from simulation.kube.store.writes import Refused, Requester, Write
 
 replace = msgspec.structs.replace
@@ -43,11 +48,13 @@ def _gathered(
     selectors = (role.rest.get("aggregationRule") or {}).get("clusterRoleSelectors") or ()
     if not selectors:
         return role
-    rules: list[Rule] = []
+    rules: list[PolicyRule] = []
     above = (*above, role.metadata.name)
     for name in sorted(among):
         labels = among[name].metadata.labels
-        if name in above or not any(matches(_selector(each), labels) for each in selectors):
+        if name in above or not any(
+            matches_selector(_selector(each), labels) for each in selectors
+        ):
             continue
         part = _gathered(among[name], among, above)
         rules += [each for each in part.rest.get("rules") or () if each not in rules]
@@ -62,9 +69,11 @@ def _selector(given: dict[str, Any]) -> LabelSelector:
     return LabelSelector(given.get("matchLabels") or {}, tuple(expressions))
 
 
-def rules_for(cluster: Cluster, who: Requester, namespace: str) -> tuple[list[Rule], list[str]]:
+def rules_for(
+    cluster: Cluster, who: Requester, namespace: str
+) -> tuple[list[PolicyRule], list[str]]:
     """Return a user's rules in a namespace, and an error for each bound role that doesn't exist."""
-    rules: list[Rule] = []
+    rules: list[PolicyRule] = []
     missing: list[str] = []
     roles = list_cluster_rbac(cluster, ROLE)
     for binding in _bindings(cluster, who, namespace):
@@ -105,18 +114,18 @@ def _means(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
     return name == who.name
 
 
-def authorize(cluster: Cluster, who: Requester, asked: Question) -> tuple[bool, str]:
+def authorize(cluster: Cluster, who: Requester, asked: RequestAttributes) -> tuple[bool, str]:
     """Return whether a request is allowed, and the reason that the API server adds if it isn't."""
     if MASTERS in who.groups:
         return True, ""
     rules, missing = rules_for(cluster, who, asked.namespace)
-    if any(allows(each, asked) for each in rules):
+    if any(rule_allows(each, asked) for each in rules):
         return True, ""
     listed = missing[0] if len(missing) == 1 else f"[{', '.join(missing)}]"
     return False, f"RBAC: {listed}" if missing else ""
 
 
-def check_access(cluster: Cluster, who: Requester, asked: Question) -> Refused | None:
+def check_access(cluster: Cluster, who: Requester, asked: RequestAttributes) -> Refused | None:
     """Return the Forbidden error for a request, or None if it is allowed."""
     is_allowed, reason = authorize(cluster, who, asked)
     if is_allowed:
@@ -140,12 +149,14 @@ def check_access(cluster: Cluster, who: Requester, asked: Question) -> Refused |
 
 def request_attributes(
     verb: str, kind: str, namespace: str = "", name: str = "", part: str = ""
-) -> Question:
+) -> RequestAttributes:
     """Return the authorization attributes for a verb on objects of a kind."""
     info = KINDS[kind]
     resource = f"{info.plural}/{part}" if part else info.plural
     # A request for a Namespace counts as a request in that namespace (request/requestinfo.go).
-    return Question(verb, info.group, resource, name if kind == "Namespace" else namespace, name)
+    return RequestAttributes(
+        verb, info.group, resource, name if kind == "Namespace" else namespace, name
+    )
 
 
 def check_write_access(cluster: Cluster, write: Write) -> Refused | None:
@@ -179,7 +190,7 @@ def _escalation(cluster: Cluster, who: Requester, obj: AnyObject) -> Refused | N
     if authorize(cluster, who, asked)[0]:
         return None
     held, _ = rules_for(cluster, who, meta.namespace)
-    missing = beyond(held, wanted.rest.get("rules") or ())
+    missing = find_uncovered_rules(held, wanted.rest.get("rules") or ())
     if not missing:
         return None
     groups = " ".join(json.dumps(each) for each in who.groups)

@@ -9,7 +9,7 @@ from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
-from simulation.kube.rules.rbac import Rule
+from simulation.kube.rules.rbac import PolicyRule
 
 RBAC_GROUP = "rbac.authorization.k8s.io"
 VERSION = f"{RBAC_GROUP}/v1"
@@ -81,7 +81,7 @@ _ISSUED = (
 _MONITORED = "/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*"
 
 
-def _rules(table: str) -> list[Rule]:
+def _rules(table: str) -> list[PolicyRule]:
     found = []
     for line in table.strip().splitlines():
         verbs, group, resources = (part.strip() for part in line.split("|"))
@@ -89,15 +89,15 @@ def _rules(table: str) -> list[Rule]:
     return found
 
 
-def _urls(listed: str) -> list[Rule]:
+def _urls(listed: str) -> list[PolicyRule]:
     return [{"nonResourceURLs": listed.split(), "verbs": ["get"]}]
 
 
-EVERYTHING: list[Rule] = [
+EVERYTHING: list[PolicyRule] = [
     {"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]},
     {"nonResourceURLs": ["*"], "verbs": ["*"]},
 ]
-ROLES: dict[str, list[Rule]] = {
+ROLES: dict[str, list[PolicyRule]] = {
     "admin": [],
     "cluster-admin": EVERYTHING,
     "edit": [],
@@ -152,7 +152,7 @@ def _made(
 ) -> Unsimulated:
     meta = ObjectMeta(
         name=name,
-        uid=names.uid(cluster.dice, kind, "", name, cluster.store.incarnation(kind, name)),
+        uid=names.generate_uid(cluster.dice, kind, "", name, cluster.store.incarnation(kind, name)),
         labels={**BOOTSTRAPPED, **labels},
         annotations=RECONCILED,
         creation_timestamp=cluster.store.deleted_at(kind, name) or 0,

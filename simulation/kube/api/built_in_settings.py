@@ -8,7 +8,7 @@ from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import ConfigMap, Namespace
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
-from simulation.kube.rules.corefile import USUAL
+from simulation.kube.rules.corefile import DEFAULT_COREFILE
 
 KIND = "ConfigMap"
 _CLUSTER = """\
@@ -126,7 +126,7 @@ users:
 """
 SETTINGS: dict[str, dict[str, str]] = {
     "ingress-nginx/ingress-nginx-controller": {},
-    "kube-system/coredns": {"Corefile": USUAL},
+    "kube-system/coredns": {"Corefile": DEFAULT_COREFILE},
     "kube-system/kube-proxy": {"config.conf": _PROXY, "kubeconfig.conf": _KUBECONFIG},
     "kube-system/kubeadm-config": {"ClusterConfiguration": _CLUSTER},
 }
@@ -148,7 +148,7 @@ def _made(cluster: Cluster, key: str) -> ConfigMap:
     meta = ObjectMeta(
         name=name,
         namespace=namespace,
-        uid=names.uid(cluster.dice, KIND, namespace, name, 0),
+        uid=names.generate_uid(cluster.dice, KIND, namespace, name, 0),
         labels=LABELS.get(key, {}),
         creation_timestamp=0,
         resource_version=1,

@@ -68,7 +68,7 @@ def create_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ..
         parent = next((o.uid for o in meta.owner_references if o.controller), "")
         parent = parent or f"{kind} {meta.namespace}/{meta.generate_name}"
         count = cluster.store.next_child(parent)
-        name = meta.generate_name + names.suffix(cluster.dice, parent, count)
+        name = meta.generate_name + names.generate_suffix(cluster.dice, parent, count)
         obj = replace(obj, metadata=replace(meta, name=name))
     made = _next_of_template(cluster, obj) or dry_run_create(cluster, obj)
     if isinstance(made, Refused):
@@ -119,7 +119,7 @@ def _born(cluster: Cluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
     incarnation = cluster.store.incarnation(kind, key)
     return replace(
         meta,
-        uid=names.uid(cluster.dice, kind, meta.namespace, meta.name, incarnation),
+        uid=names.generate_uid(cluster.dice, kind, meta.namespace, meta.name, incarnation),
         creation_timestamp=cluster.now,
         generation=1,
     )

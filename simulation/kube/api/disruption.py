@@ -15,8 +15,8 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import Condition, OwnerReference
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget, PodDisruptionBudgetStatus
-from simulation.kube.rules.deployments import scaled_value
-from simulation.kube.rules.pods import is_ready, is_terminating, matches, set_condition
+from simulation.kube.rules.deployments import resolve_int_or_percent
+from simulation.kube.rules.pods import is_ready, is_terminating, matches_selector, set_condition
 from simulation.kube.store.writes import Refused
 
 replace = msgspec.structs.replace
@@ -53,7 +53,7 @@ class ExpectedPodCount(Record):
 def covers_pod(budget: PodDisruptionBudget, pod: Pod) -> bool:
     """Return whether a budget applies to a pod."""
     same = budget.metadata.namespace == pod.metadata.namespace
-    return same and matches(budget.spec.selector, pod.metadata.labels)
+    return same and matches_selector(budget.spec.selector, pod.metadata.labels)
 
 
 def expected_pod_count(
@@ -79,10 +79,10 @@ def expected_pod_count(
         scales[found[0]] = found[1]
     count = sum(scales.values())
     if spec.max_unavailable is not None:
-        missing = scaled_value(spec.max_unavailable, count, round_up=True)
+        missing = resolve_int_or_percent(spec.max_unavailable, count, round_up=True)
         return ExpectedPodCount(count, max(0, count - missing), tuple(unmanaged))
     assert spec.min_available is not None, f"{budget.metadata.name} asks for nothing"
-    healthy = scaled_value(spec.min_available, count, round_up=True)
+    healthy = resolve_int_or_percent(spec.min_available, count, round_up=True)
     return ExpectedPodCount(count, healthy, tuple(unmanaged))
 
 

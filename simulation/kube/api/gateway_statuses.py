@@ -9,9 +9,14 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
-from simulation.kube.rules.gateways import CLASS, CONTROLLER, is_served, listeners_of
-from simulation.kube.rules.loose import part, parts, text
-from simulation.kube.rules.routing import BALANCER_ADDRESS
+from simulation.kube.rules.gateways import (
+    GATEWAY_CLASS,
+    GATEWAY_CONTROLLER,
+    find_listeners,
+    is_served,
+)
+from simulation.kube.rules.loose import get_map, get_maps, get_string
+from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS
 
 replace = msgspec.structs.replace
 
@@ -23,14 +28,16 @@ def list_gateway_classes(cluster: Cluster) -> list[AnyObject]:
     if not cluster.control_plane():
         return []
     meta = ObjectMeta(
-        name=CLASS,
-        uid=names.uid(cluster.dice, "GatewayClass", "", CLASS, 0),
+        name=GATEWAY_CLASS,
+        uid=names.generate_uid(cluster.dice, "GatewayClass", "", GATEWAY_CLASS, 0),
         creation_timestamp=0,
         resource_version=1,
     )
-    own = Unsimulated(meta, VERSION, {"spec": {"controllerName": CONTROLLER}}, "GatewayClass")
+    own = Unsimulated(
+        meta, VERSION, {"spec": {"controllerName": GATEWAY_CONTROLLER}}, "GatewayClass"
+    )
     made = {each.metadata.name: each for each in _listed(cluster, "GatewayClass")}
-    found = {CLASS: own} | made
+    found = {GATEWAY_CLASS: own} | made
     return [_accepted(cluster, found[name]) for name in sorted(found)]
 
 
@@ -39,7 +46,7 @@ def _listed(cluster: Cluster, kind: str) -> list[Unsimulated]:
 
 
 def _accepted(cluster: Cluster, each: Unsimulated) -> AnyObject:
-    if text(part(each.rest, "spec"), "controllerName") != CONTROLLER:
+    if get_string(get_map(each.rest, "spec"), "controllerName") != GATEWAY_CONTROLLER:
         return each
     return _with(each, {"conditions": [_condition(cluster, each, "Accepted")]})
 
@@ -61,9 +68,9 @@ def list_gateways(cluster: Cluster) -> list[AnyObject]:
                 "name": listener.get("name"),
                 "supportedKinds": [{"group": VERSION.partition("/")[0], "kind": "HTTPRoute"}],
             }
-            for listener in parts(part(each.rest, "spec"), "listeners")
+            for listener in get_maps(get_map(each.rest, "spec"), "listeners")
         ]
-        address = {"type": "IPAddress", "value": BALANCER_ADDRESS}
+        address = {"type": "IPAddress", "value": LOAD_BALANCER_ADDRESS}
         status = {"addresses": [address], "conditions": conditions, "listeners": listeners}
         found.append(_with(each, status))
     return found
@@ -71,14 +78,14 @@ def list_gateways(cluster: Cluster) -> list[AnyObject]:
 
 def _attaches(route: Unsimulated, gateway: Unsimulated, listener: dict[str, Any]) -> bool:
     return any(
-        listener in listeners_of(gateway, route.metadata.namespace, reference)
-        for reference in parts(part(route.rest, "spec"), "parentRefs")
+        listener in find_listeners(gateway, route.metadata.namespace, reference)
+        for reference in get_maps(get_map(route.rest, "spec"), "parentRefs")
         if _key(route, reference) == key_of(gateway)
     )
 
 
 def _key(route: Unsimulated, reference: dict[str, Any]) -> str:
-    return f"{text(reference, 'namespace', route.metadata.namespace)}/{text(reference, 'name')}"
+    return f"{get_string(reference, 'namespace', route.metadata.namespace)}/{get_string(reference, 'name')}"
 
 
 def list_http_routes(cluster: Cluster) -> list[AnyObject]:
@@ -92,8 +99,8 @@ def list_http_routes(cluster: Cluster) -> list[AnyObject]:
     for each in _listed(cluster, "HTTPRoute"):
         conditions = [_condition(cluster, each, sort) for sort in ("Accepted", "ResolvedRefs")]
         parents = [
-            {"conditions": conditions, "controllerName": CONTROLLER, "parentRef": reference}
-            for reference in parts(part(each.rest, "spec"), "parentRefs")
+            {"conditions": conditions, "controllerName": GATEWAY_CONTROLLER, "parentRef": reference}
+            for reference in get_maps(get_map(each.rest, "spec"), "parentRefs")
             if _key(each, reference) in served
         ]
         found.append(_with(each, {"parents": parents}))

@@ -12,7 +12,13 @@ from simulation.kube.api.manifests.codec import format_resources, parse_resource
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, Pod
-from simulation.kube.rules.amounts import Amounts, of, of_pod, printed, read
+from simulation.kube.rules.amounts import (
+    ResourceAmounts,
+    effective_pod_amounts,
+    format_amount,
+    parse_amounts,
+    to_amounts,
+)
 
 if TYPE_CHECKING:
     from simulation.kube.store.store import Store
@@ -68,14 +74,14 @@ def validate_defaulted_limits(pod: Pod) -> list[str]:
     found: list[str] = []
     for field in ("containers", "init_containers"):
         for number, each in enumerate(getattr(pod.spec, field)):
-            asked, most = of(each.resources.requests), of(each.resources.limits)
+            asked, most = to_amounts(each.resources.requests), to_amounts(each.resources.limits)
             for name in sorted(asked):
                 if name in most and asked[name] > most[name]:
                     path = "initContainers" if field == "init_containers" else field
                     found.append(
                         f'spec.{path}[{number}].resources.requests: Invalid value: "'
-                        f'{printed(name, asked[name])}": must be less than or equal to {name} limit '
-                        f"of {printed(name, most[name])}"
+                        f'{format_amount(name, asked[name])}": must be less than or equal to {name} limit '
+                        f"of {format_amount(name, most[name])}"
                     )
     return found
 
@@ -106,50 +112,54 @@ def _against(item: Json, obj: Pod | PersistentVolumeClaim) -> Iterator[str]:
     sort = item.get("type")
     if isinstance(obj, PersistentVolumeClaim):
         if sort == "PersistentVolumeClaim":
-            asked = read((obj.spec.get("resources") or {}).get("requests"))
+            asked = parse_amounts((obj.spec.get("resources") or {}).get("requests"))
             yield from _too_little(item, asked, {})
             yield from _too_much(item, asked, None)
     elif sort == "Container":
         for each in obj.spec.containers + obj.spec.init_containers:
-            yield from _wrong(item, of(each.resources.requests), of(each.resources.limits))
+            yield from _wrong(
+                item, to_amounts(each.resources.requests), to_amounts(each.resources.limits)
+            )
     elif sort == "Pod":
-        yield from _wrong(item, of_pod(obj, "requests"), of_pod(obj, "limits"))
+        yield from _wrong(
+            item, effective_pod_amounts(obj, "requests"), effective_pod_amounts(obj, "limits")
+        )
 
 
-def _wrong(item: Json, asked: Amounts, most: Amounts) -> Iterator[str]:
+def _wrong(item: Json, asked: ResourceAmounts, most: ResourceAmounts) -> Iterator[str]:
     yield from _too_little(item, asked, most)
     yield from _too_much(item, asked, most)
     yield from _too_far_apart(item, asked, most)
 
 
-def _too_little(item: Json, asked: Amounts, most: Amounts) -> Iterator[str]:
-    for name, least in sorted(read(item.get("min")).items()):
-        text = f"minimum {name} usage per {item.get('type')} is {printed(name, least)}"
+def _too_little(item: Json, asked: ResourceAmounts, most: ResourceAmounts) -> Iterator[str]:
+    for name, least in sorted(parse_amounts(item.get("min")).items()):
+        text = f"minimum {name} usage per {item.get('type')} is {format_amount(name, least)}"
         if name not in asked:
             yield f"{text}.  No request is specified"
         elif asked[name] < least:
-            yield f"{text}, but request is {printed(name, asked[name])}"
+            yield f"{text}, but request is {format_amount(name, asked[name])}"
         elif name in most and most[name] < least:
-            yield f"{text}, but limit is {printed(name, most[name])}"
+            yield f"{text}, but limit is {format_amount(name, most[name])}"
 
 
-def _too_much(item: Json, asked: Amounts, most: Amounts | None) -> Iterator[str]:
+def _too_much(item: Json, asked: ResourceAmounts, most: ResourceAmounts | None) -> Iterator[str]:
     """Yield what is above the maximum; a claim has no limits (None), only a request."""
-    for name, highest in sorted(read(item.get("max")).items()):
-        text = f"maximum {name} usage per {item.get('type')} is {printed(name, highest)}"
+    for name, highest in sorted(parse_amounts(item.get("max")).items()):
+        text = f"maximum {name} usage per {item.get('type')} is {format_amount(name, highest)}"
         if most is None and name not in asked:
             yield f"{text}.  No request is specified"
         elif most is not None and name not in most:
             yield f"{text}.  No limit is specified"
         elif most is not None and most[name] > highest:
-            yield f"{text}, but limit is {printed(name, most[name])}"
+            yield f"{text}, but limit is {format_amount(name, most[name])}"
         elif name in asked and asked[name] > highest:
-            yield f"{text}, but request is {printed(name, asked[name])}"
+            yield f"{text}, but request is {format_amount(name, asked[name])}"
 
 
-def _too_far_apart(item: Json, asked: Amounts, most: Amounts) -> Iterator[str]:
-    for name, highest in sorted(read(item.get("maxLimitRequestRatio")).items()):
-        text = f"{name} max limit to request ratio per {item.get('type')} is {printed('', highest)}"
+def _too_far_apart(item: Json, asked: ResourceAmounts, most: ResourceAmounts) -> Iterator[str]:
+    for name, highest in sorted(parse_amounts(item.get("maxLimitRequestRatio")).items()):
+        text = f"{name} max limit to request ratio per {item.get('type')} is {format_amount('', highest)}"
         if not asked.get(name):
             yield f"{text}, but no request is specified or request is 0"
         elif not most.get(name):

@@ -14,12 +14,12 @@ from simulation.kube.objects.pod import Pod, PodTemplateSpec
 from simulation.kube.objects.wording import invalid_value
 from simulation.kube.objects.workload import CronJob
 from simulation.kube.rules.pod_security import (
-    LATEST,
+    LATEST_MINOR_VERSION,
     LEVELS,
     PRIVILEGED,
     RESTRICTED,
-    Asked,
-    violations,
+    CheckInput,
+    find_violations,
 )
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 
@@ -93,13 +93,13 @@ def _policy(labels: dict[str, str], mode: str) -> tuple[str, str]:
 
 def _minor(version: str) -> int:
     found = VERSION.fullmatch(version)
-    return min(int(found[1]), LATEST) if found else LATEST
+    return min(int(found[1]), LATEST_MINOR_VERSION) if found else LATEST_MINOR_VERSION
 
 
 def _told(labels: dict[str, str], mode: str, spec: Any, annotations: dict[str, str]) -> str:
     """Return '"restricted:latest": …' and all that is forbidden of a pod's spec, or an empty text."""
     level, version = _policy(labels, mode)
-    found = violations(level, Asked(spec, annotations, _minor(version)))
+    found = find_violations(level, CheckInput(spec, annotations, _minor(version)))
     listed = ", ".join(f"{reason} ({detail})" for reason, detail in found)
     return f'"{level}:{version}": {listed}' if found else ""
 
@@ -128,7 +128,9 @@ def _about_pods(new: Namespace, old: Namespace, store: "Store") -> tuple[str, ..
     level, version = wanted
     names: dict[str, list[str]] = {}
     for _, pod in store.by(PODS_BY_NAMESPACE, new.metadata.name):
-        found = violations(level, Asked(pod.spec, pod.metadata.annotations, _minor(version)))
+        found = find_violations(
+            level, CheckInput(pod.spec, pod.metadata.annotations, _minor(version))
+        )
         if found:
             reasons = ", ".join(reason for reason, _ in found)
             names.setdefault(reasons, []).append(pod.metadata.name)

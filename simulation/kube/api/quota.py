@@ -28,7 +28,7 @@ from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import ResourceQuota
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Refused, invalid
 
 QUOTA_NAME = "namespace"
@@ -141,7 +141,9 @@ def _pods_max(cluster: Cluster) -> int:
 
 def _of_a_node(obj: AnyObject) -> bool:
     owners = obj.metadata.owner_references
-    return MIRROR in obj.metadata.annotations or any(each.kind == "DaemonSet" for each in owners)
+    return MIRROR_ANNOTATION in obj.metadata.annotations or any(
+        each.kind == "DaemonSet" for each in owners
+    )
 
 
 def _exceeded(obj: AnyObject, quota: str, used: int, limit: int) -> Refused:

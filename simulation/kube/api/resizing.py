@@ -19,7 +19,7 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, ResourceRequirements
 from simulation.kube.objects.wording import ErrorList, forbidden, invalid_value
 from simulation.kube.rules.pod_resources import RESIZABLE
-from simulation.kube.rules.pods import MIRROR, qos_class
+from simulation.kube.rules.pods import MIRROR_ANNOTATION, qos_class
 from simulation.kube.store.writes import Patch, Refused, invalid
 
 replace = msgspec.structs.replace
@@ -33,7 +33,7 @@ OF_POD = "pods with pod-level resources cannot be resized"
 def resize_pod(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     """Return a pod with the resources from a patch, or the error."""
     name, before = pod.metadata.name, to_json(pod, cluster.calendar)
-    if MIRROR in pod.metadata.annotations:
+    if MIRROR_ANNOTATION in pod.metadata.annotations:
         return _refusal(name, [forbidden("[]", "static pods cannot be resized")])
     content = merging.apply_patch("Pod", before, patch)
     if isinstance(content, Refused):

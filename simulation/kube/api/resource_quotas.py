@@ -14,8 +14,8 @@ from simulation.kernel.units import Instant
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import ResourceQuota
-from simulation.kube.rules.amounts import Amounts, printed, read, total
-from simulation.kube.rules.quotas import is_about, unsaid, usage
+from simulation.kube.rules.amounts import ResourceAmounts, format_amount, parse_amounts, sum_amounts
+from simulation.kube.rules.quotas import calculate_usage, describe_missing_resources, matches_scopes
 
 if TYPE_CHECKING:
     from simulation.kube.store.store import Store
@@ -37,13 +37,13 @@ def check_quotas(
 ) -> str:
     """Return the error message if an object would exceed a quota, or an empty string."""
     for quota in _quotas(obj, store):
-        hard = read(quota.status.get("hard"))
+        hard = parse_amounts(quota.status.get("hard"))
         if isinstance(obj, Pod) and before is None:
-            missing = unsaid(obj, list(hard))
+            missing = describe_missing_resources(obj, list(hard))
             if missing:
                 return f"failed quota: {quota.metadata.name}: must specify {missing}"
         asked = _added(obj, before, hard, now)
-        used = read(quota.status.get("used"))
+        used = parse_amounts(quota.status.get("used"))
         beyond = [name for name in sorted(asked) if used[name] + asked[name] > hard[name]]
         if beyond:
             sums = (_listed(beyond, each) for each in (asked, used, hard))
@@ -61,30 +61,32 @@ def charge_quotas(
     """Return the quotas that an object counts against, with its usage added."""
     found: list[ResourceQuota] = []
     for quota in _quotas(obj, store):
-        asked = _added(obj, before, read(quota.status.get("hard")), now)
+        asked = _added(obj, before, parse_amounts(quota.status.get("hard")), now)
         if asked:
-            used = total((read(quota.status.get("used")), asked))
+            used = sum_amounts((parse_amounts(quota.status.get("used")), asked))
             found.append(_with(quota, used))
     return found
 
 
 def recalculate_usage(quota: ResourceQuota, reader: Reader, now: Instant) -> ResourceQuota:
     """Return a quota with its namespace's current usage."""
-    hard = read(quota.spec.get("hard"))
+    hard = parse_amounts(quota.spec.get("hard"))
     namespace, name = quota.metadata.namespace, quota.metadata.name
     inside = [
         obj
         for kind, info in KINDS.items()
         if info.namespaced
         for obj in reader.list(kind)
-        if obj.metadata.namespace == namespace and is_about(quota.spec, obj)
+        if obj.metadata.namespace == namespace and matches_scopes(quota.spec, obj)
     ]
-    if is_about(quota.spec, quota) and not any(
+    if matches_scopes(quota.spec, quota) and not any(
         isinstance(each, ResourceQuota) and each.metadata.name == name for each in inside
     ):
         # A new quota is one of those that it counts.
         inside.append(quota)
-    used = total(({name: Decimal(0) for name in hard}, *(usage(each, now) for each in inside)))
+    used = sum_amounts(
+        ({name: Decimal(0) for name in hard}, *(calculate_usage(each, now) for each in inside))
+    )
     amounts = quota.spec.get("hard") or {}
     return _with(replace(quota, status={"hard": amounts}), {name: used[name] for name in hard})
 
@@ -97,21 +99,23 @@ def _quotas(obj: AnyObject, store: "Store") -> list[ResourceQuota]:
     return [
         each
         for each in store.list(ResourceQuota)
-        if each.metadata.namespace == namespace and is_about(each.spec, obj)
+        if each.metadata.namespace == namespace and matches_scopes(each.spec, obj)
     ]
 
 
-def _added(obj: AnyObject, before: AnyObject | None, hard: Amounts, now: Instant) -> Amounts:
+def _added(
+    obj: AnyObject, before: AnyObject | None, hard: ResourceAmounts, now: Instant
+) -> ResourceAmounts:
     """Return what a write adds to what a quota counts."""
-    had = usage(before, now) if before is not None else {}
-    added = {name: amount - had.get(name, 0) for name, amount in usage(obj, now).items()}
+    had = calculate_usage(before, now) if before is not None else {}
+    added = {name: amount - had.get(name, 0) for name, amount in calculate_usage(obj, now).items()}
     return {name: amount for name, amount in added.items() if amount > 0 and name in hard}
 
 
-def _with(quota: ResourceQuota, used: Amounts) -> ResourceQuota:
-    texts = {name: printed(name, amount) for name, amount in sorted(used.items())}
+def _with(quota: ResourceQuota, used: ResourceAmounts) -> ResourceQuota:
+    texts = {name: format_amount(name, amount) for name, amount in sorted(used.items())}
     return replace(quota, status={**quota.status, "used": texts})
 
 
-def _listed(names: list[str], amounts: Amounts) -> str:
-    return ",".join(f"{name}={printed(name, amounts[name])}" for name in names)
+def _listed(names: list[str], amounts: ResourceAmounts) -> str:
+    return ",".join(f"{name}={format_amount(name, amounts[name])}" for name in names)

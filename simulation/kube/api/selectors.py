@@ -11,7 +11,7 @@ from simulation.kube.api.manifests.codec import fields_of
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
 from simulation.kube.objects.wording import validate_label_key, validate_label_value
-from simulation.kube.rules.pods import matches
+from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused
 
 TOKEN = re.compile(r"\s*(==|!=|[=!<>(),]|[^\s=!<>(),]+)")
@@ -128,7 +128,7 @@ def select_objects(
             selector = parse_label_selector(labels)
         except SelectorError as bad:
             raise SelectorError(f"{asked}{bad}") from None
-        objects = [each for each in objects if matches(selector, each.metadata.labels)]
+        objects = [each for each in objects if matches_selector(selector, each.metadata.labels)]
     for part in filter(None, fields.split(",")):
         found = FIELD.fullmatch(part)
         if found is None:

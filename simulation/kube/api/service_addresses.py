@@ -17,7 +17,7 @@ from simulation.kube.objects.service import (
     ServicePort,
     ServiceSpec,
 )
-from simulation.kube.rules.loose import part, texts
+from simulation.kube.rules.loose import get_map, get_strings
 from simulation.kube.store.indexes import EXPOSED, SERVICES_BY_ADDRESS, SERVICES_BY_EXPOSURE
 
 if TYPE_CHECKING:
@@ -125,7 +125,7 @@ def _added(store: "Store") -> list[IPv4Network]:
     """Return the ranges that people added by ServiceCIDRs."""
     found = []
     for each in store.list("ServiceCIDR"):
-        for cidr in texts(part(each.rest, "spec"), "cidrs"):
+        for cidr in get_strings(get_map(each.rest, "spec"), "cidrs"):
             with suppress(ValueError):
                 found.append(IPv4Network(cidr))
     return found

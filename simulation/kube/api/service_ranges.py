@@ -82,7 +82,7 @@ def _made(
 ) -> Unsimulated:
     meta = ObjectMeta(
         name=name,
-        uid=names.uid(cluster.dice, kind, "", name, 0),
+        uid=names.generate_uid(cluster.dice, kind, "", name, 0),
         labels=labels or {},
         creation_timestamp=since.creation_timestamp,
         resource_version=since.resource_version or 1,

@@ -2,11 +2,11 @@
 
 import json
 
-from simulation.kube.rules.rbac import Question
+from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Refused
 
 
-def render_status(refused: Refused, asked: Question) -> str:
+def render_status(refused: Refused, asked: RequestAttributes) -> str:
     """Return an error as an indented metav1.Status."""
     details = {
         "name": asked.name,

@@ -29,7 +29,7 @@ def admit_storage_object(obj: AnyObject, store: Store) -> AnyObject:
         obj = replace(obj, metadata=replace(obj.metadata, finalizers=kept))
     if not isinstance(obj, PersistentVolumeClaim):
         return obj
-    if "storageClassName" in obj.spec or volumes.class_of(obj):
+    if "storageClassName" in obj.spec or volumes.storage_class_name(obj):
         return obj
     default = volumes.default_class(store.list("StorageClass"))
     return replace(obj, spec={**obj.spec, "storageClassName": default}) if default else obj
@@ -49,10 +49,12 @@ def check_claim_resize(live: AnyObject, new: AnyObject, store: Store) -> str:
     """Return the error message if a claim requests more storage but can't be expanded."""
     if not isinstance(live, PersistentVolumeClaim) or not isinstance(new, PersistentVolumeClaim):
         return ""
-    had, wants = (quantities.parse_quantity(volumes.asked_for(each)) for each in (live, new))
+    had, wants = (
+        quantities.parse_quantity(volumes.requested_storage(each)) for each in (live, new)
+    )
     if wants <= had:
         return ""
-    storage_class = store.get("StorageClass", volumes.class_of(live))
+    storage_class = store.get("StorageClass", volumes.storage_class_name(live))
     if storage_class is not None and storage_class.rest.get("allowVolumeExpansion"):
         return ""
     return (

@@ -27,7 +27,7 @@ from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Patch, Refused, invalid
 
 replace = msgspec.structs.replace
@@ -86,7 +86,7 @@ def patch_subresource(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObj
 
 def _joined(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     """Return a pod with the ephemeral containers that a patch adds; the rest of it is passed over."""
-    if MIRROR in pod.metadata.annotations:
+    if MIRROR_ANNOTATION in pod.metadata.annotations:
         return invalid("Pod", pod.metadata.name, STATIC_POD_ERROR)
     before = to_json(pod, cluster.calendar)
     content = merging.apply_patch("Pod", before, patch)

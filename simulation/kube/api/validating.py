@@ -49,7 +49,7 @@ def _asks_for_everything(obj: AnyObject) -> str:
     if kind_of(obj) != "CertificateSigningRequest" or not isinstance(obj, Unsimulated):
         return ""
     spec = obj.rest.get("spec") or {}
-    paper, signer = signing.requested(str(spec.get("request"))), str(spec.get("signerName"))
+    paper, signer = signing.parse_csr(str(spec.get("request"))), str(spec.get("signerName"))
     if paper is None or signer != CLIENT_SIGNER or MASTERS not in paper.names("O"):
         return ""
     return f"use of {signer} signer with {MASTERS} group is not allowed"

@@ -26,10 +26,10 @@ from simulation.kube.controllers.replicaset import ReplicaSetController
 from simulation.kube.controllers.replication_controller import ReplicationManager
 from simulation.kube.controllers.resource_quota import ResourceQuotaController
 from simulation.kube.controllers.root_certificate import RootCertificatePublisher
-from simulation.kube.controllers.service_account_tokens import ServiceAccountTokens
+from simulation.kube.controllers.service_account_tokens import TokensController
 from simulation.kube.controllers.serviceaccounts import ServiceAccountsController
 from simulation.kube.controllers.statefulset import StatefulSetController
-from simulation.kube.controllers.storage_protection import StorageProtection
+from simulation.kube.controllers.storage_protection import StorageProtectionController
 from simulation.kube.controllers.taint_eviction import TaintEvictionController
 from simulation.kube.controllers.ttl_after_finished import TtlAfterFinishedController
 
@@ -56,9 +56,9 @@ RECONCILERS = (
     StatefulSetController(),
     PersistentVolumeController(),
     VolumeProvisioner(),
-    StorageProtection(),
+    StorageProtectionController(),
     EphemeralVolumeController(),
-    ServiceAccountTokens(),
+    TokensController(),
     EndpointSliceMirroringController(),
 )
 """All controllers, in the order in which they receive watch events."""

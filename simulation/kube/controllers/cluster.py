@@ -2,13 +2,13 @@
 
 from simulation.kube.controllers import heartbeats
 from simulation.kube.controllers.leader_election import ElectionCluster, LeaderElection
-from simulation.kube.controllers.manager import Manager, ManagerCluster
+from simulation.kube.controllers.manager import ControllerManager, ManagerCluster
 
 
 class ControllersCluster(ElectionCluster, ManagerCluster):
     """What is brought closer to what its objects ask for."""
 
-    manager: Manager
+    manager: ControllerManager
     leader_election: LeaderElection
 
     def controller_manager(self) -> str:

@@ -13,14 +13,14 @@ from simulation.kernel.calendar import Calendar, is_time_zone
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MILLISECOND, SECOND, Duration, Instant
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.limits import MISSED_MAX
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.service import ObjectReference
 from simulation.kube.objects.workload import CronJob, CronJobStatus, Job
 from simulation.kube.rules import schedules
-from simulation.kube.rules.jobs.endings import ending_of
+from simulation.kube.rules.jobs.endings import finished_condition
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -47,45 +47,45 @@ class CronJobController:
     name = "cronjob"
     watches = {"CronJob": lambda change: (change.key,), "Job": _of_job}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Note what became of a CronJob's Jobs, and create the next one if it is due."""
         cron = view.get(CronJob, key)
         if cron is None:
-            return Outcome()
+            return SyncResult()
         jobs = [job for job in view.list(Job) if owner_uid(job) == cron.metadata.uid]
         status = _followed(cron, jobs, tools)
         old = tuple(_deletion(cron, job, "deletes") for job in _outdated(cron, jobs))
         calendar, zone = tools.calendar, cron.spec.time_zone or ""
         assert calendar is not None, "a CronJob goes by the calendar"
         if cron.metadata.deletion_timestamp is not None or cron.spec.suspend:
-            return Outcome((old, _status_write(cron, status)))
+            return SyncResult((old, _status_write(cron, status)))
         if zone and not is_time_zone(zone):
             text = f'invalid timeZone: "{zone}": unknown time zone {zone}'
             tools.event(cron, "Warning", "UnknownTimeZone", text)
-            return Outcome((old, _status_write(cron, status)))
+            return SyncResult((old, _status_write(cron, status)))
         due = _due(cron, status, now, calendar, tools)
         made: tuple[Write, ...] = ()
         replaced: tuple[Write, ...] = ()
         if due is not None:
             if cron.spec.concurrency_policy == "Replace":
-                running = [job for job in jobs if ending_of(job) is None]
+                running = [job for job in jobs if finished_condition(job) is None]
                 replaced = tuple(_deletion(cron, job, "replaces") for job in running)
                 status = replace(status, active=())
             job = new_job(cron, due, calendar)
             params: dict[str, str | int] = {"cronjob": cron.metadata.name, "job": job.metadata.name}
             made = (Write("create", job, Reason("cronjob-creates", params)),)
             status = replace(status, last_schedule_time=due)
-        following = schedules.next_after(cron.spec.schedule, now, calendar, zone)
+        following = schedules.next_schedule_time(cron.spec.schedule, now, calendar, zone)
         again_in = None if following is None else following + LATE - now
-        return Outcome((old, replaced, made, _status_write(cron, status)), again_in)
+        return SyncResult((old, replaced, made, _status_write(cron, status)), again_in)
 
 
-def _followed(cron: CronJob, jobs: list[Job], tools: Tools) -> CronJobStatus:
+def _followed(cron: CronJob, jobs: list[Job], tools: SyncContext) -> CronJobStatus:
     """Return the status with the Jobs that are running now, and when the latest one succeeded."""
     status, known = cron.status, {each.uid for each in cron.status.active}
     active = []
     for job in jobs:
-        meta, ending = job.metadata, ending_of(job)
+        meta, ending = job.metadata, finished_condition(job)
         if ending is None and SCHEDULED not in meta.annotations:
             text = f"Saw a job that the controller did not create or forgot: {meta.name}"
             tools.event(cron, "Warning", "UnexpectedJob", text)
@@ -108,7 +108,7 @@ def _followed(cron: CronJob, jobs: list[Job], tools: Tools) -> CronJobStatus:
 
 
 def _due(
-    cron: CronJob, status: CronJobStatus, now: Instant, calendar: Calendar, tools: Tools
+    cron: CronJob, status: CronJobStatus, now: Instant, calendar: Calendar, tools: SyncContext
 ) -> Instant | None:
     """Return the time for which a Job is to be created now, None if there is none."""
     spec, last = cron.spec, cron.status.last_schedule_time
@@ -117,13 +117,13 @@ def _due(
     if deadline is not None:
         since = max(since, now - deadline * SECOND)
     zone = spec.time_zone or ""
-    if schedules.next_after(spec.schedule, since, calendar, zone) is None:
+    if schedules.next_schedule_time(spec.schedule, since, calendar, zone) is None:
         text = "time difference between two schedules is less than 1 second"
         tools.event(
             cron, "Warning", "InvalidSchedule", f"invalid schedule: {spec.schedule} : {text}"
         )
         return None
-    due, missed = schedules.latest(spec.schedule, since, now, calendar, zone)
+    due, missed = schedules.most_recent_schedule_time(spec.schedule, since, now, calendar, zone)
     if missed > MISSED_MAX:
         text = (
             "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check "
@@ -149,7 +149,9 @@ def _outdated(cron: CronJob, jobs: list[Job]) -> list[Job]:
         "Failed": cron.spec.failed_jobs_history_limit,
     }
     for type, limit in limits.items():
-        ended = [job for job in jobs if (end := ending_of(job)) is not None and end.type == type]
+        ended = [
+            job for job in jobs if (end := finished_condition(job)) is not None and end.type == type
+        ]
         ended.sort(key=lambda job: (job.status.start_time or 0, job.metadata.name))
         found += ended[: max(len(ended) - limit, 0)]
     return [job for job in found if job.metadata.deletion_timestamp is None]

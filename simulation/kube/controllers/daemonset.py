@@ -17,8 +17,8 @@ from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kube.api.mutating import TEMPLATE_GENERATION
 from simulation.kube.controllers import history, owners
 from simulation.kube.controllers.history import DAEMON_HASH_LABEL as HASH_LABEL
-from simulation.kube.controllers.manager import Outcome, Tools
-from simulation.kube.controllers.tallies import Tally, counted
+from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.tallies import CachedStatus, refresh_cached_status
 from simulation.kube.controllers.workqueue import Note
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
@@ -26,14 +26,14 @@ from simulation.kube.objects.pod import Pod, PodTemplateSpec, Toleration
 from simulation.kube.objects.workload import DaemonSet, DaemonSetStatus
 from simulation.kube.rules import backoff
 from simulation.kube.rules.daemons import (
-    Bounds,
-    Place,
-    age,
-    bounds,
-    excess,
-    places,
-    replaceable,
-    surged,
+    NodeEligibility,
+    UpdateLimits,
+    check_node_eligibility,
+    find_excess_pods,
+    plan_rolling_update,
+    plan_surge_update,
+    pod_age_key,
+    resolve_update_limits,
 )
 from simulation.kube.rules.pods import (
     is_active,
@@ -87,33 +87,35 @@ class DaemonSetController:
     watches = {
         "DaemonSet": lambda change: (change.key,),
         "Node": _node_matters,
-        "Pod": owners.concerned("DaemonSet"),
+        "Pod": owners.make_owner_key_func("DaemonSet"),
     }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Compare the nodes that should have a pod with those that have one."""
         if key == ALL:
-            return Outcome(also=tuple(each for each, _ in view.items(DaemonSet)))
-        if key.startswith(owners.ORPHAN):
-            return Outcome(also=owners.wanted_by(key, view, Pod, BY_SELECTOR["DaemonSet"]))
+            return SyncResult(also=tuple(each for each, _ in view.items(DaemonSet)))
+        if key.startswith(owners.ORPHAN_KEY_PREFIX):
+            return SyncResult(also=owners.find_adopters(key, view, Pod, BY_SELECTOR["DaemonSet"]))
         owner = view.get(DaemonSet, key)
         if owner is None or owner.metadata.deletion_timestamp is not None:
             tools.kept.pop(key, None)
-            return Outcome()
+            return SyncResult()
         known = tools.kept.get(key)
         if isinstance(known, _Known) and not tools.notes and known.follow(owner, view):
             assert known.tally is not None, "there is one as long as it can be followed"
-            return Outcome(((), _noted(owner, known.tally.status), ()))
-        owned, patches = owners.claimed(owner, view, PODS_BY_OWNER)
+            return SyncResult(((), _noted(owner, known.tally.status), ()))
+        owned, patches = owners.claim_dependents(owner, view, PODS_BY_OWNER)
         pods = _pods_by_node(owned)
         place_of = _places_of(key, owner, view, tools.kept)
         calendar = tools.calendar
         assert calendar is not None, "a revision is kept as the API prints it"
-        revisions = history.revisions_of(owner, view)
-        revision, noted = history.newest(owner, revisions, calendar)
+        revisions = history.list_revisions(owner, view)
+        revision, noted = history.ensure_update_revision(owner, revisions, calendar)
         newest = revision.metadata.labels[HASH_LABEL]
         desired = sum(each.should_run for each in place_of.values())
-        rollout = _Rollout(owner, pods, place_of, newest, now, bounds(owner.spec, desired))
+        rollout = _Rollout(
+            owner, pods, place_of, newest, now, resolve_update_limits(owner.spec, desired)
+        )
         notes = _forgotten(tools.notes, now)
         waits: list[Duration] = []
         writes: list[Write] = []
@@ -130,11 +132,11 @@ class DaemonSetController:
             if not failed:
                 continue
             note = f"{owner.metadata.uid}/{owner.status.observed_generation}/{name}"
-            failures = backoff.Failures(*tools.notes.get(note, ()))
-            if now < failures.counted_at + backoff.wait_after(FAILED_PODS, failures, now):
+            failures = backoff.BackoffEntry(*tools.notes.get(note, ()))
+            if now < failures.counted_at + backoff.delay_after(FAILED_PODS, failures, now):
                 waits.append(failures.wait)
                 continue
-            counted = backoff.counted(FAILED_PODS, failures, now, now)
+            counted = backoff.record_failure(FAILED_PODS, failures, now, now)
             notes[note] = (counted.wait, counted.counted_at)
             writes += [_failed(owner, name, pod, tools) for pod in failed]
         # What was asked for just now is expected first, as in the real controller's expectations.
@@ -142,14 +144,14 @@ class DaemonSetController:
         waits += _until_available(rollout)
         status = _status(rollout)
         is_quiet = not (writes or waits or notes or noted) and _is_plain(rollout)
-        _known(tools.kept, key).tally = Tally(status, view.version) if is_quiet else None
+        _known(tools.kept, key).tally = CachedStatus(status, view.version) if is_quiet else None
         writes += _noted(owner, status)
         used = {newest, *(pod.metadata.labels.get(HASH_LABEL, "") for pod in owned)}
         in_use = {
             each.metadata.name for each in revisions if each.metadata.labels[HASH_LABEL] in used
         }
-        forgotten = history.outdated(owner, revisions, in_use)
-        return Outcome((noted, tuple(writes), forgotten), min(waits) if waits else None, notes)
+        forgotten = history.truncate_history(owner, revisions, in_use)
+        return SyncResult((noted, tuple(writes), forgotten), min(waits) if waits else None, notes)
 
 
 class _Known:
@@ -158,8 +160,8 @@ class _Known:
     def __init__(self, template: PodTemplateSpec) -> None:
         self.template = template
         self.nodes: dict[str, Node] = {}
-        self.places: dict[str, Place] = {}
-        self.tally: Tally | None = None
+        self.places: dict[str, NodeEligibility] = {}
+        self.tally: CachedStatus | None = None
 
     def follow(self, owner: DaemonSet, view: View) -> bool:
         """Count what has changed, and tell whether there is nothing else to do."""
@@ -169,9 +171,11 @@ class _Known:
 
         def is_same(node: Node) -> bool:
             name = node.metadata.name
-            return places(self.template, tolerations, [node])[name] == self.places.get(name)
+            return check_node_eligibility(self.template, tolerations, [node])[
+                name
+            ] == self.places.get(name)
 
-        self.tally = counted(self.tally, owner, view, is_same)
+        self.tally = refresh_cached_status(self.tally, owner, view, is_same)
         return self.tally is not None
 
 
@@ -189,14 +193,18 @@ def _noted(owner: DaemonSet, status: DaemonSetStatus) -> tuple[Write, ...]:
     return (Write("patch", replace(owner, status=status), because, ("status",)),)
 
 
-def _places_of(key: str, owner: DaemonSet, view: View, kept: dict[str, object]) -> dict[str, Place]:
+def _places_of(
+    key: str, owner: DaemonSet, view: View, kept: dict[str, object]
+) -> dict[str, NodeEligibility]:
     """Return what each node is to a DaemonSet; only nodes that have changed are looked at again."""
     known = kept.get(key)
     if not isinstance(known, _Known) or known.template != owner.spec.template:
         known = kept[key] = _Known(owner.spec.template)
     nodes = dict(view.items(Node))
     changed = [node for name, node in nodes.items() if known.nodes.get(name) is not node]
-    found = known.places | places(owner.spec.template, tolerations_of(owner), changed)
+    found = known.places | check_node_eligibility(
+        owner.spec.template, tolerations_of(owner), changed
+    )
     known.nodes, known.places = nodes, {name: found[name] for name in nodes}
     return known.places
 
@@ -206,10 +214,10 @@ class _Rollout(Record):
 
     owner: DaemonSet
     pods: dict[str, list[Pod]]
-    place_of: dict[str, Place]
+    place_of: dict[str, NodeEligibility]
     newest: str
     now: Instant
-    bounds: Bounds
+    bounds: UpdateLimits
     """How far an update may go."""
 
     @property
@@ -231,11 +239,11 @@ def _forgotten(notes: Mapping[str, Note], now: Instant) -> dict[str, Note | None
     return {
         each: None
         for each, note in notes.items()
-        if backoff.is_forgotten(FAILED_PODS, backoff.Failures(*note), now)
+        if backoff.has_expired(FAILED_PODS, backoff.BackoffEntry(*note), now)
     }
 
 
-def target_node(pod: Pod) -> str:
+def target_node_name(pod: Pod) -> str:
     """Return the node a daemon pod is on or is meant for."""
     if pod.spec.node_name:
         return pod.spec.node_name
@@ -252,7 +260,7 @@ def _pods_by_node(pods: list[Pod]) -> dict[str, list[Pod]]:
     found: dict[str, list[Pod]] = {}
     for pod in pods:
         if not (is_finished(pod) and is_terminating(pod)):
-            found.setdefault(target_node(pod), []).append(pod)
+            found.setdefault(target_node_name(pod), []).append(pod)
     return found
 
 
@@ -271,7 +279,7 @@ def _for_node(rollout: _Rollout, node: str, pods: list[Pod]) -> list[Write]:
     if is_empty and rollout.place_of[node].should_run:
         return [_created(owner, node, rollout.newest)]
     succeeded = [pod for pod in pods if _is_to_be_deleted(pod, "Succeeded")]
-    surplus = excess(running, rollout.is_surging, rollout.is_new, rollout.is_available)
+    surplus = find_excess_pods(running, rollout.is_surging, rollout.is_new, rollout.is_available)
     return [_delete(pod, params) for pod in (*succeeded, *surplus)]
 
 
@@ -288,7 +296,7 @@ def _is_to_be_deleted(pod: Pod, phase: str) -> bool:
     return pod.status.phase == phase and not is_terminating(pod)
 
 
-def _failed(owner: DaemonSet, node: str, pod: Pod, tools: Tools) -> Write:
+def _failed(owner: DaemonSet, node: str, pod: Pod, tools: SyncContext) -> Write:
     name = f"{pod.metadata.namespace}/{pod.metadata.name}"
     text = f"Found failed daemon pod {name} on node {node}, will try to kill it"
     tools.event(owner, "Warning", "FailedDaemonPod", text)
@@ -318,7 +326,7 @@ def new_pod(owner: DaemonSet, node: str, newest: str) -> Pod:
         namespace=owner.metadata.namespace,
         labels={**template.metadata.labels, HASH_LABEL: newest, **_template_generation(owner)},
         annotations=template.metadata.annotations,
-        owner_references=(owners.controller_reference(owner),),
+        owner_references=(owners.new_controller_ref(owner),),
     )
     spec = replace(template.spec, affinity=affinity, tolerations=tolerations_of(owner))
     return Pod(metadata=meta, spec=spec)
@@ -340,11 +348,11 @@ def _updated(rollout: _Rollout) -> list[Write]:
     wanted = [name for name, place in rollout.place_of.items() if place.should_run]
     pods = {name: rollout.pods.get(name, []) for name in {**dict.fromkeys(wanted), **rollout.pods}}
     doomed, nodes = (
-        surged(pods, rollout.place_of, limits.surge, *judges)
+        plan_surge_update(pods, rollout.place_of, limits.surge, *judges)
         if limits.surge
-        else (replaceable(pods, limits.unavailable, *judges), [])
+        else (plan_rolling_update(pods, limits.unavailable, *judges), [])
     )
-    deletions = [_delete(pod, _about(owner, target_node(pod))) for pod in doomed]
+    deletions = [_delete(pod, _about(owner, target_node_name(pod))) for pod in doomed]
     return [*deletions, *(_created(owner, node, rollout.newest) for node in nodes)]
 
 
@@ -374,7 +382,7 @@ def _status(rollout: _Rollout) -> DaemonSetStatus:
     """Count nodes by the oldest pod of each, also one that is on its way out."""
     desired = [name for name, place in rollout.place_of.items() if place.should_run]
     found = [here for name in desired if (here := rollout.pods.get(name))]
-    oldest = [here[0] if len(here) == 1 else min(here, key=age) for here in found]
+    oldest = [here[0] if len(here) == 1 else min(here, key=pod_age_key) for here in found]
     available = sum(map(rollout.is_available, oldest))
     return DaemonSetStatus(
         current_number_scheduled=len(oldest),

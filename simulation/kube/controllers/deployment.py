@@ -11,7 +11,7 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.controllers import owners
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.meta import LabelSelector, ObjectMeta
 from simulation.kube.objects.workload import (
     Deployment,
@@ -23,23 +23,23 @@ from simulation.kube.rules import deployments as rules
 from simulation.kube.rules.names import HASH_LABEL, pod_template_hash
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.rules.revisions import (
-    DESIRED,
-    MAX,
+    DESIRED_REPLICAS,
+    MAX_REPLICAS,
     REVISION,
-    annotated,
-    copied,
-    newest_annotations,
+    annotations_to_copy,
+    has_template,
+    int_annotation,
+    new_replica_set_annotations,
     revision_of,
-    same_template,
 )
 from simulation.kube.rules.rollout_status import (
-    begun,
-    counted,
-    deadline_in,
-    marked,
-    news_of,
-    progress,
-    status_of,
+    calculate_rollout_status,
+    calculate_status,
+    classify_status_change,
+    mark_replica_set_created,
+    progress_counts,
+    set_pre_scale_conditions,
+    time_until_deadline,
 )
 from simulation.kube.store.indexes import (
     BY_SELECTOR,
@@ -58,23 +58,25 @@ class DeploymentController:
     name = "deployment"
     watches = {
         "Deployment": lambda change: (change.key,),
-        "ReplicaSet": owners.concerned("Deployment"),
+        "ReplicaSet": owners.make_owner_key_func("Deployment"),
     }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Find or create the new ReplicaSet, scale one direction, report how far it got."""
-        if key.startswith(owners.ORPHAN):
-            return Outcome(also=owners.wanted_by(key, view, ReplicaSet, BY_SELECTOR["Deployment"]))
+        if key.startswith(owners.ORPHAN_KEY_PREFIX):
+            return SyncResult(
+                also=owners.find_adopters(key, view, ReplicaSet, BY_SELECTOR["Deployment"])
+            )
         deployment = view.get(Deployment, key)
         if deployment is None:
-            return Outcome()
+            return SyncResult()
         if deployment.metadata.deletion_timestamp is not None:
             sets = list(view.by(REPLICA_SETS_BY_OWNER, deployment.metadata.uid))
             return Rollout(deployment, sets, now, tools).last_words()
-        sets, patches = owners.claimed(deployment, view, REPLICA_SETS_BY_OWNER)
+        sets, patches = owners.claim_dependents(deployment, view, REPLICA_SETS_BY_OWNER)
         if patches:
             # Adoption changes the resourceVersion, so continue in the next sync.
-            return Outcome((patches,))
+            return SyncResult((patches,))
         rollout = Rollout(deployment, sets, now, tools)
         return rollout.next_step(view)
 
@@ -83,40 +85,40 @@ class Rollout:
     """One sync of a Deployment and its ReplicaSets."""
 
     def __init__(
-        self, deployment: Deployment, sets: list[ReplicaSet], now: Instant, tools: Tools
+        self, deployment: Deployment, sets: list[ReplicaSet], now: Instant, tools: SyncContext
     ) -> None:
         self.deployment, self.now, self.tools = deployment, now, tools
         self.sets = sorted(sets, key=_age)
         template = deployment.spec.template
-        self.new = next((each for each in self.sets if same_template(each, template)), None)
+        self.new = next((each for each in self.sets if has_template(each, template)), None)
         self.old = [each for each in self.sets if each is not self.new]
         strategy = deployment.spec.strategy
         rolling = strategy.rolling_update
         surge = rolling.max_surge if rolling else "25%"
         unavailable = rolling.max_unavailable if rolling else "25%"
         self.desired = deployment.spec.replicas
-        self.bounds = rules.fenceposts(surge, unavailable, self.desired)
+        self.bounds = rules.resolve_fenceposts(surge, unavailable, self.desired)
         self.is_rolling = strategy.type == rules.ROLLING_UPDATE
         self.surge = self.bounds.surge if self.is_rolling else 0
         self.unavailable = rules.max_unavailable(strategy.type, self.bounds, self.desired)
 
-    def next_step(self, view: View) -> Outcome:
+    def next_step(self, view: View) -> SyncResult:
         """Return the writes of this visit: annotations alone, or scaling and then the status."""
         synced = self._synced()
         if synced is not None:
             # This write changes the resourceVersion, so continue in the next sync.
-            return Outcome(((synced,),))
+            return SyncResult(((synced,),))
         before = self.deployment.status
-        self.deployment = marked(self.deployment, self.new, self.now)
+        self.deployment = set_pre_scale_conditions(self.deployment, self.new, self.now)
         if self.deployment.spec.paused or self._is_scaling_event():
             writes, status = self._only_scaled(before)
         else:
             writes, status = self._rolled_out(view)
         if status != before:
             carrier = replace(self.deployment, status=status)
-            news = news_of(replace(self.deployment, status=before), status)
+            news = classify_status_change(replace(self.deployment, status=before), status)
             writes = [*writes, self._write("patch", carrier, news, ("status",))]
-        return Outcome((tuple(writes),), deadline_in(self.deployment, status, self.now))
+        return SyncResult((tuple(writes),), time_until_deadline(self.deployment, status, self.now))
 
     def _only_scaled(self, before: DeploymentStatus) -> tuple[list[Write], DeploymentStatus]:
         """Apply a new replica count without reporting progress. This also runs while paused (sync)."""
@@ -135,24 +137,26 @@ class Rollout:
         writes = self._scaling(view)
         noted = self._noted(writes)
         status = self.status()
-        if not writes and rules.is_complete(self.desired, progress(status)):
+        if not writes and rules.is_complete(self.desired, progress_counts(status)):
             writes = self.clean_up()
         return [*writes, *noted], status
 
-    def last_words(self) -> Outcome:
+    def last_words(self) -> SyncResult:
         """Report of a Deployment that is being deleted how many pods it still has."""
         status = self._counted()
         if status == self.deployment.status:
-            return Outcome()
+            return SyncResult()
         carrier = replace(self.deployment, status=status)
-        return Outcome(((self._write("patch", carrier, "deployment-counted", ("status",)),),))
+        return SyncResult(((self._write("patch", carrier, "deployment-counted", ("status",)),),))
 
     def status(self) -> DeploymentStatus:
         """Return the rollout's status, including its conditions."""
-        return status_of(self.deployment, self.new, self.old, self.unavailable, self.now)
+        return calculate_rollout_status(
+            self.deployment, self.new, self.old, self.unavailable, self.now
+        )
 
     def _counted(self) -> DeploymentStatus:
-        return counted(self.deployment, self.new, self.old, self.unavailable, self.now)
+        return calculate_status(self.deployment, self.new, self.old, self.unavailable, self.now)
 
     # --- scaling
 
@@ -200,7 +204,8 @@ class Rollout:
     def _is_scaling_event(self) -> bool:
         return any(
             each.spec.replicas > 0
-            and each.metadata.annotations.get(DESIRED, str(self.desired)) != str(self.desired)
+            and each.metadata.annotations.get(DESIRED_REPLICAS, str(self.desired))
+            != str(self.desired)
             for each in self.sets
         )
 
@@ -220,7 +225,7 @@ class Rollout:
             return []
         shares = [_share(each) for each in active]
         status_replicas = self.deployment.status.replicas
-        sizes = rules.proportional(self.desired, self.surge, shares, status_replicas)
+        sizes = rules.scale_proportionally(self.desired, self.surge, shares, status_replicas)
         return [
             self._scaled(each, sizes[each.metadata.name], "deployment-scaled")
             for each in active
@@ -273,7 +278,7 @@ class Rollout:
         return Write("patch", carrier, because, fields, require_version=version)
 
     def _sizes(self) -> dict[str, str]:
-        return {DESIRED: str(self.desired), MAX: str(self.desired + self.surge)}
+        return {DESIRED_REPLICAS: str(self.desired), MAX_REPLICAS: str(self.desired + self.surge)}
 
     def _creation(self) -> Write:
         spec = self.deployment.spec
@@ -289,11 +294,11 @@ class Rollout:
             namespace=self.deployment.metadata.namespace,
             labels=labels,
             annotations={
-                **copied(self.deployment.metadata.annotations),
+                **annotations_to_copy(self.deployment.metadata.annotations),
                 **self._sizes(),
                 REVISION: str(self._next_revision()),
             },
-            owner_references=(owners.controller_reference(self.deployment),),
+            owner_references=(owners.new_controller_ref(self.deployment),),
         )
         obj = ReplicaSet(
             api_version="apps/v1",
@@ -324,7 +329,7 @@ class Rollout:
         wait = self.deployment.spec.min_ready_seconds
         latest = max(map(revision_of, self.old), default=0)
         meta = self.new.metadata
-        wanted = newest_annotations(self.deployment.metadata.annotations, self.new, latest)
+        wanted = new_replica_set_annotations(self.deployment.metadata.annotations, self.new, latest)
         if wanted == meta.annotations and wait == self.new.spec.min_ready_seconds:
             return None
         carrier = replace(
@@ -344,7 +349,10 @@ class Rollout:
         if self.new is None and writes and writes[0].verb == "create":
             made = writes[0].object
             assert isinstance(made, ReplicaSet), "a rollout creates nothing else"
-            self.new, self.deployment = made, begun(self.deployment, made.metadata.name, self.now)
+            self.new, self.deployment = (
+                made,
+                mark_replica_set_created(self.deployment, made.metadata.name, self.now),
+            )
             fields = ("metadata.annotations", "status.conditions")
         if self.new is None:
             return []
@@ -368,19 +376,19 @@ def _age(each: ReplicaSet) -> tuple[Instant, str]:
     return each.metadata.creation_timestamp or 0, each.metadata.name
 
 
-def _share(each: ReplicaSet) -> rules.Share:
-    return rules.Share(
+def _share(each: ReplicaSet) -> rules.ReplicaSetSize:
+    return rules.ReplicaSetSize(
         each.metadata.name,
         each.spec.replicas,
         each.status.available_replicas,
         each.metadata.creation_timestamp or 0,
-        annotated(each, MAX),
+        int_annotation(each, MAX_REPLICAS),
     )
 
 
 def _is_saturated(new: ReplicaSet, desired: int) -> bool:
     return (
         new.spec.replicas == desired
-        and new.metadata.annotations.get(DESIRED) == str(desired)
+        and new.metadata.annotations.get(DESIRED_REPLICAS) == str(desired)
         and new.status.available_replicas == desired
     )

@@ -12,18 +12,18 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, Duration, Instant
 from simulation.kube.api import disruption
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.meta import Condition, LabelSelector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.rules.pods import (
-    condition,
+    get_condition,
     is_finished,
     is_ready,
     is_terminating,
     set_condition,
 )
-from simulation.kube.rules.selectors import in_go
+from simulation.kube.rules.selectors import format_go_selector
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -54,7 +54,7 @@ def _of_pod(change: Change) -> Iterable[str]:
     if isinstance(old, Pod) and isinstance(new, Pod) and _count_the_same(old, new):
         return ()
     keys = [NAMESPACE + change.either.metadata.namespace]
-    if new is not None and condition(new, TARGET) is not None:
+    if new is not None and get_condition(new, TARGET) is not None:
         keys.append(POD + change.key)
     return tuple(keys)
 
@@ -72,7 +72,7 @@ def _count_the_same(old: Pod, new: Pod) -> bool:
 
 
 def _state_of_target(pod: Pod) -> str:
-    found = condition(pod, TARGET)
+    found = get_condition(pod, TARGET)
     return found.status if found is not None else ""
 
 
@@ -82,7 +82,7 @@ class DisruptionController:
     name = "disruption"
     watches = {"PodDisruptionBudget": _of_budget, "Pod": _of_pod}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Bring one budget, those of a namespace, or one pod's condition up to date."""
         if key.startswith(POD):
             return _stale_target(view.get(Pod, key.removeprefix(POD)), now)
@@ -99,7 +99,7 @@ class DisruptionController:
         waits: list[Duration] = []
         for budget in budgets:
             _sync(budget, is_asked, view, now, tools, writes, waits)
-        return Outcome((tuple(writes),), min(waits) if waits else None)
+        return SyncResult((tuple(writes),), min(waits) if waits else None)
 
 
 def _sync(
@@ -107,7 +107,7 @@ def _sync(
     is_asked: bool,
     view: View,
     now: Instant,
-    tools: Tools,
+    tools: SyncContext,
     writes: list[Write],
     waits: list[Duration],
 ) -> None:
@@ -135,7 +135,10 @@ def _sync(
 
 
 def _tell(
-    budget: PodDisruptionBudget, pods: list[Pod], wanted: disruption.ExpectedPodCount, tools: Tools
+    budget: PodDisruptionBudget,
+    pods: list[Pod],
+    wanted: disruption.ExpectedPodCount,
+    tools: SyncContext,
 ) -> None:
     """Say what is odd about the pods of a budget."""
     if not pods:
@@ -143,25 +146,27 @@ def _tell(
     if wanted.unmanaged:
         selector = budget.spec.selector or LabelSelector()
         needs = ((each.key, each.operator, each.values) for each in selector.match_expressions)
-        text = UNMANAGED.format(selector=in_go(selector.match_labels, needs))
+        text = UNMANAGED.format(selector=format_go_selector(selector.match_labels, needs))
         tools.event(budget, "Warning", "UnmanagedPods", text)
     if wanted.trouble:
         text = f"Failed to calculate the number of expected pods: {wanted.trouble}"
         tools.event(budget, "Warning", "CalculateExpectedPodCountFailed", text)
 
 
-def _stale_target(pod: Pod | None, now: Instant) -> Outcome:
+def _stale_target(pod: Pod | None, now: Instant) -> SyncResult:
     """Clear a pod's DisruptionTarget condition if no disruption followed within two minutes."""
-    target = condition(pod, TARGET) if pod is not None else None
+    target = get_condition(pod, TARGET) if pod is not None else None
     if pod is None or target is None or target.status != "True" or is_finished(pod):
-        return Outcome()
+        return SyncResult()
     if pod.metadata.deletion_timestamp is not None or target.reason == "TerminationByKubelet":
-        return Outcome()
+        return SyncResult()
     due = (target.last_transition_time or 0) + STALE_AFTER
     if due > now:
-        return Outcome(again_in=due - now)
+        return SyncResult(again_in=due - now)
     conditions = set_condition(pod.status.conditions, Condition(TARGET, "False"), now)
     changed = replace(pod, status=replace(pod.status, conditions=conditions))
     because = Reason("pod-target-no-more", {"pod": pod.metadata.name})
     uid = pod.metadata.uid
-    return Outcome(((Write("patch", changed, because, ("status.conditions",), require_uid=uid),),))
+    return SyncResult(
+        ((Write("patch", changed, because, ("status.conditions",), require_uid=uid),),)
+    )

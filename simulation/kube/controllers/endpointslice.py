@@ -14,8 +14,8 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.listings import ZONE, Listing, Listings
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.listings import ZONE, NamespaceCache, ServiceCache
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, Pod
@@ -29,7 +29,13 @@ from simulation.kube.objects.service import (
     ServicePort,
 )
 from simulation.kube.rules.pods import is_finished, is_ready, is_terminating
-from simulation.kube.rules.slicing import Packing, Ports, Wanted, pod_of, repacked
+from simulation.kube.rules.slicing import (
+    DesiredEndpoint,
+    Ports,
+    SliceChanges,
+    endpoint_pod_name,
+    reconcile_slices,
+)
 from simulation.kube.store.indexes import (
     PODS_BY_NAMESPACE,
     SERVICE_NAME_LABEL,
@@ -89,28 +95,28 @@ class EndpointSliceController:
     name = "endpointslice"
     watches = {"EndpointSlice": _of_slice, "Service": lambda change: (change.key,), "Pod": _of_pod}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Compare the slices there are with the endpoints there should be."""
         if key.startswith(NAMESPACE):
             namespace = key.removeprefix(NAMESPACE)
-            return Outcome((tuple(_in_namespace(namespace, view, tools)),))
+            return SyncResult((tuple(_in_namespace(namespace, view, tools)),))
         service = view.get(Service, key)
         if service is None:
             gone = view.by(SLICES_BY_SERVICE, key)
             because = Reason("endpoints-dropped", {"service": key})
-            return Outcome((tuple(Write("delete", each, because) for each in gone),))
+            return SyncResult((tuple(Write("delete", each, because) for each in gone),))
         if not service.spec.selector:
-            return Outcome()
+            return SyncResult()
         slices = view.by(SLICES_BY_SERVICE, key)
-        packing = repacked(slices, _of_all(service, view, slices))
-        return Outcome(((*_writes(service, packing), *_relabelled(service, slices, packing)),))
+        packing = reconcile_slices(slices, _of_all(service, view, slices))
+        return SyncResult(((*_writes(service, packing), *_relabelled(service, slices, packing)),))
 
 
-def _in_namespace(namespace: str, view: View, tools: Tools) -> list[Write]:
+def _in_namespace(namespace: str, view: View, tools: SyncContext) -> list[Write]:
     """Look at the pods that have changed since the last visit, for each Service that may mean them."""
     listings = tools.kept.get(namespace)
-    if not isinstance(listings, Listings):
-        listings = tools.kept[namespace] = Listings(namespace)
+    if not isinstance(listings, NamespaceCache):
+        listings = tools.kept[namespace] = NamespaceCache(namespace)
     pods = {name: view.get(Pod, f"{namespace}/{name}") for name in listings.follow(view)}
     writes: list[Write] = []
     for service in view.list(Service):
@@ -120,17 +126,17 @@ def _in_namespace(namespace: str, view: View, tools: Tools) -> list[Write]:
 
 
 def _followed(
-    service: Service, pods: dict[str, Pod | None], view: View, listings: Listings
+    service: Service, pods: dict[str, Pod | None], view: View, listings: NamespaceCache
 ) -> Iterable[Write]:
     namespace = service.metadata.namespace
     key = f"{namespace}/{service.metadata.name}"
     listing = listings.services.get(key)
     if listing is None:
         slices = view.by(SLICES_BY_SERVICE, key)
-        listing = Listing(slices)
+        listing = ServiceCache(slices)
         if listing.is_sound:
             listings.services[key] = listing
-        packing = repacked(slices, _of_all(service, view, slices))
+        packing = reconcile_slices(slices, _of_all(service, view, slices))
     else:
         wanted = {}
         due = {
@@ -144,15 +150,19 @@ def _followed(
         if not wanted and not listing.is_due:
             return ()
         touched = {listing.slice_of[each] for each in wanted if each in listing.slice_of}
-        packing = repacked(view.by(SLICES_BY_SERVICE, key), wanted, touched)
+        packing = reconcile_slices(view.by(SLICES_BY_SERVICE, key), wanted, touched)
     listing.pods = dict.fromkeys(packing.pods)
     listing.is_due = bool(packing.filled or packing.emptied)
     return _writes(service, packing)
 
 
-def _of_all(service: Service, view: View, slices: list[EndpointSlice]) -> dict[str, Wanted | None]:
+def _of_all(
+    service: Service, view: View, slices: list[EndpointSlice]
+) -> dict[str, DesiredEndpoint | None]:
     """Return what is to be listed of all pods, and None for others that are listed."""
-    wanted: dict[str, Wanted | None] = {pod_of(e): None for each in slices for e in each.endpoints}
+    wanted: dict[str, DesiredEndpoint | None] = {
+        endpoint_pod_name(e): None for each in slices for e in each.endpoints
+    }
     for pod in view.by(PODS_BY_NAMESPACE, service.metadata.namespace):
         found = _wanted(service, pod, view)
         if found is not None:
@@ -160,18 +170,18 @@ def _of_all(service: Service, view: View, slices: list[EndpointSlice]) -> dict[s
     return wanted
 
 
-def _wanted(service: Service, pod: Pod | None, view: View) -> Wanted | None:
+def _wanted(service: Service, pod: Pod | None, view: View) -> DesiredEndpoint | None:
     """Return what is to be listed of a pod, None if the Service does not mean it.
 
     A named port leads to another number in a pod of another template (endpointslice/reconciler.go).
     """
     if pod is None or not (service.spec.selector or {}).items() <= pod.metadata.labels.items():
         return None
-    found = endpoints_of(service, [pod], view)
-    return Wanted(_ports(service, pod), found[0]) if found else None
+    found = build_endpoints(service, [pod], view)
+    return DesiredEndpoint(_ports(service, pod), found[0]) if found else None
 
 
-def _writes(service: Service, packing: Packing) -> list[Write]:
+def _writes(service: Service, packing: SliceChanges) -> list[Write]:
     writes = []
     for each in packing.filled:
         current, chunk = each.slice, each.endpoints
@@ -188,7 +198,9 @@ def _writes(service: Service, packing: Packing) -> list[Write]:
     return writes + [Write("delete", each, dropped) for each in packing.emptied]
 
 
-def _relabelled(service: Service, slices: list[EndpointSlice], packing: Packing) -> list[Write]:
+def _relabelled(
+    service: Service, slices: list[EndpointSlice], packing: SliceChanges
+) -> list[Write]:
     """Hand on the labels of a Service to slices that stay as they are otherwise."""
     others = [each.slice for each in packing.filled] + packing.emptied
     labels = _labels(service)
@@ -228,30 +240,30 @@ def _count_ready(endpoints: tuple[Endpoint, ...]) -> int:
     return sum(map(bool, map(_IS_READY, endpoints)))
 
 
-def endpoints_of(service: Service, pods: list[Pod], view: View) -> list[Endpoint]:
+def build_endpoints(service: Service, pods: list[Pod], view: View) -> list[Endpoint]:
     """Return the endpoints of the pods that a Service selects."""
     selector = service.spec.selector or {}
     found = []
     for pod in pods:
         selected = selector.items() <= pod.metadata.labels.items()
-        if selected and has_endpoint(pod):
+        if selected and should_be_in_endpoints(pod):
             node = view.get(Node, pod.spec.node_name)
             if node is None and not service.spec.publish_not_ready_addresses:
                 # Its Node is deleted; the garbage collector will take the pod as well.
                 continue
             zone = node.metadata.labels.get(ZONE) if node is not None else None
-            found.append(endpoint(service, pod, zone))
+            found.append(pod_to_endpoint(service, pod, zone))
     return found
 
 
-def has_endpoint(pod: Pod, include_terminating: bool = True) -> bool:
+def should_be_in_endpoints(pod: Pod, include_terminating: bool = True) -> bool:
     """Return whether a pod is listed as an endpoint, ready or not."""
     if is_finished(pod) or not pod.status.pod_ip:
         return False
     return include_terminating or not is_terminating(pod)
 
 
-def endpoint(service: Service, pod: Pod, zone: str | None = None) -> Endpoint:
+def pod_to_endpoint(service: Service, pod: Pod, zone: str | None = None) -> Endpoint:
     """Convert a pod to an endpoint, with its node's zone if there is one."""
     serving, terminating = is_ready(pod), is_terminating(pod)
     ready = service.spec.publish_not_ready_addresses or (serving and not terminating)
@@ -292,7 +304,7 @@ def _hints(service: Service, pod: Pod, zone: str | None) -> dict[str, Any]:
 
 def _ports(service: Service, pod: Pod | None) -> Ports:
     """Return the ports that a pod has of those that a Service leads to."""
-    numbers = ((port, target_port(port, pod)) for port in service.spec.ports)
+    numbers = ((port, find_target_port(port, pod)) for port in service.spec.ports)
     return tuple(
         EndpointPort(port.name, number, port.protocol, port.app_protocol)
         for port, number in numbers
@@ -305,7 +317,7 @@ def is_sidecar(container: Container) -> bool:
     return container.restart_policy == "Always"
 
 
-def target_port(port: ServicePort, pod: Pod | None) -> int | None:
+def find_target_port(port: ServicePort, pod: Pod | None) -> int | None:
     """Return the pod's port number that a Service port targets."""
     target = port.target_port
     if target is None or target == 0:

@@ -12,7 +12,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.service import (
@@ -60,7 +60,7 @@ class EndpointSliceMirroringController:
         "EndpointSlice": _of_slice,
     }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Compare the slices of one Service with its Endpoints."""
         service, endpoints = view.get(Service, key), view.get("Endpoints", key)
         ours = [
@@ -84,7 +84,7 @@ class EndpointSliceMirroringController:
         writes += [Write("create", new, because) for new in wanted[len(ours) :]]
         dropped = Reason("endpoints-dropped", {"service": key})
         writes += [Write("delete", each, dropped) for each in ours[len(wanted) :]]
-        return Outcome((tuple(writes),))
+        return SyncResult((tuple(writes),))
 
 
 def _ready(slices: list[EndpointSlice]) -> int:

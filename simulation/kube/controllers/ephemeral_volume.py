@@ -9,8 +9,8 @@ from collections.abc import Iterable
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.controllers.hearing import of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.pod import Pod
@@ -19,7 +19,7 @@ from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
 
-@of_fate
+@skip_status_updates
 def _new_pod(change: Change) -> Iterable[str]:
     new = change.new
     if change.old is not None or not isinstance(new, Pod):
@@ -34,11 +34,11 @@ class EphemeralVolumeController:
     name = "ephemeral-volume"
     watches = {"Pod": _new_pod}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Create the claims of one pod that are missing."""
         pod = view.get(Pod, key)
         if pod is None or pod.metadata.deletion_timestamp is not None:
-            return Outcome()
+            return SyncResult()
         meta, writes = pod.metadata, []
         for volume in pod.spec.rest.get("volumes") or ():
             template = (volume.get("ephemeral") or {}).get("volumeClaimTemplate")
@@ -56,4 +56,4 @@ class EphemeralVolumeController:
             claim = with_defaults(PersistentVolumeClaim(made, spec=template.get("spec") or {}))
             because = Reason("pod-claims", {"pod": key, "claim": name})
             writes.append(Write("create", claim, because))
-        return Outcome((tuple(writes),))
+        return SyncResult((tuple(writes),))

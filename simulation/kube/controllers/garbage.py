@@ -11,8 +11,8 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.hearing import CUSTOM_KINDS, of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import CUSTOM_KINDS, skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
@@ -25,7 +25,7 @@ ORPHAN = "orphan"
 FOREGROUND = "foregroundDeletion"
 
 
-@of_fate
+@skip_status_updates
 def _owner_gone(change: Change) -> Iterable[str]:
     if change.old is None:
         return ()
@@ -54,7 +54,7 @@ class GarbageCollector:
     name = "garbage-collector"
     watches = WATCHES
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Delete or set free the dependents of one owner."""
         kind, uid, *rest = key.split(" ")
         dependents = [obj for each in KINDS for obj in view.list(each) if _is_owned(obj, uid)]
@@ -62,7 +62,7 @@ class GarbageCollector:
             owner = view.get(kind, rest[0])
             above = _above(view, owner)
             return _finalize(owner, [each for each in dependents if each.metadata.uid not in above])
-        return Outcome((tuple(_delete(obj) for obj in dependents),))
+        return SyncResult((tuple(_delete(obj) for obj in dependents),))
 
 
 def _is_owned(obj: AnyObject, uid: str) -> bool:
@@ -89,10 +89,10 @@ def _delete(obj: AnyObject, propagation: str = "Background") -> Write:
     return Write("delete", obj, because, require_uid=uid, propagation=propagation)
 
 
-def _finalize(owner: AnyObject | None, dependents: list[AnyObject]) -> Outcome:
+def _finalize(owner: AnyObject | None, dependents: list[AnyObject]) -> SyncResult:
     """Carry out --cascade=orphan or =foreground for an owner that waits for it."""
     if owner is None or owner.metadata.deletion_timestamp is None:
-        return Outcome()
+        return SyncResult()
     finalizers = owner.metadata.finalizers
     replace = msgspec.structs.replace
     because = Reason("owner-finalized", {"name": owner.metadata.name})
@@ -104,14 +104,14 @@ def _finalize(owner: AnyObject | None, dependents: list[AnyObject]) -> Outcome:
             )
             carrier = replace(obj, metadata=replace(obj.metadata, owner_references=kept))
             freed.append(Write("patch", carrier, because, ("metadata.owner_references",)))
-        return Outcome((tuple(freed), (_without(owner, ORPHAN, because),)))
+        return SyncResult((tuple(freed), (_without(owner, ORPHAN, because),)))
     if FOREGROUND not in finalizers:
-        return Outcome()
+        return SyncResult()
     if not dependents:
-        return Outcome(((_without(owner, FOREGROUND, because),),))
+        return SyncResult(((_without(owner, FOREGROUND, because),),))
     running = [obj for obj in dependents if obj.metadata.deletion_timestamp is None]
     # A dependent that is waited for waits for its own dependents as well (attemptToDeleteItem).
-    return Outcome((tuple(_delete(obj, "Foreground") for obj in running),), again_in=500)
+    return SyncResult((tuple(_delete(obj, "Foreground") for obj in running),), again_in=500)
 
 
 def _without(owner: AnyObject, finalizer: str, because: Reason) -> Write:

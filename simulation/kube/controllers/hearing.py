@@ -24,19 +24,19 @@ _OF_FATE: set[KeysOf] = set()
 _OF_OWNER: dict[KeysOf, str] = {}
 
 
-def of_fate(keys_of: KeysOf) -> KeysOf:
+def skip_status_updates(keys_of: KeysOf) -> KeysOf:
     """Mark a key function as ignoring updates in which a pod stays active and keeps its spec."""
     _OF_FATE.add(keys_of)
     return keys_of
 
 
-def of_owner(kind: str, keys_of: KeysOf) -> KeysOf:
+def skip_other_owners(kind: str, keys_of: KeysOf) -> KeysOf:
     """Mark a key function as ignoring pods that another kind of owner controls."""
     _OF_OWNER[keys_of] = kind
     return keys_of
 
 
-class Hearing:
+class WatchFilter:
     """Selects the controllers that need to see a watch event."""
 
     def __init__(self, watches: Mapping[str, Mapping[str, KeysOf]]) -> None:

@@ -20,9 +20,9 @@ from simulation.kube.api.cluster import ApiCluster
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.rules import zones
-from simulation.kube.rules.pods import condition
+from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.taints import NO_EXECUTE, NOT_READY, UNREACHABLE
-from simulation.kube.rules.zones import NodeMemory, Seen
+from simulation.kube.rules.zones import NodeMonitorState, ObservedNode
 from simulation.kube.store.store import Change
 
 SEEN_AFTER: Duration = 20
@@ -55,7 +55,7 @@ class HeartbeatsState(State):
     leases: dict[str, NodeLease] = msgspec.field(name="hearts", default_factory=dict)
     looks_from: Instant = 0
     """The grid of the controller's looks: when the present holder began."""
-    memory: NodeMemory = msgspec.field(default_factory=NodeMemory)
+    memory: NodeMonitorState = msgspec.field(default_factory=NodeMonitorState)
     """What the present holder remembers of zones and turns."""
     pass_at: Instant = -1
     """The look that is to go through all nodes."""
@@ -149,7 +149,7 @@ class Heartbeats:
     def watched_by(self, cluster: HeartbeatsCluster, holder: str) -> None:
         """A controller manager won its lease: it gives every node a fresh start."""
         self.state.looks_from = cluster.now
-        self.state.memory = NodeMemory()
+        self.state.memory = NodeMonitorState()
         self.state.pass_at = -1
         self._pass_at(cluster, cluster.now + cluster.settings.controller_latency)
         for node in sorted(self.state.leases):
@@ -177,7 +177,7 @@ class Heartbeats:
     def _is_new(self, cluster: HeartbeatsCluster, name: str) -> bool:
         """Tell whether the status of a node has never been posted."""
         node = cluster.store.get(Node, name)
-        return node is not None and condition(node, "Ready") is None
+        return node is not None and get_condition(node, "Ready") is None
 
     def noticed_at(self, cluster: HeartbeatsCluster, node: str) -> Instant:
         """Return when the controller last noticed a renewal, by its own looks."""
@@ -224,7 +224,7 @@ class Heartbeats:
         a renewal that is not missed is no happening.
         """
         node, noticed = cluster.store.get(Node, name), self.noticed_at(cluster, name)
-        ready = condition(node, "Ready") if node is not None else None
+        ready = get_condition(node, "Ready") if node is not None else None
         grace = self._grace(cluster, name)
         is_known = ready is not None and ready.status == "Unknown"
         if lease.renewing or is_known or cluster.now <= noticed + grace:
@@ -289,7 +289,7 @@ class Heartbeats:
         memory = self.state.memory
         nodes = cluster.watches.view(cluster, PROCESS).list(Node)
         seen = [self._seen(cluster, node) for node in nodes]
-        if zones.look(memory, seen, cluster.now, cluster.settings):
+        if zones.monitor_node_health(memory, seen, cluster.now, cluster.settings):
             for name in sorted(self.state.leases):
                 if not self.state.leases[name].renewing:
                     self._expect(cluster, name, self.state.leases[name])
@@ -302,9 +302,9 @@ class Heartbeats:
         holder = cluster.controller_manager()
         return bool(holder) and cluster.is_up(holder) and PROCESS in cluster.watches.state.watches
 
-    def _seen(self, cluster: HeartbeatsCluster, node: Node) -> Seen:
+    def _seen(self, cluster: HeartbeatsCluster, node: Node) -> ObservedNode:
         name, labels = node.metadata.name, node.metadata.labels
-        return Seen(
+        return ObservedNode(
             name,
             self._status(cluster, node),
             zones.zone_of(labels),
@@ -314,7 +314,7 @@ class Heartbeats:
 
     def _status(self, cluster: HeartbeatsCluster, node: Node) -> str:
         name = node.metadata.name
-        ready = condition(node, "Ready")
+        ready = get_condition(node, "Ready")
         if name in self.state.leases and not self.state.leases[name].renewing:
             grace = self._grace(cluster, name)
             if cluster.now > self.noticed_at(cluster, name) + grace:
@@ -327,7 +327,7 @@ class Heartbeats:
         cluster.queue_node(node, causes)
 
     def _expect_turn(self, cluster: HeartbeatsCluster, zone: str) -> None:
-        due = zones.next_turn(self.state.memory.zones[zone], cluster.now)
+        due = zones.next_taint_at(self.state.memory.zones[zone], cluster.now)
         if due is not None:
             data = (self.state.looks_from,)
             cluster.timeline.at(due, "heartbeats/turn", zone, data, Phase.TRAFFIC)
@@ -343,7 +343,7 @@ class Heartbeats:
             return
         found = cluster.watches.view(cluster, PROCESS).get(Node, zone.waiting[0])
         status = self._status(cluster, found) if found is not None else ""
-        self._queue(cluster, zones.take_turn(memory, event.subject, status, cluster.now))
+        self._queue(cluster, zones.pop_node_to_taint(memory, event.subject, status, cluster.now))
         self._expect_turn(cluster, event.subject)
 
 
@@ -359,7 +359,7 @@ def _facts(node: AnyObject | None) -> tuple[object, ...]:
     """Return what a look at all nodes depends on."""
     if not isinstance(node, Node):
         return ()
-    ready = condition(node, "Ready")
+    ready = get_condition(node, "Ready")
     labels = node.metadata.labels
     where = zones.zone_of(labels), zones.counts_for_disruption(labels)
     return ready.status if ready else "", execute_taint(node), *where

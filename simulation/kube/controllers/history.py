@@ -29,26 +29,26 @@ HASH_LABEL = "controller.kubernetes.io/hash"
 DAEMON_HASH_LABEL = "controller-revision-hash"
 """A DaemonSet's pods carry the same label."""
 
-Revised = DaemonSet | StatefulSet
+RevisionOwner = DaemonSet | StatefulSet
 
 
-def number_of(revision: Unsimulated) -> int:
+def revision_number(revision: Unsimulated) -> int:
     """Return a revision's number."""
     return int(revision.rest.get("revision") or 0)
 
 
-def revisions_of(owner: Revised, view: View) -> list[Unsimulated]:
+def list_revisions(owner: RevisionOwner, view: View) -> list[Unsimulated]:
     """Return the revisions of an object, the newest last."""
     found = [
         each
         for each in view.list(KIND)
         if isinstance(each, Unsimulated) and owner_uid(each) == owner.metadata.uid
     ]
-    return sorted(found, key=lambda each: (number_of(each), each.metadata.name))
+    return sorted(found, key=lambda each: (revision_number(each), each.metadata.name))
 
 
-def newest(
-    owner: Revised, known: list[Unsimulated], calendar: Calendar
+def ensure_update_revision(
+    owner: RevisionOwner, known: list[Unsimulated], calendar: Calendar
 ) -> tuple[Unsimulated, tuple[Write, ...]]:
     """Return the revision of the owner's current template, and the writes that make it the newest."""
     label, code = HASH_LABEL, ""
@@ -63,7 +63,7 @@ def newest(
     same = next((each for each in reversed(known) if each.rest.get("data") == data), None)
     if same is not None and same is known[-1]:
         return same, ()
-    number = number_of(known[-1]) + 1 if known else 1
+    number = revision_number(known[-1]) + 1 if known else 1
     params: dict[str, str | int] = {"owner": owner.metadata.name, "revision": number}
     because = Reason("revision-noted", params)
     if same is not None:
@@ -76,13 +76,13 @@ def newest(
         namespace=owner.metadata.namespace,
         labels={**owner.spec.template.metadata.labels, label: code},
         annotations=owner.metadata.annotations,
-        owner_references=(owners.controller_reference(owner),),
+        owner_references=(owners.new_controller_ref(owner),),
     )
     made = Unsimulated(meta, API_VERSION, {"data": data, "revision": number}, KIND)
     return made, (Write("create", made, because),)
 
 
-def template_in(revision: Unsimulated, calendar: Calendar) -> PodTemplateSpec:
+def revision_template(revision: Unsimulated, calendar: Calendar) -> PodTemplateSpec:
     """Return the template that a revision holds."""
     held = revision.rest["data"]["spec"]["template"]
     template = {name: value for name, value in held.items() if name != "$patch"}
@@ -92,7 +92,9 @@ def template_in(revision: Unsimulated, calendar: Calendar) -> PodTemplateSpec:
     return found.spec.template
 
 
-def outdated(owner: Revised, known: list[Unsimulated], in_use: set[str]) -> tuple[Write, ...]:
+def truncate_history(
+    owner: RevisionOwner, known: list[Unsimulated], in_use: set[str]
+) -> tuple[Write, ...]:
     """Return writes that delete the oldest unused revisions beyond revisionHistoryLimit."""
     unused = [each for each in known if each.metadata.name not in in_use]
     surplus = unused[: max(len(unused) - owner.spec.revision_history_limit, 0)]

@@ -13,7 +13,7 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api import scaling
 from simulation.kube.api.printing.common import selector_to_string
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.autoscaling import (
     CrossVersionObjectReference,
     HorizontalPodAutoscaler,
@@ -25,13 +25,13 @@ from simulation.kube.rules.autoscaling.decisions import (
     ABLE,
     WARNING,
     Decision,
-    Memory,
     Scale,
+    ScalingHistory,
+    build_status,
     decide,
-    status_after,
 )
-from simulation.kube.rules.autoscaling.telling import told
-from simulation.kube.rules.pods import matches, set_condition
+from simulation.kube.rules.autoscaling.telling import explain_decision
+from simulation.kube.rules.pods import matches_selector, set_condition
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
@@ -39,7 +39,7 @@ from simulation.kube.store.writes import Write
 replace = msgspec.structs.replace
 
 
-class NoScale(Exception):
+class ScaleUnavailableError(Exception):
     """The autoscaler's target has no scale subresource that can be set."""
 
 
@@ -49,49 +49,49 @@ class HorizontalPodAutoscalerController:
     name = "horizontal-pod-autoscaler"
     watches = {"HorizontalPodAutoscaler": lambda change: (change.key,)}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look at one autoscaler's target, if it is time to."""
         autoscaler = view.get(HorizontalPodAutoscaler, key)
         if autoscaler is None or autoscaler.metadata.deletion_timestamp is not None:
-            return Outcome(notes={key: None}, decisions={key: None})
+            return SyncResult(notes={key: None}, decisions={key: None})
         period = tools.settings.autoscaler_period
         noted = tools.notes.get(key)
         if noted is None:
             # Who is new waits a whole period for the first look, as in upstream's queue.
-            return Outcome(again_in=period, notes={key: (now,)})
+            return SyncResult(again_in=period, notes={key: (now,)})
         if now < noted[0] + period:
-            return Outcome(again_in=noted[0] + period - now)
+            return SyncResult(again_in=noted[0] + period - now)
         outcome = _look(key, autoscaler, view, now, tools)
         return replace(outcome, again_in=period, notes={key: (now,)})
 
 
 def _look(
-    key: str, autoscaler: HorizontalPodAutoscaler, view: View, now: Instant, tools: Tools
-) -> Outcome:
+    key: str, autoscaler: HorizontalPodAutoscaler, view: View, now: Instant, tools: SyncContext
+) -> SyncResult:
     meta = autoscaler.metadata
     try:
-        target = target_of(view, meta.namespace, autoscaler.spec.scale_target_ref)
-    except NoScale as problem:
+        target = get_scale_target(view, meta.namespace, autoscaler.spec.scale_target_ref)
+    except ScaleUnavailableError as problem:
         tools.event(autoscaler, WARNING, "FailedGetScale", str(problem))
         text = f"the HPA controller was unable to get the target's current scale: {problem}"
         failed = Condition(ABLE, "False", "FailedGetScale", text)
         conditions = set_condition(autoscaler.status.conditions, failed, now)
         status = replace(autoscaler.status, conditions=conditions)
-        return Outcome((_reported(autoscaler, status),), decisions={key: None})
+        return SyncResult((_reported(autoscaler, status),), decisions={key: None})
     earlier = tools.decisions.get(key)
-    memory = earlier.memory if earlier is not None else Memory()
+    memory = earlier.memory if earlier is not None else ScalingHistory()
     assert tools.metrics is not None, "an autoscaler without metrics"
-    decision = decide(autoscaler, scale_of(view, autoscaler, target), memory, tools.metrics, now)
+    decision = decide(autoscaler, get_scale(view, autoscaler, target), memory, tools.metrics, now)
     for notice in decision.notices:
         tools.event(autoscaler, notice.type, notice.reason, notice.message)
     batches: list[tuple[Write, ...]] = []
     if decision.scales:
         text = f"New size: {decision.wanted}; reason: {decision.reason}"
         tools.event(autoscaler, "Normal", "SuccessfulRescale", text)
-        because = told(decision, meta.name, target.metadata.name)
+        because = explain_decision(decision, meta.name, target.metadata.name)
         batches.append((scaling.scale_write(target, decision.wanted, because),))
-    batches.append(_reported(autoscaler, status_after(decision, autoscaler.status)))
-    return Outcome(tuple(batches), follows=True, decisions={key: _kept(decision)})
+    batches.append(_reported(autoscaler, build_status(decision, autoscaler.status)))
+    return SyncResult(tuple(batches), follows=True, decisions={key: _kept(decision)})
 
 
 def _kept(decision: Decision) -> Decision:
@@ -111,21 +111,23 @@ def _reported(autoscaler: HorizontalPodAutoscaler, status: Any) -> tuple[Write, 
 # --- what it scales
 
 
-def target_of(view: View, namespace: str, reference: CrossVersionObjectReference) -> AnyObject:
+def get_scale_target(
+    view: View, namespace: str, reference: CrossVersionObjectReference
+) -> AnyObject:
     """Return an autoscaler's target, or raise ScaleUnavailableError with the API server's message."""
     info = KINDS.get(reference.kind)
     group = reference.api_version.rpartition("/")[0]
     if info is None or info.group != group:
-        raise NoScale(f'no matches for kind "{reference.kind}" in group "{group}"')
+        raise ScaleUnavailableError(f'no matches for kind "{reference.kind}" in group "{group}"')
     found = view.get(reference.kind, f"{namespace}/{reference.name}")
     if found is None:
-        raise NoScale(f'{info.full} "{reference.name}" not found')
+        raise ScaleUnavailableError(f'{info.full} "{reference.name}" not found')
     if scaling.scale_of(found) is None:
-        raise NoScale("the server could not find the requested resource")
+        raise ScaleUnavailableError("the server could not find the requested resource")
     return found
 
 
-def scale_of(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject) -> Scale:
+def get_scale(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject) -> Scale:
     """Return the target's scale, its pods and any other autoscalers that select them."""
     namespace = autoscaler.metadata.namespace
     now = scaling.scale_of(target)
@@ -133,7 +135,7 @@ def scale_of(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject)
     pods = tuple(
         pod
         for pod in view.by(PODS_BY_NAMESPACE, namespace)
-        if matches(now.selector, pod.metadata.labels)
+        if matches_selector(now.selector, pod.metadata.labels)
     )
     rivals = _rivals(view, namespace, pods)
     return Scale(now.wanted, now.current, selector_to_string(now.selector), pods, rivals)
@@ -146,7 +148,9 @@ def _rivals(view: View, namespace: str, pods: tuple[Pod, ...]) -> tuple[str, ...
         if each.metadata.namespace != namespace:
             continue
         scale = _known(view, each)
-        if scale is not None and any(matches(scale.selector, pod.metadata.labels) for pod in pods):
+        if scale is not None and any(
+            matches_selector(scale.selector, pod.metadata.labels) for pod in pods
+        ):
             found.append(key)
     return tuple(found)
 
@@ -154,6 +158,8 @@ def _rivals(view: View, namespace: str, pods: tuple[Pod, ...]) -> tuple[str, ...
 def _known(view: View, autoscaler: HorizontalPodAutoscaler) -> scaling.Scale | None:
     meta = autoscaler.metadata
     try:
-        return scaling.scale_of(target_of(view, meta.namespace, autoscaler.spec.scale_target_ref))
-    except NoScale:
+        return scaling.scale_of(
+            get_scale_target(view, meta.namespace, autoscaler.spec.scale_target_ref)
+        )
+    except ScaleUnavailableError:
         return None

@@ -11,7 +11,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.service import (
     Ingress,
     IngressClass,
@@ -20,7 +20,7 @@ from simulation.kube.objects.service import (
     LoadBalancerStatus,
 )
 from simulation.kube.rules.pods import is_ready
-from simulation.kube.rules.routing import BALANCER_ADDRESS, is_served
+from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS, is_served
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -45,21 +45,21 @@ class IngressStatusWriter:
         "Pod": _of_controller,
     }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Write the address into one Ingress, if a controller serves it."""
         if key == ALL:
-            return Outcome(also=tuple(each for each, _ in view.items(Ingress)))
+            return SyncResult(also=tuple(each for each, _ in view.items(Ingress)))
         ingress = view.get(Ingress, key)
         if ingress is None or ingress.metadata.deletion_timestamp is not None:
-            return Outcome()
+            return SyncResult()
         if not is_served(view.list(IngressClass), ingress) or not _somebody_serves(view):
-            return Outcome()
-        status = IngressStatus(LoadBalancerStatus((LoadBalancerIngress(ip=BALANCER_ADDRESS),)))
+            return SyncResult()
+        status = IngressStatus(LoadBalancerStatus((LoadBalancerIngress(ip=LOAD_BALANCER_ADDRESS),)))
         if ingress.status == status:
-            return Outcome()
+            return SyncResult()
         carrier = msgspec.structs.replace(ingress, status=status)
         because = Reason("ingress-addressed", {"ingress": ingress.metadata.name})
-        return Outcome(((Write("patch", carrier, because, ("status",)),),))
+        return SyncResult(((Write("patch", carrier, because, ("status",)),),))
 
 
 def _somebody_serves(view: View) -> bool:

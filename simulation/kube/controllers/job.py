@@ -14,17 +14,23 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.api.mutating import with_generated_selector
 from simulation.kube.controllers import owners
-from simulation.kube.controllers.manager import Outcome, Tools
-from simulation.kube.controllers.replicas import BURST, ranked
+from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.replicas import BURST_REPLICAS, to_ranked_pod
 from simulation.kube.limits import NAME_PREFIX_MAX
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Container, EnvVar, Pod
 from simulation.kube.objects.workload import Job, JobStatus
 from simulation.kube.rules import ranking
 from simulation.kube.rules.jobs import census, endings, policies, retries
-from simulation.kube.rules.jobs.census import TRACKING, Census, is_tracked
-from simulation.kube.rules.jobs.indexes import INDEX, index_of, indexes_of, is_indexed, pending
-from simulation.kube.rules.pods import is_ready, matches
+from simulation.kube.rules.jobs.census import TRACKING_FINALIZER, JobPods, is_tracked
+from simulation.kube.rules.jobs.indexes import (
+    COMPLETION_INDEX,
+    completion_index,
+    completion_indexes,
+    first_pending_indexes,
+    is_indexed,
+)
+from simulation.kube.rules.pods import is_ready, matches_selector
 from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_NAMESPACE, PODS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
@@ -34,7 +40,9 @@ replace = msgspec.structs.replace
 INDEX_VARIABLE = EnvVar(
     "JOB_COMPLETION_INDEX",
     rest={
-        "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": f"metadata.labels['{INDEX}']"}}
+        "valueFrom": {
+            "fieldRef": {"apiVersion": "v1", "fieldPath": f"metadata.labels['{COMPLETION_INDEX}']"}
+        }
     },
 )
 
@@ -52,34 +60,36 @@ class JobController:
     """Creates a Job's pods and reports its progress."""
 
     name = "job"
-    watches = {"Job": lambda change: (change.key,), "Pod": owners.concerned("Job")}
+    watches = {"Job": lambda change: (change.key,), "Pod": owners.make_owner_key_func("Job")}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Count the pods of a Job and decide what it needs next."""
-        if key.startswith(owners.ORPHAN):
+        if key.startswith(owners.ORPHAN_KEY_PREFIX):
             return _of_nobody(key, view)
         job = view.get(Job, key)
         left = _left_behind(key, job, view)
-        if job is None or endings.ending_of(job) is not None:
-            return Outcome((left,), notes=_forgotten(view, tools))
+        if job is None or endings.finished_condition(job) is not None:
+            return SyncResult((left,), notes=_forgotten(view, tools))
         if job.spec.selector is None and not job.spec.manual_selector:
             # Kept by a release that made no pods of Jobs, and so gave them no selector.
             because = Reason("job-prepared", {"job": job.metadata.name})
-            return Outcome(((Write("patch", with_generated_selector(job), because, ("spec",)),),))
+            return SyncResult(
+                ((Write("patch", with_generated_selector(job), because, ("spec",)),),)
+            )
         if not _is_sound(job):
-            return Outcome()
-        pods, patches = owners.claimed(job, view, PODS_BY_OWNER)
-        goal = endings.decided(job)
+            return SyncResult()
+        pods, patches = owners.claim_dependents(job, view, PODS_BY_OWNER)
+        goal = endings.interim_condition(job)
         is_failing = goal is not None and goal.type == endings.FAILURE
-        count = census.taken(job, pods, goal is not None, is_failing)
+        count = census.count_pods(job, pods, goal is not None, is_failing)
         known = tools.notes.get(job.metadata.uid)
-        failures = retries.remembered(
-            retries.Failures(*known) if known else None,
+        failures = retries.update_backoff_record(
+            retries.BackoffRecord(*known) if known else None,
             count.failed + sum(_is_ignored(job, pod) for pod in count.new_failed),
             count.new_failed,
             count.new_succeeded,
         )
-        goal = goal or endings.judged(job, count, now)
+        goal = goal or endings.check_early_finish(job, count, now)
         plan = _Plan(count.active) if goal is not None else _plan(job, count, failures, now)
         made = 0 if tools.refused else len(plan.creations)
         active = len(count.active) - len(plan.deletions) + made
@@ -88,7 +98,7 @@ class JobController:
         if goal is not None and goal.type == endings.SUCCESS:
             doomed = *plan.deletions, *(e for e in count.terminating if e not in count.settled)
         if goal is None and _is_done(job, count, active):
-            goal = endings.since(endings.SUCCESS, endings.ENOUGH, now)
+            goal = endings.new_condition(endings.SUCCESS, endings.COMPLETIONS_REACHED, now)
         status = _status(job, count, plan, active, goal, now, tools)
         batches: list[tuple[Write, ...]] = [
             tuple(_marked(patch, job) for patch in patches),
@@ -98,33 +108,33 @@ class JobController:
             *_creations(job, plan.creations),
         ]
         note = failures.counted, failures.in_a_row, failures.latest
-        waits = [plan.again_at, endings.deadline_of(replace(job, status=status))]
+        waits = [plan.again_at, endings.active_deadline(replace(job, status=status))]
         due = min((each for each in waits if each is not None and each > now), default=None)
         again_in: Duration | None = None if due is None else due - now
-        return Outcome(tuple(batches), again_in, {job.metadata.uid: note})
+        return SyncResult(tuple(batches), again_in, {job.metadata.uid: note})
 
 
 def _is_sound(job: Job) -> bool:
     """Tell whether a Job's pods would be its own: one may be older than the API server's checks."""
     template = job.spec.template
-    is_meant = matches(job.spec.selector, template.metadata.labels)
+    is_meant = matches_selector(job.spec.selector, template.metadata.labels)
     return is_meant and bool(template.spec.containers)
 
 
 def _is_ignored(job: Job, pod: Pod) -> bool:
-    return policies.judged(job, pod).action == policies.IGNORE
+    return policies.match_pod_failure_policy(job, pod).action == policies.IGNORE
 
 
-def _forgotten(view: View, tools: Tools) -> dict[str, tuple[int, ...] | None]:
+def _forgotten(view: View, tools: SyncContext) -> dict[str, tuple[int, ...] | None]:
     """Return the notes about Jobs that are over or gone."""
-    alive = {job.metadata.uid for job in view.list(Job) if endings.ending_of(job) is None}
+    alive = {job.metadata.uid for job in view.list(Job) if endings.finished_condition(job) is None}
     return {uid: None for uid in tools.notes if uid not in alive}
 
 
 # --- what is to be done
 
 
-def _plan(job: Job, count: Census, failures: retries.Failures, now: Instant) -> _Plan:
+def _plan(job: Job, count: JobPods, failures: retries.BackoffRecord, now: Instant) -> _Plan:
     """Compare the pods at work with the number that is asked for (manageJob)."""
     have = len(count.active)
     if job.metadata.deletion_timestamp is not None:
@@ -132,25 +142,27 @@ def _plan(job: Job, count: Census, failures: retries.Failures, now: Instant) -> 
     wanted = 0 if job.spec.suspend else _wanted(job, count)
     surplus = _surplus(job, count, max(have - wanted, 0), now)
     if surplus:
-        return _Plan(tuple(surplus[:BURST]))
+        return _Plan(tuple(surplus[:BURST_REPLICAS]))
     stopping = 0
     if job.spec.pod_replacement_policy == "Failed":
         stopping = len(count.terminating)
-    missing = min(wanted - have - stopping, BURST)
+    missing = min(wanted - have - stopping, BURST_REPLICAS)
     if missing <= 0:
         return _Plan()
     if census.has_limit_per_index(job):
         return _replacements(job, count, missing, now)
-    due = retries.due(failures.in_a_row, failures.latest)
+    due = retries.next_retry_at(failures.in_a_row, failures.latest)
     if now < due:
         return _Plan(again_at=due)
     if not is_indexed(job):
         return _Plan(creations=(new_pod(job),) * missing)
-    taken = indexes_of(count.active, job) | count.succeeded_indexes
-    return _Plan(creations=tuple(new_pod(job, each) for each in pending(job, taken, missing)))
+    taken = completion_indexes(count.active, job) | count.succeeded_indexes
+    return _Plan(
+        creations=tuple(new_pod(job, each) for each in first_pending_indexes(job, taken, missing))
+    )
 
 
-def _wanted(job: Job, count: Census) -> int:
+def _wanted(job: Job, count: JobPods) -> int:
     """Return how many pods should be at work."""
     parallelism = 1 if job.spec.parallelism is None else job.spec.parallelism
     if job.spec.completions is None:
@@ -160,13 +172,13 @@ def _wanted(job: Job, count: Census) -> int:
     return max(min(left, parallelism), 0)
 
 
-def _surplus(job: Job, count: Census, least: int, now: Instant) -> list[Pod]:
+def _surplus(job: Job, count: JobPods, least: int, now: Instant) -> list[Pod]:
     """Return the pods that are too many: first those whose index a better one works on."""
     if not is_indexed(job):
         return _least(count.active, least, now)
     by_index: dict[int | None, list[Pod]] = {}
     for pod in count.active:
-        by_index.setdefault(index_of(pod, job), []).append(pod)
+        by_index.setdefault(completion_index(pod, job), []).append(pod)
     doomed = by_index.pop(None, [])
     for _, pods in sorted(by_index.items(), key=lambda item: item[0] or 0):
         doomed += _least(pods, len(pods) - 1, now)
@@ -179,21 +191,23 @@ def _least(pods: Sequence[Pod], count: int, now: Instant) -> list[Pod]:
     if not count:
         return []
     by_uid = {pod.metadata.uid: pod for pod in pods}
-    ranks = [ranked(pod, now) for pod in pods]
-    return [by_uid[each.uid] for each in ranking.in_order_of_deletion(ranks, ranked=False)[:count]]
+    ranks = [to_ranked_pod(pod, now) for pod in pods]
+    return [by_uid[each.uid] for each in ranking.sort_for_deletion(ranks, ranked=False)[:count]]
 
 
-def _replacements(job: Job, count: Census, missing: int, now: Instant) -> _Plan:
+def _replacements(job: Job, count: JobPods, missing: int, now: Instant) -> _Plan:
     """Plan the next pods of a Job that tracks failures and backoff per index."""
-    taken = indexes_of(count.active, job) | count.succeeded_indexes | count.failed_indexes
+    taken = completion_indexes(count.active, job) | count.succeeded_indexes | count.failed_indexes
     dues = {
-        index: retries.due(sum(census.failures_of(pod)) + 1, retries.finished_at(pod))
+        index: retries.next_retry_at(
+            sum(census.index_failure_counts(pod)) + 1, retries.finished_at(pod)
+        )
         for index, pod in count.last_failed.items()
         if index not in taken
     }
     waiting = {index: due for index, due in dues.items() if due > now}
     made = []
-    for index in pending(job, taken | waiting.keys(), missing):
+    for index in first_pending_indexes(job, taken | waiting.keys(), missing):
         failed = count.last_failed.get(index)
         made.append(new_pod(job, index, _failures_after(job, failed)))
     return _Plan(creations=tuple(made), again_at=min(waiting.values(), default=None))
@@ -203,11 +217,11 @@ def _failures_after(job: Job, failed: Pod | None) -> tuple[int, int]:
     """Return the failures of an index that its next pod is told of."""
     if failed is None:
         return 0, 0
-    counted, ignored = census.failures_of(failed)
+    counted, ignored = census.index_failure_counts(failed)
     return (counted, ignored + 1) if _is_ignored(job, failed) else (counted + 1, ignored)
 
 
-def _is_done(job: Job, count: Census, active: int) -> bool:
+def _is_done(job: Job, count: JobPods, active: int) -> bool:
     enough = 1 if job.spec.completions is None else job.spec.completions
     return count.succeeded >= enough and active == 0
 
@@ -217,12 +231,12 @@ def _is_done(job: Job, count: Census, active: int) -> bool:
 
 def _status(
     job: Job,
-    count: Census,
+    count: JobPods,
     plan: _Plan,
     active: int,
     goal: Condition | None,
     now: Instant,
-    tools: Tools,
+    tools: SyncContext,
 ) -> JobStatus:
     """Return the Job's status as it will be after the plan is carried out."""
     stay = [pod for pod in count.active if pod not in plan.deletions]
@@ -236,17 +250,19 @@ def _status(
         status = replace(status, start_time=now)
     if goal is None:
         return _suspended(job, status, now, tools)
-    if endings.decided(job) is None:
+    if endings.interim_condition(job) is None:
         return replace(status, conditions=(*status.conditions, goal))
     if active or status.terminating or count.settled:
         return status
     return _ended(job, status, goal, now, tools)
 
 
-def _ended(job: Job, status: JobStatus, goal: Condition, now: Instant, tools: Tools) -> JobStatus:
+def _ended(
+    job: Job, status: JobStatus, goal: Condition, now: Instant, tools: SyncContext
+) -> JobStatus:
     """Call a Job Complete or Failed: none of its pods is left to be counted."""
     why = goal.reason, goal.message
-    end = endings.since(endings.ENDINGS[goal.type], why, now)
+    end = endings.new_condition(endings.FINAL_CONDITIONS[goal.type], why, now)
     status = replace(status, conditions=(*status.conditions, end))
     if goal.type == endings.FAILURE:
         tools.event(job, "Warning", *why)
@@ -255,7 +271,7 @@ def _ended(job: Job, status: JobStatus, goal: Condition, now: Instant, tools: To
     return replace(status, completion_time=now)
 
 
-def _suspended(job: Job, status: JobStatus, now: Instant, tools: Tools) -> JobStatus:
+def _suspended(job: Job, status: JobStatus, now: Instant, tools: SyncContext) -> JobStatus:
     """Update the Suspended condition. Resuming a Job resets its start time."""
     others = tuple(each for each in status.conditions if each.type != "Suspended")
     was = any(each.type == "Suspended" and each.status == "True" for each in status.conditions)
@@ -263,7 +279,9 @@ def _suspended(job: Job, status: JobStatus, now: Instant, tools: Tools) -> JobSt
         return status
     word, text = ("Suspended", "Job suspended") if job.spec.suspend else ("Resumed", "Job resumed")
     tools.event(job, "Normal", word, text)
-    told = replace(endings.since("Suspended", (f"Job{word}", text), now), status=str(not was))
+    told = replace(
+        endings.new_condition("Suspended", (f"Job{word}", text), now), status=str(not was)
+    )
     start = status.start_time if job.spec.suspend else now
     return replace(status, conditions=(*others, told), start_time=start)
 
@@ -274,7 +292,7 @@ def _status_write(job: Job, status: JobStatus) -> Write:
     of = next((each.name for each in job.metadata.owner_references if each.controller), name)
     counts = {"active": status.active, "succeeded": status.succeeded, "failed": status.failed}
     because = Reason("job-counted", {"job": name, **counts})
-    ending = endings.ending_of(replace(job, status=status))
+    ending = endings.finished_condition(replace(job, status=status))
     if ending is not None and ending.type == "Complete":
         because = Reason("job-completed", {"job": name, "succeeded": status.succeeded, "of": of})
     elif ending is not None:
@@ -293,7 +311,10 @@ def new_pod(job: Job, index: int | None = None, failures: tuple[int, int] = (0, 
     spec, tail = template.spec, "-"
     if index is not None:
         tail = f"-{index}-"
-        labels, notes = {**labels, INDEX: str(index)}, {**notes, INDEX: str(index)}
+        labels, notes = (
+            {**labels, COMPLETION_INDEX: str(index)},
+            {**notes, COMPLETION_INDEX: str(index)},
+        )
         spec = replace(
             spec,
             containers=_told_index(spec.containers),
@@ -309,8 +330,8 @@ def new_pod(job: Job, index: int | None = None, failures: tuple[int, int] = (0, 
         namespace=job.metadata.namespace,
         labels=labels,
         annotations=notes,
-        finalizers=(*template.metadata.finalizers, TRACKING),
-        owner_references=(owners.controller_reference(job),),
+        finalizers=(*template.metadata.finalizers, TRACKING_FINALIZER),
+        owner_references=(owners.new_controller_ref(job),),
     )
     return Pod(metadata=meta, spec=spec)
 
@@ -327,7 +348,7 @@ def _told_index(containers: Iterable[Container]) -> tuple[Container, ...]:
 def _creations(job: Job, pods: tuple[Pod, ...]) -> list[tuple[Write, ...]]:
     because = Reason("job-creates", {"job": job.metadata.name})
     batches, begun = [], 0
-    for size in ranking.slow_start(len(pods)):
+    for size in ranking.slow_start_batches(len(pods)):
         batches.append(tuple(Write("create", pod, because) for pod in pods[begun : begun + size]))
         begun += size
     return batches
@@ -342,7 +363,7 @@ def _deletion(job: Job, pod: Pod) -> Write:
 
 
 def _without_mark(pod: Pod) -> Pod:
-    kept = tuple(each for each in pod.metadata.finalizers if each != TRACKING)
+    kept = tuple(each for each in pod.metadata.finalizers if each != TRACKING_FINALIZER)
     return replace(pod, metadata=replace(pod.metadata, finalizers=kept))
 
 
@@ -359,7 +380,7 @@ def _marked(patch: Write, job: Job) -> Write:
     assert isinstance(pod, Pod), "a Job has pods alone"
     bare = _without_mark(pod)
     if any(each.uid == job.metadata.uid for each in pod.metadata.owner_references):
-        finalizers = (*bare.metadata.finalizers, TRACKING)
+        finalizers = (*bare.metadata.finalizers, TRACKING_FINALIZER)
         bare = replace(bare, metadata=replace(bare.metadata, finalizers=finalizers))
     return replace(patch, object=bare, fields=(*patch.fields, "metadata.finalizers"))
 
@@ -367,7 +388,7 @@ def _marked(patch: Write, job: Job) -> Write:
 def _left_behind(key: str, job: Job | None, view: View) -> tuple[Write, ...]:
     """Free the pods of a name that nobody will count: their Job is over, gone, or another one."""
     namespace, _, name = key.partition("/")
-    is_counting = job is not None and endings.ending_of(job) is None
+    is_counting = job is not None and endings.finished_condition(job) is None
     counting = job.metadata.uid if job is not None and is_counting else ""
     return tuple(
         _freed(pod)
@@ -378,10 +399,10 @@ def _left_behind(key: str, job: Job | None, view: View) -> tuple[Write, ...]:
     )
 
 
-def _of_nobody(key: str, view: View) -> Outcome:
+def _of_nobody(key: str, view: View) -> SyncResult:
     """Ask who adopts a pod without a controller; if nobody does, it is not counted either."""
-    wanted = owners.wanted_by(key, view, Pod, BY_SELECTOR["Job"])
-    pod = view.get(Pod, key.removeprefix(owners.ORPHAN))
+    wanted = owners.find_adopters(key, view, Pod, BY_SELECTOR["Job"])
+    pod = view.get(Pod, key.removeprefix(owners.ORPHAN_KEY_PREFIX))
     if wanted or pod is None or not is_tracked(pod):
-        return Outcome(also=wanted)
-    return Outcome(((_freed(pod),),))
+        return SyncResult(also=wanted)
+    return SyncResult(((_freed(pod),),))

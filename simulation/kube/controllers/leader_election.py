@@ -16,7 +16,7 @@ from simulation.kernel.units import SECOND, Instant
 from simulation.kube.api.cluster import ApiCluster
 from simulation.kube.rules import names
 
-ELECTED = ("kube-controller-manager", "kube-scheduler")
+ELECTED_COMPONENTS = ("kube-controller-manager", "kube-scheduler")
 RETRY_JITTER_PERCENT = 120
 """client-go: the period between two looks is stretched by up to 1.2 of itself."""
 
@@ -58,7 +58,7 @@ class LeaderElection:
     """The leases of both elected processes."""
 
     def __init__(self, state: LeaderElectionState | None = None) -> None:
-        self.state = state or LeaderElectionState({name: Lease() for name in ELECTED})
+        self.state = state or LeaderElectionState({name: Lease() for name in ELECTED_COMPONENTS})
 
     def take(self, cluster: ElectionCluster, name: str, holder: str) -> None:
         """A candidate acquires the lease and begins to work."""
@@ -75,7 +75,7 @@ class LeaderElection:
         lease = self.state.leases[name]
         if not lease.recorded:
             return ""
-        own = names.uid(cluster.dice, "Lease holder", "kube-system", name, lease.since)
+        own = names.generate_uid(cluster.dice, "Lease holder", "kube-system", name, lease.since)
         return f"{lease.recorded}_{own}"
 
     def renewed_at(self, cluster: ElectionCluster, name: str) -> Instant:
@@ -88,7 +88,7 @@ class LeaderElection:
 
     def review(self, cluster: ElectionCluster, cause: int = 0) -> None:
         """Reality changed: find out who can still renew."""
-        for name in ELECTED:
+        for name in ELECTED_COMPONENTS:
             lease = self.state.leases[name]
             able = bool(lease.holder) and _is_able(cluster, lease.holder, name)
             if lease.renewing and not able:

@@ -23,12 +23,12 @@ def _made(
     key = f"{namespace}/{name}"
     incarnation = cluster.store.incarnation("Lease", key)
     return {
-        "uid": names.uid(cluster.dice, "Lease", namespace, name, incarnation),
+        "uid": names.generate_uid(cluster.dice, "Lease", namespace, name, incarnation),
         "creation_timestamp": cluster.store.deleted_at("Lease", key) or first,
     }
 
 
-def silent_leases(cluster: "ControllersCluster") -> list[AnyObject]:
+def compute_leases(cluster: "ControllersCluster") -> list[AnyObject]:
     """Return the Leases of all nodes and both elected components, with computed renewal times."""
     found: list[AnyObject] = []
     for node in cluster.store.list(Node):

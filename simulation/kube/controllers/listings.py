@@ -10,7 +10,7 @@ from operator import is_not
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.service import Endpoint, EndpointSlice
-from simulation.kube.rules.slicing import pod_of
+from simulation.kube.rules.slicing import endpoint_pod_name
 from simulation.kube.store.indexes import service_of_slice
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -18,7 +18,7 @@ from simulation.kube.store.view import View
 ZONE = "topology.kubernetes.io/zone"
 
 
-class Listing:
+class ServiceCache:
     """Maps the pods of one Service to the slices that list them."""
 
     def __init__(self, slices: list[EndpointSlice]) -> None:
@@ -29,18 +29,18 @@ class Listing:
         self.is_due = False
         """Whether there is a slice to look at: it has changed, or its writes may have got lost."""
         for each in slices:
-            self.slice_of.update((pod_of(e), each.metadata.name) for e in each.endpoints)
+            self.slice_of.update((endpoint_pod_name(e), each.metadata.name) for e in each.endpoints)
         self.is_sound = len(self.slice_of) == sum(len(each.endpoints) for each in slices)
         """Whether no two slices name the same pod."""
 
 
-class Listings:
+class NamespaceCache:
     """The caches of all Services in a namespace that have been synced."""
 
     def __init__(self, namespace: str) -> None:
         self._namespace = namespace
         self._version = -1
-        self.services: dict[str, Listing] = {}
+        self.services: dict[str, ServiceCache] = {}
 
     def follow(self, view: View) -> dict[str, None]:
         """Take over what the watch has brought since the last visit; name the pods that changed."""
@@ -73,10 +73,10 @@ class Listings:
         listing.is_due = True
         name = change.either.metadata.name
         gone, new = _differing(_endpoints(change.old), _endpoints(change.new))
-        for pod in map(pod_of, gone):
+        for pod in map(endpoint_pod_name, gone):
             if listing.slice_of.get(pod) == name:
                 del listing.slice_of[pod]
-        for pod in map(pod_of, new):
+        for pod in map(endpoint_pod_name, new):
             if pod in listing.slice_of:
                 # Two slices name it: that takes a look at all.
                 del self.services[key]

@@ -19,13 +19,13 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.api.namespaces import is_namespace_terminating
 from simulation.kube.api.servers import Reply
 from simulation.kube.controllers import pod_control
-from simulation.kube.controllers.hearing import Hearing
+from simulation.kube.controllers.hearing import WatchFilter
 from simulation.kube.controllers.heartbeats import CONTROLLER, Heartbeats, HeartbeatsCluster
-from simulation.kube.controllers.workqueue import Flight, Note, QueueState
+from simulation.kube.controllers.workqueue import InFlightWrites, Note, QueueState
 from simulation.kube.limits import VISITS_PER_TURN_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.autoscaling.decisions import Decision
-from simulation.kube.rules.autoscaling.sources import Metrics
+from simulation.kube.rules.autoscaling.sources import MetricsClient
 from simulation.kube.settings import Settings
 from simulation.kube.store.events import Recurrence
 from simulation.kube.store.store import Change
@@ -59,7 +59,7 @@ def _unheard(*_: object) -> None:
     """Say nothing: where nobody listens."""
 
 
-class Outcome(Record):
+class SyncResult(Record):
     """The writes and follow-up work that one sync asks for."""
 
     batches: tuple[tuple[Write, ...], ...] = ()
@@ -74,7 +74,7 @@ class Outcome(Record):
     """What an autoscaler made of its look; None forgets."""
 
 
-class Tools(Record):
+class SyncContext(Record):
     """Everything a reconciler may use besides its informer view."""
 
     dice: Dice
@@ -92,7 +92,7 @@ class Tools(Record):
     """The API server's words about a pod that an earlier visit of this key asked for."""
     decisions: Mapping[str, Decision] = {}
     """What autoscalers made of their latest looks."""
-    metrics: Metrics | None = None
+    metrics: MetricsClient | None = None
     """The metrics APIs."""
     kept: dict[str, object] = {}
     """What this controller has worked out before. It may be gone at any visit, which finds the same."""
@@ -114,7 +114,7 @@ class Reconciler(Protocol):
         """Kind to the keys that a change of it concerns."""
         ...
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look at what exists now and say what should change."""
         ...
 
@@ -136,11 +136,11 @@ class ManagerCluster(HeartbeatsCluster):
     heartbeats: Heartbeats
 
     @abstractmethod
-    def metrics_api(self) -> Metrics:
+    def metrics_api(self) -> MetricsClient:
         """Return what answers questions about usage."""
 
 
-class Manager:
+class ControllerManager:
     """Runs the controllers while an instance holds the lease."""
 
     def __init__(
@@ -148,7 +148,7 @@ class Manager:
     ) -> None:
         self.state = state or ManagerState()
         self.reconcilers = {each.name: each for each in reconcilers}
-        self._hearing = Hearing({name: each.watches for name, each in self.reconcilers.items()})
+        self._hearing = WatchFilter({name: each.watches for name, each in self.reconcilers.items()})
         self._kept: dict[str, dict[str, object]] = {}
         self._listed = (-1, -1, -1)
         """Holder, version and instant of the latest list."""
@@ -293,13 +293,13 @@ class Manager:
             queue.failures.pop(key, None)
             return
         queue.visits += 1
-        flight = Flight(
+        flight = InFlightWrites(
             batches, attempt=queue.visits, causes=waiting.causes, follows=outcome.follows
         )
         queue.flights[key] = flight
         self._send(cluster, name, key, flight)
 
-    def _send(self, cluster: ManagerCluster, name: str, key: str, flight: Flight) -> None:
+    def _send(self, cluster: ManagerCluster, name: str, key: str, flight: InFlightWrites) -> None:
         batch = flight.batches[flight.index]
         flight.unanswered = len(batch)
         for number in range(len(batch)):
@@ -357,13 +357,13 @@ class Manager:
                     flight.causes = (result.change, *flight.causes)
             elif not _settled(result):
                 flight.failed = True
-            refusal = pod_control.answered(cluster, name, write, result)
+            refusal = pod_control.record_write_result(cluster, name, write, result)
             if refusal:
                 queue.refused[str(key)] = refusal
         if flight.unanswered == 0:
             self._landed(cluster, name, str(key), flight)
 
-    def _landed(self, cluster: ManagerCluster, name: str, key: str, flight: Flight) -> None:
+    def _landed(self, cluster: ManagerCluster, name: str, key: str, flight: InFlightWrites) -> None:
         queue = self.state.queues[name]
         if not flight.failed and flight.index + 1 < len(flight.batches):
             flight.index += 1
@@ -393,7 +393,7 @@ def _tools(
     queue: QueueState,
     refused: str,
     kept: dict[str, object],
-) -> Tools:
+) -> SyncContext:
     """Return what a controller may use beside its view."""
     holder = cluster.controller_manager()
     source = SOURCES.get(controller, controller)
@@ -417,7 +417,7 @@ def _tools(
             cluster.events.begin(name, Recurrence(cluster.now, RESYNC), cluster.now, *about)
 
     heartbeats = cluster.heartbeats if controller == CONTROLLER else None
-    return Tools(
+    return SyncContext(
         cluster.dice,
         cluster.settings,
         event,

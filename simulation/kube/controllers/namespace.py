@@ -11,7 +11,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import Namespace, NamespaceStatus
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import Condition
@@ -67,14 +67,14 @@ class NamespaceController:
     name = "namespace"
     watches = {"Namespace": lambda change: (change.key,) if change.new is not None else ()}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Delete everything inside; when it is empty take the finalizer away."""
         namespace = view.get(Namespace, key)
         if namespace is None or namespace.metadata.deletion_timestamp is None:
-            return Outcome()
+            return SyncResult()
         early = namespace.metadata.deletion_timestamp + SETTLES - now
         if early > 0:
-            return Outcome(again_in=early)
+            return SyncResult(again_in=early)
         because = Reason("namespace-emptied", {"namespace": key})
         inside = [
             obj
@@ -83,7 +83,7 @@ class NamespaceController:
             if obj.metadata.namespace == key
         ]
         if not inside:
-            return Outcome(((_finalized(namespace, because),),))
+            return SyncResult(((_finalized(namespace, because),),))
         pods = [obj for obj in inside if isinstance(obj, Pod)]
         # As long as there are pods nothing else is looked at, not even for the conditions.
         inside = [*pods] or inside
@@ -95,7 +95,7 @@ class NamespaceController:
         running = [obj for obj in inside if obj.metadata.deletion_timestamp is None]
         writes += [Write("delete", obj, because) for obj in running]
         wait = max(map(_grace, pods), default=HELD if staying else 0)
-        return Outcome((tuple(writes),), wait // 2 + SECOND if wait else AT_ONCE)
+        return SyncResult((tuple(writes),), wait // 2 + SECOND if wait else AT_ONCE)
 
 
 def _grace(pod: Pod) -> Duration:

@@ -12,12 +12,12 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.controllers.hearing import of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import condition, is_ready, set_condition
+from simulation.kube.rules.pods import get_condition, is_ready, set_condition
 from simulation.kube.rules.taints import (
     NO_EXECUTE,
     NO_SCHEDULE,
@@ -46,7 +46,7 @@ TAINTS = {
 """Condition and its status to the NoSchedule taint that stands for it."""
 STOPPED = ("NodeStatusUnknown", "Kubelet stopped posting node status.")
 NEVER_POSTED = ("NodeStatusNeverUpdated", "Kubelet never posted node status.")
-POD = "pod:"
+POD_KEY_PREFIX = "pod:"
 """Prefix of the queue key for a pod that was just bound, since its node may not be ready."""
 KNOWN = "node:"
 """Prefix of the note for a node that this leader has seen. A new leader registers the node again."""
@@ -66,13 +66,13 @@ def _facts(node: Node) -> tuple[object, ...]:
     return states, node.spec.taints, node.spec.unschedulable
 
 
-@of_fate
+@skip_status_updates
 def _bound(change: Change) -> Iterable[str]:
     old, new = change.old, change.new
     if not isinstance(new, Pod) or not new.spec.node_name:
         return ()
     is_new = not isinstance(old, Pod) or old.spec.node_name != new.spec.node_name
-    return (POD + change.key,) if is_new else ()
+    return (POD_KEY_PREFIX + change.key,) if is_new else ()
 
 
 class NodeLifecycleController:
@@ -81,17 +81,17 @@ class NodeLifecycleController:
     name = "node-lifecycle"
     watches = {"Node": _matters, "Pod": _bound}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Judge one node; then bring its taints in line with its conditions."""
-        if key.startswith(POD):
-            return _pod_added(key.removeprefix(POD), view, now, tools)
+        if key.startswith(POD_KEY_PREFIX):
+            return _pod_added(key.removeprefix(POD_KEY_PREFIX), view, now, tools)
         node = view.get(Node, key)
         if node is None:
-            return Outcome(notes={KNOWN + key: None})
+            return SyncResult(notes={KNOWN + key: None})
         if KNOWN + key not in tools.notes:
             text = f"Node {key} event: Registered Node {key} in Controller"
             tools.event(node, "Normal", "RegisteredNode", text)
-        ready = condition(node, "Ready")
+        ready = get_condition(node, "Ready")
         settings = tools.settings
         grace = settings.node_monitor_grace if ready else settings.node_startup_grace
         look = now if tools.look is None else tools.look
@@ -104,12 +104,12 @@ class NodeLifecycleController:
                 text = f"Node {key} status is now: NodeNotReady"
                 tools.event(node, "Normal", "NodeNotReady", text)
                 writes += _pods_not_ready(view.by(PODS_BY_NODE, key), key, now, tools)
-        taints = no_execute(no_schedule(judged, now), tools.orders.get(key), now)
+        taints = no_execute(sync_no_schedule_taints(judged, now), tools.orders.get(key), now)
         if taints != node.spec.taints:
             writes.append(_taint_write(node, taints, judged is node))
         # monitorNodeHealth: its pods are marked only when the node's own status has been written.
         batches = (tuple(first), tuple(writes))
-        return Outcome(batches, notes={KNOWN + key: ()}, follows=bool(first))
+        return SyncResult(batches, notes={KNOWN + key: ()}, follows=bool(first))
 
 
 def judge(node: Node, noticed: Instant, look: Instant, grace: Duration, now: Instant) -> Node:
@@ -117,12 +117,12 @@ def judge(node: Node, noticed: Instant, look: Instant, grace: Duration, now: Ins
 
     noticed: when the controller last noticed a heartbeat. look: when it looks.
     """
-    ready = condition(node, "Ready")
+    ready = get_condition(node, "Ready")
     if look <= noticed + grace or (ready is not None and ready.status == "Unknown"):
         return node
     conditions = node.status.conditions
     for type in JUDGED:
-        known = condition(node, type)
+        known = get_condition(node, type)
         if known is not None and known.status == "Unknown":
             continue
         born = node.metadata.creation_timestamp
@@ -143,19 +143,19 @@ def _condition_write(judged: Node, silent: Duration, grace: Duration) -> Write:
     return Write("patch", judged, Reason("node-not-ready", params), ("status.conditions",))
 
 
-def _pod_added(key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+def _pod_added(key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
     """A pod that was bound to a node which is not ready is not ready either."""
     pod = view.get(Pod, key)
     node = view.get(Node, pod.spec.node_name) if pod is not None else None
-    ready = condition(node, "Ready") if node is not None else None
+    ready = get_condition(node, "Ready") if node is not None else None
     if pod is None or node is None or ready is None or ready.status == "True":
-        return Outcome()
+        return SyncResult()
     if node.metadata.name not in tools.heartbeats:
-        return Outcome()
-    return Outcome((tuple(_pods_not_ready([pod], node.metadata.name, now, tools)),))
+        return SyncResult()
+    return SyncResult((tuple(_pods_not_ready([pod], node.metadata.name, now, tools)),))
 
 
-def _pods_not_ready(pods: list[Pod], node: str, now: Instant, tools: Tools) -> list[Write]:
+def _pods_not_ready(pods: list[Pod], node: str, now: Instant, tools: SyncContext) -> list[Write]:
     writes = []
     for pod in pods:
         if not is_ready(pod):
@@ -170,13 +170,13 @@ def _pods_not_ready(pods: list[Pod], node: str, now: Instant, tools: Tools) -> l
 
 
 def _not_ready(pod: Pod, now: Instant) -> Pod:
-    old = condition(pod, "Ready")
+    old = get_condition(pod, "Ready")
     reason = old.reason if old else ""
     conditions = set_condition(pod.status.conditions, Condition("Ready", "False", reason), now)
     return replace(pod, status=replace(pod.status, conditions=conditions))
 
 
-def no_schedule(node: Node, now: Instant) -> tuple[Taint, ...]:
+def sync_no_schedule_taints(node: Node, now: Instant) -> tuple[Taint, ...]:
     """Return a node's taints with the NoSchedule taints that its conditions require. These have no delay."""
     wanted = [UNSCHEDULABLE] if node.spec.unschedulable else []
     for each in node.status.conditions:

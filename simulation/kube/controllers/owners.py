@@ -12,12 +12,12 @@ from typing import TypeVar
 import msgspec
 
 from simulation.kernel.reasons import Reason
-from simulation.kube.controllers.hearing import of_owner
+from simulation.kube.controllers.hearing import skip_other_owners
 from simulation.kube.objects.kinds import KINDS, Owner, key_of, kind_of
 from simulation.kube.objects.meta import OwnerReference, as_selector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import ReplicaSet
-from simulation.kube.rules.pods import matches
+from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.indexes import Index, orphans_key, owner_uid, selector_keys
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -25,10 +25,10 @@ from simulation.kube.store.writes import Write
 
 replace = msgspec.structs.replace
 
-ORPHAN = "orphan "
+ORPHAN_KEY_PREFIX = "orphan "
 """Prefix of the queue key for a dependent that has no controller and may be adopted."""
 
-FIELDS = ("metadata.owner_references",)
+OWNER_FIELDS = ("metadata.owner_references",)
 
 Dependent = Pod | ReplicaSet
 C = TypeVar("C", bound=Owner)
@@ -37,7 +37,7 @@ D = TypeVar("D", bound=Dependent)
 """One kind of dependent."""
 
 
-def concerned(kind: str) -> Callable[[Change], Iterable[str]]:
+def make_owner_key_func(kind: str) -> Callable[[Change], Iterable[str]]:
     """Return a key function that maps a changed dependent to its current or possible owners of a kind."""
 
     def keys(change: Change) -> Iterable[str]:
@@ -54,9 +54,9 @@ def concerned(kind: str) -> Callable[[Change], Iterable[str]]:
             for owner in references
             if owner.controller and owner.kind == kind
         ]
-        return [*found, ORPHAN + change.key] if _became_free(change) else found
+        return [*found, ORPHAN_KEY_PREFIX + change.key] if _became_free(change) else found
 
-    return of_owner(kind, keys)
+    return skip_other_owners(kind, keys)
 
 
 def _became_free(change: Change) -> bool:
@@ -66,17 +66,19 @@ def _became_free(change: Change) -> bool:
     return old is None or bool(owner_uid(old)) or old.metadata.labels != new.metadata.labels
 
 
-def wanted_by(key: str, view: View, dependent: type[D], index: Index[C]) -> tuple[str, ...]:
+def find_adopters(key: str, view: View, dependent: type[D], index: Index[C]) -> tuple[str, ...]:
     """Return the keys of the controllers whose selectors match the orphan with this key."""
-    orphan = view.get(dependent, key.removeprefix(ORPHAN))
+    orphan = view.get(dependent, key.removeprefix(ORPHAN_KEY_PREFIX))
     if orphan is None or owner_uid(orphan):
         return ()
     labels = orphan.metadata.labels
     found = [each for value in selector_keys(orphan) for each in view.by(index, value)]
-    return tuple(key_of(each) for each in found if matches(as_selector(each.spec.selector), labels))
+    return tuple(
+        key_of(each) for each in found if matches_selector(as_selector(each.spec.selector), labels)
+    )
 
 
-def claimed(
+def claim_dependents(
     owner: Owner, view: View, index: Index[D], may: Callable[[D], bool] = lambda each: True
 ) -> tuple[list[D], tuple[Write, ...]]:
     """Return the dependents that an owner now controls, and the patches that release and adopt them.
@@ -89,12 +91,12 @@ def claimed(
     kept: list[D] = []
     lost: list[D] = []
     for each in owned:
-        is_meant = matches(selector, each.metadata.labels)
+        is_meant = matches_selector(selector, each.metadata.labels)
         (kept if is_meant else lost).append(each)
     won: list[D] = [
         each
         for each in orphans
-        if matches(selector, each.metadata.labels)
+        if matches_selector(selector, each.metadata.labels)
         and each.metadata.deletion_timestamp is None
         and may(each)
     ]
@@ -114,10 +116,10 @@ def _released(owner: Owner, obj: Dependent) -> Write:
 
 def _adopted(owner: Owner, obj: Dependent) -> Write:
     rest = (each for each in obj.metadata.owner_references if each.uid != owner.metadata.uid)
-    return _patched(owner, obj, "adopts", (*rest, controller_reference(owner)))
+    return _patched(owner, obj, "adopts", (*rest, new_controller_ref(owner)))
 
 
-def controller_reference(owner: Owner) -> OwnerReference:
+def new_controller_ref(owner: Owner) -> OwnerReference:
     """Return the OwnerReference that marks an object as a dependent's controller."""
     kind, meta = kind_of(owner), owner.metadata
     return OwnerReference(KINDS[kind].api_version, kind, meta.name, meta.uid, True, True)
@@ -138,7 +140,7 @@ def _patched(
         "patch",
         carrier,
         because,
-        FIELDS,
+        OWNER_FIELDS,
         require_uid=meta.uid,
         require_version=meta.resource_version,
     )

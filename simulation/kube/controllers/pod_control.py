@@ -33,7 +33,7 @@ STATEFUL = "statefulset"
 GONE = "NotFound"
 
 
-def answered(cluster: Cluster, by: str, write: Write, result: Result) -> str:
+def record_write_result(cluster: Cluster, by: str, write: Write, result: Result) -> str:
     """Record an event for a pod or Job write. Return the error message if it was refused."""
     made, source = write.object, SPEAKERS.get(by)
     what = write.verb, kind_of(made)

@@ -11,13 +11,13 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.controllers.hearing import of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.controllers.workqueue import Note
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import condition, is_finished, is_terminating, set_condition
+from simulation.kube.rules.pods import get_condition, is_finished, is_terminating, set_condition
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -43,7 +43,7 @@ def _of_node(change: Change) -> Iterable[str]:
     return (STUCK,) if is_marked else ()
 
 
-@of_fate
+@skip_status_updates
 def _of_pod(change: Change) -> Iterable[str]:
     old, new = change.old, change.new
     if not isinstance(new, Pod):
@@ -68,19 +68,19 @@ class PodGarbageCollector:
     name = "pod-gc"
     watches = {"Node": _of_node, "Pod": _of_pod}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look for one kind of pods to remove, at the next look of the grid."""
         began = tools.notes.get(BEGAN, (now,))[0]
         period = tools.settings.pod_gc_period
         early = -(now - began) % period
         if early:
-            return Outcome(again_in=early)
+            return SyncResult(again_in=early)
         outcome = LOOKS[key](view, now, tools)
         again = period if outcome.again_in is not None else None
-        return Outcome(outcome.batches, again, {**outcome.notes, BEGAN: (began,)})
+        return SyncResult(outcome.batches, again, {**outcome.notes, BEGAN: (began,)})
 
 
-def _orphans(view: View, now: Instant, tools: Tools) -> Outcome:
+def _orphans(view: View, now: Instant, tools: SyncContext) -> SyncResult:
     """Look for pods on nodes that do not exist; those whose quarantine is over are removed."""
     named = {pod.spec.node_name for pod in view.list(Pod) if pod.spec.node_name}
     missing = [name for name in sorted(named) if view.get(Node, name) is None]
@@ -101,13 +101,13 @@ def _orphans(view: View, now: Instant, tools: Tools) -> Outcome:
     return _outcome(writes, bool(missing), notes)
 
 
-def _terminated(view: View, now: Instant, tools: Tools) -> Outcome:
+def _terminated(view: View, now: Instant, tools: SyncContext) -> SyncResult:
     """Keep no more pods that have ended than the threshold: evicted ones go first, then old ones."""
     limit = tools.settings.terminated_pods_max
     ended = [pod for pod in view.list(Pod) if is_finished(pod) and not is_terminating(pod)]
     surplus = len(ended) - limit
     if limit <= 0 or surplus <= 0:
-        return Outcome()
+        return SyncResult()
     ended.sort(key=_order_of_removal)
     writes = []
     for pod in ended[:surplus]:
@@ -121,7 +121,7 @@ def _order_of_removal(pod: Pod) -> tuple[bool, Instant, str]:
     return not is_evicted, pod.metadata.creation_timestamp or 0, pod.metadata.name
 
 
-def _unscheduled(view: View, now: Instant, tools: Tools) -> Outcome:
+def _unscheduled(view: View, now: Instant, tools: SyncContext) -> SyncResult:
     """Remove pods that are being deleted and never had a node whose kubelet could do it."""
     writes = []
     for pod in view.by(PODS_BY_NODE, ""):
@@ -131,14 +131,14 @@ def _unscheduled(view: View, now: Instant, tools: Tools) -> Outcome:
     return _outcome(writes)
 
 
-def _stuck(view: View, now: Instant, tools: Tools) -> Outcome:
+def _stuck(view: View, now: Instant, tools: SyncContext) -> SyncResult:
     """Remove terminating pods of nodes that an operator has marked as out of service."""
     writes, marked = [], False
     for node in view.list(Node):
         if not _is_out_of_service(node):
             continue
         marked = True
-        ready = condition(node, "Ready")
+        ready = get_condition(node, "Ready")
         if ready is not None and ready.status == "True":
             continue
         name = node.metadata.name
@@ -149,7 +149,7 @@ def _stuck(view: View, now: Instant, tools: Tools) -> Outcome:
     return _outcome(writes, marked)
 
 
-LOOKS: dict[str, Callable[[View, Instant, Tools], Outcome]] = {
+LOOKS: dict[str, Callable[[View, Instant, SyncContext], SyncResult]] = {
     ORPHANS: _orphans,
     TERMINATED: _terminated,
     UNSCHEDULED: _unscheduled,
@@ -177,6 +177,6 @@ def _outcome(
     writes: list[tuple[Write, Write]],
     again: bool = False,
     notes: dict[str, Note | None] | None = None,
-) -> Outcome:
+) -> SyncResult:
     marks, deletions = zip(*writes, strict=True) if writes else ((), ())
-    return Outcome((marks, deletions), 1 if again else None, notes or {})
+    return SyncResult((marks, deletions), 1 if again else None, notes or {})

@@ -13,13 +13,13 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import PersistentVolumeClaim, Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.rules import volumes
-from simulation.kube.rules.pods import condition
+from simulation.kube.rules.pods import get_condition
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
@@ -49,23 +49,23 @@ class VolumeProvisioner:
         "PersistentVolume": lambda change: (f"volume {change.key}",),
     }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look after one claim or one volume."""
         kind, _, name = key.partition(" ")
         if kind == "volume":
             return _deleted(view.get("PersistentVolume", name))
         claim = view.get(PersistentVolumeClaim, name)
         if claim is None or volumes.is_bound(claim):
-            return _resized(claim, view, tools) if claim is not None else Outcome()
+            return _resized(claim, view, tools) if claim is not None else SyncResult()
         provisioner = claim.metadata.annotations.get(volumes.PROVISIONER, "")
-        storage_class = view.get("StorageClass", volumes.class_of(claim))
-        if provisioner not in TAKES or storage_class is None or volumes.volume_of(claim):
-            return Outcome()
+        storage_class = view.get("StorageClass", volumes.storage_class_name(claim))
+        if provisioner not in TAKES or storage_class is None or volumes.claim_volume_name(claim):
+            return SyncResult()
         uid = claim.metadata.uid
         if claim.metadata.deletion_timestamp is not None or view.get(
             "PersistentVolume", f"pvc-{uid}"
         ):
-            return Outcome(notes={uid: None})
+            return SyncResult(notes={uid: None})
         return _made(claim, storage_class, provisioner, view, now, tools)
 
 
@@ -75,8 +75,8 @@ def _made(
     provisioner: str,
     view: View,
     now: Instant,
-    tools: Tools,
-) -> Outcome:
+    tools: SyncContext,
+) -> SyncResult:
     """Begin to make a volume, or hand it over when it is done."""
     uid, place = claim.metadata.uid, claim.metadata.annotations.get(volumes.SELECTED_NODE, "")
     begun = tools.notes.get(uid)
@@ -84,9 +84,9 @@ def _made(
         text = f'External provisioner is provisioning volume for claim "{key_of(claim)}"'
         tools.event(claim, "Normal", "Provisioning", text, provisioner)
         takes = tools.dice.between(*TAKES[provisioner], "volume made", uid)
-        return Outcome(again_in=takes, notes={uid: (now + takes,)})
+        return SyncResult(again_in=takes, notes={uid: (now + takes,)})
     if now < begun[0]:
-        return Outcome(again_in=begun[0] - now)
+        return SyncResult(again_in=begun[0] - now)
     node = view.get(Node, place) if place else None
     trouble = _refusal(claim, place) if provisioner == LOCAL else ""
     if not trouble and provisioner == LOCAL and not _is_ready(node):
@@ -94,13 +94,13 @@ def _made(
     if trouble:
         text = f'failed to provision volume with StorageClass "{storage_class.metadata.name}": {trouble}'
         tools.event(claim, "Warning", "ProvisioningFailed", text, provisioner)
-        return Outcome(again_in=RETRY)
+        return SyncResult(again_in=RETRY)
     volume = _volume(claim, storage_class, provisioner, place)
     name = volume.metadata.name
     text = f"Successfully provisioned volume {name}"
     tools.event(claim, "Normal", "ProvisioningSucceeded", text, provisioner)
     because = Reason("volume-made", {"volume": name, "claim": key_of(claim)})
-    return Outcome(((Write("create", volume, because),),), notes={uid: None})
+    return SyncResult(((Write("create", volume, because),),), notes={uid: None})
 
 
 def _refusal(claim: PersistentVolumeClaim, node: str) -> str:
@@ -115,7 +115,7 @@ def _refusal(claim: PersistentVolumeClaim, node: str) -> str:
 
 
 def _is_ready(node: Node | None) -> bool:
-    ready = condition(node, "Ready") if node is not None else None
+    ready = get_condition(node, "Ready") if node is not None else None
     return ready is not None and ready.status == "True"
 
 
@@ -126,8 +126,8 @@ def _volume(
     rest, name = storage_class.rest, f"pvc-{claim.metadata.uid}"
     spec: Json = {
         "accessModes": list(claim.spec.get("accessModes") or ()),
-        "capacity": {"storage": volumes.asked_for(claim)},
-        "claimRef": volumes.reference_to(claim),
+        "capacity": {"storage": volumes.requested_storage(claim)},
+        "claimRef": volumes.build_claim_ref(claim),
         "persistentVolumeReclaimPolicy": rest.get("reclaimPolicy") or "Delete",
         "storageClassName": storage_class.metadata.name,
         "volumeMode": claim.spec.get("volumeMode") or "Filesystem",
@@ -159,23 +159,23 @@ def _volume(
     )
 
 
-def _deleted(volume: AnyObject | None) -> Outcome:
+def _deleted(volume: AnyObject | None) -> SyncResult:
     """Delete a volume that was given back, if its reclaim policy says so."""
     if volume is None or volume.metadata.deletion_timestamp is not None:
-        return Outcome()
+        return SyncResult()
     is_ours = volume.metadata.annotations.get(volumes.PROVISIONED_BY) in TAKES
     policy = volumes.spec_of(volume).get("persistentVolumeReclaimPolicy")
     if not is_ours or policy != "Delete" or volumes.phase_of(volume) != "Released":
-        return Outcome()
+        return SyncResult()
     because = Reason("volume-deleted", {"volume": volume.metadata.name})
-    return Outcome(((Write("delete", volume, because, require_uid=volume.metadata.uid),),))
+    return SyncResult(((Write("delete", volume, because, require_uid=volume.metadata.uid),),))
 
 
-def _resized(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Outcome:
+def _resized(claim: PersistentVolumeClaim, view: View, tools: SyncContext) -> SyncResult:
     """Give a claim more room when it asks for more than it has."""
-    volume = view.get("PersistentVolume", volumes.volume_of(claim))
+    volume = view.get("PersistentVolume", volumes.claim_volume_name(claim))
     has = (claim.status.get("capacity") or {}).get("storage") or "0"
-    wanted = volumes.asked_for(claim)
+    wanted = volumes.requested_storage(claim)
     is_ours = (
         volume is not None and volume.metadata.annotations.get(volumes.PROVISIONED_BY) == SHARED
     )
@@ -184,7 +184,7 @@ def _resized(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Outcome:
         or not is_ours
         or quantities.parse_quantity(wanted) <= quantities.parse_quantity(has)
     ):
-        return Outcome()
+        return SyncResult()
     text = f"External resizer is resizing volume {volume.metadata.name}"
     tools.event(claim, "Normal", "Resizing", text, f"external-resizer {SHARED}")
     tools.event(
@@ -198,7 +198,7 @@ def _resized(claim: PersistentVolumeClaim, view: View, tools: Tools) -> Outcome:
     larger = replace(volume, rest={**volume.rest, "spec": spec})
     grown = replace(claim, status={**claim.status, "capacity": {"storage": wanted}})
     because = Reason("volume-grown", {"claim": key_of(claim), "size": str(wanted)})
-    return Outcome(
+    return SyncResult(
         (
             (Write("patch", larger, because, ("rest",), require_uid=volume.metadata.uid),),
             (Write("patch", grown, because, ("status",), require_uid=claim.metadata.uid),),

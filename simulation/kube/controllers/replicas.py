@@ -14,7 +14,7 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.controllers import owners
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.kinds import Replicated, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta, as_selector
 from simulation.kube.objects.pod import Pod
@@ -25,11 +25,11 @@ from simulation.kube.rules.pods import (
     is_available,
     is_ready,
     is_terminating,
-    matches,
+    matches_selector,
+    max_container_restarts,
+    max_sidecar_restarts,
     ready_since,
-    restarts,
     set_condition,
-    sidecar_restarts,
 )
 from simulation.kube.store.indexes import (
     BY_SELECTOR,
@@ -43,7 +43,7 @@ from simulation.kube.store.writes import Write
 
 replace = msgspec.structs.replace
 
-BURST = 500
+BURST_REPLICAS = 500
 """Pods created or deleted in one visit, as in kube-controller-manager."""
 
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
@@ -60,26 +60,28 @@ class ReplicaController:
         self.name = kind.__name__.lower()
         self.watches: dict[str, Callable[[Change], Iterable[str]]] = {
             kind.__name__: lambda change: (change.key,),
-            "Pod": owners.concerned(kind.__name__),
+            "Pod": owners.make_owner_key_func(kind.__name__),
         }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Compare the pods there are with the number that is asked for."""
-        if key.startswith(owners.ORPHAN):
-            return Outcome(also=owners.wanted_by(key, view, Pod, BY_SELECTOR[self.kind.__name__]))
+        if key.startswith(owners.ORPHAN_KEY_PREFIX):
+            return SyncResult(
+                also=owners.find_adopters(key, view, Pod, BY_SELECTOR[self.kind.__name__])
+            )
         owner = view.get(self.kind, key)
         if owner is None:
-            return Outcome()
+            return SyncResult()
         if owner.metadata.deletion_timestamp is not None:
             return _last_words(owner, view, now)
         if not owner.spec.template.spec.containers:
             # Stored before its kind was checked: the API server would take no such pod.
-            return Outcome()
+            return SyncResult()
         patches: tuple[Write, ...] = ()
         active: list[Pod] = []
         counts = _census(owner, view)
         if counts is None or counts["replicas"] > owner.spec.replicas:
-            owned, patches = owners.claimed(owner, view, PODS_BY_OWNER, is_active)
+            owned, patches = owners.claim_dependents(owner, view, PODS_BY_OWNER, is_active)
             active = [pod for pod in owned if is_active(pod)]
             counts = _counts(owner, owned, active, now)
         missing = owner.spec.replicas - counts["replicas"]
@@ -87,22 +89,22 @@ class ReplicaController:
         counted = _counted(owner, counts, conditions)
         batches: tuple[tuple[Write, ...], ...] = ()
         if missing > 0:
-            batches = _creations(owner, counts["replicas"], min(missing, BURST))
+            batches = _creations(owner, counts["replicas"], min(missing, BURST_REPLICAS))
         elif missing < 0:
-            batches = (_deletions(owner, active, view, min(-missing, BURST), now),)
+            batches = (_deletions(owner, active, view, min(-missing, BURST_REPLICAS), now),)
         if counted.status != owner.status:
             batches = (_status_write(counted), *batches)
         if patches:
             batches = (patches, *batches)
-        return Outcome(batches, _soonest_available(owner, active, now))
+        return SyncResult(batches, _soonest_available(owner, active, now))
 
 
-def _last_words(owner: Replicated, view: View, now: Instant) -> Outcome:
+def _last_words(owner: Replicated, view: View, now: Instant) -> SyncResult:
     """Report of an owner that is being deleted how many pods it still has."""
     owned = list(view.by(PODS_BY_OWNER, owner.metadata.uid))
     counts = _counts(owner, owned, [pod for pod in owned if is_active(pod)], now)
     counted = _counted(owner, counts, owner.status.conditions)
-    return Outcome((_status_write(counted),) if counted.status != owner.status else ())
+    return SyncResult((_status_write(counted),) if counted.status != owner.status else ())
 
 
 def _because(owner: Replicated, what: str, **counts: int) -> Reason:
@@ -117,7 +119,7 @@ def _creations(owner: Replicated, have: int, count: int) -> tuple[tuple[Write, .
     pod = new_pod(owner)
     return tuple(
         tuple(Write("create", pod, because) for _ in range(size))
-        for size in ranking.slow_start(count)
+        for size in ranking.slow_start_batches(count)
     )
 
 
@@ -129,7 +131,7 @@ def new_pod(owner: Replicated) -> Pod:
         namespace=owner.metadata.namespace,
         labels=template.metadata.labels,
         annotations=template.metadata.annotations,
-        owner_references=(owners.controller_reference(owner),),
+        owner_references=(owners.new_controller_ref(owner),),
     )
     return Pod(metadata=meta, spec=template.spec)
 
@@ -139,9 +141,9 @@ def _deletions(
 ) -> tuple[Write, ...]:
     because = _because(owner, "deletes", have=len(active))
     by_name = {pod.metadata.name: pod for pod in active}
-    those = [ranked(pod, now) for pod in active]
-    related = [ranked(pod, now) for pod in _related(owner, view)]
-    doomed = ranking.to_delete(those, related, count)
+    those = [to_ranked_pod(pod, now) for pod in active]
+    related = [to_ranked_pod(pod, now) for pod in _related(owner, view)]
+    doomed = ranking.select_pods_to_delete(those, related, count)
     return tuple(Write("delete", by_name[pod.name], because, require_uid=pod.uid) for pod in doomed)
 
 
@@ -155,7 +157,7 @@ def _related(owner: Replicated, view: View) -> list[Pod]:
     return [pod for pod in pods if is_active(pod)]
 
 
-def ranked(pod: Pod, now: Instant) -> ranking.RankedPod:
+def to_ranked_pod(pod: Pod, now: Instant) -> ranking.RankedPod:
     """Return the fields of a pod that determine its deletion order."""
     since, created = ready_since(pod), pod.metadata.creation_timestamp
     cost = pod.metadata.annotations.get(DELETION_COST, "0")
@@ -166,8 +168,8 @@ def ranked(pod: Pod, now: Instant) -> ranking.RankedPod:
         is_ready(pod),
         None if since is None else now - since,
         None if created is None else now - created,
-        restarts(pod),
-        sidecar_restarts(pod),
+        max_container_restarts(pod),
+        max_sidecar_restarts(pod),
         deletion_cost=int(cost) if COST.fullmatch(cost) else 0,
         uid=pod.metadata.uid,
     )
@@ -180,13 +182,15 @@ def _census(owner: Replicated, view: View) -> dict[str, int] | None:
     """
     selector, meta = as_selector(owner.spec.selector), owner.metadata
     orphans = view.by(PODS_BY_OWNER, orphans_key(meta.namespace))
-    if owner.spec.min_ready_seconds or any(matches(selector, e.metadata.labels) for e in orphans):
+    if owner.spec.min_ready_seconds or any(
+        matches_selector(selector, e.metadata.labels) for e in orphans
+    ):
         return None
     labels = owner.spec.template.metadata.labels.items()
     replicas = full = ready = terminating = 0
     for (of_pods, active, is_up, is_going), count in view.count_pods(meta.uid).items():
         has = dict(of_pods)
-        if not matches(selector, has):
+        if not matches_selector(selector, has):
             return None
         terminating += count * is_going
         replicas += count * active

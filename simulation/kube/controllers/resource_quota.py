@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterable
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api.resource_quotas import KINDS_CHARGED_ON_UPDATE, recalculate_usage
-from simulation.kube.controllers.hearing import of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import ResourceQuota
@@ -20,7 +20,7 @@ from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
 
-@of_fate
+@skip_status_updates
 def _where_room_came(change: Change) -> Iterable[str]:
     """Return the namespace of an object that is gone, that has run to its end, or that shrank."""
     new = change.new
@@ -37,7 +37,7 @@ class ResourceQuotaController:
         kind: _where_room_came for kind, info in KINDS.items() if info.namespaced
     }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Count what one namespace holds, for each of its quotas."""
         writes = []
         for quota in view.list(ResourceQuota):
@@ -49,4 +49,4 @@ class ResourceQuotaController:
                 # Don't overwrite usage that admission has charged since this read.
                 version = quota.metadata.resource_version
                 writes.append(Write("patch", new, because, ("status",), require_version=version))
-        return Outcome((tuple(writes),)) if writes else Outcome()
+        return SyncResult((tuple(writes),)) if writes else SyncResult()

@@ -17,7 +17,7 @@ from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import StatefulSet
-from simulation.kube.rules.statefulsets import ordinals_of
+from simulation.kube.rules.statefulsets import desired_ordinals
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
@@ -26,14 +26,14 @@ replace = msgspec.structs.replace
 DELETE = "Delete"
 
 
-def name_of(template: Mapping[str, Any]) -> str:
+def template_name(template: Mapping[str, Any]) -> str:
     """Return the name of a volumeClaimTemplate, which is also the name of the pod's volume."""
     return str((template.get("metadata") or {}).get("name") or "")
 
 
 def claim_name(owner: StatefulSet, template: Mapping[str, Any], ordinal: int) -> str:
     """Return the name of one pod's claim, such as data-db-0."""
-    return f"{name_of(template)}-{owner.metadata.name}-{ordinal}"
+    return f"{template_name(template)}-{owner.metadata.name}-{ordinal}"
 
 
 def claims_of(
@@ -45,7 +45,9 @@ def claims_of(
         yield template, name, view.get(PersistentVolumeClaim, f"{owner.metadata.namespace}/{name}")
 
 
-def missing(owner: StatefulSet, ordinal: int, view: View) -> list[PersistentVolumeClaim]:
+def build_missing_claims(
+    owner: StatefulSet, ordinal: int, view: View
+) -> list[PersistentVolumeClaim]:
     """Return the claims that a pod needs and that don't exist yet."""
     made = []
     for template, name, there in claims_of(owner, ordinal, view):
@@ -65,7 +67,7 @@ def missing(owner: StatefulSet, ordinal: int, view: View) -> list[PersistentVolu
     return made
 
 
-def is_on_its_way_out(owner: StatefulSet, ordinal: int, view: View) -> bool:
+def has_stale_claim(owner: StatefulSet, ordinal: int, view: View) -> bool:
     """Return whether a claim is being deleted with the previous pod, so that the new pod must wait."""
     return any(
         claim is not None
@@ -74,11 +76,13 @@ def is_on_its_way_out(owner: StatefulSet, ordinal: int, view: View) -> bool:
     )
 
 
-def corrected(owner: StatefulSet, pods: Mapping[int, Pod], view: View) -> tuple[Write, ...]:
+def update_claim_owners(
+    owner: StatefulSet, pods: Mapping[int, Pod], view: View
+) -> tuple[Write, ...]:
     """Return the patches that give each claim the owner that the retention policy requires."""
     writes = []
     for ordinal, pod in sorted(pods.items()) if owner.spec.volume_claim_templates else ():
-        doomed = None if ordinal in ordinals_of(owner) else pod
+        doomed = None if ordinal in desired_ordinals(owner) else pod
         for _, _, claim in claims_of(owner, ordinal, view):
             if claim is None:
                 continue
@@ -95,7 +99,7 @@ def corrected(owner: StatefulSet, pods: Mapping[int, Pod], view: View) -> tuple[
                     "patch",
                     carrier,
                     Reason("statefulset-hands-over", params),
-                    owners.FIELDS,
+                    owners.OWNER_FIELDS,
                     require_uid=claim.metadata.uid,
                 )
             )
@@ -123,5 +127,5 @@ def _owners(
         meta = doomed.metadata
         return (*others, OwnerReference("v1", "Pod", meta.name, meta.uid, True, True))
     if policy.when_deleted == DELETE:
-        return (*others, owners.controller_reference(owner))
+        return (*others, owners.new_controller_ref(owner))
     return others

@@ -10,7 +10,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import ConfigMap, Namespace
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.store.store import Change
@@ -38,17 +38,17 @@ class RootCertificatePublisher:
     name = "root-ca-certificate-publisher"
     watches = {"Namespace": lambda change: (change.key,), "ConfigMap": _namespace_of_changed}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look after one namespace."""
         namespace = view.get(Namespace, key)
         if namespace is None or namespace.metadata.deletion_timestamp is not None:
-            return Outcome()
+            return SyncResult()
         because = Reason("namespace-furnished", {"namespace": key})
         there = view.get(ConfigMap, f"{key}/{NAME}")
         if there is None:
             meta = ObjectMeta(name=NAME, namespace=key, annotations=ANNOTATIONS)
-            return Outcome(((Write("create", ConfigMap(metadata=meta, data=DATA), because),),))
+            return SyncResult(((Write("create", ConfigMap(metadata=meta, data=DATA), because),),))
         if there.data == DATA:
-            return Outcome()
+            return SyncResult()
         carrier = msgspec.structs.replace(there, data=DATA)
-        return Outcome(((Write("patch", carrier, because, ("data",)),),))
+        return SyncResult(((Write("patch", carrier, because, ("data",)),),))

@@ -12,9 +12,9 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import Secret, ServiceAccount
-from simulation.kube.rules.tokens import AUTHORITY, signed
+from simulation.kube.rules.tokens import CA_CERTIFICATE, generate_token
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
@@ -35,17 +35,17 @@ def _lost_account(change: Change) -> Iterable[str]:
     return (f"{change.key}/",) if change.new is None else ()
 
 
-class ServiceAccountTokens:
+class TokensController:
     """Fills in empty token Secrets."""
 
     name = "serviceaccount-token"
     watches = {"Secret": _token, "ServiceAccount": _lost_account}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look after one Secret, or after those of an account that is gone."""
         if not key.endswith("/"):
             secret = view.get(Secret, key)
-            return Outcome(self._writes(secret, view, now, tools) if secret is not None else ())
+            return SyncResult(self._writes(secret, view, now, tools) if secret is not None else ())
         namespace, name, _ = key.split("/")
         writes = [
             write
@@ -54,10 +54,10 @@ class ServiceAccountTokens:
             and each.metadata.annotations.get(ACCOUNT) == name
             for write in self._writes(each, view, now, tools)
         ]
-        return Outcome(tuple(writes))
+        return SyncResult(tuple(writes))
 
     def _writes(
-        self, secret: Secret, view: View, now: Instant, tools: Tools
+        self, secret: Secret, view: View, now: Instant, tools: SyncContext
     ) -> tuple[tuple[Write, ...], ...]:
         """Return what has to be done about a Secret."""
         meta = secret.metadata
@@ -79,9 +79,9 @@ class ServiceAccountTokens:
             "sub": f"system:serviceaccount:{meta.namespace}:{name}",
         }
         texts = {
-            "ca.crt": AUTHORITY,
+            "ca.crt": CA_CERTIFICATE,
             "namespace": meta.namespace,
-            "token": signed(tools.dice, claims, meta.name, now),
+            "token": generate_token(tools.dice, claims, meta.name, now),
         }
         data = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()}
         noted = {**meta.annotations, ACCOUNT_UID: account.metadata.uid}

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import Namespace, ServiceAccount
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.store.store import Change
@@ -29,13 +29,13 @@ class ServiceAccountsController:
     name = "serviceaccount"
     watches = {"Namespace": lambda change: (change.key,), "ServiceAccount": _namespace_of_lost}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Create the account of one namespace unless it is there or the namespace goes."""
         namespace = view.get(Namespace, key)
         if namespace is None or namespace.metadata.deletion_timestamp is not None:
-            return Outcome()
+            return SyncResult()
         if view.get(ServiceAccount, f"{key}/{NAME}") is not None:
-            return Outcome()
+            return SyncResult()
         account = ServiceAccount(metadata=ObjectMeta(name=NAME, namespace=key))
         because = Reason("namespace-furnished", {"namespace": key})
-        return Outcome(((Write("create", account, because),),))
+        return SyncResult(((Write("create", account, because),),))

@@ -13,8 +13,8 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.controllers import history, owners, retention
-from simulation.kube.controllers.manager import Outcome, Tools
-from simulation.kube.controllers.replicas import BURST
+from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.replicas import BURST_REPLICAS
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod, PodTemplateSpec
@@ -22,12 +22,12 @@ from simulation.kube.objects.workload import StatefulSet, StatefulSetStatus
 from simulation.kube.rules.pods import is_available, is_ready, is_terminating, ready_since
 from simulation.kube.rules.statefulsets import (
     REVISION_LABEL,
-    Step,
-    is_of_old,
-    next_steps,
+    PodAction,
+    desired_ordinals,
     ordinal_of,
-    ordinals_of,
-    within_reach,
+    plan_pod_actions,
+    unblocked_ordinals,
+    uses_current_revision,
 )
 from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_OWNER
 from simulation.kube.store.view import View
@@ -44,51 +44,54 @@ class StatefulSetController:
     """Creates, replaces and removes pods in order."""
 
     name = "statefulset"
-    watches = {"StatefulSet": lambda change: (change.key,), "Pod": owners.concerned("StatefulSet")}
+    watches = {
+        "StatefulSet": lambda change: (change.key,),
+        "Pod": owners.make_owner_key_func("StatefulSet"),
+    }
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Take the next step towards the pods that are asked for."""
-        if key.startswith(owners.ORPHAN):
-            return Outcome(also=owners.wanted_by(key, view, Pod, BY_SELECTOR["StatefulSet"]))
+        if key.startswith(owners.ORPHAN_KEY_PREFIX):
+            return SyncResult(also=owners.find_adopters(key, view, Pod, BY_SELECTOR["StatefulSet"]))
         owner = view.get(StatefulSet, key)
         if owner is None or owner.metadata.deletion_timestamp is not None:
-            return Outcome()
+            return SyncResult()
         if not owner.spec.template.spec.containers:
             # Stored before its kind was checked: the API server would take no such pod.
-            return Outcome()
+            return SyncResult()
         calendar = tools.calendar
         assert calendar is not None, "a revision is kept as the API prints it"
-        owned, patches = owners.claimed(
+        owned, patches = owners.claim_dependents(
             owner, view, PODS_BY_OWNER, lambda pod: ordinal_of(owner, pod) is not None
         )
         pods = {ordinal: pod for pod in owned if (ordinal := ordinal_of(owner, pod)) is not None}
-        known = history.revisions_of(owner, view)
-        newest, noted = history.newest(owner, known, calendar)
+        known = history.list_revisions(owner, view)
+        newest, noted = history.ensure_update_revision(owner, known, calendar)
         current = next(
             (each for each in known if each.metadata.name == owner.status.current_revision), newest
         )
         status = _status(owner, pods, current.metadata.name, newest.metadata.name, now)
-        reached = {each: pods[each] for each in within_reach(owner, pods, now)}
-        claims = [*retention.corrected(owner, reached, view)]
+        reached = {each: pods[each] for each in unblocked_ordinals(owner, pods, now)}
+        claims = [*retention.update_claim_owners(owner, reached, view)]
         writes: list[Write] = []
         wait = _soonest_available(owner, owned, now)
-        for step in next_steps(owner, pods, newest.metadata.name, BURST, now):
+        for step in plan_pod_actions(owner, pods, newest.metadata.name, BURST_REPLICAS, now):
             if step.pod is not None:
                 writes.append(_deletion(owner, step, step.pod))
                 continue
-            if retention.is_on_its_way_out(owner, step.ordinal, view):
+            if retention.has_stale_claim(owner, step.ordinal, view):
                 wait = CLAIM_GOES if wait is None else min(wait, CLAIM_GOES)
                 break
-            revision = current if is_of_old(owner, step.ordinal) else newest
+            revision = current if uses_current_revision(owner, step.ordinal) else newest
             template = _template(owner, revision, newest, calendar)
             pod = new_pod(owner, step.ordinal, template, revision.metadata.name)
             claims += _claims(owner, pod, step.ordinal, view, tools)
             writes.append(Write("create", pod, _because(owner, "creates", pod)))
         used = {pod.metadata.labels.get(REVISION_LABEL, "") for pod in owned}
         used |= {current.metadata.name, newest.metadata.name}
-        forgotten = history.outdated(owner, known, used)
+        forgotten = history.truncate_history(owner, known, used)
         batches = (patches, noted, _status_write(owner, status), tuple(claims), tuple(writes))
-        return Outcome((*batches, forgotten), wait)
+        return SyncResult((*batches, forgotten), wait)
 
 
 def _template(
@@ -96,7 +99,7 @@ def _template(
 ) -> PodTemplateSpec:
     if revision is newest:
         return owner.spec.template
-    return history.template_in(revision, calendar)
+    return history.revision_template(revision, calendar)
 
 
 def _status(
@@ -109,7 +112,7 @@ def _status(
     ]
     wanted, updated = owner.spec.replicas, revisions.count(newest)
     is_rolling = owner.spec.update_strategy.type == "RollingUpdate"
-    is_whole = sorted(pods) == list(ordinals_of(owner))
+    is_whole = sorted(pods) == list(desired_ordinals(owner))
     if is_rolling and is_whole and wanted == updated == len(ready):
         current = newest
     return replace(
@@ -153,7 +156,7 @@ def _because(owner: StatefulSet, what: str, pod: Pod) -> Reason:
     return Reason(f"statefulset-{what}", params)
 
 
-def _deletion(owner: StatefulSet, step: Step, pod: Pod) -> Write:
+def _deletion(owner: StatefulSet, step: PodAction, pod: Pod) -> Write:
     return Write("delete", pod, _because(owner, step.why, pod), require_uid=pod.metadata.uid)
 
 
@@ -174,10 +177,10 @@ def new_pod(owner: StatefulSet, ordinal: int, template: PodTemplateSpec, revisio
             NAME_LABEL: name,
         },
         annotations=template.metadata.annotations,
-        owner_references=(owners.controller_reference(owner),),
+        owner_references=(owners.new_controller_ref(owner),),
     )
     claimed = {
-        retention.name_of(each): {"claimName": retention.claim_name(owner, each, ordinal)}
+        retention.template_name(each): {"claimName": retention.claim_name(owner, each, ordinal)}
         for each in owner.spec.volume_claim_templates
     }
     others = [
@@ -196,10 +199,10 @@ def new_pod(owner: StatefulSet, ordinal: int, template: PodTemplateSpec, revisio
 
 
 def _claims(
-    owner: StatefulSet, pod: Pod, ordinal: int, view: View, tools: Tools
+    owner: StatefulSet, pod: Pod, ordinal: int, view: View, tools: SyncContext
 ) -> Iterator[Write]:
     """Yield what creates the claims that a new pod needs; those that it had before are kept."""
-    for claim in retention.missing(owner, ordinal, view):
+    for claim in retention.build_missing_claims(owner, ordinal, view):
         name = claim.metadata.name
         params: dict[str, str | int] = {"pod": pod.metadata.name, "claim": name}
         text = f"create Claim {name} Pod {pod.metadata.name} in StatefulSet {owner.metadata.name} success"

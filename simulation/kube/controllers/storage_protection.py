@@ -11,8 +11,8 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.api.storage import CLAIM_IN_USE, VOLUME_IN_USE
-from simulation.kube.controllers.hearing import of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.pod import Pod
@@ -31,7 +31,7 @@ def _leaving(change: Change) -> Iterable[str]:
     return (f"{change.kind} {change.key}",) if is_leaving else ()
 
 
-@of_fate
+@skip_status_updates
 def _pod_gone(change: Change) -> Iterable[str]:
     if not isinstance(change.old, Pod) or change.new is not None:
         return ()
@@ -41,26 +41,26 @@ def _pod_gone(change: Change) -> Iterable[str]:
     )
 
 
-class StorageProtection:
+class StorageProtectionController:
     """Removes the finalizers from unused claims and volumes."""
 
     name = "storage-protection"
     watches = {"PersistentVolumeClaim": _leaving, "PersistentVolume": _leaving, "Pod": _pod_gone}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Look at one claim or volume that is being deleted."""
         kind, _, name = key.partition(" ")
         obj = view.get(kind, name)
         if obj is None or obj.metadata.deletion_timestamp is None or _is_used(obj, view):
-            return Outcome()
+            return SyncResult()
         held = (CLAIM_IN_USE, VOLUME_IN_USE)
         kept = tuple(each for each in obj.metadata.finalizers if each not in held)
         if kept == obj.metadata.finalizers:
-            return Outcome()
+            return SyncResult()
         carrier = replace(obj, metadata=replace(obj.metadata, finalizers=kept))
         because = Reason("storage-unused", {"name": obj.metadata.name})
         uid = obj.metadata.uid
-        return Outcome(
+        return SyncResult(
             ((Write("patch", carrier, because, ("metadata.finalizers",), require_uid=uid),),)
         )
 

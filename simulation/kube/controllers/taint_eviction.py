@@ -12,14 +12,14 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.controllers.hearing import of_fate
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.hearing import skip_status_updates
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.controllers.workqueue import Note
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.eviction import Timer, timer_of
+from simulation.kube.rules.eviction import EvictionTimer, update_timer
 from simulation.kube.rules.pods import is_active, is_finished, set_condition
 from simulation.kube.rules.taints import NO_EXECUTE
 from simulation.kube.store.indexes import PODS_BY_NODE
@@ -40,7 +40,7 @@ def _execute_taints(node: AnyObject | None) -> tuple[tuple[str, str], ...]:
     return tuple((each.key, each.value) for each in taints if each.effect == NO_EXECUTE)
 
 
-@of_fate
+@skip_status_updates
 def _concerned(change: Change) -> Iterable[str]:
     """A pod that was just bound may have landed on a tainted node; one that goes needs no timer."""
     old, new = change.old, change.new
@@ -64,14 +64,14 @@ class TaintEvictionController:
     name = "taint-eviction"
     watches = {"Node": _tainted, "Pod": _concerned}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Set, keep or drop the timer of each pod; delete whose time is up; come back in time."""
         node = view.get(Node, key)
         taints = [t for t in node.spec.taints if t.effect == NO_EXECUTE] if node else []
         prefix = f"{key}/"
         known = {each: note for each, note in tools.notes.items() if each.startswith(prefix)}
         if not taints and not known:
-            return Outcome()
+            return SyncResult()
         notes: dict[str, Note | None] = dict.fromkeys(known)
         writes: list[tuple[Write, Write]] = []
         waits: list[Duration] = []
@@ -79,8 +79,8 @@ class TaintEvictionController:
             if pod.metadata.deletion_timestamp is not None or is_finished(pod):
                 continue
             name = prefix + pod.metadata.uid
-            before = Timer(*known[name]) if name in known else None
-            timer = timer_of(taints, pod.spec.tolerations, before, now)
+            before = EvictionTimer(*known[name]) if name in known else None
+            timer = update_timer(taints, pod.spec.tolerations, before, now)
             if timer is None:
                 if before is not None:
                     _tell(tools, pod, "Cancelling deletion of Pod")
@@ -91,15 +91,17 @@ class TaintEvictionController:
             else:
                 writes.append(_eviction(pod, key, timer, now, tools))
         marks, deletions = zip(*writes, strict=True) if writes else ((), ())
-        return Outcome((marks, deletions), min(waits) if waits else None, notes)
+        return SyncResult((marks, deletions), min(waits) if waits else None, notes)
 
 
-def _tell(tools: Tools, pod: Pod, text: str) -> None:
+def _tell(tools: SyncContext, pod: Pod, text: str) -> None:
     name = f"{pod.metadata.namespace}/{pod.metadata.name}"
     tools.event(pod, "Normal", "TaintManagerEviction", f"{text} {name}")
 
 
-def _eviction(pod: Pod, node: str, timer: Timer, now: Instant, tools: Tools) -> tuple[Write, Write]:
+def _eviction(
+    pod: Pod, node: str, timer: EvictionTimer, now: Instant, tools: SyncContext
+) -> tuple[Write, Write]:
     _tell(tools, pod, "Marking for deletion Pod")
     seconds = (timer.due - timer.set_at) // SECOND
     params: dict[str, str | int] = {"pod": pod.metadata.name, "node": node, "seconds": seconds}

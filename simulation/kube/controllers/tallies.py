@@ -24,7 +24,7 @@ IsSame = Callable[[Node], bool]
 """Tells whether a node is to a DaemonSet what it was."""
 
 
-class Tally(Record):
+class CachedStatus(Record):
     """The status from a sync that found one pod on each node and nothing to do."""
 
     status: DaemonSetStatus
@@ -32,7 +32,9 @@ class Tally(Record):
     """Up to which its changes are counted."""
 
 
-def counted(tally: Tally, owner: DaemonSet, view: View, is_same: IsSame) -> Tally | None:
+def refresh_cached_status(
+    tally: CachedStatus, owner: DaemonSet, view: View, is_same: IsSame
+) -> CachedStatus | None:
     """Apply recent readiness changes to a cached status. Return None if a full sync is needed."""
     changes = view.changes_since(tally.version)
     if changes is None or owner.spec.min_ready_seconds:
@@ -49,7 +51,7 @@ def counted(tally: Tally, owner: DaemonSet, view: View, is_same: IsSame) -> Tall
         number_available=tally.status.number_available + more,
         number_unavailable=tally.status.number_unavailable - more,
     )
-    return Tally(status, view.version)
+    return CachedStatus(status, view.version)
 
 
 def _of_change(change: Change, owner: DaemonSet, is_same: IsSame) -> int | None:

@@ -6,9 +6,9 @@ are removed first. Follows pkg/controller/ttlafterfinished.
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.objects.workload import Job
-from simulation.kube.rules.jobs.endings import ending_of
+from simulation.kube.rules.jobs.endings import finished_condition
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 
@@ -19,19 +19,19 @@ class TtlAfterFinishedController:
     name = "ttl-after-finished"
     watches = {"Job": lambda change: (change.key,)}
 
-    def reconcile(self, key: str, view: View, now: Instant, tools: Tools) -> Outcome:
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
         """Delete one Job when its time is over."""
         job = view.get(Job, key)
         if job is None or job.metadata.deletion_timestamp is not None:
-            return Outcome()
-        ending, seconds = ending_of(job), job.spec.ttl_seconds_after_finished
+            return SyncResult()
+        ending, seconds = finished_condition(job), job.spec.ttl_seconds_after_finished
         if ending is None or seconds is None:
-            return Outcome()
+            return SyncResult()
         due = (ending.last_transition_time or 0) + seconds * SECOND
         if now < due:
-            return Outcome(again_in=due - now)
+            return SyncResult(again_in=due - now)
         because = Reason("job-expired", {"job": job.metadata.name, "seconds": seconds})
         uid = job.metadata.uid
-        return Outcome(
+        return SyncResult(
             ((Write("delete", job, because, require_uid=uid, propagation="Foreground"),),)
         )

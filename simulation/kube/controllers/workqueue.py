@@ -30,7 +30,7 @@ class Queued(State):
     causes: tuple[int, ...] = ()
 
 
-class Flight(State):
+class InFlightWrites(State):
     """The writes of one sync that are still waiting for responses."""
 
     batches: tuple[tuple[Write, ...], ...]
@@ -47,7 +47,7 @@ class QueueState(State):
     """The state that one controller keeps between syncs."""
 
     queued: dict[str, Queued] = {}
-    flights: dict[str, Flight] = {}
+    flights: dict[str, InFlightWrites] = {}
     failures: dict[str, int] = {}
     refused: dict[str, str] = {}
     """Key to why the API server refused a pod that its last visit wanted."""

@@ -15,7 +15,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.objects.workload import Deployment, ReplicaSet
-from simulation.kube.rules.pods import condition, is_finished
+from simulation.kube.rules.pods import get_condition, is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE, SLICES_BY_SERVICE
 
 FAULTS = ("machine-off", "network-cut")
@@ -223,7 +223,7 @@ def can_send_heartbeats(cluster: AftermathCluster, name: str) -> bool:
 def _is_settled(cluster: AftermathCluster, mark: FaultImpact) -> bool:
     """Tell whether the node is ready again, or is believed lost and nothing is missing for it."""
     node = cluster.store.get(Node, mark.node)
-    ready = condition(node, "Ready") if node is not None else None
+    ready = get_condition(node, "Ready") if node is not None else None
     if ready is not None and ready.status == "True":
         return can_send_heartbeats(cluster, mark.node)
     # A pod that is left there is ready until the controller says otherwise, and missing from then.

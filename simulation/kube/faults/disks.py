@@ -60,7 +60,7 @@ def _expect_lease(cluster: "FaultsCluster") -> None:
     settings = cluster.settings
     nodes = settings.lease_renew_interval // max(1, len(cluster.heartbeats.state.leases))
     # Each node's lease, and those of the two elected processes, share the ten seconds evenly.
-    lease = settings.leader_retry_period // len(leader_election.ELECTED)
+    lease = settings.leader_retry_period // len(leader_election.ELECTED_COMPONENTS)
     due = cluster.now + max(LEASES_APART_MIN, nodes * lease // (nodes + lease))
     cluster.consensus.state.lease_due = due
     cluster.timeline.at(due, "disk/lease", "", (due,), Phase.API)

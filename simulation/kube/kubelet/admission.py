@@ -11,10 +11,10 @@ from simulation.kube.kubelet.stages import KubeletState, PodFailure
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodTemplateSpec
 from simulation.kube.rules import amounts, node_pressure
-from simulation.kube.rules.daemons import places
-from simulation.kube.rules.pod_security import SYSCTLS
-from simulation.kube.rules.pods import condition
-from simulation.kube.rules.taints import NO_EXECUTE, tolerated
+from simulation.kube.rules.daemons import check_node_eligibility
+from simulation.kube.rules.pod_security import SAFE_SYSCTLS
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.rules.taints import NO_EXECUTE, is_tolerated
 
 TAKES_ROOM = ("admitted", "sandbox", "started", "stopping")
 COUNTED = ("cpu", "memory", "ephemeral-storage")
@@ -28,7 +28,7 @@ def check_admission(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) ->
     forbidden = _sysctl(pod)
     if forbidden:
         return PodFailure("SysctlForbidden", f"forbidden sysctl: {forbidden}")
-    if condition(pod, "PodScheduled") is not None:
+    if get_condition(pod, "PodScheduled") is not None:
         # The scheduler ran these checks before it bound the pod.
         return None
     node = cluster.watches.view(cluster, kubelet.node).get(Node, kubelet.node)
@@ -43,7 +43,7 @@ def _sysctl(pod: Pod) -> str:
     context = pod.spec.rest.get("securityContext") or {}
     for each in context.get("sysctls") or ():
         name = str(each.get("name"))
-        if name not in SYSCTLS:
+        if name not in SAFE_SYSCTLS:
             return f'"{name}" not allowlisted'
         if name.startswith("net.") and pod.spec.host_network:
             return f'"{name}" not allowed with host net enabled'
@@ -51,9 +51,9 @@ def _sysctl(pod: Pod) -> str:
 
 
 def _without_room(pod: Pod, node: Node, others: list[Pod]) -> PodFailure | None:
-    has = amounts.of(node.status.allocatable)
-    asked = amounts.of_pod(pod, "requests")
-    taken = amounts.total(amounts.of_pod(each, "requests") for each in others)
+    has = amounts.to_amounts(node.status.allocatable)
+    asked = amounts.effective_pod_amounts(pod, "requests")
+    taken = amounts.sum_amounts(amounts.effective_pod_amounts(each, "requests") for each in others)
     for name in (*COUNTED, *(each for each in asked if each not in COUNTED and each in has)):
         wanted, used, room = (each.get(name, Decimal(0)) for each in (asked, taken, has))
         if wanted and used + wanted > room:
@@ -66,9 +66,11 @@ def _without_room(pod: Pod, node: Node, others: list[Pod]) -> PodFailure | None:
 
 
 def _misplaced(pod: Pod, node: Node, others: list[Pod]) -> PodFailure | None:
-    place = places(PodTemplateSpec(spec=pod.spec), pod.spec.tolerations, [node])[node.metadata.name]
+    place = check_node_eligibility(PodTemplateSpec(spec=pod.spec), pod.spec.tolerations, [node])[
+        node.metadata.name
+    ]
     hostile = any(
-        each.effect == NO_EXECUTE and not tolerated(each, pod.spec.tolerations)
+        each.effect == NO_EXECUTE and not is_tolerated(each, pod.spec.tolerations)
         for each in node.spec.taints
     )
     taken = {port for each in others for port in _host_ports(each)}

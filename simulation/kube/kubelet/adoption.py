@@ -7,8 +7,8 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import ContainerRun, PodRun
 from simulation.kube.kubelet.status import generate_pod_status
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import MIRROR
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
+from simulation.kube.rules.programs import infer_process
 from simulation.machines import runtime
 from simulation.machines.machines import next_pod_ip
 
@@ -27,7 +27,7 @@ def add_running_pod(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
         ip=machine.address if pod.spec.host_network else next_pod_ip(machine),
         admitted=since,
         containers={each.name: ContainerRun(each.name) for each in pod.spec.containers},
-        is_static=MIRROR in pod.metadata.annotations,
+        is_static=MIRROR_ANNOTATION in pod.metadata.annotations,
     )
     for container in pod.spec.containers:
         each = run.containers[container.name]
@@ -35,7 +35,7 @@ def add_running_pod(cluster: KubeletCluster, pod: Pod, since: Instant) -> Pod:
         each.image = container.image
         runtime.load_image(machine, container.image, cluster.dice)
         wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
-        program = program_of(container, cluster.dice)
+        program = infer_process(container, cluster.dice)
         runtime.start(machine, wanted, program, since, cluster.dice).serves_from = since
     kubelet.pods[run.uid] = run
     kubelet.listed = True

@@ -50,8 +50,8 @@ from simulation.kube.kubelet.steps import (
     set_container_timer,
 )
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import FINISHED
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.pods import TERMINAL_PHASES
+from simulation.kube.rules.programs import infer_process
 from simulation.kube.store.events import Recurrence
 from simulation.machines import runtime
 from simulation.machines.images import START_ERROR_EXIT_CODE, Behavior
@@ -89,7 +89,7 @@ def _has_begun(run: PodRun) -> bool:
 
 def _added_are_begun(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
     """Start ephemeral containers, before all others: they help where an init container fails."""
-    if run.ephemeral_containers and phase_of(run) not in FINISHED:
+    if run.ephemeral_containers and phase_of(run) not in TERMINAL_PHASES:
         for each in run.ephemeral_containers.values():
             if each.stage == "waiting":
                 _begin(cluster, kubelet, run, each)
@@ -135,7 +135,7 @@ def on_container_started(
         )
         each.given |= {name: text for name, text in known.items() if name in named}
     container = effective_spec(run, each)
-    behaviour = program_of(container, cluster.dice)
+    behaviour = infer_process(container, cluster.dice)
     if each.ended is not None:
         each.last, each.ended = each.ended, None
         each.restarts += 1
@@ -159,7 +159,7 @@ def on_container_started(
     scripts.store_post_start_files(cluster, kubelet, run, each)
     if each.is_server:
         container = effective_spec(run, each)
-        behaviour = program_of(container, cluster.dice)
+        behaviour = infer_process(container, cluster.dice)
     usual, behaviour = behaviour, with_configured_ports(cluster, kubelet, run, each, behaviour)
     if each.is_server or behaviour is not usual:
         process = cluster.machines[kubelet.node].processes[process_key(run.uid, each.name)]
@@ -235,7 +235,7 @@ def on_memory_allocated(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Charge a container for all the memory that its program uses. The kernel enforces the limit."""
-    program = program_of(effective_spec(run, each), cluster.dice)
+    program = infer_process(effective_spec(run, each), cluster.dice)
     if runtime.allocate_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
         cluster.memory_taken(kubelet.node, run.uid)
 

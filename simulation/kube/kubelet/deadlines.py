@@ -10,7 +10,7 @@ from simulation.kube.kubelet import stopping
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.reports import record_event
 from simulation.kube.kubelet.stages import KubeletState, PodFailure, PodRun, phase_of
-from simulation.kube.rules.pods import FINISHED
+from simulation.kube.rules.pods import TERMINAL_PHASES
 
 EXCEEDED = PodFailure(
     "DeadlineExceeded", "Pod was active on the node longer than the specified deadline"
@@ -39,7 +39,12 @@ def passed(cluster: KubeletCluster, happened: Event) -> None:
     if kubelet is None or run is None or not cluster.kubelets.works(cluster, kubelet.node):
         return
     due = deadline_of(run)
-    if due is None or cluster.now < due or run.stage not in ACTIVE or phase_of(run) in FINISHED:
+    if (
+        due is None
+        or cluster.now < due
+        or run.stage not in ACTIVE
+        or phase_of(run) in TERMINAL_PHASES
+    ):
         return
     run.verdict = EXCEEDED
     record_event(cluster, run, "Normal", EXCEEDED.reason, EXCEEDED.message)

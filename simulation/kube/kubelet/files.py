@@ -23,8 +23,8 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container
 from simulation.kube.objects.service import Service
 from simulation.kube.rules import volumes
-from simulation.kube.rules.hostnames import full_name_of, hostname_of
-from simulation.kube.rules.programs import is_read_only
+from simulation.kube.rules.hostnames import pod_fqdn, pod_hostname
+from simulation.kube.rules.programs import has_read_only_root
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.machines.images import parse_reference
@@ -159,13 +159,17 @@ def _kept(
     if not name:
         return _said(view, run, volume, machine, at), "", True
     claim = view.get(PersistentVolumeClaim, f"{run.pod.metadata.namespace}/{name}")
-    persistent = view.get("PersistentVolume", volumes.volume_of(claim)) if claim else None
+    persistent = view.get("PersistentVolume", volumes.claim_volume_name(claim)) if claim else None
     spec = volumes.spec_of(persistent) if persistent is not None else {}
     read_only = bool((volume.get("persistentVolumeClaim") or {}).get("readOnly"))
     for kind in ON_NODE:
         if kind in spec:
             return machine.written, _folder(spec[kind]), read_only
-    return cluster.outside.written, f"/{volumes.volume_of(claim) if claim else name}", read_only
+    return (
+        cluster.outside.written,
+        f"/{volumes.claim_volume_name(claim) if claim else name}",
+        read_only,
+    )
 
 
 def _claim_of(run: PodRun, volume: dict[str, Any]) -> str:
@@ -185,7 +189,7 @@ def _open_to(view: View, run: PodRun, volume: dict[str, Any]) -> tuple[bool, boo
     if not name:
         return True, True
     claim = view.get(PersistentVolumeClaim, f"{run.pod.metadata.namespace}/{name}")
-    persistent = view.get("PersistentVolume", volumes.volume_of(claim)) if claim else None
+    persistent = view.get("PersistentVolume", volumes.claim_volume_name(claim)) if claim else None
     if persistent is None:
         return False, True
     # local-path-provisioner leaves its folders to everybody.
@@ -272,8 +276,8 @@ def make_exec_context(
         services = environment.make_service_env(cluster.store.list(Service), run.pod)
         known = {"PATH": environment.PATH, **known, **(services | known), "HOME": "/root"}
     return ExecContext(
-        hostname=hostname_of(run.pod),
-        domain=full_name_of(run.pod).partition(".")[2],
+        hostname=pod_hostname(run.pod),
+        domain=pod_fqdn(run.pod).partition(".")[2],
         system=_system_of(container.image),
         files=seen(files),
         env=tuple(f"{name}={text}" for name, text in known.items()),
@@ -356,7 +360,11 @@ def check_write(
     """Return the shell's error message if a file can't be written in a container."""
     mount = _mount_of(list_mounts(cluster, kubelet, pod, each), path)
     is_own = mount is None and not path.startswith(IN_MEMORY)
-    if mount.read_only if mount is not None else is_own and is_read_only(effective_spec(pod, each)):
+    if (
+        mount.read_only
+        if mount is not None
+        else is_own and has_read_only_root(effective_spec(pod, each))
+    ):
         return f"sh: can't create {path}: Read-only file system\n"
     if mount is not None:
         is_denied = not is_chowned_by_root(pod, mount) and not may_write(

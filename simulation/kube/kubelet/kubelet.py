@@ -49,7 +49,7 @@ from simulation.kube.kubelet.status import generate_pod_status
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import MIRROR, is_finished
+from simulation.kube.rules.pods import MIRROR_ANNOTATION, is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.writes import Committed, Refused, Result
@@ -197,7 +197,7 @@ def admit_pod(
         admitted=cluster.now,
         containers={each.name: ContainerRun(each.name) for each in pod.spec.containers},
         init_containers={each.name: ContainerRun(each.name) for each in pod.spec.init_containers},
-        is_static=MIRROR in pod.metadata.annotations,
+        is_static=MIRROR_ANNOTATION in pod.metadata.annotations,
         posted=pod.status,
         posted_version=pod.metadata.resource_version,
         causes=causes,

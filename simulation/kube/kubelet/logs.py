@@ -17,7 +17,7 @@ from simulation.kube.kubelet.stages import (
 )
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.kube.store.writes import Refused
 from simulation.machines.images import Behavior
 from simulation.machines.limits import LOG_LINES_MAX
@@ -104,7 +104,7 @@ def generate_log_lines(
     each = _run_of(cluster, pod, name)
     if each is not None:
         container = apply_runtime_state(container, each)
-    program = program_of(container, cluster.dice)
+    program = infer_process(container, cluster.dice)
     if each is not None and each.wait is not None:
         return _waited(each.wait, cluster.now if finished is None else finished, program)
     answer = each.answer if each is not None else None

@@ -17,7 +17,7 @@ from simulation.kube.kubelet.mirrors import write_mirror_pod
 from simulation.kube.kubelet.stages import KubeletState
 from simulation.kube.kubelet.stopping import stop_pod
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 
 replace = msgspec.structs.replace
 
@@ -55,7 +55,7 @@ def _look(
             write_mirror_pod(cluster, kubelet, wanted, "delete", causes)
     elif wanted is not None:
         _start(cluster, kubelet, wanted, mirror, causes)
-    elif mirror is not None and MIRROR in mirror.metadata.annotations:
+    elif mirror is not None and MIRROR_ANNOTATION in mirror.metadata.annotations:
         write_mirror_pod(cluster, kubelet, mirror, "delete", causes)
 
 
@@ -77,7 +77,7 @@ def _start(
 
 
 def _hash(pod: Pod) -> str:
-    return pod.metadata.annotations.get(MIRROR, "")
+    return pod.metadata.annotations.get(MIRROR_ANNOTATION, "")
 
 
 def load_manifests(cluster: KubeletCluster, node: str) -> None:

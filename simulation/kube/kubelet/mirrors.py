@@ -10,7 +10,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import STATUS_RETRY, KubeletState, PodRun
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Committed, Result, Write
 from simulation.machines.machines import rename_owner
 
@@ -43,13 +43,13 @@ def manifest_pod(kubelet: KubeletState, run: PodRun) -> Pod:
 def is_orphaned_mirror(kubelet: KubeletState, pod: Pod) -> bool:
     """Return whether a pod mirrors a manifest that was removed."""
     known, key = kubelet.manifests, key_of(pod)
-    is_mirror = MIRROR in pod.metadata.annotations
+    is_mirror = MIRROR_ANNOTATION in pod.metadata.annotations
     return is_mirror and known is not UNSET and key in known and known[key] is None
 
 
 def link_mirror_pod(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> PodRun | None:
     """Give a static pod the UID of its new mirror pod and return it, or return None if there is no match."""
-    if MIRROR not in pod.metadata.annotations:
+    if MIRROR_ANNOTATION not in pod.metadata.annotations:
         return None
     key = f"{pod.metadata.namespace}/{pod.metadata.name}"
     run = next((each for each in kubelet.pods.values() if each.key == key), None)

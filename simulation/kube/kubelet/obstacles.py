@@ -12,7 +12,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pages import configured_ports
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, ProgramResult
 from simulation.kube.objects.pod import Container
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.machines.images import EXIT_SOON, parse_reference, profile_of
 from simulation.machines.machines import process_key
 from simulation.machines.permissions import NGINX, UNPRIVILEGED
@@ -80,7 +80,7 @@ def _taken(
     """Return a port that the container wants and another one with the same address has."""
     wanted = (
         configured_ports(cluster, kubelet, run, each)
-        or program_of(container, cluster.dice).ports
+        or infer_process(container, cluster.dice).ports
         or ()
     )
     processes = cluster.machines[kubelet.node].processes

@@ -21,7 +21,7 @@ from simulation.kube.kubelet.reports import record_event, stop_event_series, syn
 from simulation.kube.kubelet.stages import ContainerExit, KubeletState, PodRun, clear_start_failure
 from simulation.kube.kubelet.state import KUBELET
 from simulation.kube.kubelet.status import container_id
-from simulation.kube.rules.pods import FINISHED
+from simulation.kube.rules.pods import TERMINAL_PHASES
 
 UNKNOWN_EXIT = 255
 """What containerd notes of a container whose end it did not see."""
@@ -167,7 +167,7 @@ def _take_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
 
 
 def _recreate(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
-    if run.posted is not None and run.posted.phase in FINISHED:
+    if run.posted is not None and run.posted.phase in TERMINAL_PHASES:
         return
     run.verdict, run.grace = None, -1
     text = "Pod sandbox changed, it will be killed and re-created."

@@ -5,7 +5,7 @@ import msgspec
 from simulation.kernel.units import Duration
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import ContainerRun, PodRun, effective_spec
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.machines.images import Behavior
 
 
@@ -23,7 +23,9 @@ def apply_program_result(each: ContainerRun, behaviour: Behavior) -> Behavior:
 
 def exit_code_of(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> int:
     """Return the exit code of a program that ends by itself."""
-    return apply_program_result(each, program_of(effective_spec(run, each), cluster.dice)).exit_code
+    return apply_program_result(
+        each, infer_process(effective_spec(run, each), cluster.dice)
+    ).exit_code
 
 
 def time_until_exit(

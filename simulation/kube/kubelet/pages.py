@@ -5,7 +5,7 @@ from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.files import make_exec_context
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, effective_spec
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.hostnames import hostname_of
+from simulation.kube.rules.hostnames import pod_hostname
 from simulation.machines.greetings import DemoRequest, demo_response
 from simulation.machines.images import parse_reference
 from simulation.machines.machines import processes_of
@@ -51,7 +51,7 @@ def serve_from_container(
     source = sources.analyze_source_program(cluster, kubelet, run, each, container)
     if source is not None and source.answer:
         return WebResponse(OK, source.answer)
-    visit = DemoRequest(hostname_of(run.pod), run.ip, path, client)
+    visit = DemoRequest(pod_hostname(run.pod), run.ip, path, client)
     text = demo_response(reference, container.args, visit)
     return None if text is None or container.command else WebResponse(OK, text)
 

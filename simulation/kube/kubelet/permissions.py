@@ -4,7 +4,7 @@ from simulation.kube.kubelet import environment, files, users
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.stages import ContainerRun, KubeletState, PodRun, ProgramResult
 from simulation.kube.objects.pod import Container
-from simulation.kube.rules.programs import is_read_only
+from simulation.kube.rules.programs import has_read_only_root
 from simulation.machines.images import EXIT_SOON, Reference, parse_reference
 from simulation.machines.permissions import (
     ENTRYPOINT_PROGRAMS,
@@ -29,7 +29,7 @@ def find_permission_error(
     if reference is None:
         return None
     user, _ = users.effective_uid_gid(run.pod, container)
-    lacks, is_closed = users.dropped_capabilities(container), is_read_only(container)
+    lacks, is_closed = users.dropped_capabilities(container), has_read_only_root(container)
     if not user and not lacks and not is_closed:
         return None
     there = files.list_mounts(cluster, kubelet, run, each)

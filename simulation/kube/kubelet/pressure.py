@@ -19,10 +19,10 @@ from simulation.kube.kubelet.storage import free_disk
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import node_pressure
-from simulation.kube.rules.node_pressure import Eater
-from simulation.kube.rules.pod_resources import shared
+from simulation.kube.rules.node_pressure import PodUsage
+from simulation.kube.rules.pod_resources import pod_level_resources
 from simulation.kube.rules.pods import qos_class
-from simulation.kube.rules.taints import tolerated
+from simulation.kube.rules.taints import is_tolerated
 from simulation.machines.images import parse_reference
 from simulation.machines.machines import SYSTEM_MEMORY, Machine, Process, process_key, processes_of
 from simulation.machines.runtime import SIGKILL_EXIT_CODE
@@ -92,7 +92,7 @@ def _kernel(cluster: KubeletCluster, kubelet: KubeletState, machine: Machine, ow
     if _taken(machine) <= machine.memory:
         return
     eaters = [_eater_of(kubelet, key, each) for key, each in machine.processes.items()]
-    for worst in node_pressure.in_order_of_the_kernel(eaters, machine.memory):
+    for worst in node_pressure.rank_for_oom_kill(eaters, machine.memory):
         if _taken(machine) <= machine.memory:
             return
         _oom(cluster, kubelet, machine.processes[worst.uid])
@@ -102,7 +102,7 @@ def _hold_to_what_is_shared(
     cluster: KubeletCluster, kubelet: KubeletState, machine: Machine, run: PodRun
 ) -> None:
     """Kill the largest container of a pod that takes more than it may as a whole."""
-    limit, there = shared(run.pod)[1].get("memory"), processes_of(machine, run.uid)
+    limit, there = pod_level_resources(run.pod)[1].get("memory"), processes_of(machine, run.uid)
     if limit and sum(each.memory for each in there) > limit:
         _oom(cluster, kubelet, max(there, key=lambda each: each.memory))
 
@@ -116,12 +116,12 @@ def _exceeds(kubelet: KubeletState, process: Process) -> bool:
     return limit is not None and 0 < limit < process.memory
 
 
-def _eater_of(kubelet: KubeletState, key: str, process: Process) -> Eater:
+def _eater_of(kubelet: KubeletState, key: str, process: Process) -> PodUsage:
     run = kubelet.pods.get(process.owner)
     requested = _amount(kubelet, process, "requests") or 0
     priority = (run.pod.spec.priority or 0) if run is not None else 0
     quality = qos_class(run.pod) if run is not None else "Burstable"
-    return Eater(key, process.memory, requested, priority, quality)
+    return PodUsage(key, process.memory, requested, priority, quality)
 
 
 def _amount(kubelet: KubeletState, process: Process, which: str) -> Bytes | None:
@@ -219,7 +219,7 @@ def _evict_one(
         if run.stage in UNDER_WAY and run.verdict is None and not is_critical_pod(run)
     }
     eaters = [_pod_eater(machine, run, short) for run in candidates.values()]
-    for eater in node_pressure.in_order_of_eviction(eaters)[:1]:
+    for eater in node_pressure.rank_for_eviction(eaters)[:1]:
         run = candidates[eater.uid]
         text = _message(machine, run, short)
         record_event(cluster, run, "Warning", "Evicted", text)
@@ -234,15 +234,15 @@ def is_critical_pod(run: PodRun) -> bool:
     return run.is_static or (run.pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY
 
 
-def _pod_eater(machine: Machine, run: PodRun, short: Shortage) -> Eater:
+def _pod_eater(machine: Machine, run: PodRun, short: Shortage) -> PodUsage:
     if short.condition == DISK:
         asked = sum(
             each.resources.requests.ephemeral_storage or 0 for each in run.pod.spec.containers
         )
-        return Eater(run.uid, storage.pod_disk_usage(run), asked, run.pod.spec.priority or 0)
+        return PodUsage(run.uid, storage.pod_disk_usage(run), asked, run.pod.spec.priority or 0)
     used = sum(each.memory for each in processes_of(machine, run.uid))
     requested = sum(each.resources.requests.memory or 0 for each in run.pod.spec.containers)
-    return Eater(run.uid, used, requested, run.pod.spec.priority or 0)
+    return PodUsage(run.uid, used, requested, run.pod.spec.priority or 0)
 
 
 def _message(machine: Machine, run: PodRun, short: Shortage) -> str:
@@ -259,7 +259,9 @@ def _message(machine: Machine, run: PodRun, short: Shortage) -> str:
             requested = container.resources.requests.ephemeral_storage or 0
             if written > requested:
                 greedy.append((container.name, written, requested))
-    return node_pressure.message(short.resource, short.threshold, short.available, greedy)
+    return node_pressure.format_eviction_message(
+        short.resource, short.threshold, short.available, greedy
+    )
 
 
 def fail_pod(
@@ -282,7 +284,7 @@ def check_pressure_admission(kubelet: KubeletState, pod: Pod) -> PodFailure | No
     if not kubelet.pressures or (pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY:
         return None
     if sorted(kubelet.pressures) == [MEMORY] and (
-        qos_class(pod) != "BestEffort" or tolerated(MEMORY_TAINT, pod.spec.tolerations)
+        qos_class(pod) != "BestEffort" or is_tolerated(MEMORY_TAINT, pod.spec.tolerations)
     ):
         return None
     names = " ".join(sorted(kubelet.pressures))

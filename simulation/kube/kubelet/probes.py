@@ -11,7 +11,7 @@ import re
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.objects.pod import Container, Probe
-from simulation.kube.rules.programs import lacks
+from simulation.kube.rules.programs import is_missing_executable
 from simulation.kube.store.events import FOREVER, Recurrence
 from simulation.machines.busybox import SHELL_BUILTINS
 from simulation.machines.images import Behavior
@@ -122,7 +122,7 @@ def probe_error(container: Container, probe: Probe, identity: str) -> str:
     port = _port(probe)
     if not words and isinstance(port, str) and not probe_port(container, probe):
         return f'strconv.Atoi: parsing "{port}": invalid syntax'
-    if not words or not lacks(container.image, str(words[0])):
+    if not words or not is_missing_executable(container.image, str(words[0])):
         return ""
     name, why = str(words[0]), "executable file not found in $PATH"
     why = f"stat {name}: no such file or directory" if "/" in name else why
@@ -139,7 +139,9 @@ def _unknown(container: Container, probe: Probe) -> str:
     words = WORD.match(command)
     return (
         words[0]
-        if words is not None and words[0] not in SHELL_BUILTINS and lacks(container.image, words[0])
+        if words is not None
+        and words[0] not in SHELL_BUILTINS
+        and is_missing_executable(container.image, words[0])
         else ""
     )
 

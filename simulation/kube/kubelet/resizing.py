@@ -30,10 +30,10 @@ from simulation.kube.kubelet.stages import (
 from simulation.kube.kubelet.stopping import grace_period_of, terminate_container
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, Pod, ResourceRequirements
-from simulation.kube.rules.amounts import MILLI, of_pod
-from simulation.kube.rules.pod_resources import RESIZABLE, with_amounts
-from simulation.kube.rules.pods import FINISHED
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.amounts import MILLI, effective_pod_amounts
+from simulation.kube.rules.pod_resources import RESIZABLE, with_container_resources
+from simulation.kube.rules.pods import TERMINAL_PHASES
+from simulation.kube.rules.programs import infer_process
 from simulation.machines.images import Behavior
 from simulation.machines.machines import process_key, processes_of
 
@@ -120,17 +120,19 @@ def _objection(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> t
 
 def _counts(other: PodRun, run: PodRun) -> bool:
     """Tell whether a pod takes something from another on its node."""
-    is_there = other.stage not in ("stopped", "removing") and phase_of(other) not in FINISHED
+    is_there = other.stage not in ("stopped", "removing") and phase_of(other) not in TERMINAL_PHASES
     return other is not run and is_there
 
 
 def _allocated(run: PodRun) -> Pod:
-    return run.pod if run.resize is UNSET else with_amounts(run.pod, run.resize.allocated)
+    return (
+        run.pod if run.resize is UNSET else with_container_resources(run.pod, run.resize.allocated)
+    )
 
 
 def _requests(pod: Pod) -> dict[str, int]:
     """Return CPU in thousandths and memory in bytes."""
-    asked = of_pod(pod, "requests")
+    asked = effective_pod_amounts(pod, "requests")
     return {"cpu": int(asked.get("cpu", 0) * MILLI), "memory": int(asked.get("memory", 0))}
 
 
@@ -186,7 +188,7 @@ def _bring_about(
         _have(run, name)
         process = cluster.machines[kubelet.node].processes.get(process_key(run.uid, name))
         container = effective_spec(run, each)
-        cpu = base_cpu_usage(container, program_of(container, cluster.dice))
+        cpu = base_cpu_usage(container, infer_process(container, cluster.dice))
         if process is not None and cpu:
             process.idle_cpu = cpu
     cluster.memory_taken(kubelet.node, run.uid)

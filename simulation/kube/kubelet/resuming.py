@@ -28,7 +28,7 @@ from simulation.kube.kubelet.stages import (
     spec_of,
 )
 from simulation.kube.kubelet.steps import schedule_exit_detection
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 
 
 def resume_containers(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
@@ -86,7 +86,7 @@ def _rearm(
 ) -> None:
     """Set the timers of a container that runs, counted from when it was started."""
     container = effective_spec(run, each)
-    usual = program_of(container, cluster.dice)
+    usual = infer_process(container, cluster.dice)
     behaviour = with_configured_ports(cluster, kubelet, run, each, usual)
     each.attempt += 1
     schedule_program_timers(cluster, kubelet, run, each, apply_program_result(each, behaviour))

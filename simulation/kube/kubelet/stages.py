@@ -438,21 +438,21 @@ def phase_of(run: PodRun) -> str:
     return "Failed" if any(codes) else "Succeeded"
 
 
-CRASH_BACKOFF = backoff.configured()
+CRASH_BACKOFF = backoff.crash_loop_backoff()
 
 
-def _failures(run: ContainerRun) -> backoff.Failures:
-    return backoff.Failures(run.crash_delay, run.crash_delay_set)
+def _failures(run: ContainerRun) -> backoff.BackoffEntry:
+    return backoff.BackoffEntry(run.crash_delay, run.crash_delay_set)
 
 
 def crash_delay(run: ContainerRun, finished: Instant) -> Duration:
     """Return how long after its end a container must wait; the first time not at all."""
-    return backoff.wait_after(CRASH_BACKOFF, _failures(run), finished)
+    return backoff.delay_after(CRASH_BACKOFF, _failures(run), finished)
 
 
 def increase_crash_backoff(run: ContainerRun, finished: Instant, now: Instant) -> None:
     """Count a restart and double the next delay, up to five minutes."""
-    failures = backoff.counted(CRASH_BACKOFF, _failures(run), finished, now)
+    failures = backoff.record_failure(CRASH_BACKOFF, _failures(run), finished, now)
     run.crash_delay, run.crash_delay_set = failures.wait, failures.counted_at
 
 

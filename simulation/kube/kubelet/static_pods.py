@@ -19,7 +19,7 @@ from simulation.kube.objects.pod import (
     ResourceRequirements,
     Toleration,
 )
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.machines.machines import CONTROL_PLANE, Machine
 
 NODE_CRITICAL = 2_000_001_000
@@ -120,7 +120,7 @@ def _mirror(component: Component, machine: Machine, node_uid: str) -> Pod:
             labels={"component": component.name, "tier": "control-plane"},
             annotations={
                 "kubernetes.io/config.hash": digest,
-                MIRROR: digest,
+                MIRROR_ANNOTATION: digest,
                 "kubernetes.io/config.source": "file",
             },
             owner_references=(owner,),

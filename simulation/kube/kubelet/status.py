@@ -31,11 +31,11 @@ from simulation.kube.objects.pod import (
     PodIP,
     PodStatus,
 )
-from simulation.kube.rules.pods import OWN_CONDITIONS, qos_class, set_condition
+from simulation.kube.rules.pods import BUILT_IN_CONDITIONS, qos_class, set_condition
 from simulation.machines.images import parse_reference
 from simulation.machines.limits import IMAGES_REMEMBERED_MAX
 
-LISTED = (*OWN_CONDITIONS, *CONDITIONS)
+LISTED = (*BUILT_IN_CONDITIONS, *CONDITIONS)
 """Conditions that no other client writes."""
 
 START_ERROR = "StartError"

@@ -21,7 +21,7 @@ from simulation.kube.kubelet.stages import (
 from simulation.kube.kubelet.steps import schedule_exit_detection
 from simulation.kube.limits import SECONDS_MAX
 from simulation.kube.objects.pod import Container
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.machines import runtime
 from simulation.machines.images import Behavior, behavior_of
 
@@ -74,7 +74,7 @@ def terminate_container(
 ) -> None:
     """Send SIGTERM, then SIGKILL when the grace period expires."""
     container = effective_spec(run, each)
-    behaviour = program_of(container, cluster.dice)
+    behaviour = infer_process(container, cluster.dice)
     hook = hook_time(container, "preStop")
     if hook_fails(container, "preStop", behaviour):
         record_event(cluster, run, "Warning", "FailedPreStopHook", "PreStopHook failed")

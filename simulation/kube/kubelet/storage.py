@@ -73,7 +73,10 @@ def memory_volume_free_space(run: PodRun, machine: Machine, name: str) -> Bytes 
     volume = next((each for each in _empty_dirs(run) if each["name"] == name), None)
     if volume is None or not _is_in_memory(volume):
         return None
-    limits = [machine.memory, int(amounts.of_pod(run.pod, "limits").get("memory", machine.memory))]
+    limits = [
+        machine.memory,
+        int(amounts.effective_pod_amounts(run.pod, "limits").get("memory", machine.memory)),
+    ]
     limit = _limit_of(volume)
     return max(0, min(*limits, limit or machine.memory) - _in_volume(run, name))
 
@@ -86,7 +89,7 @@ def find_limit_violation(run: PodRun) -> Excess | None:
             size = quantities.canonicalize(volume["emptyDir"]["sizeLimit"])
             text = f'Usage of EmptyDir volume "{volume["name"]}" exceeds the limit "{size}". '
             return Excess(text, True)
-    most = amounts.of_pod(run.pod, "limits").get(EPHEMERAL_STORAGE)
+    most = amounts.effective_pod_amounts(run.pod, "limits").get(EPHEMERAL_STORAGE)
     if most is None:
         return None
     layers = sum(map(writable_layer_usage, run.runs()))

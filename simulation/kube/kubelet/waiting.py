@@ -17,7 +17,7 @@ from simulation.kube.kubelet.stages import (
     effective_spec,
     first_cause,
 )
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.machines import runtime
 from simulation.machines.images import EXIT_SOON
 from simulation.machines.machines import process_key
@@ -46,7 +46,7 @@ def resume_wait_loop(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Make the next attempt after the loop's pause."""
-    waiting = program_of(effective_spec(run, each), cluster.dice).waits
+    waiting = infer_process(effective_spec(run, each), cluster.dice).waits
     if waiting is not None and each.wait is not None and each.stage == "running":
         poll_once(cluster, kubelet, run, each, waiting)
 
@@ -119,7 +119,7 @@ def _go_on(
     """Let a script do what comes behind its loop."""
     assert each.wait is not None, "it has waited"
     each.wait.until, each.wait.left = cluster.now, then or "exit 0"
-    behaviour = program_of(effective_spec(run, each), cluster.dice)
+    behaviour = infer_process(effective_spec(run, each), cluster.dice)
     if behaviour.waits is not None:
         start_wait_loop(cluster, kubelet, run, each, behaviour.waits, then)
         return

@@ -22,11 +22,16 @@ from simulation.kube.network.services import Backend, ServiceInfo, ServiceMap, S
 from simulation.kube.objects.config import ConfigMap
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress
-from simulation.kube.rules.corefile import USUAL, Block, answer_of, blocks_of
-from simulation.kube.rules.hostnames import ZONE
-from simulation.kube.rules.ingress.requests import has_host
-from simulation.kube.rules.loose import part, texts
-from simulation.kube.rules.routing import BALANCER_ADDRESS
+from simulation.kube.rules.corefile import (
+    DEFAULT_COREFILE,
+    ServerBlock,
+    parse_corefile,
+    route_query,
+)
+from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
+from simulation.kube.rules.ingress.requests import best_host_match
+from simulation.kube.rules.loose import get_map, get_strings
+from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS
 from simulation.machines.cables import INTERNET
 from simulation.machines.machines import processes_of
 
@@ -136,12 +141,12 @@ def _ask_pod(
     )
 
 
-def _settings(cluster: NetworkCluster) -> tuple[Block, ...]:
+def _settings(cluster: NetworkCluster) -> tuple[ServerBlock, ...]:
     """Return what somebody made of the Corefile; nothing if it is the usual one, or no CoreDNS could read it."""
     found = cluster.store.get(ConfigMap, SETTINGS)
-    text = found.data.get("Corefile", USUAL) if found is not None else USUAL
+    text = found.data.get("Corefile", DEFAULT_COREFILE) if found is not None else DEFAULT_COREFILE
     try:
-        return blocks_of(text) if text != USUAL else ()
+        return parse_corefile(text) if text != DEFAULT_COREFILE else ()
     except ValueError:
         return ()
 
@@ -149,13 +154,13 @@ def _settings(cluster: NetworkCluster) -> tuple[Block, ...]:
 def _ask_by(
     cluster: NetworkCluster,
     known: ServiceMap,
-    blocks: tuple[Block, ...],
+    blocks: tuple[ServerBlock, ...],
     names: list[str],
     name: str,
 ) -> tuple[str, Answer]:
     """Return (status, answer) of a CoreDNS with other settings than the usual ones."""
     for full in names:
-        way = answer_of(blocks, full)
+        way = route_query(blocks, full)
         found: Found | None = (way.addresses, ()) if way.addresses else None
         if way.in_cluster:
             found = _resolve(cluster, known, way.name)
@@ -206,10 +211,10 @@ def _resolve(
 
     An ExternalName is followed, inside the cluster and outside: plugin/backend_lookup.go of CoreDNS.
     """
-    if known is None or not name.endswith(f".{ZONE}"):
+    if known is None or not name.endswith(f".{CLUSTER_DOMAIN}"):
         found = lookup_external(cluster, name)
         return found if found[0] else None
-    labels = name.removesuffix(f".{ZONE}").split(".")
+    labels = name.removesuffix(f".{CLUSTER_DOMAIN}").split(".")
     if labels[-1] == "pod" and len(labels) == 3 and DASHED_IP.fullmatch(labels[0]):
         return (labels[0].replace("-", "."),), ()
     if labels[-1] != "svc" or not 3 <= len(labels) <= 4:
@@ -225,7 +230,7 @@ def _resolve(
     if alias in (name, *before) or len(before) >= ALIASES_FOLLOWED:
         return (), ()
     addresses, aliases = _resolve(cluster, known, alias, (*before, name)) or ((), ())
-    if not addresses and alias.endswith(f".{ZONE}"):
+    if not addresses and alias.endswith(f".{CLUSTER_DOMAIN}"):
         # Of an alias that leads nowhere within its own zone it says nothing.
         return (), ()
     return addresses, (alias, *aliases)
@@ -252,9 +257,9 @@ def lookup_external(cluster: NetworkCluster, name: str) -> Found:
     hosts = [route.partition("/")[0] for route in cluster.traffic.state.routes]
     hosts += [rule.host for each in cluster.store.list(Ingress) for rule in each.spec.rules]
     for each in cluster.store.list("HTTPRoute"):
-        hosts += texts(part(each.rest, "spec"), "hostnames")
-    if has_host([*filter(None, hosts)], name):
-        return (BALANCER_ADDRESS,), ()
+        hosts += get_strings(get_map(each.rest, "spec"), "hostnames")
+    if best_host_match([*filter(None, hosts)], name):
+        return (LOAD_BALANCER_ADDRESS,), ()
     site = sites.site_address(name)
     return ((site,) if site else (), ())
 
@@ -273,9 +278,9 @@ def lookup_srv(cluster: NetworkCluster, pod: Pod, name: str) -> tuple[str, tuple
     """
     known = get_service_map(cluster, pod.spec.node_name)
     for full in get_pod_dns(pod).candidates(name.lower()):
-        labels = full.removesuffix(f".{ZONE}").split(".")
+        labels = full.removesuffix(f".{CLUSTER_DOMAIN}").split(".")
         front = known.fronts.get(f"{labels[-2]}/{labels[-3]}") if len(labels) in (3, 5) else None
-        if front is None or labels[-1] != "svc" or not full.endswith(f".{ZONE}"):
+        if front is None or labels[-1] != "svc" or not full.endswith(f".{CLUSTER_DOMAIN}"):
             continue
         wanted = labels[:2] if len(labels) == 5 else []
         chosen = [
@@ -283,7 +288,7 @@ def lookup_srv(cluster: NetworkCluster, pod: Pod, name: str) -> tuple[str, tuple
             for port in front.ports
             if not wanted or wanted == [f"_{port.name}", f"_{port.protocol.lower()}"]
         ]
-        found = _targets(front, chosen, ".".join((*labels[-3:], ZONE)))
+        found = _targets(front, chosen, ".".join((*labels[-3:], CLUSTER_DOMAIN)))
         if found:
             share = max(1, 100 // len(found))
             return full, tuple(Target(target, port, share) for target, port in found)
@@ -308,7 +313,7 @@ def reverse_lookup(cluster: NetworkCluster, pod: Pod, address: str) -> str:
     """Return the fully qualified name that CoreDNS has for a Service or endpoint address."""
     for key, front in get_service_map(cluster, pod.spec.node_name).fronts.items():
         namespace, _, name = key.partition("/")
-        full = f"{name}.{namespace}.svc.{ZONE}"
+        full = f"{name}.{namespace}.svc.{CLUSTER_DOMAIN}"
         if front.cluster_ip == address:
             return full
         if front.is_headless and address in front.ready:

@@ -13,7 +13,7 @@ from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.traffic import INGRESS_NAMESPACE
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.isolation import TCP
-from simulation.kube.rules.pod_resources import in_effect, shared
+from simulation.kube.rules.pod_resources import pod_level_resources, with_actual_resources
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.machines import machines
 from simulation.machines.images import parse_reference, profile_of
@@ -86,9 +86,9 @@ def _address_state(cluster: NetworkCluster, machine: str, ip: str) -> str:
 def _capacity(cluster: NetworkCluster, pod: Pod) -> int:
     cpu = sum(
         each.resources.limits.cpu or (each.resources.requests.cpu or 100) * BURST_PERCENT // 100
-        for each in in_effect(pod).spec.containers
+        for each in with_actual_resources(pod).spec.containers
     )
-    limit = shared(pod)[1].get("cpu") if "resources" in pod.spec.rest else None
+    limit = pod_level_resources(pod)[1].get("cpu") if "resources" in pod.spec.rest else None
     return rps_per_core(cluster, pod) * (min(cpu, limit) if limit else cpu)
 
 

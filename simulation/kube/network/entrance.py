@@ -15,17 +15,17 @@ from simulation.kube.network.throttles import check_rate_limit
 from simulation.kube.network.upstreams import IngressRequest, RequestKey, serve_request
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ingress import urls
-from simulation.kube.rules.ingress.certificates import FAKE, Certificate
-from simulation.kube.rules.ingress.logins import asked_of_httpbin
+from simulation.kube.rules.ingress.certificates import FAKE_CERTIFICATE, Certificate
+from simulation.kube.rules.ingress.logins import httpbin_auth_status
 from simulation.kube.rules.ingress.requests import (
     HTTP,
     HTTPS,
     UNAUTHORIZED,
-    Asked,
-    Means,
-    Permit,
-    has_host,
-    judge,
+    AuthResponse,
+    NginxRequest,
+    RequestHooks,
+    best_host_match,
+    handle_request,
 )
 from simulation.machines.cables import INTERNET
 
@@ -70,15 +70,15 @@ def trace_ingress_request(cluster: NetworkCluster, request: Request, ask: Ask) -
     if request.protocol == HTTPS:
         certificate = select_certificate(tables, request.host)
         hops.append(Hop(spent, name, _told(certificate)))
-    asked = Asked(
+    asked = NginxRequest(
         host, path, request.protocol, request.query, request.headers, method=request.method
     )
-    means = Means(
-        lambda each: bool(has_host([*tables.certificates], each)),
+    means = RequestHooks(
+        lambda each: bool(best_host_match([*tables.certificates], each)),
         lambda rule: check_rate_limit(cluster, name, request, rule),
         lambda url: call_external_auth(cluster, controller, url, request.headers, ask),
     )
-    judged = judge(list(tables.rules), asked, means)
+    judged = handle_request(list(tables.rules), asked, means)
     visit = IngressRequest(cluster, controller, tables, asked, judged, _key(cluster, request))
     done = serve_request(visit, hops, spent)
     if certificate is None:
@@ -95,8 +95,8 @@ def _key(cluster: NetworkCluster, request: Request) -> RequestKey:
 
 def select_certificate(tables: IngressTables, host: str) -> Certificate:
     """Return the certificate that an ingress controller presents for a host."""
-    named = has_host(list(tables.certificates), host)
-    return tables.certificates[named] if named else FAKE
+    named = best_host_match(list(tables.certificates), host)
+    return tables.certificates[named] if named else FAKE_CERTIFICATE
 
 
 def _told(certificate: Certificate) -> Text:
@@ -108,9 +108,9 @@ def _told(certificate: Certificate) -> Text:
 
 def call_external_auth(
     cluster: NetworkCluster, controller: Pod, url: str, headers: Mapping[str, str], ask: Ask
-) -> Permit:
+) -> AuthResponse:
     """Send an ingress controller's authentication subrequest, and return the status and challenge."""
-    to = urls.read(url)
+    to = urls.parse_url(url)
     if headers.get(SENT_FROM) or to is None:
         # Authenticating an authentication subrequest would recurse forever.
         return 0, ""
@@ -120,7 +120,7 @@ def call_external_auth(
     done = Trace(200, "", 0, ()) if is_outside else ask(cluster, controller, wanted)
     pod = cluster.store.get(Pod, done.pod)
     is_httpbin = is_outside or (pod is not None and "httpbin" in pod.spec.containers[0].image)
-    known = asked_of_httpbin(wanted.path, headers.get("authorization", "")) if is_httpbin else 0
+    known = httpbin_auth_status(wanted.path, headers.get("authorization", "")) if is_httpbin else 0
     if known:
         return known, CHALLENGE if known == UNAUTHORIZED else ""
     return done.code, done.headers.get("WWW-Authenticate", "")

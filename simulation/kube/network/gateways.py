@@ -12,12 +12,12 @@ import msgspec
 from simulation.kernel.records import Record
 from simulation.kube.network.ingresses import load_certificate
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.rules.gateways import is_served, listeners_of
+from simulation.kube.rules.gateways import find_listeners, is_served
 from simulation.kube.rules.ingress.certificates import Certificate
 from simulation.kube.rules.ingress.options import Canary, Options
 from simulation.kube.rules.ingress.requests import HTTP, HTTPS
-from simulation.kube.rules.loose import number, part, parts, text, texts
-from simulation.kube.rules.routing import EXACT, PREFIX, Rule
+from simulation.kube.rules.loose import get_int, get_map, get_maps, get_string, get_strings
+from simulation.kube.rules.routing import EXACT, PREFIX, RouteRule
 from simulation.kube.store.view import View
 
 replace = msgspec.structs.replace
@@ -36,24 +36,24 @@ class Place(Record):
     scheme: str
 
 
-def build_gateway_rules(view: View) -> list[Rule]:
+def build_gateway_rules(view: View) -> list[RouteRule]:
     """Return the locations of all HTTPRoutes that one of the lab's Gateways has accepted."""
-    found: list[Rule] = []
+    found: list[RouteRule] = []
     for route in _listed(view, "HTTPRoute"):
         for place in _places(view, route):
-            for rule in parts(part(route.rest, "spec"), "rules"):
-                for match in parts(rule, "matches") or [{}]:
+            for rule in get_maps(get_map(route.rest, "spec"), "rules"):
+                for match in get_maps(rule, "matches") or [{}]:
                     _add(found, _location(route, place, rule, match), match)
     return found
 
 
-def _add(found: list[Rule], made: Rule, match: Json) -> None:
+def _add(found: list[RouteRule], made: RouteRule, match: Json) -> None:
     """Add a location; one that wants a header shares the requests of the same path, as a canary does."""
-    headers = parts(match, "headers")
+    headers = get_maps(match, "headers")
     if not headers:
         found.append(made)
         return
-    name, value = text(headers[0], "name"), text(headers[0], "value")
+    name, value = get_string(headers[0], "name"), get_string(headers[0], "value")
     chosen = Canary(made.backend, made.ingress, header=name, header_value=value)
     place = (made.host, made.path, made.path_type, made.scheme)
     for at, each in enumerate(found):
@@ -69,19 +69,19 @@ def _listed(view: View, kind: str) -> list[Unsimulated]:
 
 def _places(view: View, route: Unsimulated) -> Iterator[Place]:
     """Yield the hosts of the listeners that a route is attached to, as far as it wants them."""
-    spec, namespace = part(route.rest, "spec"), route.metadata.namespace
-    wanted = texts(spec, "hostnames") or [""]
-    for reference in parts(spec, "parentRefs"):
-        key = f"{text(reference, 'namespace', namespace)}/{text(reference, 'name')}"
+    spec, namespace = get_map(route.rest, "spec"), route.metadata.namespace
+    wanted = get_strings(spec, "hostnames") or [""]
+    for reference in get_maps(spec, "parentRefs"):
+        key = f"{get_string(reference, 'namespace', namespace)}/{get_string(reference, 'name')}"
         gateway = view.get("Gateway", key)
         if not isinstance(gateway, Unsimulated) or not is_served(
             view.list("GatewayClass"), gateway
         ):
             continue
-        for listener in listeners_of(gateway, namespace, reference):
-            scheme = HTTPS if text(listener, "protocol") == "HTTPS" else HTTP
+        for listener in find_listeners(gateway, namespace, reference):
+            scheme = HTTPS if get_string(listener, "protocol") == "HTTPS" else HTTP
             for host in wanted:
-                both = _common(text(listener, "hostname"), host)
+                both = _common(get_string(listener, "hostname"), host)
                 if both is not None:
                     yield Place(both, scheme)
 
@@ -96,12 +96,12 @@ def _common(one: str, other: str) -> str | None:
     return None
 
 
-def _location(route: Unsimulated, place: Place, rule: Json, match: Json) -> Rule:
-    path, namespace = part(match, "path"), route.metadata.namespace
-    sort, name = text(path, "type", "PathPrefix"), f"{namespace}/{route.metadata.name}"
+def _location(route: Unsimulated, place: Place, rule: Json, match: Json) -> RouteRule:
+    path, namespace = get_map(match, "path"), route.metadata.namespace
+    sort, name = get_string(path, "type", "PathPrefix"), f"{namespace}/{route.metadata.name}"
     backends = [
-        (_backend(namespace, each), max(number(each, "weight", 1), 0))
-        for each in parts(rule, "backendRefs")
+        (_backend(namespace, each), max(get_int(each, "weight", 1), 0))
+        for each in get_maps(rule, "backendRefs")
     ]
     first, canary = backends[0][0] if backends else NOBODY, None
     if len(backends) > 1:
@@ -109,26 +109,33 @@ def _location(route: Unsimulated, place: Place, rule: Json, match: Json) -> Rule
         canary = Canary(second, name, weight=weight, total=max(weight + backends[0][1], 1))
     options = _options(rule, sort == "RegularExpression")
     path_type = EXACT if sort == "Exact" else PREFIX
-    value = text(path, "value", "/")
-    return Rule(place.host, value, path_type, first, False, options, canary, name, place.scheme)
+    value = get_string(path, "value", "/")
+    return RouteRule(
+        place.host, value, path_type, first, False, options, canary, name, place.scheme
+    )
 
 
 def _backend(namespace: str, reference: Json) -> str:
-    space = text(reference, "namespace", namespace)
-    return f"{space}/{text(reference, 'name')}:{number(reference, 'port', 80)}"
+    space = get_string(reference, "namespace", namespace)
+    return f"{space}/{get_string(reference, 'name')}:{get_int(reference, 'port', 80)}"
 
 
 def _options(rule: Json, is_pattern: bool) -> Options:
     """Return what the filters of a rule ask for."""
     to, code, headers, prefix = "", 0, dict[str, str](), ""
-    for each in parts(rule, "filters"):
-        redirect, path = part(each, "requestRedirect"), part(part(each, "urlRewrite"), "path")
+    for each in get_maps(rule, "filters"):
+        redirect, path = (
+            get_map(each, "requestRedirect"),
+            get_map(get_map(each, "urlRewrite"), "path"),
+        )
         if redirect:
-            to, code = _redirect(redirect), number(redirect, "statusCode", FOUND)
-        prefix = text(path, "replacePrefixMatch") or text(path, "replaceFullPath") or prefix
-        changed = part(each, "responseHeaderModifier")
-        for one in (*parts(changed, "add"), *parts(changed, "set")):
-            headers[text(one, "name")] = text(one, "value")
+            to, code = _redirect(redirect), get_int(redirect, "statusCode", FOUND)
+        prefix = (
+            get_string(path, "replacePrefixMatch") or get_string(path, "replaceFullPath") or prefix
+        )
+        changed = get_map(each, "responseHeaderModifier")
+        for one in (*get_maps(changed, "add"), *get_maps(changed, "set")):
+            headers[get_string(one, "name")] = get_string(one, "value")
     return Options(
         use_regex=is_pattern,
         ssl_redirect=False,
@@ -140,9 +147,9 @@ def _options(rule: Json, is_pattern: bool) -> Options:
 
 
 def _redirect(given: Json) -> str:
-    host, port = text(given, "hostname", "$host"), number(given, "port")
-    path = text(part(given, "path"), "replaceFullPath", "$request_uri")
-    scheme = text(given, "scheme", "$scheme")
+    host, port = get_string(given, "hostname", "$host"), get_int(given, "port")
+    path = get_string(get_map(given, "path"), "replaceFullPath", "$request_uri")
+    scheme = get_string(given, "scheme", "$scheme")
     is_usual = port in (0, {"http": 80, "https": 443}.get(scheme))
     return f"{scheme}://{host}{'' if is_usual else f':{port}'}{path}"
 
@@ -151,11 +158,11 @@ def build_gateway_certificates(view: View) -> dict[str, Certificate]:
     """Return the certificate for each host that an HTTPS listener names."""
     found: dict[str, Certificate] = {}
     for gateway in _listed(view, "Gateway"):
-        for listener in parts(part(gateway.rest, "spec"), "listeners"):
-            references = parts(part(listener, "tls"), "certificateRefs")
-            host = text(listener, "hostname")
+        for listener in get_maps(get_map(gateway.rest, "spec"), "listeners"):
+            references = get_maps(get_map(listener, "tls"), "certificateRefs")
+            host = get_string(listener, "hostname")
             if references and host:
-                space = text(references[0], "namespace", gateway.metadata.namespace)
-                key = f"{space}/{text(references[0], 'name')}"
+                space = get_string(references[0], "namespace", gateway.metadata.namespace)
+                key = f"{space}/{get_string(references[0], 'name')}"
                 found[host] = load_certificate(view, key, host)
     return found

@@ -14,22 +14,22 @@ from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.service import Ingress, IngressBackend, IngressClass
-from simulation.kube.rules.ingress.answers import Sources
+from simulation.kube.rules.ingress.answers import AnnotationResolver
 from simulation.kube.rules.ingress.certificates import (
-    FAKE,
+    FAKE_CERTIFICATE,
     Certificate,
-    Unreadable,
-    is_for,
-    pair_of,
+    KeyPairError,
+    load_key_pair,
+    matches_hostname,
 )
 from simulation.kube.rules.ingress.options import (
-    PLAIN,
+    DEFAULT_OPTIONS,
     Options,
-    aliases_of,
-    canary_of,
-    options_of,
+    parse_aliases,
+    parse_canary,
+    parse_options,
 )
-from simulation.kube.rules.routing import PREFIX, Rule, is_served
+from simulation.kube.rules.routing import PREFIX, RouteRule, is_served
 from simulation.kube.store.view import View
 
 replace = msgspec.structs.replace
@@ -57,10 +57,10 @@ def ingress_key(ingress: Ingress) -> str:
     return f"{ingress.metadata.namespace}/{ingress.metadata.name}"
 
 
-def build_ingress_rules(view: View, ingresses: list[Ingress]) -> tuple[Rule, ...]:
+def build_ingress_rules(view: View, ingresses: list[Ingress]) -> tuple[RouteRule, ...]:
     """Return every location, along with the canary that shares its requests."""
-    rules: list[Rule] = []
-    canaries: list[Rule] = []
+    rules: list[RouteRule] = []
+    canaries: list[RouteRule] = []
     sources = _sources(view)
     for ingress in ingresses:
         found = _locations(ingress, sources)
@@ -70,22 +70,22 @@ def build_ingress_rules(view: View, ingresses: list[Ingress]) -> tuple[Rule, ...
     return (*rules, *_defaults(ingresses, sources))
 
 
-def _defaults(ingresses: list[Ingress], sources: Sources) -> list[Rule]:
+def _defaults(ingresses: list[Ingress], sources: AnnotationResolver) -> list[RouteRule]:
     """Return where paths lead that no rule of a host has: the first Ingress with that host decides.
 
     Hosts that no Ingress has are left to one with a default backend and no rules (createServers).
     """
-    found: dict[str, Rule] = {}
+    found: dict[str, RouteRule] = {}
     for ingress in ingresses:
         backend, name = ingress.spec.default_backend, ingress_key(ingress)
-        if canary_of(ingress, "") is not None:
+        if parse_canary(ingress, "") is not None:
             continue
         is_service = backend is not None and backend.service is not None
         to = backend_of(ingress.metadata.namespace, backend) if backend and is_service else ""
-        options = UNTOUCHED if ingress.spec.rules else _of_all(options_of(ingress, sources))
+        options = UNTOUCHED if ingress.spec.rules else _of_all(parse_options(ingress, sources))
         for host in [rule.host for rule in ingress.spec.rules] or [""]:
             if host not in found and (host or to):
-                found[host] = Rule(host, "/", PREFIX, to, True, options, None, name)
+                found[host] = RouteRule(host, "/", PREFIX, to, True, options, None, name)
     return list(found.values())
 
 
@@ -100,29 +100,29 @@ def _of_all(options: Options) -> Options:
     )
 
 
-def _sources(view: View) -> Sources:
+def _sources(view: View) -> AnnotationResolver:
     own = view.get(ConfigMap, SETTINGS)
-    return Sources(
+    return AnnotationResolver(
         lambda key: view.get(Secret, key),
         lambda key: view.get(ConfigMap, key),
         own.data if own else {},
     )
 
 
-def _locations(ingress: Ingress, sources: Sources) -> list[Rule]:
+def _locations(ingress: Ingress, sources: AnnotationResolver) -> list[RouteRule]:
     spec, name = ingress.spec, ingress_key(ingress)
-    options = options_of(ingress, sources) if ingress.metadata.annotations else PLAIN
+    options = parse_options(ingress, sources) if ingress.metadata.annotations else DEFAULT_OPTIONS
     found = []
 
     for rule in spec.rules:
-        hosts = (rule.host, *(aliases_of(ingress) if rule.host else ()))
+        hosts = (rule.host, *(parse_aliases(ingress) if rule.host else ()))
         for path in rule.http.paths if rule.http else ():
             if path.backend.service is None:
                 continue
             backend = backend_of(ingress.metadata.namespace, path.backend)
-            canary, sort = canary_of(ingress, backend), path.path_type or IMPLEMENTATION
+            canary, sort = parse_canary(ingress, backend), path.path_type or IMPLEMENTATION
             found += [
-                Rule(host, path.path or "/", sort, backend, False, options, canary, name)
+                RouteRule(host, path.path or "/", sort, backend, False, options, canary, name)
                 for host in hosts
             ]
     return found
@@ -135,7 +135,7 @@ def backend_of(namespace: str, backend: IngressBackend) -> str:
     return f"{namespace}/{backend.service.name}:{port.number or port.name}"
 
 
-def _merge(rules: list[Rule], canary: Rule) -> None:
+def _merge(rules: list[RouteRule], canary: RouteRule) -> None:
     """Let a canary share the requests of the same host and path; one at most, and never of itself."""
     for number, rule in enumerate(rules):
         is_same = (rule.host, rule.path, rule.path_type) == (
@@ -173,7 +173,9 @@ def _certificate(view: View, ingress: Ingress, host: str) -> Certificate:
         found = load_certificate(view, f"{namespace}/{each.secret_name}", host)
         if found.secret:
             return found
-    return replace(FAKE, why=phrase("tls-no-secret-name", ingress=ingress_key(ingress), host=host))
+    return replace(
+        FAKE_CERTIFICATE, why=phrase("tls-no-secret-name", ingress=ingress_key(ingress), host=host)
+    )
 
 
 def load_certificate(view: View, key: str, host: str) -> Certificate:
@@ -182,16 +184,16 @@ def load_certificate(view: View, key: str, host: str) -> Certificate:
     """
     secret = view.get(Secret, key)
     if secret is None:
-        return replace(FAKE, why=phrase("tls-no-secret", secret=key))
+        return replace(FAKE_CERTIFICATE, why=phrase("tls-no-secret", secret=key))
     files = [_text(secret.data.get(name, "")) for name in ("tls.crt", "tls.key")]
     if not all(files):
-        return replace(FAKE, why=phrase("tls-incomplete-secret", secret=key))
+        return replace(FAKE_CERTIFICATE, why=phrase("tls-incomplete-secret", secret=key))
     try:
-        certificate = pair_of(*files, key)
-    except Unreadable as problem:
-        return replace(FAKE, why=f"Secret {key}: {problem}")
-    if not is_for(certificate, host):
-        return replace(FAKE, why=phrase("tls-wrong-host", secret=key, host=host))
+        certificate = load_key_pair(*files, key)
+    except KeyPairError as problem:
+        return replace(FAKE_CERTIFICATE, why=f"Secret {key}: {problem}")
+    if not matches_hostname(certificate, host):
+        return replace(FAKE_CERTIFICATE, why=phrase("tls-wrong-host", secret=key, host=host))
     return certificate
 
 

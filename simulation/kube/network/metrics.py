@@ -13,8 +13,8 @@ from simulation.kernel.units import SECOND, Bytes, Duration, Instant, MilliCpu
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.meters import ScrapeSchedule
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.autoscaling.recommendations import CPU, Milli, NotMeasured, Sample
-from simulation.kube.rules.autoscaling.sources import Samples
+from simulation.kube.rules.autoscaling.recommendations import CPU, MetricsError, Milli, PodMetric
+from simulation.kube.rules.autoscaling.sources import PodMetricsInfo
 from simulation.machines.machines import (
     Machine,
     Process,
@@ -144,7 +144,7 @@ class MetricsApi:
 
     def of_resource(
         self, namespace: str, pods: Sequence[str], resource: str, container: str
-    ) -> Samples:
+    ) -> PodMetricsInfo:
         """metrics.k8s.io: return what pods use, or one container of each."""
         found = {}
         for name in pods:
@@ -154,14 +154,14 @@ class MetricsApi:
             use = reading.whole if reading and not container else use
             if reading is not None and use is not None:
                 value = use.cpu if resource == CPU else use.memory * 1_000
-                found[name] = Sample(value, reading.at, reading.window)
+                found[name] = PodMetric(value, reading.at, reading.window)
         if not found:
-            raise NotMeasured("no metrics returned from resource metrics API")
+            raise MetricsError("no metrics returned from resource metrics API")
         return found
 
     def of_pods(
         self, namespace: str, pods: Sequence[str], metric: str, selector: dict[str, Any]
-    ) -> Samples:
+    ) -> PodMetricsInfo:
         """custom.metrics.k8s.io: return a number of each pod."""
         if metric not in PER_REQUEST:
             raise _unknown("custom", f"the server could not find the metric {metric} for pods")
@@ -169,7 +169,7 @@ class MetricsApi:
         names = [name for name in pods if self._cluster.store.get(Pod, f"{namespace}/{name}")]
         each = PER_REQUEST[metric]
         return {
-            name: Sample(served.get(f"{namespace}/{name}", 0) * each, self._cluster.now)
+            name: PodMetric(served.get(f"{namespace}/{name}", 0) * each, self._cluster.now)
             for name in names
         }
 
@@ -218,5 +218,5 @@ class MetricsApi:
         return sum(route.rps * 1_000 for route in routes if route.service in meant)
 
 
-def _unknown(api: str, text: str) -> NotMeasured:
-    return NotMeasured(f"unable to fetch metrics from {api} metrics API: {text}")
+def _unknown(api: str, text: str) -> MetricsError:
+    return MetricsError(f"unable to fetch metrics from {api} metrics API: {text}")

@@ -20,7 +20,7 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.autoscaling.recommendations import NotMeasured
+from simulation.kube.rules.autoscaling.recommendations import MetricsError
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
 from simulation.machines import quantities
@@ -161,7 +161,7 @@ def _custom(cluster: NetworkCluster, words: list[str]) -> Json:
             }
         else:
             values = {name: api.of_object(namespace, kind, name, metric, {})}
-    except NotMeasured as problem:
+    except MetricsError as problem:
         raise NotThere(str(problem).rpartition("API: ")[2]) from None
     items = [
         {

@@ -27,9 +27,9 @@ from simulation.kube.network.visits import (
     split_canary_traffic,
 )
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.ingress.requests import Asked
-from simulation.kube.rules.ingress.throttling import Throttle
-from simulation.kube.rules.routing import Rule
+from simulation.kube.rules.ingress.requests import NginxRequest
+from simulation.kube.rules.ingress.throttling import RateLimit
+from simulation.kube.rules.routing import RouteRule
 from simulation.machines.cables import INTERNET
 
 replace = msgspec.structs.replace
@@ -83,9 +83,9 @@ def solve_ingress_flow(
     return Passed(tuple(parts), service, canary)
 
 
-def _first(name: str) -> Asked:
+def _first(name: str) -> NginxRequest:
     host, _, path = name.partition("/")
-    return Asked(host, f"/{path}")
+    return NginxRequest(host, f"/{path}")
 
 
 def _end(cluster: NetworkCluster, controller: IngressController, name: str) -> Destination:
@@ -98,7 +98,7 @@ def _end(cluster: NetworkCluster, controller: IngressController, name: str) -> D
     )
 
 
-def _asked_of(cluster: NetworkCluster, controller: IngressController, rule: Rule) -> MilliRate:
+def _asked_of(cluster: NetworkCluster, controller: IngressController, rule: RouteRule) -> MilliRate:
     """Return how much users ask of an Ingress by all routes: its limits count them together."""
     total = 0
     for name, route in cluster.traffic.state.routes.items():
@@ -108,7 +108,7 @@ def _asked_of(cluster: NetworkCluster, controller: IngressController, rule: Rule
 
 
 def _solved(
-    rate: MilliRate, targets: list[Target], patience: RetryPolicy, throttle: Throttle | None
+    rate: MilliRate, targets: list[Target], patience: RetryPolicy, throttle: RateLimit | None
 ) -> list[Rates]:
     """Return the outcome rates for a set of endpoints under a limit on concurrent requests."""
     solved = flows.solve_flow(rate, targets, patience)

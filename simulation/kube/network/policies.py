@@ -12,10 +12,10 @@ from simulation.kube.rules.isolation import (
     EGRESS,
     INGRESS,
     TCP,
-    End,
+    DestinationPort,
+    Peer,
     Policy,
-    Wanted,
-    in_the_way,
+    check_connection,
     isolates,
 )
 from simulation.kube.store.store import Change
@@ -44,7 +44,7 @@ class PacketFilter:
         if self._policies:
             self._sender = self._end()
 
-    def _end(self) -> End:
+    def _end(self) -> Peer:
         who = self._who
         return (
             end_of(self._cluster, who) if isinstance(who, Pod) else machine_end(self._cluster, who)
@@ -61,10 +61,12 @@ class PacketFilter:
 
     def to_address(self, address: str, node: str, port: int, protocol: str = TCP) -> Text:
         """Return why packets to something that is no pod are dropped, an empty text if they are not."""
-        return self._to(End(address, node), port, protocol) if self._policies else ""
+        return self._to(Peer(address, node), port, protocol) if self._policies else ""
 
-    def _to(self, receiver: End, port: int, protocol: str) -> Text:
-        return in_the_way(self._policies, self._sender, receiver, Wanted(port, protocol))
+    def _to(self, receiver: Peer, port: int, protocol: str) -> Text:
+        return check_connection(
+            self._policies, self._sender, receiver, DestinationPort(port, protocol)
+        )
 
 
 def isolating_policies(cluster: NetworkCluster, pod: Pod) -> dict[str, list[str]]:
@@ -80,7 +82,7 @@ def isolating_policies(cluster: NetworkCluster, pod: Pod) -> dict[str, list[str]
     return {direction: names for direction, names in found.items() if names}
 
 
-def end_of(cluster: NetworkCluster, pod: Pod) -> End:
+def end_of(cluster: NetworkCluster, pod: Pod) -> Peer:
     """Return a pod as policies see it; with hostNetwork it is its machine."""
     node = pod.spec.node_name
     machine = cluster.machines.get(node)
@@ -88,7 +90,7 @@ def end_of(cluster: NetworkCluster, pod: Pod) -> End:
         return machine_end(cluster, node)
     meta = pod.metadata
     namespace = cluster.store.get(Namespace, meta.namespace)
-    return End(
+    return Peer(
         process_pod_ip(machine, meta.uid) or pod.status.pod_ip,
         node,
         meta.name,
@@ -104,10 +106,10 @@ def end_of(cluster: NetworkCluster, pod: Pod) -> End:
     )
 
 
-def machine_end(cluster: NetworkCluster, node: str) -> End:
+def machine_end(cluster: NetworkCluster, node: str) -> Peer:
     """Return a machine, or the world outside, as policies see it."""
     machine = cluster.machines.get(node)
-    return End(machine.address if machine is not None else USER_ADDRESS, node or INTERNET)
+    return Peer(machine.address if machine is not None else USER_ADDRESS, node or INTERNET)
 
 
 def affects_filtering(cluster: NetworkCluster, change: Change) -> bool:

@@ -8,7 +8,7 @@ from typing import Any
 
 from simulation.kernel.records import Record
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.hostnames import ZONE, full_name_of, hostname_of
+from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_fqdn, pod_hostname
 
 NAMESERVER = "10.96.0.10"
 """The tenth address of the Service CIDR (cmd/kubeadm/app/constants)."""
@@ -58,7 +58,7 @@ class ResolvConf(Record):
 
 def search_list(namespace: str) -> tuple[str, ...]:
     """Return the domains that a pod's resolver tries one after the other."""
-    return f"{namespace}.svc.{ZONE}", f"svc.{ZONE}", ZONE
+    return f"{namespace}.svc.{CLUSTER_DOMAIN}", f"svc.{CLUSTER_DOMAIN}", CLUSTER_DOMAIN
 
 
 def get_pod_dns(pod: Pod) -> ResolvConf:
@@ -81,9 +81,9 @@ def get_pod_dns(pod: Pod) -> ResolvConf:
 
 def render_hosts_file(pod: Pod, ip: str) -> str:
     """Return the /etc/hosts file for a pod with an IP address."""
-    full = full_name_of(pod)
+    full = pod_fqdn(pod)
     # Within its domain it has its short name, too.
-    name = full.partition(".")[0] or hostname_of(pod)
+    name = full.partition(".")[0] or pod_hostname(pod)
     where = " (host network)" if pod.spec.host_network else ""
     text = (
         f"# Kubernetes-managed hosts file{where}.\n127.0.0.1\tlocalhost\n"

@@ -11,8 +11,13 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, SECOND, Duration
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.service import Endpoint, EndpointSlice, Service, ServicePort
-from simulation.kube.rules.proxying import Candidate, Place, Policies, choose
-from simulation.kube.rules.zones import ZONE
+from simulation.kube.rules.proxying import (
+    ProxyEndpoint,
+    ProxyLocation,
+    TrafficPolicies,
+    categorize_endpoints,
+)
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 
@@ -135,7 +140,9 @@ def build_service_map(
     """
     fronts, alike = {}, {} if alike is None else alike
     there = view.get(Node, node)
-    place = Place(node, there.metadata.labels.get(ZONE) if there else None, prefers_same=True)
+    place = ProxyLocation(
+        node, there.metadata.labels.get(ZONE_LABEL) if there else None, prefers_same=True
+    )
     for key, service in view.items(Service):
         if key in alike:
             fronts[key] = alike[key]
@@ -154,7 +161,7 @@ def _differs(service: Service) -> bool:
     return is_local or "trafficDistribution" in spec.rest
 
 
-def _front(service: Service, slices: list[EndpointSlice], place: Place) -> ServiceInfo:
+def _front(service: Service, slices: list[EndpointSlice], place: ProxyLocation) -> ServiceInfo:
     spec = service.spec
     ready = [e.addresses[0] for each in slices for e in each.endpoints if _is_ready(e)]
     ports = tuple(
@@ -206,8 +213,8 @@ class _Endpoints(Record):
     """What lies behind one port of a Service, as the proxy of a node sees it."""
 
     behind: dict[str, Backend]
-    candidates: list[Candidate]
-    place: Place
+    candidates: list[ProxyEndpoint]
+    place: ProxyLocation
 
     def chosen(self, addresses: tuple[str, ...]) -> tuple[Backend, ...]:
         return tuple(self.behind[address] for address in addresses)
@@ -215,8 +222,8 @@ class _Endpoints(Record):
 
 def _inside(service: Service, endpoints: _Endpoints) -> tuple[Backend, ...]:
     """Return where connections to the ClusterIP go."""
-    policies = Policies(service.spec.internal_traffic_policy or "Cluster")
-    choice = choose(endpoints.candidates, policies, endpoints.place)
+    policies = TrafficPolicies(service.spec.internal_traffic_policy or "Cluster")
+    choice = categorize_endpoints(endpoints.candidates, policies, endpoints.place)
     return endpoints.chosen(choice.local or choice.cluster)
 
 
@@ -225,8 +232,8 @@ def _on_nodes(service: Service, port: ServicePort, endpoints: _Endpoints) -> Nod
 
     By externalTrafficPolicy Local only to endpoints of that node, except for the node's own pods.
     """
-    policies = Policies("Cluster", service.spec.external_traffic_policy or "Cluster", True)
-    choice = choose(endpoints.candidates, policies, endpoints.place)
+    policies = TrafficPolicies("Cluster", service.spec.external_traffic_policy or "Cluster", True)
+    choice = categorize_endpoints(endpoints.candidates, policies, endpoints.place)
     outside = choice.local if policies.external == "Local" else choice.cluster
     return NodePort(
         port.node_port,
@@ -240,7 +247,7 @@ def _on_nodes(service: Service, port: ServicePort, endpoints: _Endpoints) -> Nod
     )
 
 
-def _endpoints(slices: list[EndpointSlice], port_name: str, place: Place) -> _Endpoints:
+def _endpoints(slices: list[EndpointSlice], port_name: str, place: ProxyLocation) -> _Endpoints:
     behind: dict[str, Backend] = {}
     candidates = []
     for each in slices:
@@ -254,11 +261,11 @@ def _endpoints(slices: list[EndpointSlice], port_name: str, place: Place) -> _En
     return _Endpoints(behind, candidates, place)
 
 
-def _candidate(endpoint: Endpoint, node: str) -> Candidate:
+def _candidate(endpoint: Endpoint, node: str) -> ProxyEndpoint:
     told, hints = endpoint.conditions, endpoint.rest.get("hints")
     # There may be ten thousand, and few Services ask for hints.
     zones, nodes = _hints(hints) if hints else ((), ())
-    return Candidate(
+    return ProxyEndpoint(
         endpoint.addresses[0],
         _is_ready(endpoint),
         _is_ready(endpoint) if told.serving is None else told.serving,

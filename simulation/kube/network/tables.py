@@ -9,7 +9,7 @@ from simulation.kube.network.ingresses import (
 )
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.ingress.certificates import Certificate
-from simulation.kube.rules.routing import Rule
+from simulation.kube.rules.routing import RouteRule
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 
@@ -39,7 +39,7 @@ SourceVersions = tuple[object, ...]
 class IngressTables(Record):
     """Everything an ingress controller needs: rules and endpoints."""
 
-    rules: tuple[Rule, ...] = ()
+    rules: tuple[RouteRule, ...] = ()
     """Backends are "namespace/service:port"."""
     peers: dict[str, tuple[UpstreamServer, ...]] = {}
     """By "namespace/service:port", of the Services that some rule leads to."""
@@ -71,17 +71,17 @@ def source_versions(view: View, tables: IngressTables) -> SourceVersions | None:
     return (*ruling, *slices)
 
 
-def _services(rules: tuple[Rule, ...]) -> list[str]:
+def _services(rules: tuple[RouteRule, ...]) -> list[str]:
     return sorted({each.partition(":")[0] for rule in rules for each in backends_of(rule)})
 
 
-def backends_of(rule: Rule) -> list[str]:
+def backends_of(rule: RouteRule) -> list[str]:
     """Return every Service port that a rule may lead to, "namespace/service:port"."""
     others = (rule.canary.backend if rule.canary else "", rule.options.default_backend)
     return [each for each in (rule.backend, *others) if each]
 
 
-def _peers(view: View, rules: tuple[Rule, ...]) -> dict[str, tuple[UpstreamServer, ...]]:
+def _peers(view: View, rules: tuple[RouteRule, ...]) -> dict[str, tuple[UpstreamServer, ...]]:
     found: dict[str, tuple[UpstreamServer, ...]] = {}
     for key in _services(rules):
         service = view.get(Service, key)

@@ -7,17 +7,19 @@ from simulation.kernel.units import HOUR, SECOND
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import MilliRate
 from simulation.kube.network.hops import A_MARK, NOTHING, Request
-from simulation.kube.rules.ingress.given import is_within
+from simulation.kube.rules.ingress.given import is_in_networks
 from simulation.kube.rules.ingress.requests import USER_ADDRESS
-from simulation.kube.rules.ingress.throttling import MILLI, Throttle, pour
-from simulation.kube.rules.routing import Rule
+from simulation.kube.rules.ingress.throttling import MILLI, RateLimit, add_request
+from simulation.kube.rules.routing import RouteRule
 
 LIMITED = "limited"
 REMEMBERED = HOUR
 """After that a bucket of any sensible limit has run dry."""
 
 
-def check_rate_limit(cluster: NetworkCluster, controller: str, request: Request, rule: Rule) -> int:
+def check_rate_limit(
+    cluster: NetworkCluster, controller: str, request: Request, rule: RouteRule
+) -> int:
     """Return the HTTP status for a client that exceeds a rate limit, or 0 if it doesn't."""
     throttle = rule.options.throttle
     if throttle is None or not throttle.rates or request.leaves == NOTHING or not _holds(throttle):
@@ -27,7 +29,7 @@ def check_rate_limit(cluster: NetworkCluster, controller: str, request: Request,
     # What is part of the lab's history must not follow from what somebody only looked at.
     seen = (marks,) if request.leaves == A_MARK else (marks, notes)
     known = [each[key] for each in seen if key in each]
-    bucket = pour(throttle, max(known, key=lambda each: each.at, default=None), cluster.now)
+    bucket = add_request(throttle, max(known, key=lambda each: each.at, default=None), cluster.now)
     if bucket is None:
         return throttle.refusal
     kept = marks if request.leaves == A_MARK else notes
@@ -39,17 +41,17 @@ def check_rate_limit(cluster: NetworkCluster, controller: str, request: Request,
     return 0
 
 
-def _holds(throttle: Throttle) -> bool:
-    return not is_within(USER_ADDRESS, throttle.spared)
+def _holds(throttle: RateLimit) -> bool:
+    return not is_in_networks(USER_ADDRESS, throttle.spared)
 
 
-def allowed_rate(throttle: Throttle | None, rate: MilliRate, total: MilliRate) -> MilliRate:
+def allowed_rate(throttle: RateLimit | None, rate: MilliRate, total: MilliRate) -> MilliRate:
     """Return how much of a rate is allowed, given the total rate of requests to the Ingress."""
     most = throttle.milli_rps if throttle is not None and _holds(throttle) else 0
     return rate * most // total if most and total > most else rate
 
 
-def connection_limited_rate(throttle: Throttle | None, latency_ms: int) -> MilliRate:
+def connection_limited_rate(throttle: RateLimit | None, latency_ms: int) -> MilliRate:
     """Return the request rate at which a client reaches its connection limit, or 0 if there is no limit."""
     if throttle is None or not throttle.connections or not _holds(throttle):
         return 0

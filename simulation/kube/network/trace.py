@@ -34,9 +34,9 @@ from simulation.kube.network.resolver import lookup_host_alias
 from simulation.kube.network.services import TCP, Backend
 from simulation.kube.network.upstreams import RESPONSE_TIME
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.hostnames import ZONE, hostname_of
-from simulation.kube.rules.programs import program_of
-from simulation.kube.rules.routing import BALANCER_ADDRESS
+from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_hostname
+from simulation.kube.rules.programs import infer_process
+from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS
 from simulation.machines.cables import INTERNET
 from simulation.machines.machines import (
     Machine,
@@ -92,7 +92,7 @@ def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     )
     if found and sites.is_external_site(found[0]):
         return sites.serve_site(request.host, found[0], request.port, (), LOOPED_TIME)
-    if not machine and _is_address(request.host) and request.host != BALANCER_ADDRESS:
+    if not machine and _is_address(request.host) and request.host != LOAD_BALANCER_ADDRESS:
         return _no_answer([], OUTSIDE, phrase("hop-no-route", host=request.host), 0)
     if request.port not in INGRESS_PORTS:
         refused = Hop(1, LOAD_BALANCER, phrase("hop-not-listening", port=request.port))
@@ -111,7 +111,7 @@ def _is_inside(host: str) -> bool:
     if _is_address(host):
         first, second, *_ = (int(part) for part in host.split("."))
         return first == 10 and (second in SERVICE_OCTETS or second in POD_OCTETS)
-    return "." not in host or host.endswith((".svc", f".{ZONE}"))
+    return "." not in host or host.endswith((".svc", f".{CLUSTER_DOMAIN}"))
 
 
 def _not_from_outside(host: str) -> Trace:
@@ -148,7 +148,7 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
         address = cluster.dice.pick(found.addresses, "dns answer", found.name, cluster.now)
         hops.append(Hop(spent, server, phrase("hop-resolved", name=found.name, address=address)))
     sender = _Sender(pod.spec.node_name, PacketFilter(cluster, pod), pod.metadata.uid)
-    if address == BALANCER_ADDRESS:
+    if address == LOAD_BALANCER_ADDRESS:
         why = sender.guard.to_address(address, INTERNET, request.port)
         if why:
             return _no_answer(hops, pod.metadata.name, why, spent)
@@ -188,7 +188,7 @@ def _is_itself(pod: Pod, ip: str, host: str) -> bool:
     """Tell whether a host means the pod that asks, by its /etc/hosts or by its addresses."""
     if _is_address(host):
         return host == ip or host.startswith(LOOPBACK)
-    return host in (LOCALHOST, hostname_of(pod))
+    return host in (LOCALHOST, pod_hostname(pod))
 
 
 def _looped(
@@ -411,7 +411,9 @@ def _status_of(cluster: NetworkCluster, key: str, port: int) -> int:
         return 200
     for process in processes_of(cluster.machines[pod.spec.node_name], pod.metadata.uid):
         container = next((e for e in pod.spec.containers if e.name == process.container), None)
-        fails = program_of(container, cluster.dice).fails_after if container is not None else None
+        fails = (
+            infer_process(container, cluster.dice).fails_after if container is not None else None
+        )
         listens = port in (process.ports or ())
         if fails is not None and listens and cluster.now >= process.started + fails:
             return 500

@@ -12,7 +12,7 @@ from simulation.kube.network.load import LoadPattern
 from simulation.kube.network.state import Client, Route, SharedProxyCache, TrafficState
 from simulation.kube.network.tables import IngressTables, SourceVersions, build_ingress_tables
 from simulation.kube.rules.ingress.throttling import Bucket
-from simulation.kube.rules.routing import route
+from simulation.kube.rules.routing import match_rule
 from simulation.kube.store.view import View
 
 PODS = "pods"
@@ -102,7 +102,7 @@ class Traffic:
             return name in cluster.outside.balancer
         host, slash, path = name.partition("/")
         rules = build_ingress_tables(View(cluster.store)).rules
-        return route(list(rules), host, slash + path) is not None
+        return match_rule(list(rules), host, slash + path) is not None
 
     def changed(self, cluster: Cluster) -> None:
         """Schedule a solve for the end of this instant, because something on a request's path changed."""

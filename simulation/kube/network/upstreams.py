@@ -28,11 +28,11 @@ from simulation.kube.rules.ingress.requests import (
     NO_LOCATION,
     UNAUTHORIZED,
     UNAVAILABLE,
-    Asked,
-    Judged,
-    cookie_of,
+    NginxDecision,
+    NginxRequest,
+    affinity_cookie,
     hash_key,
-    is_chosen,
+    should_use_canary,
 )
 
 replace = msgspec.structs.replace
@@ -52,8 +52,8 @@ class IngressRequest(NamedTuple):
     cluster: NetworkCluster
     controller: Pod
     tables: IngressTables
-    asked: Asked
-    judged: Judged
+    asked: NginxRequest
+    judged: NginxDecision
     key: RequestKey
 
 
@@ -77,7 +77,7 @@ def serve_request(visit: IngressRequest, hops: list[Hop], spent: Duration) -> Tr
     return replace(done, headers={**done.headers, **judged.headers}, path=path)
 
 
-def _own_headers(judged: Judged) -> dict[str, str]:
+def _own_headers(judged: NginxDecision) -> dict[str, str]:
     if judged.location:
         return {"Location": judged.location}
     if judged.status == UNAUTHORIZED and judged.rule is not None and judged.rule.options.login:
@@ -91,7 +91,7 @@ def _backend(visit: IngressRequest, hops: list[Hop], spent: Duration) -> str:
     assert rule is not None, f"{visit.asked.host}{visit.asked.path} is led nowhere"
     backend = rule.backend
     canary = rule.canary if rule.canary and tables.peers.get(rule.canary.backend) else None
-    if canary is not None and is_chosen(canary, visit.asked, _roll(visit)):
+    if canary is not None and should_use_canary(canary, visit.asked, _roll(visit)):
         backend = canary.backend
         hops.append(Hop(spent, name, phrase("hop-canary", ingress=canary.ingress)))
     if not tables.peers.get(backend) and rule.options.default_backend:
@@ -125,14 +125,14 @@ def _asked(
     cookie = options.cookie
     kept = visit.asked.cookie(cookie) if cookie else ""
     if kept:
-        order.sort(key=lambda target: cookie_of(target.pod) != kept)
+        order.sort(key=lambda target: affinity_cookie(target.pod) != kept)
     tried = _tried(order, options, hops, spent)
     tried = replace(tried, client=visit.controller.status.pod_ip)
     done = attach_response(cluster, tried, path, visit.asked.method)
     headers = {name: text for name, text in done.headers.items() if name != "Server"}
-    if cookie and done.pod and cookie_of(done.pod) != kept:
+    if cookie and done.pod and affinity_cookie(done.pod) != kept:
         parts = (
-            f"{cookie}={cookie_of(done.pod)}",
+            f"{cookie}={affinity_cookie(done.pod)}",
             _expires(cluster, options),
             options.cookie_attributes,
         )
@@ -149,7 +149,7 @@ def _expires(cluster: NetworkCluster, options: Options) -> str:
 
 
 def order_by_hash(
-    cluster: NetworkCluster, options: Options, asked: Asked, targets: tuple[Target, ...]
+    cluster: NetworkCluster, options: Options, asked: NginxRequest, targets: tuple[Target, ...]
 ) -> list[Target]:
     """Return endpoints in the order in which they are tried, using `upstream-hash-by` if it is set."""
     key = hash_key(options, asked)

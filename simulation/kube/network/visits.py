@@ -18,15 +18,15 @@ from simulation.kube.rules.ingress.options import Options
 from simulation.kube.rules.ingress.requests import (
     HTTPS,
     NO_LOCATION,
-    Asked,
-    Means,
-    Permit,
-    has_host,
-    judge,
+    AuthResponse,
+    NginxRequest,
+    RequestHooks,
+    best_host_match,
+    handle_request,
 )
-from simulation.kube.rules.routing import Rule
+from simulation.kube.rules.routing import RouteRule
 
-Permission = Callable[[str], Permit]
+Permission = Callable[[str], AuthResponse]
 REDIRECTS_FOLLOWED = 20
 """What Chrome and Firefox follow."""
 
@@ -34,7 +34,7 @@ REDIRECTS_FOLLOWED = 20
 class Destination(Record):
     """Where a user's request ends up after redirects."""
 
-    rule: Rule | None = None
+    rule: RouteRule | None = None
     """The location that asks a Service; None if no Service is asked."""
     failed: str = ""
     """Why not; empty if the user was sent to a place outside the cluster."""
@@ -48,28 +48,30 @@ def follow_redirects(
     permission: returns the external authentication service's response.
     """
     rules = list(tables.rules)
-    means = Means(lambda each: bool(has_host([*tables.certificates], each)), permission=permission)
-    asked = Asked(host, path)
+    means = RequestHooks(
+        lambda each: bool(best_host_match([*tables.certificates], each)), permission=permission
+    )
+    asked = NginxRequest(host, path)
     for _ in range(REDIRECTS_FOLLOWED):
         if asked.scheme == HTTPS and not select_certificate(tables, asked.host).secret:
             return Destination(failed="certificate")
-        judged = judge(rules, asked, means)
+        judged = handle_request(rules, asked, means)
         if not judged.status:
             return Destination(judged.rule)
         if not judged.location:
             return Destination(failed="not-found" if judged.status == NO_LOCATION else "denied")
-        url = urls.read(judged.location)
+        url = urls.parse_url(judged.location)
         if url is None:
             return Destination()
-        is_here = any(each.host and has_host([each.host], url.host) for each in rules)
+        is_here = any(each.host and best_host_match([each.host], url.host) for each in rules)
         if url.host != asked.host and not is_here:
             return Destination()
-        asked = Asked(url.host, url.path, url.scheme, url.query)
+        asked = NginxRequest(url.host, url.path, url.scheme, url.query)
     return Destination(failed="redirects")
 
 
 def split_canary_traffic(
-    tables: IngressTables, rule: Rule, rate: MilliRate
+    tables: IngressTables, rule: RouteRule, rate: MilliRate
 ) -> list[tuple[str, MilliRate]]:
     """Return how a location's requests are split between its Service and the canary."""
     backend = rule.backend

@@ -57,7 +57,7 @@ def short_human_duration(seconds: int) -> str:
     return f"{seconds // YEAR_S}y"
 
 
-def age(created: Instant | None, now: Instant) -> str:
+def format_age_since(created: Instant | None, now: Instant) -> str:
     """Return the AGE column for an object created at the given time."""
     if created is None:
         return "<unknown>"

@@ -12,17 +12,17 @@ from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod, PodSpec
 from simulation.machines import quantities
 
-Amounts = dict[str, Decimal]
+ResourceAmounts = dict[str, Decimal]
 IN_BYTES = ("memory", "storage")
 MILLI = 1000
 
 
-def read(given: dict[str, Any] | None) -> Amounts:
+def parse_amounts(given: dict[str, Any] | None) -> ResourceAmounts:
     """Parse the quantities in a manifest's resource list."""
     return {name: quantities.parse_quantity(text) for name, text in (given or {}).items()}
 
 
-def of(resources: Resources) -> Amounts:
+def to_amounts(resources: Resources) -> ResourceAmounts:
     """Convert a list of resources to amounts by name."""
     plain = {
         "memory": resources.memory,
@@ -35,7 +35,7 @@ def of(resources: Resources) -> Amounts:
     return found
 
 
-def printed(name: str, amount: Decimal) -> str:
+def format_amount(name: str, amount: Decimal) -> str:
     """Format an amount as the API does: binary suffixes for bytes, decimal suffixes for everything else."""
     last = name.rpartition(".")[2].rpartition("/")[2]
     if last.endswith(IN_BYTES) or last.startswith("hugepages-"):
@@ -43,39 +43,39 @@ def printed(name: str, amount: Decimal) -> str:
     return quantities.format_milli(quantities.round_up(amount * MILLI))
 
 
-def total(several: Iterable[Amounts]) -> Amounts:
+def sum_amounts(several: Iterable[ResourceAmounts]) -> ResourceAmounts:
     """Add up resource lists. A missing resource counts as zero."""
-    found: Amounts = {}
+    found: ResourceAmounts = {}
     for each in several:
         for name, amount in each.items():
             found[name] = found.get(name, Decimal(0)) + amount
     return found
 
 
-def highest(one: Amounts, other: Amounts) -> Amounts:
+def highest(one: ResourceAmounts, other: ResourceAmounts) -> ResourceAmounts:
     """Return the larger amount of each resource."""
     return {name: max(one.get(name, other[name]), other[name]) for name in other} | {
         name: one[name] for name in one if name not in other
     }
 
 
-def of_pod(pod: Pod, field: str) -> Amounts:
+def effective_pod_amounts(pod: Pod, field: str) -> ResourceAmounts:
     """Return a pod's peak requests or limits (component-helpers/resource)."""
     spec = pod.spec
-    running = total(of(getattr(each.resources, field)) for each in spec.containers)
-    sidecars: Amounts = {}
-    starting: Amounts = {}
+    running = sum_amounts(to_amounts(getattr(each.resources, field)) for each in spec.containers)
+    sidecars: ResourceAmounts = {}
+    starting: ResourceAmounts = {}
     for each in spec.init_containers:
-        own = of(getattr(each.resources, field))
+        own = to_amounts(getattr(each.resources, field))
         if each.restart_policy == "Always":
-            running, sidecars = total((running, own)), total((sidecars, own))
+            running, sidecars = sum_amounts((running, own)), sum_amounts((sidecars, own))
             starting = highest(starting, sidecars)
         else:
-            starting = highest(starting, total((sidecars, own)))
-    needed = {**highest(running, starting), **of_whole(spec, field)}
-    return total((needed, of(spec.overhead))) if spec.overhead is not None else needed
+            starting = highest(starting, sum_amounts((sidecars, own)))
+    needed = {**highest(running, starting), **pod_level_amounts(spec, field)}
+    return sum_amounts((needed, to_amounts(spec.overhead))) if spec.overhead is not None else needed
 
 
-def of_whole(spec: PodSpec, field: str) -> Amounts:
+def pod_level_amounts(spec: PodSpec, field: str) -> ResourceAmounts:
     """Return a pod's pod-level requests or limits (spec.resources)."""
-    return read((spec.rest.get("resources") or {}).get(field))
+    return parse_amounts((spec.rest.get("resources") or {}).get(field))

@@ -16,7 +16,7 @@ class Backoff(Record):
     limit: Duration = 300 * SECOND
 
 
-class Failures(Record):
+class BackoffEntry(Record):
     """The current delay of something that keeps failing, and when it was last updated."""
 
     wait: Duration = 0
@@ -27,7 +27,7 @@ FORGOTTEN_AFTER = 2
 """An entry is reset once it's this many times older than the maximum delay."""
 
 
-def configured(reduced: bool = False, limit: Duration | None = None) -> Backoff:
+def crash_loop_backoff(reduced: bool = False, limit: Duration | None = None) -> Backoff:
     """Return the kubelet's restart backoff.
 
     `reduced` is ReduceDefaultCrashLoopBackOffDecay. `limit` is crashLoopBackOff.maxContainerRestartPeriod,
@@ -39,19 +39,21 @@ def configured(reduced: bool = False, limit: Duration | None = None) -> Backoff:
     return Backoff(min(default.first, limit), limit)
 
 
-def is_forgotten(backoff: Backoff, failures: Failures, event: Instant) -> bool:
+def has_expired(backoff: Backoff, failures: BackoffEntry, event: Instant) -> bool:
     """Return whether the last failure was too long before an event to count."""
     age = event - failures.counted_at
     return failures.wait == 0 or age > FORGOTTEN_AFTER * backoff.limit
 
 
-def wait_after(backoff: Backoff, failures: Failures, event: Instant) -> Duration:
+def delay_after(backoff: Backoff, failures: BackoffEntry, event: Instant) -> Duration:
     """Return how long to wait after an event before trying again."""
-    return 0 if is_forgotten(backoff, failures, event) else failures.wait
+    return 0 if has_expired(backoff, failures, event) else failures.wait
 
 
-def counted(backoff: Backoff, failures: Failures, event: Instant, now: Instant) -> Failures:
+def record_failure(
+    backoff: Backoff, failures: BackoffEntry, event: Instant, now: Instant
+) -> BackoffEntry:
     """Return the entry after recording a failure that happened at `event`."""
-    if is_forgotten(backoff, failures, event):
-        return Failures(backoff.first, now)
-    return Failures(min(2 * failures.wait, backoff.limit), now)
+    if has_expired(backoff, failures, event):
+        return BackoffEntry(backoff.first, now)
+    return BackoffEntry(min(2 * failures.wait, backoff.limit), now)

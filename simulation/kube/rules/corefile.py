@@ -13,7 +13,7 @@ from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kernel.records import Record
 
 ZONE = "cluster.local"
-USUAL = """\
+DEFAULT_COREFILE = """\
 .:53 {
     errors
     health {
@@ -52,7 +52,7 @@ class Plugin(Record):
     inner: tuple[tuple[str, ...], ...] = ()
 
 
-class Block(Record):
+class ServerBlock(Record):
     """The plugins that handle names in a set of zones."""
 
     zones: tuple[str, ...]
@@ -82,11 +82,11 @@ Nested = list[tuple[tuple[str, ...], "Nested"]]
 """Lines, each with those in the braces behind it."""
 
 
-def blocks_of(text: str) -> tuple[Block, ...]:
+def parse_corefile(text: str) -> tuple[ServerBlock, ...]:
     """Return a Corefile's server blocks. Raise ValueError if CoreDNS couldn't parse it."""
     words = (tuple(shlex.split(line, comments=True)) for line in text.splitlines())
     return tuple(
-        Block(
+        ServerBlock(
             tuple(map(_zone, zones)),
             tuple(Plugin(line, tuple(each for each, _ in inner)) for line, inner in plugins),
         )
@@ -119,7 +119,7 @@ def _is_in(name: str, zone: str) -> bool:
     return not zone or name == zone or name.endswith(f".{zone}")
 
 
-def answer_of(blocks: tuple[Block, ...], name: str) -> Answer:
+def route_query(blocks: tuple[ServerBlock, ...], name: str) -> Answer:
     """Return how a name is resolved by the server block with the longest matching zone."""
     meant = [(len(zone), block) for block in blocks for zone in block.zones if _is_in(name, zone)]
     if not meant:
@@ -141,7 +141,7 @@ def answer_of(blocks: tuple[Block, ...], name: str) -> Answer:
     return Answer(name, forward=tuple(servers), is_unknown=not servers)
 
 
-def _renamed(block: Block, name: str) -> str:
+def _renamed(block: ServerBlock, name: str) -> str:
     """Return a name as the first rule makes it that is about it: the plugin rewrite."""
     for plugin in block.all("rewrite"):
         lines = [plugin.words[1:], *plugin.inner]

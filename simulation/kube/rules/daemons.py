@@ -12,15 +12,15 @@ from simulation.kernel.units import Instant
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodTemplateSpec, Toleration
 from simulation.kube.objects.workload import DaemonSetSpec, RollingUpdateDaemonSet
-from simulation.kube.rules.deployments import scaled_value
+from simulation.kube.rules.deployments import resolve_int_or_percent
 from simulation.kube.rules.pods import is_ready, is_terminating
-from simulation.kube.rules.taints import NO_EXECUTE, NO_SCHEDULE, tolerated
-from simulation.kube.rules.terms import required_nodes
+from simulation.kube.rules.taints import NO_EXECUTE, NO_SCHEDULE, is_tolerated
+from simulation.kube.rules.terms import required_node_terms
 
 Judge = Callable[[Pod], bool]
 
 
-class Place(Record):
+class NodeEligibility(Record):
     """Whether a daemon pod should run on a node, and whether an existing one may stay."""
 
     should_run: bool
@@ -28,51 +28,55 @@ class Place(Record):
     """A pod that is there already stays: only NoExecute drives it away."""
 
 
-class Bounds(Record):
+class UpdateLimits(Record):
     """The maxSurge and maxUnavailable of a rolling update, in nodes."""
 
     surge: int
     unavailable: int
 
 
-def places(
+def check_node_eligibility(
     template: PodTemplateSpec, tolerations: tuple[Toleration, ...], nodes: Sequence[Node]
-) -> dict[str, Place]:
+) -> dict[str, NodeEligibility]:
     """Return each node's eligibility for the pods of a template."""
     found = {}
-    terms = required_nodes(template.spec.affinity)
+    terms = required_node_terms(template.spec.affinity)
     for node in nodes:
         name, labels = node.metadata.name, node.metadata.labels
         fits = all(labels.get(key) == value for key, value in template.spec.node_selector.items())
         fits = fits and (terms is None or any(term.matches(name, labels) for term in terms))
         fits = fits and template.spec.node_name in ("", name)
-        hostile = {each.effect for each in node.spec.taints if not tolerated(each, tolerations)} & {
+        hostile = {
+            each.effect for each in node.spec.taints if not is_tolerated(each, tolerations)
+        } & {
             NO_SCHEDULE,
             NO_EXECUTE,
         }
-        found[name] = Place(fits and not hostile, fits and NO_EXECUTE not in hostile)
+        found[name] = NodeEligibility(fits and not hostile, fits and NO_EXECUTE not in hostile)
     return found
 
 
-def bounds(spec: DaemonSetSpec, desired: int) -> Bounds:
+def resolve_update_limits(spec: DaemonSetSpec, desired: int) -> UpdateLimits:
     """Resolve a rolling update's limits. If both are zero, it updates one node at a time."""
     rolling = spec.update_strategy.rolling_update or RollingUpdateDaemonSet()
-    surge = scaled_value(rolling.max_surge, desired, round_up=True)
-    unavailable = scaled_value(rolling.max_unavailable, desired, round_up=True)
-    return Bounds(surge, unavailable if surge or unavailable else 1)
+    surge = resolve_int_or_percent(rolling.max_surge, desired, round_up=True)
+    unavailable = resolve_int_or_percent(rolling.max_unavailable, desired, round_up=True)
+    return UpdateLimits(surge, unavailable if surge or unavailable else 1)
 
 
-def age(pod: Pod) -> tuple[bool, Instant, str]:
+def pod_age_key(pod: Pod) -> tuple[bool, Instant, str]:
     """Sort key for a node's pods: scheduled pods first, then the oldest."""
     return not pod.spec.node_name, pod.metadata.creation_timestamp or 0, pod.metadata.name
 
 
-def excess(running: Sequence[Pod], surging: bool, is_new: Judge, is_available: Judge) -> list[Pod]:
+def find_excess_pods(
+    running: Sequence[Pod], surging: bool, is_new: Judge, is_available: Judge
+) -> list[Pod]:
     """Return the running pods on one node that should be deleted.
 
     During a surge, a node keeps two pods while the old one is ready and the new one isn't available.
     """
-    ordered = sorted(running, key=age)
+    ordered = sorted(running, key=pod_age_key)
     if not surging:
         return ordered[1:]
     new = [pod for pod in ordered if is_new(pod)]
@@ -97,10 +101,12 @@ def _pairs(
             found.append((node, new[0] if new else None, old[0] if old else None, True))
         else:
             found.append((node, None, None, False))
-    return sorted(found, key=lambda each: (age(each[2]) if each[2] else (True, 0, ""), each[0]))
+    return sorted(
+        found, key=lambda each: (pod_age_key(each[2]) if each[2] else (True, 0, ""), each[0])
+    )
 
 
-def replaceable(
+def plan_rolling_update(
     pods: Mapping[str, Sequence[Pod]], most: int, is_new: Judge, is_available: Judge
 ) -> list[Pod]:
     """Return the old pods to delete without a surge: unavailable ones, then as many as the limit allows."""
@@ -118,9 +124,9 @@ def replaceable(
     return idle + serving[: max(0, most - unavailable)]
 
 
-def surged(
+def plan_surge_update(
     pods: Mapping[str, Sequence[Pod]],
-    place_of: Mapping[str, Place],
+    place_of: Mapping[str, NodeEligibility],
     most: int,
     is_new: Judge,
     is_available: Judge,

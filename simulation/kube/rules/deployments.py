@@ -12,7 +12,7 @@ ROLLING_UPDATE = "RollingUpdate"
 NO_DEADLINE = 2**31 - 1
 
 
-class Share(Record):
+class ReplicaSetSize(Record):
     """The replica counts of one ReplicaSet in a rollout."""
 
     name: str
@@ -30,7 +30,7 @@ class Fenceposts(Record):
     unavailable: int
 
 
-def scaled_value(value: int | str, total: int, round_up: bool) -> int:
+def resolve_int_or_percent(value: int | str, total: int, round_up: bool) -> int:
     """Convert an integer or a percentage to an absolute number. Raise ValueError if it's neither."""
     if isinstance(value, int):
         return value
@@ -42,10 +42,12 @@ def scaled_value(value: int | str, total: int, round_up: bool) -> int:
     return -(-product // 100) if round_up else product // 100
 
 
-def fenceposts(max_surge: int | str, max_unavailable: int | str, desired: int) -> Fenceposts:
+def resolve_fenceposts(
+    max_surge: int | str, max_unavailable: int | str, desired: int
+) -> Fenceposts:
     """Resolve maxSurge (rounded up) and maxUnavailable (rounded down). They're never both zero."""
-    surge = scaled_value(max_surge, desired, round_up=True)
-    unavailable = scaled_value(max_unavailable, desired, round_up=False)
+    surge = resolve_int_or_percent(max_surge, desired, round_up=True)
+    unavailable = resolve_int_or_percent(max_unavailable, desired, round_up=False)
     if surge == 0 and unavailable == 0:
         unavailable = 1
     return Fenceposts(surge, unavailable)
@@ -77,7 +79,7 @@ def reconcile_new(strategy: str, desired: int, surge: int, new: int, total: int)
 
 
 def reconcile_old(
-    desired: int, unavailable: int, old: list[Share], new: Share | None
+    desired: int, unavailable: int, old: list[ReplicaSetSize], new: ReplicaSetSize | None
 ) -> dict[str, int]:
     """Return the next sizes of the old ReplicaSets: the unhealthy go first."""
     sizes = {each.name: each.replicas for each in old}
@@ -89,15 +91,17 @@ def reconcile_old(
     budget = total - minimum - new_missing
     if budget <= 0:
         return sizes
-    sizes = clean_unhealthy(old, budget)
+    sizes = cleanup_unhealthy_replicas(old, budget)
     removed = sum(each.replicas - sizes[each.name] for each in old)
     if removed < budget and any(map(_is_behind, old)):
         return sizes
-    remaining = [Share(each.name, sizes[each.name], each.available, each.created) for each in old]
+    remaining = [
+        ReplicaSetSize(each.name, sizes[each.name], each.available, each.created) for each in old
+    ]
     return scale_down_old(desired, unavailable, remaining, new)
 
 
-def clean_unhealthy(old: list[Share], budget: int) -> dict[str, int]:
+def cleanup_unhealthy_replicas(old: list[ReplicaSetSize], budget: int) -> dict[str, int]:
     """Remove pods that are not available, the oldest ReplicaSet first."""
     sizes = {each.name: each.replicas for each in old}
     for each in sorted(old, key=lambda share: (share.created, share.name)):
@@ -109,13 +113,13 @@ def clean_unhealthy(old: list[Share], budget: int) -> dict[str, int]:
     return sizes
 
 
-def _is_behind(old: Share) -> bool:
+def _is_behind(old: ReplicaSetSize) -> bool:
     """Tell whether its pods have not been counted since it shrank: upstream waits until they are."""
     return 0 < old.replicas < old.available
 
 
 def scale_down_old(
-    desired: int, unavailable: int, old: list[Share], new: Share | None
+    desired: int, unavailable: int, old: list[ReplicaSetSize], new: ReplicaSetSize | None
 ) -> dict[str, int]:
     """Remove available pods as far as enough stay available, the oldest ReplicaSet first."""
     sizes = {each.name: each.replicas for each in old}
@@ -131,7 +135,9 @@ def scale_down_old(
     return sizes
 
 
-def fraction(share: Share, desired: int, surge: int, status_replicas: int) -> int:
+def replica_set_fraction(
+    share: ReplicaSetSize, desired: int, surge: int, status_replicas: int
+) -> int:
     """Return by how much one ReplicaSet grows or shrinks when the Deployment is scaled."""
     if desired == 0:
         return -share.replicas
@@ -144,8 +150,8 @@ def fraction(share: Share, desired: int, surge: int, status_replicas: int) -> in
     return (2 * exact + annotated) // (2 * annotated) - share.replicas
 
 
-def proportional(
-    desired: int, surge: int, shares: list[Share], status_replicas: int = 0
+def scale_proportionally(
+    desired: int, surge: int, shares: list[ReplicaSetSize], status_replicas: int = 0
 ) -> dict[str, int]:
     """Distribute a change in replicas over the active ReplicaSets, in proportion to their sizes."""
     active = [each for each in shares if each.replicas > 0]
@@ -162,7 +168,7 @@ def proportional(
             break
         left = to_add - added
         # Who comes after the last pod was given stays as it is, however much too large it was.
-        part = fraction(each, desired, surge, status_replicas) if left else 0
+        part = replica_set_fraction(each, desired, surge, status_replicas) if left else 0
         part = min(part, left) if to_add > 0 else max(part, left)
         sizes[each.name] += part
         added += part

@@ -11,22 +11,22 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.taints import NO_EXECUTE, minimum, tolerates
+from simulation.kube.rules.taints import NO_EXECUTE, min_toleration_time, tolerates
 
 
-class Timer(Record):
+class EvictionTimer(Record):
     """When a pod is to be evicted, and when that was decided."""
 
     set_at: Instant
     due: Instant
 
 
-def timer_of(
+def update_timer(
     taints: Iterable[Taint],
     tolerations: tuple[Toleration, ...],
-    timer: Timer | None,
+    timer: EvictionTimer | None,
     now: Instant,
-) -> Timer | None:
+) -> EvictionTimer | None:
     """Return a pod's timer after checking its node's taints, or None if it won't be evicted."""
     used: list[Toleration] = []
     harmful = [taint for taint in taints if taint.effect == NO_EXECUTE]
@@ -35,12 +35,12 @@ def timer_of(
     for taint in harmful:
         covering = next((each for each in tolerations if tolerates(each, taint)), None)
         if covering is None:
-            return Timer(now, now)
+            return EvictionTimer(now, now)
         # The first one that covers a taint counts, whatever the others say.
         used.append(covering)
-    stay = minimum(used)
+    stay = min_toleration_time(used)
     if stay is None:
         return None
     if timer is not None and timer.set_at < now:
         return timer
-    return Timer(now, now + stay)
+    return EvictionTimer(now, now + stay)

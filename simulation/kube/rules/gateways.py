@@ -4,32 +4,32 @@ from collections.abc import Iterable
 from typing import Any
 
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.rules.loose import part, parts, text
+from simulation.kube.rules.loose import get_map, get_maps, get_string
 
 Json = dict[str, Any]
 
-CONTROLLER = "gateway.nginx.org/nginx-gateway-controller"
-CLASS = "nginx"
+GATEWAY_CONTROLLER = "gateway.nginx.org/nginx-gateway-controller"
+GATEWAY_CLASS = "nginx"
 """The GatewayClass that every cluster has."""
 
 
 def is_served(classes: Iterable[Any], gateway: Unsimulated) -> bool:
     """Return whether a Gateway uses the built-in class, or another class with the same controller."""
-    wanted = text(part(gateway.rest, "spec"), "gatewayClassName")
+    wanted = get_string(get_map(gateway.rest, "spec"), "gatewayClassName")
     made = [
         each.metadata.name
         for each in classes
-        if text(part(each.rest, "spec"), "controllerName") == CONTROLLER
+        if get_string(get_map(each.rest, "spec"), "controllerName") == GATEWAY_CONTROLLER
     ]
-    return wanted in (CLASS, *made)
+    return wanted in (GATEWAY_CLASS, *made)
 
 
-def listeners_of(gateway: Unsimulated, namespace: str, reference: Json) -> list[Json]:
+def find_listeners(gateway: Unsimulated, namespace: str, reference: Json) -> list[Json]:
     """Return the listeners that accept a route from a namespace. The reference may name one listener."""
     found = []
-    for each in parts(part(gateway.rest, "spec"), "listeners"):
-        allowed = text(part(part(each, "allowedRoutes"), "namespaces"), "from", "Same")
+    for each in get_maps(get_map(gateway.rest, "spec"), "listeners"):
+        allowed = get_string(get_map(get_map(each, "allowedRoutes"), "namespaces"), "from", "Same")
         is_allowed = allowed != "Same" or namespace == gateway.metadata.namespace
-        if is_allowed and text(reference, "sectionName") in ("", text(each, "name")):
+        if is_allowed and get_string(reference, "sectionName") in ("", get_string(each, "name")):
             found.append(each)
     return found

@@ -2,20 +2,20 @@
 
 from simulation.kube.objects.pod import Pod
 
-ZONE = "cluster.local"
+CLUSTER_DOMAIN = "cluster.local"
 
 
-def full_name_of(pod: Pod) -> str:
+def pod_fqdn(pod: Pod) -> str:
     """Return a pod's fully qualified name, or an empty string if it has no subdomain."""
     rest, meta = pod.spec.rest, pod.metadata
     if not rest.get("subdomain") or pod.spec.host_network:
         return ""
-    return f"{rest.get('hostname') or meta.name}.{rest['subdomain']}.{meta.namespace}.svc.{ZONE}"
+    return f"{rest.get('hostname') or meta.name}.{rest['subdomain']}.{meta.namespace}.svc.{CLUSTER_DOMAIN}"
 
 
-def hostname_of(pod: Pod) -> str:
+def pod_hostname(pod: Pod) -> str:
     """Return what `hostname` prints in a pod. A hostNetwork pod uses its node's name."""
     if pod.spec.host_network:
         return pod.spec.node_name
-    full = full_name_of(pod) if pod.spec.rest.get("setHostnameAsFQDN") else ""
+    full = pod_fqdn(pod) if pod.spec.rest.get("setHostnameAsFQDN") else ""
     return full or str(pod.spec.rest.get("hostname") or pod.metadata.name)

@@ -13,7 +13,7 @@ from typing import Any
 from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
-from simulation.kube.rules.pods import matches
+from simulation.kube.rules.pods import matches_selector
 
 Json = dict[str, Any]
 
@@ -21,7 +21,7 @@ INGRESS, EGRESS = "Ingress", "Egress"
 TCP = "TCP"
 
 
-class End(Record):
+class Peer(Record):
     """One end of a connection: a pod or, if it has no name, any other address."""
 
     address: str = ""
@@ -43,14 +43,16 @@ class Policy(Record):
     spec: Json
 
 
-class Wanted(Record):
+class DestinationPort(Record):
     """The port that a connection goes to."""
 
     port: int
     protocol: str = TCP
 
 
-def in_the_way(policies: Iterable[Policy], sender: End, receiver: End, wanted: Wanted) -> Text:
+def check_connection(
+    policies: Iterable[Policy], sender: Peer, receiver: Peer, wanted: DestinationPort
+) -> Text:
     """Return why a connection is dropped, or an empty string if it's allowed.
 
     The sender's Egress policies must allow the receiver, and the receiver's Ingress policies must allow the
@@ -72,11 +74,11 @@ def in_the_way(policies: Iterable[Policy], sender: End, receiver: End, wanted: W
     return ""
 
 
-def isolates(policy: Policy, pod: End, direction: str) -> bool:
+def isolates(policy: Policy, pod: Peer, direction: str) -> bool:
     """Tell whether a policy selects a pod for a direction."""
     if policy.namespace != pod.namespace or direction not in types_of(policy.spec):
         return False
-    return matches(selector_of(policy.spec.get("podSelector")), pod.labels)
+    return matches_selector(selector_of(policy.spec.get("podSelector")), pod.labels)
 
 
 def types_of(spec: Json) -> tuple[str, ...]:
@@ -85,7 +87,9 @@ def types_of(spec: Json) -> tuple[str, ...]:
     return tuple(spec.get("policyTypes") or usual)
 
 
-def _allows(policy: Policy, direction: str, other: End, receiver: End, wanted: Wanted) -> bool:
+def _allows(
+    policy: Policy, direction: str, other: Peer, receiver: Peer, wanted: DestinationPort
+) -> bool:
     rules, peers = ("ingress", "from") if direction == INGRESS else ("egress", "to")
     for rule in policy.spec.get(rules) or ():
         rule = rule or {}
@@ -96,7 +100,7 @@ def _allows(policy: Policy, direction: str, other: End, receiver: End, wanted: W
     return False
 
 
-def _is_port(given: Json, receiver: End, wanted: Wanted) -> bool:
+def _is_port(given: Json, receiver: Peer, wanted: DestinationPort) -> bool:
     if (given.get("protocol") or TCP) != wanted.protocol:
         return False
     port = given.get("port")
@@ -107,7 +111,7 @@ def _is_port(given: Json, receiver: End, wanted: Wanted) -> bool:
     return bool(port <= wanted.port <= (given.get("endPort") or port))
 
 
-def _is_peer(given: Json, policy: Policy, other: End) -> bool:
+def _is_peer(given: Json, policy: Policy, other: Peer) -> bool:
     block = given.get("ipBlock")
     if block:
         is_out = any(_is_within(other.address, each) for each in block.get("except") or ())
@@ -117,8 +121,10 @@ def _is_peer(given: Json, policy: Policy, other: End) -> bool:
     if given.get("namespaceSelector") is None:
         is_namespace = other.namespace == policy.namespace
     else:
-        is_namespace = matches(selector_of(given["namespaceSelector"]), other.namespace_labels)
-    return is_namespace and matches(selector_of(given.get("podSelector")), other.labels)
+        is_namespace = matches_selector(
+            selector_of(given["namespaceSelector"]), other.namespace_labels
+        )
+    return is_namespace and matches_selector(selector_of(given.get("podSelector")), other.labels)
 
 
 def _is_within(address: str, network: str) -> bool:

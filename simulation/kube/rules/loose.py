@@ -8,31 +8,31 @@ from typing import Any
 Json = dict[str, Any]
 
 
-def part(given: Any, name: str) -> Json:
+def get_map(given: Any, name: str) -> Json:
     """Return a field that holds a map."""
     found = given.get(name) if isinstance(given, dict) else None
     return found if isinstance(found, dict) else {}
 
 
-def parts(given: Any, name: str) -> list[Json]:
+def get_maps(given: Any, name: str) -> list[Json]:
     """Return the maps in a list field."""
     found = given.get(name) if isinstance(given, dict) else None
     return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
 
 
-def texts(given: Any, name: str) -> list[str]:
+def get_strings(given: Any, name: str) -> list[str]:
     """Return the strings in a list field."""
     found = given.get(name) if isinstance(given, dict) else None
     return [each for each in found if isinstance(each, str)] if isinstance(found, list) else []
 
 
-def text(given: Any, name: str, default: str = "") -> str:
+def get_string(given: Any, name: str, default: str = "") -> str:
     """Return a string field."""
     found = given.get(name) if isinstance(given, dict) else None
     return found if isinstance(found, str) and found else default
 
 
-def number(given: Any, name: str, default: int = 0) -> int:
+def get_int(given: Any, name: str, default: int = 0) -> int:
     """Return an integer field."""
     found = given.get(name) if isinstance(given, dict) else None
     return found if isinstance(found, int) and not isinstance(found, bool) else default

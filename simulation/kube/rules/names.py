@@ -21,13 +21,13 @@ FNV_PRIME = 0x01000193
 _ENCODER = msgspec.json.Encoder(order="deterministic")
 
 
-def suffix(dice: Dice, parent: str, n: int) -> str:
+def generate_suffix(dice: Dice, parent: str, n: int) -> str:
     """Return the five-character suffix of a parent's nth generated name."""
     rolls = dice.series(SUFFIX_LENGTH, "name suffix", parent, n)
     return "".join([ALPHABET[roll % len(ALPHABET)] for roll in rolls])
 
 
-def uid(dice: Dice, kind: str, namespace: str, name: str, incarnation: int) -> str:
+def generate_uid(dice: Dice, kind: str, namespace: str, name: str, incarnation: int) -> str:
     """Return a UUID in version 4 format for one incarnation of a name."""
     key = (kind, namespace, name, incarnation)
     number = dice.roll("uid, upper half", *key) << 64 | dice.roll("uid, lower half", *key)

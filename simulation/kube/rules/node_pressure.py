@@ -15,7 +15,7 @@ CRITICAL_PRIORITY = 2_000_000_000
 """system-cluster-critical: neither evicted nor stopped among the first."""
 
 
-class Eater(Record):
+class PodUsage(Record):
     """A pod's usage and request of the resource under pressure."""
 
     uid: str
@@ -26,7 +26,7 @@ class Eater(Record):
     """Its QoS class."""
 
 
-def in_order_of_eviction(eaters: list[Eater]) -> list[Eater]:
+def rank_for_eviction(eaters: list[PodUsage]) -> list[PodUsage]:
     """Sort pods so that the first to be evicted comes first.
 
     Pods that exceed their request come first, then those with lower priority, then those that exceed their
@@ -35,12 +35,12 @@ def in_order_of_eviction(eaters: list[Eater]) -> list[Eater]:
     return sorted(eaters, key=_rank)
 
 
-def _rank(eater: Eater) -> tuple[bool, int, int, str]:
+def _rank(eater: PodUsage) -> tuple[bool, int, int, str]:
     above = eater.used - eater.requested
     return above <= 0, eater.priority, -above, eater.uid
 
 
-def oom_score_adjustment(eater: Eater, machine_memory: Bytes) -> int:
+def oom_score_adjustment(eater: PodUsage, machine_memory: Bytes) -> int:
     """Return the oom_score_adj that the kubelet sets for a container."""
     if eater.quality == "Guaranteed" or eater.priority >= CRITICAL_PRIORITY:
         return -997
@@ -49,10 +49,10 @@ def oom_score_adjustment(eater: Eater, machine_memory: Bytes) -> int:
     return min(max(1000 - 1000 * eater.requested // machine_memory, 3), 999)
 
 
-def in_order_of_the_kernel(eaters: list[Eater], machine_memory: Bytes) -> list[Eater]:
+def rank_for_oom_kill(eaters: list[PodUsage], machine_memory: Bytes) -> list[PodUsage]:
     """Sort containers in the order that the kernel's OOM killer picks them."""
 
-    def badness(eater: Eater) -> tuple[int, str]:
+    def badness(eater: PodUsage) -> tuple[int, str]:
         share = 1000 * eater.used // machine_memory
         return -(share + oom_score_adjustment(eater, machine_memory)), eater.uid
 
@@ -67,7 +67,7 @@ def quantity(amount: Bytes) -> str:
     return str(amount)
 
 
-def message(
+def format_eviction_message(
     resource: str,
     threshold: Bytes,
     available: Bytes,

@@ -20,29 +20,29 @@ RESIZABLE = ("cpu", "memory")
 replace = msgspec.structs.replace
 
 
-def can_be_shared(resource: str) -> bool:
+def is_pod_level_resource(resource: str) -> bool:
     """Return whether a resource can be set at the pod level."""
     return resource in ("cpu", "memory") or resource.startswith("hugepages-")
 
 
-def amounts_in(given: Mapping[str, Any] | None) -> Amounts:
+def parse_quantities(given: Mapping[str, Any] | None) -> Amounts:
     """Parse quantities: CPU in millicores, everything else in whole units."""
     return {
         name: quantities.milli_value(text) if name == "cpu" else quantities.int_value(text)
         for name, text in (given or {}).items()
-        if can_be_shared(name)
+        if is_pod_level_resource(name)
     }
 
 
-def shared(pod: Pod) -> tuple[Amounts, Amounts]:
+def pod_level_resources(pod: Pod) -> tuple[Amounts, Amounts]:
     """Return a pod's pod-level requests and limits."""
     given = pod.spec.rest.get("resources")
     if not given:
         return {}, {}
-    return amounts_in(given.get("requests")), amounts_in(given.get("limits"))
+    return parse_quantities(given.get("requests")), parse_quantities(given.get("limits"))
 
 
-def with_amounts(pod: Pod, amounts: Mapping[str, ResourceRequirements]) -> Pod:
+def with_container_resources(pod: Pod, amounts: Mapping[str, ResourceRequirements]) -> Pod:
     """Return a copy of a pod with different container resources."""
 
     def given(containers: tuple[Container, ...]) -> tuple[Container, ...]:
@@ -58,7 +58,7 @@ def with_amounts(pod: Pod, amounts: Mapping[str, ResourceRequirements]) -> Pod:
     return replace(pod, spec=replace(spec, **changed))
 
 
-def is_resized(pod: Pod) -> bool:
+def has_pending_resize(pod: Pod) -> bool:
     """Return whether a pod's spec differs from the resources that its containers have."""
     # A loop, for it is asked of every pod before and after each change.
     for each in _statuses(pod):  # noqa: SIM110
@@ -67,20 +67,20 @@ def is_resized(pod: Pod) -> bool:
     return False
 
 
-def in_effect(pod: Pod) -> Pod:
+def with_actual_resources(pod: Pod) -> Pod:
     """Return a copy of a pod whose spec has the resources that its containers have now."""
-    if not is_resized(pod):
+    if not has_pending_resize(pod):
         return pod
     has = {each.name: each.resources for each in _statuses(pod) if each.resources is not UNSET}
-    return with_amounts(pod, has)
+    return with_container_resources(pod, has)
 
 
-def counted(pod: Pod) -> Pod:
+def with_scheduling_requests(pod: Pod) -> Pod:
     """Return a copy of a pod with the requests that the scheduler counts: the larger of desired and actual.
 
     An infeasible resize isn't counted (determineContainerReqs).
     """
-    if not is_resized(pod):
+    if not has_pending_resize(pod):
         return pod
     is_infeasible = any(
         each.type == "PodResizePending" and each.reason == "Infeasible"
@@ -94,7 +94,7 @@ def counted(pod: Pod) -> Pod:
         several = [each.resources.requests, each.allocated_resources]
         several += [] if is_infeasible else [asked[each.name].requests]
         amounts[each.name] = replace(each.resources, requests=_most(several))
-    return with_amounts(pod, amounts)
+    return with_container_resources(pod, amounts)
 
 
 def _statuses(pod: Pod) -> tuple[ContainerStatus, ...]:

@@ -13,7 +13,7 @@ from simulation.kube.objects.pod import Container, PodSpec, Probe
 PRIVILEGED, BASELINE, RESTRICTED = "privileged", "baseline", "restricted"
 LEVELS = (PRIVILEGED, BASELINE, RESTRICTED)
 """From the one that allows everything to the strictest."""
-LATEST = 36
+LATEST_MINOR_VERSION = 36
 """The minor version of Kubernetes whose standards "latest" means."""
 
 CAPABILITIES = (
@@ -21,7 +21,7 @@ CAPABILITIES = (
     *("NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT"),
 )
 """What baseline lets a container add."""
-SYSCTLS = {
+SAFE_SYSCTLS = {
     "kernel.shm_rmid_forced": 0,
     "net.ipv4.ip_local_port_range": 0,
     "net.ipv4.ip_unprivileged_port_start": 0,
@@ -50,12 +50,12 @@ Told = tuple[str, str]
 """Why something is forbidden, in general and in this pod."""
 
 
-class Asked(Record):
+class CheckInput(Record):
     """A pod or pod template, and the version of the standards to check it against."""
 
     spec: PodSpec
     annotations: dict[str, str]
-    minor: int = LATEST
+    minor: int = LATEST_MINOR_VERSION
 
     @property
     def containers(self) -> tuple[Container, ...]:
@@ -86,7 +86,7 @@ def _named(thing: str, names: list[str]) -> str:
     return f"{thing}{'s' if len(names) > 1 else ''} {_quoted(names)}"
 
 
-def _setters(asked: Asked, is_bad: Callable[[dict[str, Any]], bool]) -> str:
+def _setters(asked: CheckInput, is_bad: Callable[[dict[str, Any]], bool]) -> str:
     """Return which contexts set something bad: 'pod and container "a"'."""
     found = ["pod"] if is_bad(_context(asked.spec)) else []
     names = [each.name for each in asked.containers if is_bad(_context(each))]
@@ -96,7 +96,7 @@ def _setters(asked: Asked, is_bad: Callable[[dict[str, Any]], bool]) -> str:
 # --- baseline
 
 
-def _apparmor(asked: Asked) -> Told | None:
+def _apparmor(asked: CheckInput) -> Told | None:
     values: set[str] = set()
 
     def is_bad(context: dict[str, Any]) -> bool:
@@ -123,7 +123,7 @@ def _apparmor(asked: Asked) -> Told | None:
     return reason, f"{setters} must not set AppArmor profile type to {_quoted(listed)}"
 
 
-def _capabilities(asked: Asked) -> Told | None:
+def _capabilities(asked: CheckInput) -> Told | None:
     names, added = _added(asked, CAPABILITIES)
     if not names:
         return None
@@ -131,7 +131,7 @@ def _capabilities(asked: Asked) -> Told | None:
     return "non-default capabilities", f"{_named('container', names)} {detail}"
 
 
-def _added(asked: Asked, allowed: tuple[str, ...]) -> tuple[list[str], list[str]]:
+def _added(asked: CheckInput, allowed: tuple[str, ...]) -> tuple[list[str], list[str]]:
     """Return which containers add capabilities beyond some, and which these are."""
     names: list[str] = []
     added: set[str] = set()
@@ -144,7 +144,7 @@ def _added(asked: Asked, allowed: tuple[str, ...]) -> tuple[list[str], list[str]
     return names, sorted(added)
 
 
-def _host_namespaces(asked: Asked) -> Told | None:
+def _host_namespaces(asked: CheckInput) -> Told | None:
     rest = asked.spec.rest
     shared = {
         "hostNetwork": asked.spec.host_network,
@@ -155,16 +155,16 @@ def _host_namespaces(asked: Asked) -> Told | None:
     return ("host namespaces", ", ".join(found)) if found else None
 
 
-def _volumes(asked: Asked) -> list[dict[str, Any]]:
+def _volumes(asked: CheckInput) -> list[dict[str, Any]]:
     return list(asked.spec.rest.get("volumes") or ())
 
 
-def _host_paths(asked: Asked) -> Told | None:
+def _host_paths(asked: CheckInput) -> Told | None:
     names = [str(each.get("name")) for each in _volumes(asked) if "hostPath" in each]
     return ("hostPath volumes", _named("volume", names)) if names else None
 
 
-def _host_ports(asked: Asked) -> Told | None:
+def _host_ports(asked: CheckInput) -> Told | None:
     names = [each.name for each in asked.containers if any(one.host_port for one in each.ports)]
     ports = sorted({str(one.host_port) for each in asked.containers for one in each.ports} - {"0"})
     if not names:
@@ -174,7 +174,7 @@ def _host_ports(asked: Asked) -> Told | None:
     return "hostPort", f"{_named('container', names)} {uses} {what} {', '.join(ports)}"
 
 
-def _host_probes(asked: Asked) -> Told | None:
+def _host_probes(asked: CheckInput) -> Told | None:
     names: list[str] = []
     hosts: set[str] = set()
     for each in asked.containers:
@@ -206,13 +206,13 @@ def _actions(probe: Probe) -> dict[str, Any]:
     return {**probe.rest, "httpGet": probe.http_get.rest if probe.http_get is not None else {}}
 
 
-def _privileged(asked: Asked) -> Told | None:
+def _privileged(asked: CheckInput) -> Told | None:
     names = [each.name for each in asked.containers if _context(each).get("privileged")]
     detail = "must not set securityContext.privileged=true"
     return ("privileged", f"{_named('container', names)} {detail}") if names else None
 
 
-def _proc_mount(asked: Asked) -> Told | None:
+def _proc_mount(asked: CheckInput) -> Told | None:
     if asked.has_own_users:
         return None
     found = {
@@ -226,7 +226,7 @@ def _proc_mount(asked: Asked) -> Told | None:
     return "procMount", f"{_named('container', list(found))} {detail}"
 
 
-def _selinux(asked: Asked) -> Told | None:
+def _selinux(asked: CheckInput) -> Told | None:
     types: set[str] = set()
     fields: set[str] = set()
 
@@ -248,7 +248,7 @@ def _selinux(asked: Asked) -> Told | None:
     return "seLinuxOptions", detail
 
 
-def _seccomp(asked: Asked) -> Told | None:
+def _seccomp(asked: CheckInput) -> Told | None:
     values: set[str] = set()
 
     def is_bad(context: dict[str, Any]) -> bool:
@@ -265,13 +265,15 @@ def _seccomp(asked: Asked) -> Told | None:
     return "seccompProfile", f"{setters} {detail}"
 
 
-def _sysctls(asked: Asked) -> Told | None:
+def _sysctls(asked: CheckInput) -> Told | None:
     names = [str(each.get("name")) for each in _context(asked.spec).get("sysctls") or ()]
-    found = [each for each in names if SYSCTLS.get(each, LATEST + 1) > asked.minor]
+    found = [
+        each for each in names if SAFE_SYSCTLS.get(each, LATEST_MINOR_VERSION + 1) > asked.minor
+    ]
     return ("forbidden sysctls", ", ".join(found)) if found else None
 
 
-def _host_process(asked: Asked) -> Told | None:
+def _host_process(asked: CheckInput) -> Told | None:
     setters = _setters(
         asked, lambda context: bool((context.get("windowsOptions") or {}).get("hostProcess"))
     )
@@ -282,7 +284,7 @@ def _host_process(asked: Asked) -> Told | None:
 # --- restricted
 
 
-def _escalation(asked: Asked) -> Told | None:
+def _escalation(asked: CheckInput) -> Told | None:
     contexts = {each.name: _context(each) for each in asked.containers}
     names = [
         name
@@ -295,7 +297,7 @@ def _escalation(asked: Asked) -> Told | None:
     return "allowPrivilegeEscalation != false", f"{_named('container', names)} {detail}"
 
 
-def _all_dropped(asked: Asked) -> Told | None:
+def _all_dropped(asked: CheckInput) -> Told | None:
     if asked.is_for_windows:
         return None
     found: list[str] = []
@@ -314,7 +316,7 @@ def _all_dropped(asked: Asked) -> Told | None:
     return ("unrestricted capabilities", "; ".join(found)) if found else None
 
 
-def _volume_types(asked: Asked) -> Told | None:
+def _volume_types(asked: CheckInput) -> Told | None:
     found: dict[str, str] = {}
     for each in _volumes(asked):
         sort = next((key for key in each if key != "name"), "emptyDir")
@@ -327,7 +329,7 @@ def _volume_types(asked: Asked) -> Told | None:
     return "restricted volume types", f"{_named('volume', list(found))} {uses} {types}"
 
 
-def _root(asked: Asked) -> Told | None:
+def _root(asked: CheckInput) -> Told | None:
     if asked.has_own_users:
         return None
     setters = _setters(asked, lambda context: context.get("runAsNonRoot") is False)
@@ -339,21 +341,21 @@ def _root(asked: Asked) -> Told | None:
     return (reason, f"pod or {_named('container', silent)} {detail}") if silent else None
 
 
-def _silent(asked: Asked, field: str) -> list[str]:
+def _silent(asked: CheckInput, field: str) -> list[str]:
     """Return the containers for which neither they nor the pod say something."""
     if _context(asked.spec).get(field) is not None:
         return []
     return [each.name for each in asked.containers if _context(each).get(field) is None]
 
 
-def _user_zero(asked: Asked) -> Told | None:
+def _user_zero(asked: CheckInput) -> Told | None:
     if asked.has_own_users:
         return None
     setters = _setters(asked, lambda context: context.get("runAsUser") == 0)
     return ("runAsUser=0", f"{setters} must not set runAsUser=0") if setters else None
 
 
-def _seccomp_set(asked: Asked) -> Told | None:
+def _seccomp_set(asked: CheckInput) -> Told | None:
     silent = _silent(asked, "seccompProfile")
     wrong = _seccomp(asked)
     if wrong is not None or not silent or asked.is_for_windows:
@@ -362,7 +364,7 @@ def _seccomp_set(asked: Asked) -> Told | None:
     return "seccompProfile", f"pod or {_named('container', silent)} {detail}"
 
 
-Check = Callable[[Asked], Told | None]
+Check = Callable[[CheckInput], Told | None]
 
 _BASELINE: dict[Check, int] = {
     _apparmor: 0,
@@ -395,7 +397,7 @@ _STRICTER: dict[Check, Check] = {
 """Checks that are not made beside the stricter one of the same thing."""
 
 
-def violations(level: str, asked: Asked) -> list[Told]:
+def find_violations(level: str, asked: CheckInput) -> list[Told]:
     """Return all of a pod's violations of a level."""
     if level == PRIVILEGED:
         return []

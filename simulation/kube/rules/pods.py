@@ -6,13 +6,13 @@ from simulation.kernel.recall import memoize_by_identity
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.meta import Condition, LabelSelector, Resources
 from simulation.kube.objects.pod import Container, Pod
-from simulation.kube.rules.pod_resources import shared
+from simulation.kube.rules.pod_resources import pod_level_resources
 
-FINISHED = ("Succeeded", "Failed")
-MIRROR = "kubernetes.io/config.mirror"
+TERMINAL_PHASES = ("Succeeded", "Failed")
+MIRROR_ANNOTATION = "kubernetes.io/config.mirror"
 """The annotation of a pod that only mirrors a file on a control plane node's disk."""
 
-OWN_CONDITIONS = (
+BUILT_IN_CONDITIONS = (
     "PodReadyToStartContainers",
     "Initialized",
     "Ready",
@@ -25,7 +25,7 @@ REPLICA_FAILURE = "ReplicaFailure"
 """The condition of a ReplicaSet or Deployment whose pods cannot be created or deleted."""
 
 
-def condition(obj: object, type: str) -> Condition | None:
+def get_condition(obj: object, type: str) -> Condition | None:
     """Return a condition of an object's status by its type."""
     for each in obj.status.conditions:  # type: ignore[attr-defined]
         if each.type == type:
@@ -35,7 +35,7 @@ def condition(obj: object, type: str) -> Condition | None:
 
 def is_ready(pod: Pod) -> bool:
     """Tell whether a pod's Ready condition is true."""
-    # As `condition`, without a call: it is asked of each pod before and after each change.
+    # As `get_condition`, without a call: it is asked of each pod before and after each change.
     for each in pod.status.conditions:
         if each.type == "Ready":
             return each.status == "True"
@@ -44,7 +44,7 @@ def is_ready(pod: Pod) -> bool:
 
 def ready_since(pod: Pod) -> Instant | None:
     """Return since when a pod is ready, or None if it is not."""
-    found = condition(pod, "Ready")
+    found = get_condition(pod, "Ready")
     return found.last_transition_time if found and found.status == "True" else None
 
 
@@ -60,12 +60,12 @@ def is_available(pod: Pod, min_ready_seconds: int, now: Instant) -> bool:
 
 def is_finished(pod: Pod) -> bool:
     """Tell whether a pod has run to its end."""
-    return pod.status.phase in FINISHED
+    return pod.status.phase in TERMINAL_PHASES
 
 
 def is_active(pod: Pod) -> bool:
     """Tell whether a pod counts for its controller: neither finished nor being deleted."""
-    return pod.metadata.deletion_timestamp is None and pod.status.phase not in FINISHED
+    return pod.metadata.deletion_timestamp is None and pod.status.phase not in TERMINAL_PHASES
 
 
 def is_terminating(pod: Pod) -> bool:
@@ -73,12 +73,12 @@ def is_terminating(pod: Pod) -> bool:
     return pod.metadata.deletion_timestamp is not None
 
 
-def restarts(pod: Pod) -> int:
+def max_container_restarts(pod: Pod) -> int:
     """Return the restarts of a pod's most restarted container."""
     return max((each.restart_count for each in pod.status.container_statuses), default=0)
 
 
-def sidecar_restarts(pod: Pod) -> int:
+def max_sidecar_restarts(pod: Pod) -> int:
     """Return the restarts of a pod's most restarted sidecar."""
     sidecars = [each.name for each in pod.spec.init_containers if each.restart_policy == "Always"]
     if not sidecars:
@@ -87,7 +87,7 @@ def sidecar_restarts(pod: Pod) -> int:
     return max((each.restart_count for each in statuses if each.name in sidecars), default=0)
 
 
-def matches(selector: LabelSelector | None, labels: dict[str, str]) -> bool:
+def matches_selector(selector: LabelSelector | None, labels: dict[str, str]) -> bool:
     """Return whether labels satisfy a selector. A missing selector matches nothing."""
     if selector is None:
         return False
@@ -149,7 +149,7 @@ def set_condition(
 
 def qos_class(pod: Pod) -> str:
     """Return a pod's QoS class, which decides what is killed first when memory runs low."""
-    requests, limits = shared(pod)
+    requests, limits = pod_level_resources(pod)
     if requests or limits:
         # What the pod says as a whole counts alone (ComputePodQOS).
         pairs = [(requests.get(name, 0), limits.get(name, 0)) for name in ("cpu", "memory")]

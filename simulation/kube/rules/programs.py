@@ -24,7 +24,7 @@ FOREVER = ("sleep", "infinity")
 
 
 @memoize_by_identity
-def program_of(container: Container, dice: Dice) -> Behavior:
+def infer_process(container: Container, dice: Dice) -> Behavior:
     """Return a container's behavior. If its ports aren't known, it listens on those it declares."""
     if _is_missing(container):
         return missing_executable_behavior((container.command + container.args)[0])
@@ -74,10 +74,10 @@ def _is_missing(container: Container) -> bool:
     image = reference.path.removeprefix("library/") if reference is not None else ""
     # An image with an entrypoint passes the arguments to it.
     words = container.command or (container.args if image in PROGRAMS_BY_IMAGE else ())
-    return bool(words) and lacks(container.image, words[0])
+    return bool(words) and is_missing_executable(container.image, words[0])
 
 
-def lacks(image: str, program: str) -> bool:
+def is_missing_executable(image: str, program: str) -> bool:
     """Return whether an image is known not to contain an executable."""
     reference = parse_reference(image)
     if reference is None:
@@ -102,7 +102,7 @@ def _without_what_it_needs(container: Container) -> Behavior | None:
     return Behavior(0, QUICK_STOP, EXIT_SOON, need.exit_code, ports=(), says=says, tells_all=True)
 
 
-def is_read_only(container: Container) -> bool:
+def has_read_only_root(container: Container) -> bool:
     """Return whether a container's root filesystem is read-only."""
     context = container.rest.get("securityContext") or {}
     return bool(context.get("readOnlyRootFilesystem"))

@@ -6,7 +6,7 @@ Pure functions from records to addresses. Follows CategorizeEndpoints in pkg/pro
 from simulation.kernel.records import Record
 
 
-class Candidate(Record):
+class ProxyEndpoint(Record):
     """One endpoint as a kube-proxy sees it."""
 
     address: str
@@ -19,7 +19,7 @@ class Candidate(Record):
     node_hints: tuple[str, ...] = ()
 
 
-class Place(Record):
+class ProxyLocation(Record):
     """The node and zone that a kube-proxy runs in."""
 
     node: str = ""
@@ -28,7 +28,7 @@ class Place(Record):
     """Whether it heeds hints that name nodes (PreferSameTrafficDistribution)."""
 
 
-class Policies(Record):
+class TrafficPolicies(Record):
     """A Service's traffic policies."""
 
     internal: str = "Cluster"
@@ -58,7 +58,9 @@ class Choice(Record):
     """Whether the Service has a usable endpoint anywhere; without one traffic is refused."""
 
 
-def choose(endpoints: list[Candidate], policies: Policies, place: Place) -> Choice:
+def categorize_endpoints(
+    endpoints: list[ProxyEndpoint], policies: TrafficPolicies, place: ProxyLocation
+) -> Choice:
     """Return the endpoints that a kube-proxy uses for each kind of traffic.
 
     1. Cluster traffic: ready endpoints, hinted ones if the hints are complete; if there is none
@@ -66,7 +68,7 @@ def choose(endpoints: list[Candidate], policies: Policies, place: Place) -> Choi
     2. Local traffic: the same on the node alone, without hints.
     3. A Service has any endpoint if one of either kind is usable on any node.
     """
-    cluster: list[Candidate] = []
+    cluster: list[ProxyEndpoint] = []
     if policies.uses_cluster:
         hinted = _usable_hints(endpoints, place)
         cluster = [each for each in endpoints if each.ready and _is_hinted(each, hinted, place)]
@@ -82,15 +84,15 @@ def choose(endpoints: list[Candidate], policies: Policies, place: Place) -> Choi
     return Choice(_addresses(cluster), _addresses(local), every, has_any)
 
 
-def _draining(endpoints: list[Candidate]) -> list[Candidate]:
+def _draining(endpoints: list[ProxyEndpoint]) -> list[ProxyEndpoint]:
     return [each for each in endpoints if each.serving and each.terminating]
 
 
-def _addresses(endpoints: list[Candidate]) -> tuple[str, ...]:
+def _addresses(endpoints: list[ProxyEndpoint]) -> tuple[str, ...]:
     return tuple(each.address for each in endpoints)
 
 
-def _usable_hints(endpoints: list[Candidate], place: Place) -> str:
+def _usable_hints(endpoints: list[ProxyEndpoint], place: ProxyLocation) -> str:
     """Return which hints are heeded: "node", "zone" or none, an empty text.
 
     A hint that is missing on one ready endpoint, or that leaves no endpoint, voids all of its kind.
@@ -106,7 +108,7 @@ def _usable_hints(endpoints: list[Candidate], place: Place) -> str:
     return ""
 
 
-def _is_hinted(endpoint: Candidate, hinted: str, place: Place) -> bool:
+def _is_hinted(endpoint: ProxyEndpoint, hinted: str, place: ProxyLocation) -> bool:
     if hinted == "node":
         return place.node in endpoint.node_hints
     return hinted == "" or place.zone in endpoint.zone_hints

@@ -11,7 +11,13 @@ from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service
-from simulation.kube.rules.amounts import Amounts, of, of_pod, of_whole, read
+from simulation.kube.rules.amounts import (
+    ResourceAmounts,
+    effective_pod_amounts,
+    parse_amounts,
+    pod_level_amounts,
+    to_amounts,
+)
 from simulation.kube.rules.pods import is_finished, qos_class
 
 ONE = Decimal(1)
@@ -28,7 +34,7 @@ PLAIN = ("cpu", "memory", "ephemeral-storage")
 """Resources that a quota may name without `requests.`."""
 
 
-def usage(obj: AnyObject, now: Instant) -> Amounts:
+def calculate_usage(obj: AnyObject, now: Instant) -> ResourceAmounts:
     """Return an object's usage, keyed by quota resource name."""
     info = KINDS[kind_of(obj)]
     found = {f"count/{info.full}": ONE}
@@ -48,17 +54,17 @@ def _is_charged(pod: Pod, now: Instant) -> bool:
     return not is_finished(pod) and (leaves is None or now <= leaves + grace)
 
 
-def _of_pod(pod: Pod) -> Amounts:
+def _of_pod(pod: Pod) -> ResourceAmounts:
     found = {"pods": ONE}
-    for name, amount in of_pod(pod, "requests").items():
+    for name, amount in effective_pod_amounts(pod, "requests").items():
         found[f"requests.{name}"] = amount
         if name in PLAIN or name.startswith("hugepages-"):
             found[name] = amount
-    limits = of_pod(pod, "limits")
+    limits = effective_pod_amounts(pod, "limits")
     return found | {f"limits.{name}": limits[name] for name in PLAIN if name in limits}
 
 
-def _of_service(service: Service) -> Amounts:
+def _of_service(service: Service) -> ResourceAmounts:
     spec = service.spec
     ports = Decimal(len(spec.ports)) if spec.type in NODE_PORT_SERVICE_TYPES else Decimal(0)
     if spec.rest.get("allocateLoadBalancerNodePorts") is False:
@@ -67,8 +73,10 @@ def _of_service(service: Service) -> Amounts:
     return {"services.loadbalancers": balanced, "services.nodeports": ports}
 
 
-def _of_claim(claim: PersistentVolumeClaim) -> Amounts:
-    asked = read((claim.spec.get("resources") or {}).get("requests")).get("storage", Decimal(0))
+def _of_claim(claim: PersistentVolumeClaim) -> ResourceAmounts:
+    asked = parse_amounts((claim.spec.get("resources") or {}).get("requests")).get(
+        "storage", Decimal(0)
+    )
     found = {"requests.storage": asked}
     name = claim.spec.get("storageClassName")
     if name:
@@ -77,21 +85,21 @@ def _of_claim(claim: PersistentVolumeClaim) -> Amounts:
     return found
 
 
-def unsaid(pod: Pod, counted: list[str]) -> str:
+def describe_missing_resources(pod: Pod, counted: list[str]) -> str:
     """List the requests and limits that a pod must set but doesn't ("limits.cpu for: web; …"), if any."""
     missing: dict[str, list[str]] = {}
     for each in pod.spec.containers + pod.spec.init_containers:
-        said = {f"requests.{name}" for name in of(each.resources.requests)}
-        said |= {f"limits.{name}" for name in of(each.resources.limits)}
+        said = {f"requests.{name}" for name in to_amounts(each.resources.requests)}
+        said |= {f"limits.{name}" for name in to_amounts(each.resources.limits)}
         for field in ("requests", "limits"):
-            said |= {f"{field}.{name}" for name in of_whole(pod.spec, field)}
+            said |= {f"{field}.{name}" for name in pod_level_amounts(pod.spec, field)}
         for name in counted:
             if name in MUST_BE_SET and (name if "." in name else f"requests.{name}") not in said:
                 missing.setdefault(name, []).append(each.name)
     return "; ".join(f"{name} for: {','.join(sorted(missing[name]))}" for name in sorted(missing))
 
 
-def is_about(quota: dict[str, Any], obj: AnyObject) -> bool:
+def matches_scopes(quota: dict[str, Any], obj: AnyObject) -> bool:
     """Return whether an object matches a quota's scopes. A quota without scopes matches everything."""
     wanted = [{"scopeName": name, "operator": "Exists"} for name in quota.get("scopes") or ()]
     wanted += (quota.get("scopeSelector") or {}).get("matchExpressions") or ()

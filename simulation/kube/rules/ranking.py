@@ -74,7 +74,7 @@ def _bucket(age: Duration) -> int:
     return nanoseconds.bit_length() - 1 if nanoseconds > 0 else -1
 
 
-def in_order_of_deletion(pods: list[RankedPod], ranked: bool = True) -> list[RankedPod]:
+def sort_for_deletion(pods: list[RankedPod], ranked: bool = True) -> list[RankedPod]:
     """Sort pods so that the first to be deleted comes first."""
 
     def by_rank(one: RankedPod, other: RankedPod) -> int:
@@ -83,7 +83,9 @@ def in_order_of_deletion(pods: list[RankedPod], ranked: bool = True) -> list[Ran
     return sorted(pods, key=cmp_to_key(by_rank))
 
 
-def to_delete(pods: list[RankedPod], related: list[RankedPod], count: int) -> list[RankedPod]:
+def select_pods_to_delete(
+    pods: list[RankedPod], related: list[RankedPod], count: int
+) -> list[RankedPod]:
     """Return the pods to delete. Order doesn't matter when all of them are deleted."""
     if count >= len(pods):
         return pods[:count]
@@ -92,7 +94,7 @@ def to_delete(pods: list[RankedPod], related: list[RankedPod], count: int) -> li
         if pod.phase not in {"Succeeded", "Failed"}:
             crowd[pod.node] = crowd.get(pod.node, 0) + 1
     placed = [_with_rank(pod, crowd.get(pod.node, 0)) for pod in pods]
-    return in_order_of_deletion(placed)[:count]
+    return sort_for_deletion(placed)[:count]
 
 
 def _with_rank(pod: RankedPod, rank: int) -> RankedPod:
@@ -111,7 +113,7 @@ def _with_rank(pod: RankedPod, rank: int) -> RankedPod:
     )
 
 
-def slow_start(count: int, first: int = 1) -> list[int]:
+def slow_start_batches(count: int, first: int = 1) -> list[int]:
     """Split `count` calls into batches of size 1, 2, 4, 8 and so on."""
     sizes: list[int] = []
     size = min(first, count)

@@ -9,12 +9,12 @@ from typing import Any
 
 from simulation.kernel.records import Record
 
-Rule = dict[str, Any]
+PolicyRule = dict[str, Any]
 """A rule as a role has it: apiGroups, resources, resourceNames, verbs, nonResourceURLs."""
 ANY = "*"
 
 
-class Question(Record):
+class RequestAttributes(Record):
     """An action to authorize, on a resource or a non-resource URL."""
 
     verb: str
@@ -27,7 +27,7 @@ class Question(Record):
     url: str = ""
 
 
-def allows(rule: Rule, asked: Question) -> bool:
+def rule_allows(rule: PolicyRule, asked: RequestAttributes) -> bool:
     """Return whether one rule allows a request."""
     if not _has(rule, "verbs", asked.verb):
         return False
@@ -41,12 +41,12 @@ def allows(rule: Rule, asked: Question) -> bool:
     )
 
 
-def _has(rule: Rule, field: str, value: str) -> bool:
+def _has(rule: PolicyRule, field: str, value: str) -> bool:
     given = rule.get(field) or ()
     return ANY in given or value in given
 
 
-def _has_resource(rule: Rule, resource: str) -> bool:
+def _has_resource(rule: PolicyRule, resource: str) -> bool:
     _, slash, part = resource.partition("/")
     return _has(rule, "resources", resource) or (
         bool(slash) and f"{ANY}/{part}" in (rule.get("resources") or ())
@@ -57,25 +57,25 @@ def _is_below(given: str, url: str) -> bool:
     return given in (ANY, url) or (given.endswith(ANY) and url.startswith(given[:-1]))
 
 
-def single(rules: Iterable[Rule]) -> Iterator[tuple[Rule, Question]]:
+def break_down_rules(rules: Iterable[PolicyRule]) -> Iterator[tuple[PolicyRule, RequestAttributes]]:
     """Yield rules with one verb, resource and name each, along with the request that each allows."""
     for rule in rules:
         for verb in rule.get("verbs") or ():
             for url in rule.get("nonResourceURLs") or ():
-                yield {"verbs": [verb], "nonResourceURLs": [url]}, Question(verb, url=url)
+                yield {"verbs": [verb], "nonResourceURLs": [url]}, RequestAttributes(verb, url=url)
             for group in rule.get("apiGroups") or ():
                 for resource in rule.get("resources") or ():
                     for name in rule.get("resourceNames") or ("",):
                         one = {"verbs": [verb], "apiGroups": [group], "resources": [resource]}
                         named = {**one, "resourceNames": [name]} if name else one
-                        yield named, Question(verb, group, resource, name=name)
+                        yield named, RequestAttributes(verb, group, resource, name=name)
 
 
-def beyond(held: list[Rule], wanted: Iterable[Rule]) -> list[str]:
+def find_uncovered_rules(held: list[PolicyRule], wanted: Iterable[PolicyRule]) -> list[str]:
     """Return the wanted permissions that the held rules don't cover, as the API server lists them."""
     missing: dict[str, list[str]] = {}
-    for one, asked in single(wanted):
-        if not any(allows(each, asked) for each in held):
+    for one, asked in break_down_rules(wanted):
+        if not any(rule_allows(each, asked) for each in held):
             without = {key: value for key, value in one.items() if key != "verbs"}
             missing.setdefault(json.dumps(without), []).append(asked.verb)
     return sorted(_as_text({**json.loads(text), "verbs": verbs}) for text, verbs in missing.items())
@@ -90,7 +90,7 @@ TITLES = {
 }
 
 
-def _as_text(rule: Rule) -> str:
+def _as_text(rule: PolicyRule) -> str:
     parts = (
         f"{title}:[{' '.join(json.dumps(each) for each in rule[field])}]"
         for field, title in TITLES.items()

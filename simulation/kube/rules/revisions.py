@@ -14,26 +14,26 @@ from simulation.kube.objects.pod import PodTemplateSpec
 from simulation.kube.objects.workload import ReplicaSet
 from simulation.kube.rules.names import HASH_LABEL
 
-NUMBER = re.compile(r"[0-9]{1,18}")
+INTEGER_PATTERN = re.compile(r"[0-9]{1,18}")
 REVISION = "deployment.kubernetes.io/revision"
-DESIRED = "deployment.kubernetes.io/desired-replicas"
-MAX = "deployment.kubernetes.io/max-replicas"
-HISTORY = "deployment.kubernetes.io/revision-history"
+DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas"
+MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
+REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 ROLLBACK_TO = "deprecated.deployment.rollback.to"
-NOT_COPIED = (LAST_APPLIED, REVISION, HISTORY, DESIRED, MAX, ROLLBACK_TO)
+NOT_COPIED = (LAST_APPLIED, REVISION, REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS, ROLLBACK_TO)
 """Annotations that neither a ReplicaSet takes from its Deployment nor a rollback brings back."""
 
 
 def revision_of(replicaset: ReplicaSet) -> int:
     """Return the revision a ReplicaSet is annotated with, 0 if it has none."""
-    return annotated(replicaset, REVISION) or 0
+    return int_annotation(replicaset, REVISION) or 0
 
 
-def annotated(obj: AnyObject, name: str) -> int | None:
+def int_annotation(obj: AnyObject, name: str) -> int | None:
     """Return an annotation as an integer, or None if it isn't a valid 64-bit integer."""
     text = obj.metadata.annotations.get(name, "")
-    return int(text) if NUMBER.fullmatch(text) else None
+    return int(text) if INTEGER_PATTERN.fullmatch(text) else None
 
 
 def without_hash(template: PodTemplateSpec) -> PodTemplateSpec:
@@ -43,7 +43,7 @@ def without_hash(template: PodTemplateSpec) -> PodTemplateSpec:
     return msgspec.structs.replace(template, metadata=metadata)
 
 
-def same_template(replicaset: ReplicaSet, template: PodTemplateSpec) -> bool:
+def has_template(replicaset: ReplicaSet, template: PodTemplateSpec) -> bool:
     """Return whether a ReplicaSet was created from this template."""
     return _are_alike(replicaset.spec.template, template)
 
@@ -53,17 +53,17 @@ def _are_alike(one: PodTemplateSpec, other: PodTemplateSpec) -> bool:
     return without_hash(one) == without_hash(other)
 
 
-def copied(annotations: dict[str, str]) -> dict[str, str]:
+def annotations_to_copy(annotations: dict[str, str]) -> dict[str, str]:
     """Return the annotations that a Deployment shares with its newest ReplicaSet."""
     return {key: text for key, text in annotations.items() if key not in NOT_COPIED}
 
 
-def kept(annotations: dict[str, str]) -> dict[str, str]:
+def annotations_to_keep(annotations: dict[str, str]) -> dict[str, str]:
     """Return the annotations that a Deployment keeps in a rollback."""
     return {key: text for key, text in annotations.items() if key in NOT_COPIED}
 
 
-def newest_annotations(
+def new_replica_set_annotations(
     annotations: dict[str, str], replicaset: ReplicaSet, latest: int
 ) -> dict[str, str]:
     """Return the annotations that the newest ReplicaSet should have (SetNewReplicaSetAnnotations).
@@ -71,13 +71,13 @@ def newest_annotations(
     It gets the Deployment's annotations and a revision above all others. Its earlier revisions move to the
     revision history, and its other annotations don't change.
     """
-    wanted = {**replicaset.metadata.annotations, **copied(annotations)}
+    wanted = {**replicaset.metadata.annotations, **annotations_to_copy(annotations)}
     if revision_of(replicaset) > latest:
         return wanted
     earlier = replicaset.metadata.annotations.get(REVISION, "")
     wanted[REVISION] = str(latest + 1)
     if earlier:
-        wanted[HISTORY] = _lengthened(wanted.get(HISTORY, ""), earlier)
+        wanted[REVISION_HISTORY] = _lengthened(wanted.get(REVISION_HISTORY, ""), earlier)
     return wanted
 
 

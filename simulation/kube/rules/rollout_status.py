@@ -10,7 +10,7 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.workload import Deployment, DeploymentStatus, ReplicaSet
 from simulation.kube.rules import deployments as rules
-from simulation.kube.rules.pods import REPLICA_FAILURE, condition, set_condition
+from simulation.kube.rules.pods import REPLICA_FAILURE, get_condition, set_condition
 
 replace = msgspec.structs.replace
 
@@ -37,7 +37,7 @@ NEWS = {COMPLETE: "rollout-finished", TIMED_OUT: "rollout-stuck"}
 """A new reason of the condition Progressing, and what that says of the rollout."""
 
 
-def status_of(
+def calculate_rollout_status(
     deployment: Deployment,
     new: ReplicaSet | None,
     old: list[ReplicaSet],
@@ -45,12 +45,12 @@ def status_of(
     now: Instant,
 ) -> DeploymentStatus:
     """Return a rollout's status with all conditions. Up to `unavailable` pods may be unavailable."""
-    status = counted(deployment, new, old, unavailable, now)
+    status = calculate_status(deployment, new, old, unavailable, now)
     conditions = _with_failure(status.conditions, [*([new] if new else []), *old], now)
     return replace(status, conditions=_with_progress(deployment, new, status, conditions, now))
 
 
-def counted(
+def calculate_status(
     deployment: Deployment,
     new: ReplicaSet | None,
     old: list[ReplicaSet],
@@ -77,14 +77,16 @@ def counted(
     return replace(status, conditions=conditions)
 
 
-def marked(deployment: Deployment, new: ReplicaSet | None, now: Instant) -> Deployment:
+def set_pre_scale_conditions(
+    deployment: Deployment, new: ReplicaSet | None, now: Instant
+) -> Deployment:
     """Return the Deployment with its paused, resumed or found-ReplicaSet condition set.
 
     This happens before any scaling (checkPausedConditions, getNewReplicaSet).
     """
     if not _has_deadline(deployment):
         return deployment
-    current = condition(deployment, PROGRESSING)
+    current = get_condition(deployment, PROGRESSING)
     reason = current.reason if current else ""
     if deployment.spec.paused and reason not in (PAUSED.reason, TIMED_OUT):
         return _saying(deployment, PAUSED, now)
@@ -96,12 +98,12 @@ def marked(deployment: Deployment, new: ReplicaSet | None, now: Instant) -> Depl
     return deployment
 
 
-def begun(deployment: Deployment, name: str, now: Instant) -> Deployment:
+def mark_replica_set_created(deployment: Deployment, name: str, now: Instant) -> Deployment:
     """Return the Deployment with a condition for the ReplicaSet that was just created (getNewReplicaSet).
 
     A resumed condition that was set at the same instant is kept.
     """
-    current = condition(deployment, PROGRESSING)
+    current = get_condition(deployment, PROGRESSING)
     told = (current.reason, current.last_update_time) if current is not None else ("", None)
     if not _has_deadline(deployment) or told == (RESUMED.reason, now):
         return deployment
@@ -140,7 +142,7 @@ def _with_failure(
     conditions: Conditions, newest_first: list[ReplicaSet], now: Instant
 ) -> Conditions:
     """Hand on what keeps a ReplicaSet from its size, the new one's first."""
-    found = (condition(each, REPLICA_FAILURE) for each in newest_first)
+    found = (get_condition(each, REPLICA_FAILURE) for each in newest_first)
     failure = next((each for each in found if each is not None), None)
     if failure is None:
         return _without(conditions, REPLICA_FAILURE)
@@ -157,10 +159,10 @@ def _with_progress(
     """Set the condition Progressing, as syncRolloutStatus does."""
     if not _has_deadline(deployment):
         return _without(conditions, PROGRESSING)
-    current = condition(deployment, PROGRESSING)
+    current = get_condition(deployment, PROGRESSING)
     if status.replicas == status.updated_replicas and current and current.reason == COMPLETE:
         return conditions
-    is_moving = rules.is_progressing(progress(deployment.status), progress(status))
+    is_moving = rules.is_progressing(progress_counts(deployment.status), progress_counts(status))
     said = _progress_said(deployment, new, status, current, is_moving, now)
     if said is None:
         return conditions
@@ -183,7 +185,7 @@ def _progress_said(
     """Return what is to be said of the progress, or None if what was said still holds."""
     name = new.metadata.name if new else deployment.metadata.name
     what = f'ReplicaSet "{name}"' if new else f'Deployment "{name}"'
-    if rules.is_complete(deployment.spec.replicas, progress(status)):
+    if rules.is_complete(deployment.spec.replicas, progress_counts(status)):
         return Condition(PROGRESSING, "True", COMPLETE, f"{what} has successfully progressed.")
     if is_moving:
         return Condition(PROGRESSING, "True", "ReplicaSetUpdated", f"{what} is progressing.")
@@ -195,23 +197,25 @@ def _progress_said(
     return None
 
 
-def progress(status: DeploymentStatus) -> rules.Progress:
+def progress_counts(status: DeploymentStatus) -> rules.Progress:
     """Return the status counts that measure a rollout's progress."""
     return rules.Progress(
         status.replicas, status.updated_replicas, status.ready_replicas, status.available_replicas
     )
 
 
-def news_of(deployment: Deployment, status: DeploymentStatus) -> str:
+def classify_status_change(deployment: Deployment, status: DeploymentStatus) -> str:
     """Return whether a new status means that the rollout finished, stalled or only changed its counts."""
-    before = condition(deployment, PROGRESSING)
+    before = get_condition(deployment, PROGRESSING)
     after = _of_type(status.conditions, PROGRESSING)
     if after is None or (before is not None and before.reason == after.reason):
         return "deployment-counted"
     return NEWS.get(after.reason, "deployment-counted")
 
 
-def deadline_in(deployment: Deployment, status: DeploymentStatus, now: Instant) -> Duration | None:
+def time_until_deadline(
+    deployment: Deployment, status: DeploymentStatus, now: Instant
+) -> Duration | None:
     """Return how long to wait before checking the progress deadline again."""
     found = _of_type(status.conditions, PROGRESSING)
     if found is None or found.reason in {COMPLETE, TIMED_OUT, PAUSED.reason}:

@@ -11,10 +11,10 @@ from collections.abc import Iterable
 from simulation.kernel.records import Record
 from simulation.kube.limits import PATTERNS_MAX
 from simulation.kube.objects.service import Ingress, IngressClass
-from simulation.kube.rules.ingress.options import PLAIN, Canary, Options
-from simulation.kube.rules.ingress.patterns import is_met
+from simulation.kube.rules.ingress.options import DEFAULT_OPTIONS, Canary, Options
+from simulation.kube.rules.ingress.patterns import matches_path
 
-BALANCER_ADDRESS = "203.0.113.10"
+LOAD_BALANCER_ADDRESS = "203.0.113.10"
 """Where users find the balancer in front of the ingress controllers; from a block that RFC 5737
 keeps for examples."""
 
@@ -28,7 +28,7 @@ EXACT = "Exact"
 PREFIX = "Prefix"
 
 
-class Rule(Record):
+class RouteRule(Record):
     """A host and path, and the backend they route to."""
 
     host: str
@@ -38,7 +38,7 @@ class Rule(Record):
     """Empty where ingress-nginx answers itself: 404."""
     default: bool = False
     """Taken when no other rule of its host matches."""
-    options: Options = PLAIN
+    options: Options = DEFAULT_OPTIONS
     canary: Canary | None = None
     ingress: str = ""
     """Where it stands, "namespace/name"."""
@@ -90,17 +90,17 @@ def host_rank(rule: str, request: str) -> int:
     return 0
 
 
-def _order(rule: Rule, host: str) -> tuple[int, int, bool]:
+def _order(rule: RouteRule, host: str) -> tuple[int, int, bool]:
     length = len(rule.path.rstrip("/"))
     return host_rank(rule.host, host), length, rule.path_type == EXACT
 
 
-def route(rules: list[Rule], host: str, path: str) -> Rule | None:
+def match_rule(rules: list[RouteRule], host: str, path: str) -> RouteRule | None:
     """Return the rule that matches a request, or None."""
     best_host = max((host_rank(each.host, host) for each in rules), default=0)
     server = [each for each in rules if host_rank(each.host, host) == best_host > 0]
     named = [each for each in server if not each.default]
-    if any(is_pattern(each) for each in named):
+    if any(uses_regex(each) for each in named):
         found = _first_met(named, path)
     else:
         meant = [each for each in named if path_matches(each.path, each.path_type, path)]
@@ -109,20 +109,20 @@ def route(rules: list[Rule], host: str, path: str) -> Rule | None:
     return found if found is not None and found.backend else None
 
 
-def is_pattern(rule: Rule) -> bool:
+def uses_regex(rule: RouteRule) -> bool:
     """Return whether a rule turns all paths of its host into regular expressions."""
     options = rule.options
     return options.use_regex or options.rewrite_target not in ("", rule.path)
 
 
-def _first_met(server: list[Rule], path: str) -> Rule | None:
+def _first_met(server: list[RouteRule], path: str) -> RouteRule | None:
     """Return the first of a host's locations that a path meets, the longest expression first."""
     exact = [each.path for each in server if each.path_type == EXACT]
     ordered = sorted(server, key=lambda each: each.path, reverse=True)
     ordered.sort(key=lambda each: len(each.path), reverse=True)
     for each in ordered[:PATTERNS_MAX]:
         # A plain prefix beside an exact path of the same text keeps what lies below it.
-        is_below = each.path_type == PREFIX and each.path in exact and not is_pattern(each)
-        if is_met(each.path.rstrip("/") + "/" if is_below else each.path, path):
+        is_below = each.path_type == PREFIX and each.path in exact and not uses_regex(each)
+        if matches_path(each.path.rstrip("/") + "/" if is_below else each.path, path):
             return each
     return None

@@ -51,7 +51,7 @@ class Schedule(Record):
 
 
 @cache
-def read(text: str) -> Schedule:
+def parse_schedule(text: str) -> Schedule:
     """Parse a schedule that the API server has accepted."""
     if text.startswith("@every "):
         spans = EVERY.findall(text.removeprefix("@every "))
@@ -85,9 +85,11 @@ def _values(word: str, least: int, greatest: int, names: tuple[str, ...]) -> fro
     return frozenset(found)
 
 
-def next_after(text: str, after: Instant, calendar: Calendar, zone: str = "") -> Instant | None:
+def next_schedule_time(
+    text: str, after: Instant, calendar: Calendar, zone: str = ""
+) -> Instant | None:
     """Return the first scheduled time after an instant, or None if there is none."""
-    schedule = read(text)
+    schedule = parse_schedule(text)
     clock = calendar.clock(after, zone)
     if schedule.every:
         return after - clock.past_minute % SECOND + schedule.every
@@ -125,21 +127,21 @@ def _is_day(schedule: Schedule, clock: LocalTime) -> bool:
     return by_number or by_name
 
 
-def latest(
+def most_recent_schedule_time(
     text: str, since: Instant, now: Instant, calendar: Calendar, zone: str = ""
 ) -> tuple[Instant | None, int]:
     """Return the latest scheduled time since an instant, and roughly how many have passed
     (mostRecentScheduleTime).
     """
-    first = next_after(text, since, calendar, zone)
+    first = next_schedule_time(text, since, calendar, zone)
     if first is None or now < first:
         return None, 0
-    second = next_after(text, first, calendar, zone)
+    second = next_schedule_time(text, first, calendar, zone)
     if second is None or now < second:
         return first, 1
     between = second - first
     missed = (now - first) // between + 1
-    found, at = None, next_after(text, first + (missed - 2) * between, calendar, zone)
+    found, at = None, next_schedule_time(text, first + (missed - 2) * between, calendar, zone)
     while at is not None and at <= now:
-        found, at = at, next_after(text, at, calendar, zone)
+        found, at = at, next_schedule_time(text, at, calendar, zone)
     return found, missed

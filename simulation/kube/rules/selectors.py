@@ -6,7 +6,7 @@ Need = tuple[str, str, Iterable[str]]
 """Key, operator and values of an expression."""
 
 
-def in_go(labels: Mapping[str, str], needs: Iterable[Need] = ()) -> str:
+def format_go_selector(labels: Mapping[str, str], needs: Iterable[Need] = ()) -> str:
     """Format labels and expressions the way Go prints a LabelSelector."""
     of_labels = "".join(f"{key}: {value}," for key, value in sorted(labels.items()))
     of_needs = "".join(

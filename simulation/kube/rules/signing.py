@@ -40,7 +40,7 @@ def _bytes(text: str, wanted: str) -> bytes | None:
 
 
 @lru_cache(maxsize=64)
-def requested(request: str) -> Certificate | None:
+def parse_csr(request: str) -> Certificate | None:
     """Parse a CertificateSigningRequest's `spec.request`. Return None if it isn't a valid request."""
     try:
         text = base64.b64decode("".join(request.split()), validate=True).decode("ascii")
@@ -50,7 +50,9 @@ def requested(request: str) -> Certificate | None:
         return None
 
 
-def issued(paper: Certificate, usages: Iterable[str], begins: str, ends: str, serial: int) -> str:
+def issue_certificate(
+    paper: Certificate, usages: Iterable[str], begins: str, ends: str, serial: int
+) -> str:
     """Return a signed certificate for a request."""
     asked = tuple(usages)
     uses = [USAGES[each] for each in asked if each in USAGES]
@@ -70,7 +72,7 @@ def issued(paper: Certificate, usages: Iterable[str], begins: str, ends: str, se
 
 
 @lru_cache(maxsize=64)
-def holder(certificate: str) -> tuple[str, tuple[str, ...]] | None:
+def certificate_identity(certificate: str) -> tuple[str, tuple[str, ...]] | None:
     """Return a certificate's user and groups, or None if another authority signed it."""
     try:
         content = _bytes(certificate, CERTIFICATE)

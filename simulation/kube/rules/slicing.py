@@ -15,7 +15,7 @@ ENDPOINTS_PER_SLICE = 100
 Ports = tuple[EndpointPort, ...]
 
 
-class Wanted(Record):
+class DesiredEndpoint(Record):
     """A pod's endpoint, and the ports that its slice must have."""
 
     ports: Ports
@@ -30,7 +30,7 @@ class Filled(Record):
     endpoints: tuple[Endpoint, ...]
 
 
-class Packing(Record):
+class SliceChanges(Record):
     """The changes to make to a Service's slices."""
 
     filled: list[Filled]
@@ -40,23 +40,25 @@ class Packing(Record):
     """Whose endpoints are not yet listed as they are."""
 
 
-def pod_of(endpoint: Endpoint) -> str:
+def endpoint_pod_name(endpoint: Endpoint) -> str:
     """Return the name of an endpoint's pod, which is in the Service's namespace."""
     return endpoint.target_ref.name if endpoint.target_ref is not None else ""
 
 
-def packed(endpoints: list[Endpoint], size: int = ENDPOINTS_PER_SLICE) -> list[list[Endpoint]]:
+def pack_endpoints(
+    endpoints: list[Endpoint], size: int = ENDPOINTS_PER_SLICE
+) -> list[list[Endpoint]]:
     """Split endpoints into slices of at most `size`. There is always at least one slice."""
     starts = range(0, max(len(endpoints), 1), size)
     return [endpoints[start : start + size] for start in starts]
 
 
-def repacked(
+def reconcile_slices(
     slices: Sequence[EndpointSlice],
-    wanted: Mapping[str, Wanted | None],
+    wanted: Mapping[str, DesiredEndpoint | None],
     touched: Collection[str] | None = None,
     size: int = ENDPOINTS_PER_SLICE,
-) -> Packing:
+) -> SliceChanges:
     """Return the changes that bring the slices up to date with the pods.
 
     wanted: the pods that are looked at; None is one that shall not be listed.
@@ -85,7 +87,7 @@ def repacked(
     is_empty = len(free) == len(slices) and not any(groups.values())
     filled: list[Filled] = []
     for ports, chunk in [
-        (ports, e) for ports, rest in groups.items() if rest for e in packed(rest, size)
+        (ports, e) for ports, rest in groups.items() if rest for e in pack_endpoints(rest, size)
     ]:
         filled.append(Filled(free.pop(0) if free else None, ports, tuple(chunk)))
     if is_empty:
@@ -94,10 +96,10 @@ def repacked(
         filled.append(Filled(bare, (), ()))
     for each in slices:
         if content.get(each.metadata.name):
-            endpoints = tuple(sorted(content[each.metadata.name], key=pod_of))
+            endpoints = tuple(sorted(content[each.metadata.name], key=endpoint_pod_name))
             filled.append(Filled(each, each.ports, endpoints))
     changed = [each for each in filled if each.slice is None or _differs(each, each.slice)]
-    return Packing(sorted(changed, key=_first), free, list(pods))
+    return SliceChanges(sorted(changed, key=_first), free, list(pods))
 
 
 def _fill_up(
@@ -126,8 +128,8 @@ def _differs(filled: Filled, slice: EndpointSlice) -> bool:
 
 def _staying(
     slice: EndpointSlice,
-    wanted: Mapping[str, Wanted | None],
-    homeless: dict[str, Wanted],
+    wanted: Mapping[str, DesiredEndpoint | None],
+    homeless: dict[str, DesiredEndpoint],
     pods: dict[str, None],
 ) -> list[Endpoint]:
     """Return the endpoints that stay in a slice, and record the pods whose entries change."""
@@ -147,4 +149,4 @@ def _staying(
 
 
 def _first(filled: Filled) -> str:
-    return pod_of(filled.endpoints[0]) if filled.endpoints else ""
+    return endpoint_pod_name(filled.endpoints[0]) if filled.endpoints else ""

@@ -18,7 +18,7 @@ REVISION_LABEL = "controller-revision-hash"
 ORDINAL = re.compile(r"(.*)-([0-9]{1,10})")
 
 
-class Step(Record):
+class PodAction(Record):
     """A pod to create, or a pod to delete and the reason."""
 
     ordinal: int
@@ -37,7 +37,7 @@ def ordinal_of(owner: StatefulSet, pod: Pod) -> int | None:
     return int(found[2]) if found and found[1] == owner.metadata.name else None
 
 
-def ordinals_of(owner: StatefulSet) -> range:
+def desired_ordinals(owner: StatefulSet) -> range:
     """Return the ordinals of the desired pods."""
     first = start_of(owner)
     return range(first, first + owner.spec.replicas)
@@ -49,7 +49,7 @@ def partition_of(owner: StatefulSet) -> int:
     return start_of(owner) + ((rolling.partition or 0) if rolling is not None else 0)
 
 
-def is_of_old(owner: StatefulSet, ordinal: int) -> bool:
+def uses_current_revision(owner: StatefulSet, ordinal: int) -> bool:
     """Return whether a missing pod is created from the current revision instead of the update revision."""
     is_rolling = owner.spec.update_strategy.type == "RollingUpdate"
     return is_rolling and ordinal < partition_of(owner)
@@ -62,11 +62,11 @@ def is_healthy(owner: StatefulSet, pod: Pod | None, now: Instant) -> bool:
     return is_available(pod, owner.spec.min_ready_seconds, now)
 
 
-def within_reach(owner: StatefulSet, pods: dict[int, Pod], now: Instant) -> list[int]:
+def unblocked_ordinals(owner: StatefulSet, pods: dict[int, Pod], now: Instant) -> list[int]:
     """Return the ordinals that can be processed now. Later ones wait for an unhealthy pod."""
     is_ordered = owner.spec.pod_management_policy != "Parallel"
     reached: list[int] = []
-    for ordinal in ordinals_of(owner):
+    for ordinal in desired_ordinals(owner):
         pod = pods.get(ordinal)
         if pod is not None and is_finished(pod):
             return reached
@@ -78,21 +78,21 @@ def within_reach(owner: StatefulSet, pods: dict[int, Pod], now: Instant) -> list
     return sorted(pods)
 
 
-def next_steps(
+def plan_pod_actions(
     owner: StatefulSet, pods: dict[int, Pod], newest: str, most: int, now: Instant
-) -> list[Step]:
+) -> list[PodAction]:
     """Return up to `most` actions that can be taken now. `newest` is the name of the update revision."""
-    wanted, is_ordered = ordinals_of(owner), owner.spec.pod_management_policy != "Parallel"
-    found: list[Step] = []
+    wanted, is_ordered = desired_ordinals(owner), owner.spec.pod_management_policy != "Parallel"
+    found: list[PodAction] = []
     is_blocked = False
     for ordinal in wanted:
         pod = pods.get(ordinal)
         if pod is None:
-            found.append(Step(ordinal))
+            found.append(PodAction(ordinal))
         elif is_finished(pod):
             is_blocked = True
             if not is_terminating(pod):
-                found.append(Step(ordinal, pod, "renews"))
+                found.append(PodAction(ordinal, pod, "renews"))
         if is_ordered and not is_healthy(owner, pod, now):
             return found
         if len(found) >= most:
@@ -108,11 +108,13 @@ def next_steps(
 
 def _removals(
     owner: StatefulSet, pods: dict[int, Pod], surplus: list[int], is_ordered: bool, now: Instant
-) -> list[Step]:
+) -> list[PodAction]:
     """Return which pods beyond the wanted number go now."""
     if not is_ordered:
         return [
-            Step(each, pods[each], "deletes") for each in surplus if not is_terminating(pods[each])
+            PodAction(each, pods[each], "deletes")
+            for each in surplus
+            if not is_terminating(pods[each])
         ]
     if not surplus or is_terminating(pods[surplus[0]]):
         return []
@@ -121,12 +123,12 @@ def _removals(
     waits = any(not is_healthy(owner, pods[each], now) for each in lower)
     if waits and not is_healthy(owner, pods[last], now):
         return []
-    return [Step(last, pods[last], "deletes")]
+    return [PodAction(last, pods[last], "deletes")]
 
 
 def _update(
     owner: StatefulSet, pods: dict[int, Pod], wanted: range, newest: str, now: Instant
-) -> list[Step]:
+) -> list[PodAction]:
     """Return the pod that is replaced next, because its template is not the newest."""
     if owner.spec.update_strategy.type != "RollingUpdate":
         return []
@@ -134,7 +136,7 @@ def _update(
         pod = pods.get(ordinal)
         is_old = pod is not None and pod.metadata.labels.get(REVISION_LABEL) != newest
         if pod is not None and is_old and not is_terminating(pod):
-            return [Step(ordinal, pod, "updates")]
+            return [PodAction(ordinal, pod, "updates")]
         if not is_healthy(owner, pod, now):
             return []
     return []

@@ -28,12 +28,12 @@ def tolerates(toleration: Toleration, taint: Taint) -> bool:
     return toleration.operator == "Exists"
 
 
-def tolerated(taint: Taint, tolerations: Iterable[Toleration]) -> bool:
+def is_tolerated(taint: Taint, tolerations: Iterable[Toleration]) -> bool:
     """Tell whether any toleration covers a taint."""
     return any(tolerates(each, taint) for each in tolerations)
 
 
-def minimum(tolerations: Iterable[Toleration]) -> Duration | None:
+def min_toleration_time(tolerations: Iterable[Toleration]) -> Duration | None:
     """Return the shortest tolerationSeconds: None if all are unlimited, 0 if there are no tolerations."""
     every = list(tolerations)
     if not every:

@@ -16,7 +16,7 @@ LABEL_KEY = re.compile(
 )
 INTEGER = re.compile(r"^[+-]?[0-9]+$")
 NAME_FIELD = "metadata.name"
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+REQUIRED_DURING_SCHEDULING = "requiredDuringSchedulingIgnoredDuringExecution"
 INT64 = 1 << 63
 
 
@@ -38,8 +38,8 @@ class Requirement(Record):
             return value is not None
         if self.operator == "DoesNotExist":
             return value is None
-        found = None if value is None else integer(value)
-        bound = integer(self.values[0])
+        found = None if value is None else parse_int64(value)
+        bound = parse_int64(self.values[0])
         if found is None or bound is None:
             return False
         return found > bound if self.operator == "Gt" else found < bound
@@ -51,11 +51,11 @@ class Requirement(Record):
         if self.operator in ("Exists", "DoesNotExist"):
             return not self.values
         if self.operator in ("Gt", "Lt"):
-            return len(self.values) == 1 and integer(self.values[0]) is not None
+            return len(self.values) == 1 and parse_int64(self.values[0]) is not None
         return bool(self.values) and all(map(is_label_value, self.values))
 
 
-def integer(text: str) -> int | None:
+def parse_int64(text: str) -> int | None:
     """Parse an integer. Return None if it isn't a valid Go int64."""
     if INTEGER.match(text) is None:
         return None
@@ -83,10 +83,10 @@ class Selector(Record):
 
     def and_labels(self, labels: dict[str, str]) -> "Selector":
         """Return the selector that asks for these labels as well."""
-        return Selector(self.requirements + selector_of(labels).requirements)
+        return Selector(self.requirements + selector_from_labels(labels).requirements)
 
 
-def selector_of(match_labels: dict[str, str]) -> Selector:
+def selector_from_labels(match_labels: dict[str, str]) -> Selector:
     """Return the selector that asks for exactly these labels."""
     return Selector(tuple(Requirement(key, "In", (match_labels[key],)) for key in match_labels))
 
@@ -159,7 +159,7 @@ class SpreadConstraint(Record):
     honor_taints: bool = False
 
 
-def requirements_of(given: Any) -> tuple[Requirement, ...]:
+def parse_requirements(given: Any) -> tuple[Requirement, ...]:
     """Parse the expressions of a selector in a manifest."""
     return tuple(
         Requirement(each["key"], each["operator"], tuple(map(str, each.get("values") or ())))
@@ -167,16 +167,17 @@ def requirements_of(given: Any) -> tuple[Requirement, ...]:
     )
 
 
-def node_term(given: dict[str, Any]) -> NodeTerm:
+def parse_node_term(given: dict[str, Any]) -> NodeTerm:
     """Parse a node affinity term in a manifest."""
     return NodeTerm(
-        requirements_of(given.get("matchExpressions")), requirements_of(given.get("matchFields"))
+        parse_requirements(given.get("matchExpressions")),
+        parse_requirements(given.get("matchFields")),
     )
 
 
-def required_nodes(affinity: dict[str, Any] | None) -> tuple[NodeTerm, ...] | None:
+def required_node_terms(affinity: dict[str, Any] | None) -> tuple[NodeTerm, ...] | None:
     """Return the terms that a pod's node must match one of, or None if any node will do."""
-    required = ((affinity or {}).get("nodeAffinity") or {}).get(REQUIRED)
+    required = ((affinity or {}).get("nodeAffinity") or {}).get(REQUIRED_DURING_SCHEDULING)
     if required is None:
         return None
-    return tuple(node_term(each) for each in required.get("nodeSelectorTerms") or ())
+    return tuple(parse_node_term(each) for each in required.get("nodeSelectorTerms") or ())

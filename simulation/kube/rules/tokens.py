@@ -8,15 +8,15 @@ import json
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import Instant
-from simulation.kube.rules.names import uid
+from simulation.kube.rules.names import generate_uid
 
 SIGNATURE_BYTES = 256
-AUTHORITY = "-----BEGIN CERTIFICATE-----\nThe certificate of a simulated cluster.\n-----END CERTIFICATE-----\n"
+CA_CERTIFICATE = "-----BEGIN CERTIFICATE-----\nThe certificate of a simulated cluster.\n-----END CERTIFICATE-----\n"
 
 
-def signed(dice: Dice, claims: dict[str, object], name: str, now: Instant) -> str:
+def generate_token(dice: Dice, claims: dict[str, object], name: str, now: Instant) -> str:
     """Return a token with these claims for the named ServiceAccount."""
-    header = {"alg": "RS256", "kid": uid(dice, "key", "", "service-account", 0)}
+    header = {"alg": "RS256", "kid": generate_uid(dice, "key", "", "service-account", 0)}
     parts = [json.dumps(each, separators=(",", ":")).encode() for each in (header, claims)]
     signature = bytes(
         dice.below(256, "signature", name, now, number) for number in range(SIGNATURE_BYTES)

@@ -15,9 +15,9 @@ from simulation.kube.rules.terms import (
     NodeTerm,
     Requirement,
     Selector,
-    node_term,
-    requirements_of,
-    selector_of,
+    parse_node_term,
+    parse_requirements,
+    selector_from_labels,
 )
 from simulation.machines import quantities
 
@@ -27,11 +27,11 @@ BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 PROVISIONER = "volume.kubernetes.io/storage-provisioner"
-OLD_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
+BETA_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
 OLD_CLASS = "volume.beta.kubernetes.io/storage-class"
 DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
-LATE_BINDING = "WaitForFirstConsumer"
+WAIT_FOR_FIRST_CONSUMER = "WaitForFirstConsumer"
 LOCAL_PATH = "rancher.io/local-path"
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
 COMMON_FIELDS = frozenset(
@@ -48,7 +48,7 @@ COMMON_FIELDS = frozenset(
 """Fields of a volume that do not say where it is."""
 
 
-class Where(Record):
+class NodeTopology(Record):
     """The fields of a node that volume node affinity matches against."""
 
     name: str
@@ -58,24 +58,24 @@ class Where(Record):
 # --- claims
 
 
-def class_of(claim: PersistentVolumeClaim) -> str:
+def storage_class_name(claim: PersistentVolumeClaim) -> str:
     """Return the name of a claim's StorageClass, or an empty string if it has none."""
     return str(
         claim.metadata.annotations.get(OLD_CLASS) or claim.spec.get("storageClassName") or ""
     )
 
 
-def volume_of(claim: PersistentVolumeClaim) -> str:
+def claim_volume_name(claim: PersistentVolumeClaim) -> str:
     """Return the name of the volume that a claim has or asks for."""
     return str(claim.spec.get("volumeName") or "")
 
 
 def is_bound(claim: PersistentVolumeClaim) -> bool:
     """Tell whether a claim has its volume."""
-    return bool(volume_of(claim)) and BIND_COMPLETED in claim.metadata.annotations
+    return bool(claim_volume_name(claim)) and BIND_COMPLETED in claim.metadata.annotations
 
 
-def asked_for(claim: PersistentVolumeClaim) -> Any:
+def requested_storage(claim: PersistentVolumeClaim) -> Any:
     """Return a claim's storage request, as written."""
     return ((claim.spec.get("resources") or {}).get("requests") or {}).get("storage") or "0"
 
@@ -109,20 +109,20 @@ def size_of(volume: AnyObject) -> Any:
     return (spec_of(volume).get("capacity") or {}).get("storage") or "0"
 
 
-def claimant_of(volume: AnyObject) -> str:
+def claim_ref_key(volume: AnyObject) -> str:
     """Return the namespace/name in a volume's claimRef, or an empty string if it has none."""
     reference = spec_of(volume).get("claimRef") or {}
     return f"{reference.get('namespace', '')}/{reference.get('name', '')}" if reference else ""
 
 
-def is_kept_for(volume: AnyObject, claim: PersistentVolumeClaim) -> bool:
+def is_volume_bound_to_claim(volume: AnyObject, claim: PersistentVolumeClaim) -> bool:
     """Return whether a volume's claimRef points to a claim."""
     meta = claim.metadata
     uid = (spec_of(volume).get("claimRef") or {}).get("uid")
-    return claimant_of(volume) == f"{meta.namespace}/{meta.name}" and uid in (None, "", meta.uid)
+    return claim_ref_key(volume) == f"{meta.namespace}/{meta.name}" and uid in (None, "", meta.uid)
 
 
-def reference_to(claim: PersistentVolumeClaim) -> Json:
+def build_claim_ref(claim: PersistentVolumeClaim) -> Json:
     """Return the claimRef that points to a claim."""
     meta = claim.metadata
     return {
@@ -135,15 +135,15 @@ def reference_to(claim: PersistentVolumeClaim) -> Json:
     }
 
 
-def terms_of(volume: AnyObject) -> tuple[NodeTerm, ...] | None:
+def node_affinity_terms(volume: AnyObject) -> tuple[NodeTerm, ...] | None:
     """Return the terms that a volume's node must match one of, or None if any node will do."""
     required = (spec_of(volume).get("nodeAffinity") or {}).get("required")
     if required is None:
         return None
-    return tuple(node_term(each) for each in required.get("nodeSelectorTerms") or ())
+    return tuple(parse_node_term(each) for each in required.get("nodeSelectorTerms") or ())
 
 
-def is_reachable(terms: tuple[NodeTerm, ...] | None, node: Where) -> bool:
+def is_reachable(terms: tuple[NodeTerm, ...] | None, node: NodeTopology) -> bool:
     """Tell whether a volume with these terms can be used on a node."""
     return terms is None or any(term.matches(node.name, node.labels) for term in terms)
 
@@ -151,24 +151,26 @@ def is_reachable(terms: tuple[NodeTerm, ...] | None, node: Where) -> bool:
 # --- which volume for which claim
 
 
-def mismatch(volume: AnyObject, claim: PersistentVolumeClaim) -> str:
+def check_volume_satisfies_claim(volume: AnyObject, claim: PersistentVolumeClaim) -> str:
     """Return why the volume that a claim names can't satisfy it."""
     spec = spec_of(volume)
     if volume.metadata.deletion_timestamp is not None:
         return f'the volume is marked for deletion "{volume.metadata.name}"'
-    if quantities.parse_quantity(size_of(volume)) < quantities.parse_quantity(asked_for(claim)):
+    if quantities.parse_quantity(size_of(volume)) < quantities.parse_quantity(
+        requested_storage(claim)
+    ):
         return "requested PV is too small"
-    if str(spec.get("storageClassName") or "") != class_of(claim):
+    if str(spec.get("storageClassName") or "") != storage_class_name(claim):
         return "storageClassName does not match"
     if _mode(spec) != _mode(claim.spec):
         return "incompatible volumeMode"
     return "" if _has_modes(spec, claim) else "incompatible accessMode"
 
 
-def best_match(
+def find_matching_volume(
     claim: PersistentVolumeClaim,
     volumes: Iterable[AnyObject],
-    node: Where | None = None,
+    node: NodeTopology | None = None,
     is_late: bool = False,
     taken: Collection[str] = (),
 ) -> AnyObject | None:
@@ -181,15 +183,15 @@ def best_match(
     for volume in volumes:
         spec = spec_of(volume)
         if volume.metadata.name in taken or (
-            spec.get("claimRef") and not is_kept_for(volume, claim)
+            spec.get("claimRef") and not is_volume_bound_to_claim(volume, claim)
         ):
             continue
         too_small = quantities.parse_quantity(size_of(volume)) < quantities.parse_quantity(
-            asked_for(claim)
+            requested_storage(claim)
         )
         if too_small or _mode(spec) != _mode(claim.spec):
             continue
-        can_be_there = node is None or is_reachable(terms_of(volume), node)
+        can_be_there = node is None or is_reachable(node_affinity_terms(volume), node)
         if spec.get("claimRef"):
             return volume if can_be_there else None
         if (
@@ -197,7 +199,7 @@ def best_match(
             or not can_be_there
             or volume.metadata.deletion_timestamp is not None
             or phase_of(volume) != "Available"
-            or str(spec.get("storageClassName") or "") != class_of(claim)
+            or str(spec.get("storageClassName") or "") != storage_class_name(claim)
             or not selector.matches(volume.metadata.labels)
             or not _has_modes(spec, claim)
         ):
@@ -206,7 +208,7 @@ def best_match(
     return min(found, key=_price, default=None)
 
 
-def best_of_least(
+def find_by_claim(
     claim: PersistentVolumeClaim, volumes: Iterable[AnyObject], is_late: bool
 ) -> AnyObject | None:
     """Return the volume for a claim that binds immediately, trying the fewest access modes first.
@@ -218,7 +220,9 @@ def best_of_least(
         spec = spec_of(volume)
         if _has_modes(spec, claim):
             by_modes.setdefault(len(spec.get("accessModes") or ()), []).append(volume)
-    matches = (best_match(claim, by_modes[each], is_late=is_late) for each in sorted(by_modes))
+    matches = (
+        find_matching_volume(claim, by_modes[each], is_late=is_late) for each in sorted(by_modes)
+    )
     return next((each for each in matches if each is not None), None)
 
 
@@ -236,8 +240,10 @@ def _has_modes(spec: Mapping[str, Any], claim: PersistentVolumeClaim) -> bool:
 
 def _selector(claim: PersistentVolumeClaim) -> Selector:
     given = claim.spec.get("selector") or {}
-    labels: tuple[Requirement, ...] = selector_of(given.get("matchLabels") or {}).requirements
-    return Selector(labels + requirements_of(given.get("matchExpressions")))
+    labels: tuple[Requirement, ...] = selector_from_labels(
+        given.get("matchLabels") or {}
+    ).requirements
+    return Selector(labels + parse_requirements(given.get("matchExpressions")))
 
 
 # --- classes
@@ -252,12 +258,15 @@ def default_class(classes: Iterable[AnyObject]) -> str:
     return named[0].metadata.name if named else ""
 
 
-def binds_late(storage_class: AnyObject | None) -> bool:
+def is_delay_binding_mode(storage_class: AnyObject | None) -> bool:
     """Return whether a StorageClass uses WaitForFirstConsumer."""
-    return storage_class is not None and storage_class.rest.get("volumeBindingMode") == LATE_BINDING
+    return (
+        storage_class is not None
+        and storage_class.rest.get("volumeBindingMode") == WAIT_FOR_FIRST_CONSUMER
+    )
 
 
-def topologies_of(storage_class: AnyObject) -> tuple[NodeTerm, ...] | None:
+def allowed_topologies(storage_class: AnyObject) -> tuple[NodeTerm, ...] | None:
     """Return where a StorageClass can provision volumes, or None if anywhere."""
     given = storage_class.rest.get("allowedTopologies")
     if not given:

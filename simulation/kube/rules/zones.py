@@ -20,11 +20,11 @@ QUEUE_PASS: Duration = 100
 """The queue of nodes to be tainted is gone through this often."""
 NEVER: Duration = -1
 REGION = "topology.kubernetes.io/region"
-ZONE = "topology.kubernetes.io/zone"
+ZONE_LABEL = "topology.kubernetes.io/zone"
 POOL_LABEL = "pool"
 """The label of nodes that were set up alike, and can go together."""
 EXCLUDED = "node.kubernetes.io/exclude-disruption"
-TAINT_OF = {"False": NOT_READY, "Unknown": UNREACHABLE}
+TAINT_BY_READY_STATUS = {"False": NOT_READY, "Unknown": UNREACHABLE}
 """Status of Ready to the NoExecute taint that follows from it."""
 
 
@@ -49,7 +49,7 @@ class Zone(State):
     """Nodes that are not ready and not tainted, in the order in which they are looked at."""
 
 
-class NodeMemory(State):
+class NodeMonitorState(State):
     """The state that the node controller keeps between health checks."""
 
     zones: dict[str, Zone] = {}
@@ -59,7 +59,7 @@ class NodeMemory(State):
     """No node is judged by what was noticed of it before: every one got a fresh start then."""
 
 
-class Seen(Record):
+class ObservedNode(Record):
     """A node as the node controller observes it."""
 
     name: str
@@ -73,7 +73,7 @@ class Seen(Record):
 
 def zone_of(labels: Mapping[str, str]) -> str:
     """Return the zone that a node's labels name; nodes without any share the unnamed one."""
-    region, zone = labels.get(REGION, ""), labels.get(ZONE, "")
+    region, zone = labels.get(REGION, ""), labels.get(ZONE_LABEL, "")
     return f"{region}/{zone}" if region or zone else ""
 
 
@@ -82,7 +82,7 @@ def counts_for_disruption(labels: Mapping[str, str]) -> bool:
     return EXCLUDED not in labels
 
 
-def state_of(ready: list[bool], unhealthy_percent: int = 55) -> ZoneState:
+def compute_zone_state(ready: list[bool], unhealthy_percent: int = 55) -> ZoneState:
     """Return a zone's state from the readiness of its nodes."""
     lost = ready.count(False)
     if lost and lost == len(ready):
@@ -101,7 +101,9 @@ def eviction_interval(state: ZoneState, size: int, settings: Settings) -> Durati
     return settings.node_eviction_interval
 
 
-def look(memory: NodeMemory, seen: Iterable[Seen], now: Instant, settings: Settings) -> bool:
+def monitor_node_health(
+    memory: NodeMonitorState, seen: Iterable[ObservedNode], now: Instant, settings: Settings
+) -> bool:
     """Check all nodes. Return whether all of them got a fresh start.
 
     A ready node loses its taint, and a node whose state changed swaps its taint, both immediately. Other
@@ -112,7 +114,7 @@ def look(memory: NodeMemory, seen: Iterable[Seen], now: Instant, settings: Setti
     orders: dict[str, str] = {}
     waiting: dict[str, list[str]] = {}
     for node in nodes:
-        wanted = TAINT_OF.get(node.status)
+        wanted = TAINT_BY_READY_STATUS.get(node.status)
         if node.status == "True" and node.taint:
             orders[node.name] = ""
         elif wanted is None or node.taint == wanted:
@@ -131,13 +133,16 @@ def look(memory: NodeMemory, seen: Iterable[Seen], now: Instant, settings: Setti
 
 
 def _handle_disruption(
-    memory: NodeMemory, nodes: list[Seen], now: Instant, settings: Settings
+    memory: NodeMonitorState, nodes: list[ObservedNode], now: Instant, settings: Settings
 ) -> bool:
     ready: dict[str, list[bool]] = {}
     for node in nodes:
         if node.counts:
             ready.setdefault(node.zone, []).append(node.status == "True")
-    states = {zone: state_of(each, settings.unhealthy_zone_percent) for zone, each in ready.items()}
+    states = {
+        zone: compute_zone_state(each, settings.unhealthy_zone_percent)
+        for zone, each in ready.items()
+    }
     if not states:
         return False
     were_all_lost = all(memory.zones[zone].state is ZoneState.FULL for zone in states)
@@ -166,21 +171,21 @@ def _set_interval(zone: Zone, interval: Duration, now: Instant) -> None:
     zone.interval = interval
 
 
-def is_stopped(memory: NodeMemory) -> bool:
+def is_eviction_stopped(memory: NodeMonitorState) -> bool:
     """Return whether all zones are down, so that no pod is evicted (master disruption mode)."""
     return bool(memory.zones) and all(
         zone.state is ZoneState.FULL for zone in memory.zones.values()
     )
 
 
-def next_turn(zone: Zone, now: Instant) -> Instant | None:
+def next_taint_at(zone: Zone, now: Instant) -> Instant | None:
     """Return when the next node in a zone's queue will be tainted, or None if never."""
     if not zone.waiting or zone.interval == NEVER:
         return None
     return max(now + QUEUE_PASS, zone.token_at)
 
 
-def take_turn(memory: NodeMemory, name: str, status: str, now: Instant) -> str:
+def pop_node_to_taint(memory: NodeMonitorState, name: str, status: str, now: Instant) -> str:
     """Spend one of a zone's tokens on the first node in its queue, and return the node's name.
 
     `status` is the node's current Ready status. A node that has recovered still uses up the token.
@@ -188,7 +193,7 @@ def take_turn(memory: NodeMemory, name: str, status: str, now: Instant) -> str:
     zone = memory.zones[name]
     node = zone.waiting.pop(0)
     zone.token_at = now + zone.interval
-    taint = TAINT_OF.get(status)
+    taint = TAINT_BY_READY_STATUS.get(status)
     if taint is not None:
         memory.orders[node] = taint
     return node

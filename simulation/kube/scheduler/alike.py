@@ -13,8 +13,13 @@ from typing import Any, NamedTuple
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import Bytes
 from simulation.kube.limits import SORTS_PER_NODE_MAX, TEMPLATES_KEPT_MAX
-from simulation.kube.scheduler.cycle import Scheduled
-from simulation.kube.scheduler.filtering import FILTERS, Filter, judge, nodes_wanted
+from simulation.kube.scheduler.cycle import ScheduleResult
+from simulation.kube.scheduler.filtering import (
+    FILTERS,
+    FilterPlugin,
+    num_feasible_nodes_to_find,
+    run_filter_plugins,
+)
 from simulation.kube.scheduler.infos import (
     HOSTNAME,
     ZONE,
@@ -22,21 +27,21 @@ from simulation.kube.scheduler.infos import (
     PodInfo,
     Skip,
     Snapshot,
-    default_normalised,
+    default_normalize_score,
 )
-from simulation.kube.scheduler.node_table import NodeTable
+from simulation.kube.scheduler.node_table import SchedulerCache
 from simulation.kube.scheduler.plugins import image_locality
-from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity, wants
+from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity, matches_node_affinity
 from simulation.kube.scheduler.plugins.node_resources import (
     NodeResourcesBalancedAllocation,
-    balanced,
-    least_allocated,
+    balanced_allocation_score,
+    least_allocated_score,
 )
 from simulation.kube.scheduler.plugins.pod_topology_spread import (
+    count_matching_pods,
     default_constraints,
     default_score,
-    matching_pods,
-    normalised,
+    normalize_spread_scores,
 )
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 
@@ -47,7 +52,7 @@ ABSENT: Bytes = -1
 EMPTY = Snapshot(())
 
 
-class Sort(NamedTuple):
+class NodeClass(NamedTuple):
     """The properties of a node that affect its score for one template."""
 
     room: int
@@ -78,15 +83,15 @@ class Template:
     def __init__(self, pod: PodInfo, order: Order) -> None:
         self.pod, self.order = pod, order
         states = [(plugin, plugin.prepare(pod, EMPTY)) for plugin in FILTERS]
-        self.filters: list[tuple[Filter, Any]] = [
+        self.filters: list[tuple[FilterPlugin, Any]] = [
             (plugin, state) for plugin, state in states if not isinstance(state, Skip)
         ]
         self.is_balanced = NodeResourcesBalancedAllocation().scores(pod, [], EMPTY) is not None
         spread = default_constraints(pod)
         self.selector = spread[0].selector if spread else None
-        self.images = [image_locality.normalised(image) for image in pod.images]
-        self.sorts: list[Sort | None] = [None]
-        self.numbers: dict[Sort, int] = {}
+        self.images = [image_locality.normalize_image_name(image) for image in pod.images]
+        self.sorts: list[NodeClass | None] = [None]
+        self.numbers: dict[NodeClass, int] = {}
         self.sort_at = [UNFIT] * (2 * len(order.nodes))
         """The number of each node's sort, twice in a row: then any window is one slice."""
         self.like_in: dict[str, int] = {}
@@ -101,9 +106,9 @@ class Template:
     def look_at(self, place: int) -> None:
         """Reclassify one node."""
         node, pod = self.order.nodes[place], self.pod
-        like = matching_pods(node, pod.namespace, self.selector)
+        like = count_matching_pods(node, pod.namespace, self.selector)
         zone = node.labels.get(ZONE)
-        counted = like if wants(pod, node) else 0
+        counted = like if matches_node_affinity(pod, node) else 0
         self.like_in[zone or ""] = self.like_in.get(zone or "", 0) + counted - self._like_at[place]
         self._like_at[place] = counted
         sizes = tuple(node.images.get(image, ABSENT) for image in self.images)
@@ -114,13 +119,17 @@ class Template:
                 self.holders[number] += (after != ABSENT) - (before != ABSENT)
             self._sizes_at[place] = sizes
         number = UNFIT
-        if judge(pod, node, self.filters)[1].ok:
-            room = least_allocated(pod, node) + (balanced(pod, node) if self.is_balanced else 0)
+        if run_filter_plugins(pod, node, self.filters)[1].ok:
+            room = least_allocated_score(pod, node) + (
+                balanced_allocation_score(pod, node) if self.is_balanced else 0
+            )
             soft = _TAINTS.soft_taints(pod, node)
-            number = self._number_of(Sort(room, soft, like, zone, HOSTNAME in node.labels, sizes))
+            number = self._number_of(
+                NodeClass(room, soft, like, zone, HOSTNAME in node.labels, sizes)
+            )
         self.sort_at[place] = self.sort_at[place + len(self.order.nodes)] = number
 
-    def _number_of(self, sort: Sort) -> int:
+    def _number_of(self, sort: NodeClass) -> int:
         number = self.numbers.get(sort)
         if number is None:
             number = self.numbers[sort] = len(self.sorts)
@@ -136,10 +145,10 @@ class Template:
             points_of = {sizes: self._image_points(sizes) for sizes in images}
             sums = [sort.room + points_of[sort.images] for sort in sorts]
         if any(sort.soft_taints for sort in sorts):
-            taints = default_normalised([sort.soft_taints for sort in sorts], reverse=True)
+            taints = default_normalize_score([sort.soft_taints for sort in sorts], reverse=True)
             sums = [each + 3 * points for each, points in zip(sums, taints, strict=True)]
         if self.selector is not None:
-            spread = normalised(self._spread_scores(sorts, hosts))
+            spread = normalize_spread_scores(self._spread_scores(sorts, hosts))
             sums = [each + 2 * points for each, points in zip(sums, spread, strict=True)]
         most = max(sums)
         return frozenset(
@@ -148,9 +157,9 @@ class Template:
 
     def _image_points(self, sizes: tuple[Bytes, ...]) -> int:
         present = [pair for pair in zip(sizes, self.holders, strict=True) if pair[0] != ABSENT]
-        return image_locality.points(present, len(sizes), len(self.order.nodes))
+        return image_locality.calculate_image_score(present, len(sizes), len(self.order.nodes))
 
-    def _spread_scores(self, sorts: list[Sort], hosts: int) -> list[int]:
+    def _spread_scores(self, sorts: list[NodeClass], hosts: int) -> list[int]:
         zones = len({sort.zone or "" for sort in sorts})
         known: dict[tuple[int | None, str | None], int] = {}
         for sort in sorts:
@@ -165,15 +174,15 @@ _TAINTS = TaintToleration()
 _AFFINITY = NodeAffinity()
 
 
-class Templates:
+class EquivalenceCache:
     """The node classes of recently scheduled templates, for one scheduler cache."""
 
-    def __init__(self, table: NodeTable) -> None:
+    def __init__(self, table: SchedulerCache) -> None:
         self._table = table
         self._order = Order(())
         self._templates: dict[tuple[object, ...], Template] = {}
 
-    def choose(self, pod: PodInfo, start: int, dice: Dice, attempt: int) -> Scheduled | None:
+    def choose(self, pod: PodInfo, start: int, dice: Dice, attempt: int) -> ScheduleResult | None:
         """Return what `schedule` would say; None if it has to be asked."""
         if self._table.with_affinity or pod.has_affinity() or pod.spread or pod.claims:
             return None
@@ -187,7 +196,7 @@ class Templates:
             return None
         return self._choose(self._template(pod), pod, start, dice, attempt)
 
-    def _choose_among(self, pod: PodInfo, only: tuple[str, ...]) -> Scheduled | None:
+    def _choose_among(self, pod: PodInfo, only: tuple[str, ...]) -> ScheduleResult | None:
         """Return the one node that a pod may run on, if it fits there: a daemon's pod has no choice."""
         place = self._order.place_of.get(only[0]) if len(only) == 1 else None
         count = len(self._order.nodes)
@@ -196,13 +205,17 @@ class Templates:
         node = self._order.nodes[place]
         states = ((plugin, plugin.prepare(pod, EMPTY)) for plugin in FILTERS)
         filters = [(plugin, state) for plugin, state in states if not isinstance(state, Skip)]
-        return Scheduled(node.name, {}, count) if judge(pod, node, filters)[1].ok else None
+        return (
+            ScheduleResult(node.name, {}, count)
+            if run_filter_plugins(pod, node, filters)[1].ok
+            else None
+        )
 
     def _choose(
         self, template: Template, pod: PodInfo, start: int, dice: Dice, attempt: int
-    ) -> Scheduled | None:
+    ) -> ScheduleResult | None:
         order, count = self._order, len(self._order.nodes)
-        enough = nodes_wanted(count)
+        enough = num_feasible_nodes_to_find(count)
         end, visited = start + enough, enough
         window, ranks = template.sort_at[start:end], order.ranks[start:end]
         if UNFIT in window:
@@ -217,7 +230,7 @@ class Templates:
         tied = sorted(compress(ranks, map(best.__contains__, window)))
         # As in the plain cycle, where one that fits alone is taken without a roll.
         chosen = tied[0] if len(tied) == 1 else dice.pick(tied, "scheduler tie", pod.uid, attempt)
-        return Scheduled(order.names[chosen], {}, visited)
+        return ScheduleResult(order.names[chosen], {}, visited)
 
     def _template(self, pod: PodInfo) -> Template:
         """Return the template of a pod, brought up to date."""

@@ -12,7 +12,7 @@ from typing import Protocol
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.filtering import Filtered, find_fitting, fit_error
+from simulation.kube.scheduler.filtering import FilterResult, find_nodes_that_fit, format_fit_error
 from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Snapshot
 from simulation.kube.scheduler.plugins.image_locality import ImageLocality
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
@@ -25,9 +25,9 @@ from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpr
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 from simulation.kube.scheduler.preemption import (
     Nomination,
+    is_waiting_for_victims,
     preempt,
-    waits_for_room,
-    with_more,
+    with_pods,
 )
 
 NO_NODES = "no nodes available to schedule pods"
@@ -56,7 +56,7 @@ SCORERS: tuple[tuple[Scorer, int], ...] = (
 """With the weights of the default profile."""
 
 
-class Scheduled(Record):
+class ScheduleResult(Record):
     """The node that was chosen for a pod."""
 
     node: str
@@ -81,14 +81,14 @@ class Unschedulable(Record):
     """Whether those pods are on their way out already: an earlier nomination stands."""
 
 
-def schedule(
+def schedule_pod(
     pod: PodInfo,
     snapshot: Snapshot,
     dice: Dice,
     start: int = 0,
     attempt: int = 0,
     nominated: tuple[PodInfo, ...] = (),
-) -> Scheduled | Unschedulable:
+) -> ScheduleResult | Unschedulable:
     """Choose a node for a pod, starting the search at index `start`.
 
     `nominated` holds the nominated pods of equal or higher priority.
@@ -96,9 +96,9 @@ def schedule(
     if not snapshot.nodes:
         return Unschedulable(NO_NODES, {}, ())
     expected = _with_nominated(snapshot, nominated)
-    found = find_fitting(pod, expected, start)
+    found = find_nodes_that_fit(pod, expected, start)
     if nominated and found.fitting:
-        alone = find_fitting(pod, snapshot, start)
+        alone = find_nodes_that_fit(pod, snapshot, start)
         names = [node.name for node in alone.fitting]
         if not names:
             return _unschedulable(pod, snapshot, alone)
@@ -106,14 +106,14 @@ def schedule(
     if not found.fitting:
         return _unschedulable(pod, expected, found)
     if len(found.fitting) == 1:
-        return Scheduled(found.fitting[0].name, {}, found.visited)
-    scores = score(pod, found.fitting, snapshot)
+        return ScheduleResult(found.fitting[0].name, {}, found.visited)
+    scores = prioritize_nodes(pod, found.fitting, snapshot)
     sums = {name: sum(by_plugin.values()) for name, by_plugin in scores.items()}
     best = max(sums.values())
     tied = sorted(name for name in sums if sums[name] == best)
     # v1.34 draws among equals; later versions take them in a racy order, which is no rule to copy.
     node = tied[0] if len(tied) == 1 else dice.pick(tied, "scheduler tie", pod.uid, attempt)
-    return Scheduled(node, scores, found.visited)
+    return ScheduleResult(node, scores, found.visited)
 
 
 def _with_nominated(snapshot: Snapshot, nominated: tuple[PodInfo, ...]) -> Snapshot:
@@ -124,13 +124,13 @@ def _with_nominated(snapshot: Snapshot, nominated: tuple[PodInfo, ...]) -> Snaps
     for pod in nominated:
         coming.setdefault(pod.nominated, []).append(pod)
     nodes = tuple(
-        with_more(node, coming[node.name]) if node.name in coming else node
+        with_pods(node, coming[node.name]) if node.name in coming else node
         for node in snapshot.nodes
     )
     return Snapshot(nodes, snapshot.namespaces, snapshot.budgets)
 
 
-def score(
+def prioritize_nodes(
     pod: PodInfo, candidates: list[NodeInfo], snapshot: Snapshot
 ) -> dict[str, dict[str, int]]:
     """Return the weighted scores by node and plugin."""
@@ -143,17 +143,17 @@ def score(
     return table
 
 
-def _unschedulable(pod: PodInfo, snapshot: Snapshot, found: Filtered) -> Unschedulable:
+def _unschedulable(pod: PodInfo, snapshot: Snapshot, found: FilterResult) -> Unschedulable:
     if found.rejected:
         # The plugin for device claims has prepared nothing by then and fails with these words.
-        text = fit_error(len(snapshot.nodes), {}, found.rejected, "not found")
+        text = format_fit_error(len(snapshot.nodes), {}, found.rejected, "not found")
         return Unschedulable(text, {}, tuple(sorted(set(found.plugins.values()))), found.visited)
     reasons = {name: verdict.reasons for name, verdict in found.verdicts.items()}
     resolvable = [name for name, verdict in found.verdicts.items() if verdict.resolvable]
     nomination, message = preempt(pod, snapshot, resolvable)
     # Since v1.34 the plugin for device claims answers at this point too, and always says this.
     postfilter = "" if nomination else f"no new claims to deallocate, {message}"
-    text = fit_error(len(snapshot.nodes), reasons, postfilter=postfilter)
+    text = format_fit_error(len(snapshot.nodes), reasons, postfilter=postfilter)
     plugins = tuple(sorted(set(found.plugins.values())))
-    waits = nomination is None and waits_for_room(pod, snapshot, resolvable)
+    waits = nomination is None and is_waiting_for_victims(pod, snapshot, resolvable)
     return Unschedulable(text, reasons, plugins, found.visited, nomination, waits)

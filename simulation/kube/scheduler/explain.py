@@ -4,10 +4,13 @@ It comes from the same plugins that make the decision, so no logic is duplicated
 """
 
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.cycle import score
-from simulation.kube.scheduler.filtering import FILTERS, find_fitting, fit_error
-from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Rejected, Skip, Snapshot
-from simulation.kube.scheduler.plugins.node_resources import Insufficient, insufficient
+from simulation.kube.scheduler.cycle import prioritize_nodes
+from simulation.kube.scheduler.filtering import FILTERS, find_nodes_that_fit, format_fit_error
+from simulation.kube.scheduler.infos import NodeInfo, PodInfo, PreFilterRejection, Skip, Snapshot
+from simulation.kube.scheduler.plugins.node_resources import (
+    InsufficientResource,
+    find_insufficient_resources,
+)
 
 
 class NodeExplanation(Record):
@@ -19,7 +22,7 @@ class NodeExplanation(Record):
     scores: dict[str, int]
     """Score plugin to its weighted points; empty for a node that is ruled out."""
     total: int
-    lacks: tuple[Insufficient, ...] = ()
+    lacks: tuple[InsufficientResource, ...] = ()
     """What it has too little of."""
 
     @property
@@ -40,14 +43,14 @@ class Explanation(Record):
 
 def explain(pod: PodInfo, snapshot: Snapshot) -> Explanation:
     """Ask every plugin about every node."""
-    found = find_fitting(pod, snapshot)
-    scores = score(pod, found.fitting, snapshot) if found.fitting else {}
+    found = find_nodes_that_fit(pod, snapshot)
+    scores = prioritize_nodes(pod, found.fitting, snapshot) if found.fitting else {}
     nodes = [_of_node(pod, node, found.states, scores) for node in snapshot.nodes]
     nodes.sort(key=lambda each: (not each.fits, -each.total, each.node))
     reasons = {name: verdict.reasons for name, verdict in found.verdicts.items()}
     message = ""
     if not found.fitting:
-        message = fit_error(len(snapshot.nodes), reasons, found.rejected)
+        message = format_fit_error(len(snapshot.nodes), reasons, found.rejected)
     return Explanation(pod.key, tuple(nodes), message)
 
 
@@ -60,12 +63,12 @@ def _of_node(
     verdicts: dict[str, tuple[str, ...]] = {}
     for plugin in FILTERS:
         state = states.get(plugin.name, Skip())
-        if isinstance(state, Rejected):
+        if isinstance(state, PreFilterRejection):
             verdicts[plugin.name] = (state.message,)
         elif isinstance(state, Skip):
             verdicts[plugin.name] = ()
         else:
             verdicts[plugin.name] = plugin.filter(pod, node, state).reasons
     points = scores.get(node.name, {})
-    lacks = tuple(insufficient(pod, node))
+    lacks = tuple(find_insufficient_resources(pod, node))
     return NodeExplanation(node.name, verdicts, points, sum(points.values()), lacks)

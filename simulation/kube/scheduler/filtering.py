@@ -10,12 +10,12 @@ from typing import Any, Protocol
 from simulation.kernel.records import Record
 from simulation.kube.scheduler.infos import (
     FITS,
+    FilterStatus,
     NodeInfo,
     PodInfo,
-    Rejected,
+    PreFilterRejection,
     Skip,
     Snapshot,
-    Verdict,
 )
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity
@@ -34,7 +34,7 @@ ALL_NODES_BELOW = 100
 """Smaller clusters are searched whole; in larger ones this many fitting nodes are enough."""
 
 
-class Filter(Protocol):
+class FilterPlugin(Protocol):
     """A plugin that can rule nodes out."""
 
     name: str
@@ -42,13 +42,13 @@ class Filter(Protocol):
     def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Any:
         """Return what the filter needs, Skip or Rejected."""
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: Any) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: Any) -> FilterStatus:
         """Judge one node."""
 
 
 _AFFINITY = NodeAffinity()
 
-FILTERS: tuple[Filter, ...] = (
+FILTERS: tuple[FilterPlugin, ...] = (
     NodeUnschedulable(),
     NodeName(),
     TaintToleration(),
@@ -64,11 +64,11 @@ FILTERS: tuple[Filter, ...] = (
 """In kube-scheduler's order."""
 
 
-class Filtered(Record):
+class FilterResult(Record):
     """The feasible nodes, and why the others failed."""
 
     fitting: list[NodeInfo]
-    verdicts: dict[str, Verdict]
+    verdicts: dict[str, FilterStatus]
     plugins: dict[str, str]
     """The plugin that ruled each node out."""
     states: dict[str, Any]
@@ -76,33 +76,33 @@ class Filtered(Record):
     rejected: str = ""
 
 
-def find_fitting(pod: PodInfo, snapshot: Snapshot, start: int = 0) -> Filtered:
+def find_nodes_that_fit(pod: PodInfo, snapshot: Snapshot, start: int = 0) -> FilterResult:
     """Run the filters until enough nodes fit."""
     states: dict[str, Any] = {}
-    active: list[tuple[Filter, Any]] = []
+    active: list[tuple[FilterPlugin, Any]] = []
     for plugin in FILTERS:
         state = plugin.prepare(pod, snapshot)
         states[plugin.name] = state
-        if isinstance(state, Rejected):
+        if isinstance(state, PreFilterRejection):
             rejected = {node.name: plugin.name for node in snapshot.nodes}
-            return Filtered([], {}, rejected, states, 0, state.message)
+            return FilterResult([], {}, rejected, states, 0, state.message)
         if not isinstance(state, Skip):
             active.append((plugin, state))
     only = _AFFINITY.named_nodes(pod)
     count = len(snapshot.nodes)
-    enough = nodes_wanted(count)
-    found = Filtered([], {}, {}, states, 0)
+    enough = num_feasible_nodes_to_find(count)
+    found = FilterResult([], {}, {}, states, 0)
     visited = 0
     for step in range(count):
         node = snapshot.nodes[(start + step) % count]
         visited += 1
         if only is not None and node.name not in only:
-            found.verdicts[node.name] = Verdict(
+            found.verdicts[node.name] = FilterStatus(
                 (f"node(s) didn't satisfy plugin(s) [{_AFFINITY.name}]",)
             )
             found.plugins[node.name] = _AFFINITY.name
             continue
-        plugin_name, verdict = judge(pod, node, active)
+        plugin_name, verdict = run_filter_plugins(pod, node, active)
         if verdict.ok:
             found.fitting.append(node)
             if len(found.fitting) >= enough:
@@ -110,10 +110,12 @@ def find_fitting(pod: PodInfo, snapshot: Snapshot, start: int = 0) -> Filtered:
         else:
             found.verdicts[node.name] = verdict
             found.plugins[node.name] = plugin_name
-    return Filtered(found.fitting, found.verdicts, found.plugins, states, visited)
+    return FilterResult(found.fitting, found.verdicts, found.plugins, states, visited)
 
 
-def judge(pod: PodInfo, node: NodeInfo, active: list[tuple[Filter, Any]]) -> tuple[str, Verdict]:
+def run_filter_plugins(
+    pod: PodInfo, node: NodeInfo, active: list[tuple[FilterPlugin, Any]]
+) -> tuple[str, FilterStatus]:
     """Return the first filter that a node fails, with its status."""
     for plugin, state in active:
         verdict = plugin.filter(pod, node, state)
@@ -122,7 +124,7 @@ def judge(pod: PodInfo, node: NodeInfo, active: list[tuple[Filter, Any]]) -> tup
     return "", FITS
 
 
-def nodes_wanted(count: int) -> int:
+def num_feasible_nodes_to_find(count: int) -> int:
     """Return how many feasible nodes are enough to stop the search."""
     if count < ALL_NODES_BELOW:
         return count
@@ -130,7 +132,7 @@ def nodes_wanted(count: int) -> int:
     return max(ALL_NODES_BELOW, count * percent // 100)
 
 
-def fit_error(
+def format_fit_error(
     total: int, reasons: dict[str, tuple[str, ...]], rejected: str = "", postfilter: str = ""
 ) -> str:
     """Return the text of FailedScheduling."""

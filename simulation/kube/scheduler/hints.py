@@ -10,11 +10,11 @@ from simulation.kernel.records import Record
 from simulation.kube.scheduler.infos import NodeInfo, PodInfo
 from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity
 from simulation.kube.scheduler.plugins.node_basics import NodeUnschedulable
-from simulation.kube.scheduler.plugins.node_resources import insufficient
+from simulation.kube.scheduler.plugins.node_resources import find_insufficient_resources
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 
 
-class Happening(Record):
+class ClusterEvent(Record):
     """A change that matters to the scheduler.
 
     It's an updated node, a scheduled pod that was added or removed, an existing PersistentVolumeClaim, or newly
@@ -30,56 +30,56 @@ class Happening(Record):
     storage: bool = False
 
 
-Hint = Callable[[PodInfo, Happening], bool]
+Hint = Callable[[PodInfo, ClusterEvent], bool]
 
 
-def _node_fits(pod: PodInfo, happening: Happening) -> bool:
+def _node_fits(pod: PodInfo, happening: ClusterEvent) -> bool:
     if happening.pod_gone is not None:
         return True
     node = happening.node
     if node is None:
         return False
     empty = NodeInfo(name=node.name, allocatable=node.allocatable)
-    return not insufficient(pod, empty)
+    return not find_insufficient_resources(pod, empty)
 
 
-def _node_tolerable(pod: PodInfo, happening: Happening) -> bool:
+def _node_tolerable(pod: PodInfo, happening: ClusterEvent) -> bool:
     node = happening.node
     return node is not None and TaintToleration().filter(pod, node, None).ok
 
 
-def _node_meant(pod: PodInfo, happening: Happening) -> bool:
+def _node_meant(pod: PodInfo, happening: ClusterEvent) -> bool:
     node = happening.node
     return node is not None and NodeAffinity().filter(pod, node, None).ok
 
 
-def _node_open(pod: PodInfo, happening: Happening) -> bool:
+def _node_open(pod: PodInfo, happening: ClusterEvent) -> bool:
     node = happening.node
     return node is not None and NodeUnschedulable().filter(pod, node, None).ok
 
 
-def _port_free(pod: PodInfo, happening: Happening) -> bool:
+def _port_free(pod: PodInfo, happening: ClusterEvent) -> bool:
     gone = happening.pod_gone
     return happening.node is not None or (gone is not None and bool(gone.host_ports))
 
 
-def _storage_there(pod: PodInfo, happening: Happening) -> bool:
+def _storage_there(pod: PodInfo, happening: ClusterEvent) -> bool:
     return happening.storage or _claim_there(pod, happening)
 
 
-def _claim_there(pod: PodInfo, happening: Happening) -> bool:
+def _claim_there(pod: PodInfo, happening: ClusterEvent) -> bool:
     return happening.node is not None or any(
         happening.claim == f"{pod.namespace}/{each}" for each in pod.claims
     )
 
 
-def _claim_free(pod: PodInfo, happening: Happening) -> bool:
+def _claim_free(pod: PodInfo, happening: ClusterEvent) -> bool:
     gone = happening.pod_gone
     shared = gone is not None and not set(gone.claims).isdisjoint(pod.claims)
     return shared or _claim_there(pod, happening)
 
 
-def _neighbour_wanted(pod: PodInfo, happening: Happening) -> bool:
+def _neighbour_wanted(pod: PodInfo, happening: ClusterEvent) -> bool:
     """By coming only those help that a pod wants beside it."""
     came = happening.pod_came
     if came is None or any(term.namespace_selector for term in pod.required_affinity):
@@ -89,7 +89,7 @@ def _neighbour_wanted(pod: PodInfo, happening: Happening) -> bool:
     )
 
 
-def _like_pod(pod: PodInfo, happening: Happening) -> bool:
+def _like_pod(pod: PodInfo, happening: ClusterEvent) -> bool:
     """Only pods that are spread together with this one make a difference."""
     other = happening.pod_came or happening.pod_gone
     if other is None:
@@ -118,7 +118,7 @@ HINTS: dict[str, Hint] = {
 VOLUME_PLUGINS = {"VolumeRestrictions", "VolumeBinding"}
 
 
-def may_help(plugins: tuple[str, ...], pod: PodInfo, happening: Happening) -> bool:
+def is_worth_requeuing(plugins: tuple[str, ...], pod: PodInfo, happening: ClusterEvent) -> bool:
     """Return whether an event could make a pod schedulable after these plugins rejected it."""
     if not plugins:
         # There were no nodes at all.

@@ -10,8 +10,8 @@ from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.rules.terms import AffinityTerm, NodeTerm, Selector, SpreadConstraint
 
-UNREQUESTED_CPU: MilliCpu = 100
-UNREQUESTED_MEMORY: Bytes = 200 * MIB
+DEFAULT_CPU_REQUEST: MilliCpu = 100
+DEFAULT_MEMORY_REQUEST: Bytes = 200 * MIB
 """What scoring assumes of a container without requests, or all such pods would share a node."""
 
 HOSTNAME = "kubernetes.io/hostname"
@@ -27,7 +27,7 @@ HostPort = tuple[str, str, int]
 """Address, protocol, port."""
 
 
-class ClaimNeeds(Record):
+class ClaimInfo(Record):
     """The node requirements of one of a pod's PersistentVolumeClaims."""
 
     name: str
@@ -85,7 +85,7 @@ class PodInfo(Record):
     """Whether it has claims to devices, which no node of a lab has."""
     claim_trouble: str = ""
     """Why one of them cannot be used, in the scheduler's words."""
-    claim_needs: tuple[ClaimNeeds, ...] = ()
+    claim_needs: tuple[ClaimInfo, ...] = ()
 
     @property
     def key(self) -> str:
@@ -153,7 +153,7 @@ class NodeInfo(State):
                 del self.alike[alike]
 
 
-class Budget(Record):
+class BudgetInfo(Record):
     """A PodDisruptionBudget as preemption sees it: its pods and the disruptions it allows."""
 
     namespace: str
@@ -179,10 +179,10 @@ class Snapshot(Record):
     """In the order in which the scheduler visits them: zones take turns."""
     namespaces: dict[str, dict[str, str]] = {}
     """The labels of each namespace."""
-    budgets: tuple[Budget, ...] = ()
+    budgets: tuple[BudgetInfo, ...] = ()
 
 
-class Verdict(Record):
+class FilterStatus(Record):
     """A filter plugin's result for one node."""
 
     reasons: tuple[str, ...] = ()
@@ -195,7 +195,7 @@ class Verdict(Record):
         return not self.reasons
 
 
-FITS = Verdict()
+FITS = FilterStatus()
 
 
 class Skip(Record):
@@ -205,13 +205,13 @@ class Skip(Record):
 SKIP = Skip()
 
 
-class Rejected(Record):
+class PreFilterRejection(Record):
     """The plugin rejects the pod for all nodes without checking any."""
 
     message: str
 
 
-def default_normalised(raw: list[int], reverse: bool) -> list[int]:
+def default_normalize_score(raw: list[int], reverse: bool) -> list[int]:
     """Scale scores to 0..100 relative to the highest (DefaultNormalizeScore)."""
     greatest = max(raw, default=0)
     if greatest == 0:

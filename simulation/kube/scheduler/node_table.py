@@ -12,16 +12,16 @@ from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
-from simulation.kube.rules.pod_resources import is_resized
+from simulation.kube.rules.pod_resources import has_pending_resize
 from simulation.kube.rules.pods import is_finished
-from simulation.kube.scheduler.hints import Happening
-from simulation.kube.scheduler.infos import REGION, ZONE, Budget, NodeInfo, PodInfo, Snapshot
+from simulation.kube.scheduler.hints import ClusterEvent
+from simulation.kube.scheduler.infos import REGION, ZONE, BudgetInfo, NodeInfo, PodInfo, Snapshot
 from simulation.kube.scheduler.pod_infos import (
-    budget_info,
-    node_facts,
-    pod_info,
+    build_budget_info,
+    build_pod_info,
     requests_of,
     started_at,
+    update_node_info,
 )
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -30,11 +30,11 @@ replace = msgspec.structs.replace
 STORAGE = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
 
 
-def _of_storage(change: Change) -> Happening | None:
+def _of_storage(change: Change) -> ClusterEvent | None:
     if change.new is None:
         return None
     is_claim = change.kind == "PersistentVolumeClaim"
-    return Happening(claim=change.key) if is_claim else Happening(storage=True)
+    return ClusterEvent(claim=change.key) if is_claim else ClusterEvent(storage=True)
 
 
 def is_placed(pod: object) -> bool:
@@ -44,7 +44,7 @@ def is_placed(pod: object) -> bool:
 
 def _asks_for_less(old: Pod, new: Pod) -> bool:
     """Tell whether a resize leaves more of a node to others."""
-    if not is_resized(old) and not is_resized(new):
+    if not has_pending_resize(old) and not has_pending_resize(new):
         return False
     before, after = requests_of(old), requests_of(new)
     return any(after.get(name, 0) < amount for name, amount in before.items())
@@ -64,7 +64,7 @@ def _weighs_the_same(a: PodInfo, b: PodInfo) -> bool:
     )
 
 
-class NodeTable:
+class SchedulerCache:
     """NodeInfos by name, with the pods on them."""
 
     def __init__(self) -> None:
@@ -73,7 +73,7 @@ class NodeTable:
         self._where: dict[str, str] = {}
         self._namespaces: dict[str, dict[str, str]] = {}
         self._order: tuple[NodeInfo, ...] | None = None
-        self._budgets: dict[str, Budget] = {}
+        self._budgets: dict[str, BudgetInfo] = {}
         self.with_affinity = 0
         """Pods with an opinion about the pods beside them."""
         self.turn = 0
@@ -82,22 +82,22 @@ class NodeTable:
         """Node to the turn of its latest change, the latest last."""
 
     @classmethod
-    def rebuild(cls, view: View, assumed: dict[str, str]) -> "NodeTable":
+    def rebuild(cls, view: View, assumed: dict[str, str]) -> "SchedulerCache":
         """Return the table of a view, with the pods that are assumed to go to a node."""
         table = cls()
         for key, namespace in view.items(Namespace):
             table._namespaces[key] = namespace.metadata.labels
         for key, budget in view.items(PodDisruptionBudget):
-            table._budgets[key] = budget_info(budget)
+            table._budgets[key] = build_budget_info(budget)
         for _, node in view.items(Node):
             assert isinstance(node, Node), f"{node} is no Node"
             table.node_changed(node)
         for key, pod in view.items(Pod):
             assert isinstance(pod, Pod), f"{pod} is no Pod"
             if is_placed(pod):
-                table.place(pod_info(pod), pod.spec.node_name)
+                table.place(build_pod_info(pod), pod.spec.node_name)
             elif key in assumed:
-                table.place(pod_info(pod), assumed[key])
+                table.place(build_pod_info(pod), assumed[key])
         return table
 
     def snapshot(self) -> Snapshot:
@@ -125,7 +125,7 @@ class NodeTable:
         if info is None:
             info = self._nodes[name] = NodeInfo(name=name)
         labels = info.labels
-        node_facts(node, info)
+        update_node_info(node, info)
         if name not in self._real or labels != info.labels:
             self._order = None
         self._real[name] = True
@@ -177,7 +177,7 @@ class NodeTable:
             self._nodes[node].remove(key)
             self._touch(node)
 
-    def follow(self, change: Change) -> Happening | None:
+    def follow(self, change: Change) -> ClusterEvent | None:
         """Follow one change and return it in the scheduler's words, None if it helps no pod."""
         old, new = change.old, change.new
         if change.kind == "Namespace":
@@ -188,13 +188,13 @@ class NodeTable:
         if change.kind == "PodDisruptionBudget":
             self._budgets.pop(change.key, None)
             if isinstance(new, PodDisruptionBudget):
-                self._budgets[change.key] = budget_info(new)
+                self._budgets[change.key] = build_budget_info(new)
             return None
         if change.kind == "Node":
             if isinstance(new, Node):
-                return Happening(node=self.node_changed(new))
+                return ClusterEvent(node=self.node_changed(new))
             self.node_gone(change.key)
-            return Happening(node_gone=True)
+            return ClusterEvent(node_gone=True)
         if change.kind in STORAGE:
             return _of_storage(change)
         if change.kind != "Pod":
@@ -203,15 +203,15 @@ class NodeTable:
             return self._follow_placed(old, new)
         if isinstance(old, Pod) and is_placed(old):
             self.withdraw(change.key)
-            return Happening(pod_gone=pod_info(old))
+            return ClusterEvent(pod_gone=build_pod_info(old))
         return None
 
-    def _follow_placed(self, old: object, new: Pod) -> Happening | None:
-        info = self._renewed(old, new) or pod_info(new)
+    def _follow_placed(self, old: object, new: Pod) -> ClusterEvent | None:
+        info = self._renewed(old, new) or build_pod_info(new)
         self.place(info, new.spec.node_name)
         if not isinstance(old, Pod) or not is_placed(old):
-            return Happening(pod_came=info)
-        return Happening(pod_gone=pod_info(old)) if _asks_for_less(old, new) else None
+            return ClusterEvent(pod_came=info)
+        return ClusterEvent(pod_gone=build_pod_info(old)) if _asks_for_less(old, new) else None
 
     def _renewed(self, old: object, new: Pod) -> PodInfo | None:
         """Return what is known of a pod of which nothing changed but its node and its status."""
@@ -222,7 +222,7 @@ class NodeTable:
         is_same = old.metadata.labels == new.metadata.labels and (
             old.spec is new.spec or replace(old.spec, node_name=new.spec.node_name) == new.spec
         )
-        is_same = is_same and not is_resized(old) and not is_resized(new)
+        is_same = is_same and not has_pending_resize(old) and not has_pending_resize(new)
         if not is_same:
             return None
         started = started_at(new)

@@ -13,40 +13,44 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.service import Service
-from simulation.kube.rules.pod_resources import amounts_in, can_be_shared, counted
+from simulation.kube.rules.pod_resources import (
+    is_pod_level_resource,
+    parse_quantities,
+    with_scheduling_requests,
+)
 from simulation.kube.rules.terms import (
-    REQUIRED,
+    REQUIRED_DURING_SCHEDULING,
     AffinityTerm,
     Requirement,
     Selector,
     SpreadConstraint,
-    node_term,
-    required_nodes,
-    requirements_of,
-    selector_of,
+    parse_node_term,
+    parse_requirements,
+    required_node_terms,
+    selector_from_labels,
 )
 from simulation.kube.rules.volumes import claim_names
 from simulation.kube.scheduler.infos import (
     ANY_ADDRESS,
+    DEFAULT_CPU_REQUEST,
+    DEFAULT_MEMORY_REQUEST,
     NOT_STARTED,
-    UNREQUESTED_CPU,
-    UNREQUESTED_MEMORY,
-    Budget,
+    BudgetInfo,
     HostPort,
     NodeInfo,
     PodInfo,
 )
-from simulation.kube.scheduler.plugins.image_locality import normalised
+from simulation.kube.scheduler.plugins.image_locality import normalize_image_name
 from simulation.kube.store.view import View
 
 replace = msgspec.structs.replace
 
 Amounts = dict[str, int]
-UNREQUESTED: Amounts = {"cpu": UNREQUESTED_CPU, "memory": UNREQUESTED_MEMORY}
+UNREQUESTED: Amounts = {"cpu": DEFAULT_CPU_REQUEST, "memory": DEFAULT_MEMORY_REQUEST}
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 
-class Needs(Record):
+class ContainerRequests(Record):
     """The requests of each container in a pod."""
 
     containers: tuple[Amounts, ...] = ()
@@ -68,7 +72,7 @@ class Asked(Record):
     images: tuple[str, ...]
 
 
-def effective_requests(needs: Needs) -> Amounts:
+def effective_requests(needs: ContainerRequests) -> Amounts:
     """Return a pod's peak request for each resource."""
     return _effective(needs, {})
 
@@ -78,20 +82,20 @@ def requests_of(pod: Pod) -> Amounts:
     return _asked(pod).requests
 
 
-def scored_requests(needs: Needs) -> tuple[MilliCpu, Bytes]:
+def non_zero_requests(needs: ContainerRequests) -> tuple[MilliCpu, Bytes]:
     """Return the CPU and memory that count on a pod's node, with defaults for missing container requests.
 
     If the pod has pod-level requests, a default applies only to a resource that nothing requests
     (getNonMissingContainerRequests).
     """
     missing = UNREQUESTED
-    if any(map(can_be_shared, needs.of_pod)):
+    if any(map(is_pod_level_resource, needs.of_pod)):
         asked = _effective(needs, {})
         missing = {name: amount for name, amount in missing.items() if name not in asked}
     return _core(_effective(needs, missing))
 
 
-def own_score(needs: Needs) -> tuple[MilliCpu, Bytes] | None:
+def incoming_pod_requests(needs: ContainerRequests) -> tuple[MilliCpu, Bytes] | None:
     """Return the CPU and memory used to score the pod being scheduled, if they differ.
 
     The NodeResourcesFit score ignores pod-level requests (NewFit).
@@ -105,7 +109,7 @@ def _core(amounts: Amounts) -> tuple[MilliCpu, Bytes]:
     return amounts.get("cpu", 0), amounts.get("memory", 0)
 
 
-def _effective(needs: Needs, missing: Amounts) -> Amounts:
+def _effective(needs: ContainerRequests, missing: Amounts) -> Amounts:
     running: Amounts = {}
     for amounts in needs.containers:
         _add(running, {**missing, **amounts})
@@ -125,7 +129,11 @@ def _effective(needs: Needs, missing: Amounts) -> Amounts:
     for resource, amount in starting.items():
         running[resource] = max(running.get(resource, 0), amount)
     running.update(
-        {resource: amount for resource, amount in needs.of_pod.items() if can_be_shared(resource)}
+        {
+            resource: amount
+            for resource, amount in needs.of_pod.items()
+            if is_pod_level_resource(resource)
+        }
     )
     _add(running, needs.overhead)
     return running
@@ -136,7 +144,7 @@ def _add(total: Amounts, more: Amounts) -> None:
         total[resource] = total.get(resource, 0) + amount
 
 
-def pod_info(pod: Pod, default_selector: Selector | None = None) -> PodInfo:
+def build_pod_info(pod: Pod, default_selector: Selector | None = None) -> PodInfo:
     """Convert a Pod to a PodInfo."""
     spec, meta = pod.spec, pod.metadata
     asked = _asked(pod)
@@ -162,9 +170,9 @@ def pod_info(pod: Pod, default_selector: Selector | None = None) -> PodInfo:
         wants_devices=bool(pod.spec.rest.get("resourceClaims")),
         tolerations=spec.tolerations,
         node_selector=spec.node_selector,
-        required_nodes=required_nodes(spec.affinity),
+        required_nodes=required_node_terms(spec.affinity),
         preferred_nodes=tuple(
-            (int(each["weight"]), node_term(each.get("preference") or {}))
+            (int(each["weight"]), parse_node_term(each.get("preference") or {}))
             for each in of_nodes.get(PREFERRED) or ()
         ),
         required_affinity=_required(beside, pod),
@@ -185,7 +193,7 @@ def started_at(pod: Pod) -> Instant:
 
 
 def _asked(pod: Pod) -> Asked:
-    spec = counted(pod).spec
+    spec = with_scheduling_requests(pod).spec
     return _asked_by(
         spec.init_containers, spec.containers, spec.overhead, spec.rest.get("resources")
     )
@@ -198,19 +206,19 @@ def _asked_by(
     overhead: Resources | None,
     of_pod: dict[str, Any] | None,
 ) -> Asked:
-    needs = Needs(
+    needs = ContainerRequests(
         tuple(amounts_of(each.resources.requests) for each in containers),
         tuple(
             (amounts_of(each.resources.requests), each.restart_policy == "Always")
             for each in init_containers
         ),
         amounts_of(overhead) if overhead else {},
-        amounts_in((of_pod or {}).get("requests")),
+        parse_quantities((of_pod or {}).get("requests")),
     )
     return Asked(
         effective_requests(needs),
-        *scored_requests(needs),
-        own_score(needs),
+        *non_zero_requests(needs),
+        incoming_pod_requests(needs),
         _host_ports(init_containers, containers),
         tuple(each.image for each in init_containers + containers),
     )
@@ -245,8 +253,8 @@ def _host_ports(
 def _selector(given: dict[str, Any] | None) -> Selector | None:
     if given is None:
         return None
-    labels = selector_of(given.get("matchLabels") or {}).requirements
-    return Selector(labels + requirements_of(given.get("matchExpressions")))
+    labels = selector_from_labels(given.get("matchLabels") or {}).requirements
+    return Selector(labels + parse_requirements(given.get("matchExpressions")))
 
 
 def _with_keys(given: dict[str, Any], pod: Pod) -> Selector | None:
@@ -272,7 +280,7 @@ def _affinity_term(given: dict[str, Any], pod: Pod) -> AffinityTerm:
 
 
 def _required(given: dict[str, Any], pod: Pod) -> tuple[AffinityTerm, ...]:
-    return tuple(_affinity_term(each, pod) for each in given.get(REQUIRED) or ())
+    return tuple(_affinity_term(each, pod) for each in given.get(REQUIRED_DURING_SCHEDULING) or ())
 
 
 def _preferred(given: dict[str, Any], pod: Pod) -> tuple[tuple[int, AffinityTerm], ...]:
@@ -294,18 +302,20 @@ def _constraint(given: dict[str, Any], pod: Pod) -> SpreadConstraint:
     )
 
 
-def node_facts(node: Node, info: NodeInfo) -> None:
+def update_node_info(node: Node, info: NodeInfo) -> None:
     """Update a NodeInfo from its Node, keeping its pods."""
     info.labels = node.metadata.labels
     info.taints = node.spec.taints
     info.unschedulable = node.spec.unschedulable
     info.allocatable = amounts_of(node.status.allocatable)
     info.images = {
-        normalised(name): image.size_bytes for image in node.status.images for name in image.names
+        normalize_image_name(name): image.size_bytes
+        for image in node.status.images
+        for name in image.names
     }
 
 
-class Latest:
+class PodInfoCache:
     """Caches the last PodInfo, to reuse it for the next pod of the same template.
 
     Unscheduled pods of one template differ only in name and UID.
@@ -323,7 +333,7 @@ class Latest:
             other, info, version, selector = self._known
             if version == services and selector is wanted and _are_siblings(pod, other):
                 return replace(info, name=pod.metadata.name, uid=pod.metadata.uid)
-        info = pod_info(pod, default_selector(pod, view))
+        info = build_pod_info(pod, default_selector(pod, view))
         # The claims of a pod may bear its name.
         self._known = None if info.claims else (pod, info, services, wanted)
         return info
@@ -362,7 +372,7 @@ def default_selector(pod: Pod, view: View) -> Selector | None:
             and all(labels.get(key) == wanted[key] for key in wanted)
         ):
             merged.update(wanted)
-    selector = selector_of(merged)
+    selector = selector_from_labels(merged)
     wanted_by_owner = _owner_selector(pod, view)
     if wanted_by_owner is not None:
         selector = Selector(selector.requirements + _compiled(wanted_by_owner).requirements)
@@ -374,13 +384,13 @@ def _compiled(selector: LabelSelector) -> Selector:
     expressions = tuple(
         Requirement(each.key, each.operator, each.values) for each in selector.match_expressions
     )
-    return Selector(selector_of(selector.match_labels).requirements + expressions)
+    return Selector(selector_from_labels(selector.match_labels).requirements + expressions)
 
 
-def budget_info(budget: PodDisruptionBudget) -> Budget:
+def build_budget_info(budget: PodDisruptionBudget) -> BudgetInfo:
     """Convert a PodDisruptionBudget to a BudgetInfo."""
     status = budget.status
-    return Budget(
+    return BudgetInfo(
         budget.metadata.namespace,
         _compiled(budget.spec.selector or LabelSelector()),
         status.disruptions_allowed,

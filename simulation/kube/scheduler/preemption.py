@@ -12,8 +12,8 @@ and framework/preemption (pickOneNodeForPreemption).
 """
 
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.filtering import find_fitting, fit_error
-from simulation.kube.scheduler.infos import Budget, NodeInfo, PodInfo, Snapshot
+from simulation.kube.scheduler.filtering import find_nodes_that_fit, format_fit_error
+from simulation.kube.scheduler.infos import BudgetInfo, NodeInfo, PodInfo, Snapshot
 
 ROOM_IS_BEING_MADE = "not eligible due to a terminating pod on the nominated node."
 NOT_HELPFUL = "Preemption is not helpful for scheduling"
@@ -35,7 +35,7 @@ def preempt(
     """Choose a node to make room on; or say, in kube-scheduler's words, why there is none."""
     if pod.never_preempts:
         return None, "preemption: not eligible due to preemptionPolicy=Never."
-    if waits_for_room(pod, snapshot, resolvable):
+    if is_waiting_for_victims(pod, snapshot, resolvable):
         return None, f"preemption: {ROOM_IS_BEING_MADE}"
     reasons: dict[str, tuple[str, ...]] = {}
     candidates: list[tuple[tuple[int, ...], Nomination]] = []
@@ -51,10 +51,10 @@ def preempt(
             candidates.append(((violations, *_cost(victims, number)), nomination))
     if candidates:
         return min(candidates, key=lambda candidate: candidate[0])[1], ""
-    return None, f"preemption: {fit_error(len(snapshot.nodes), reasons)}"
+    return None, f"preemption: {format_fit_error(len(snapshot.nodes), reasons)}"
 
 
-def waits_for_room(pod: PodInfo, snapshot: Snapshot, resolvable: list[str]) -> bool:
+def is_waiting_for_victims(pod: PodInfo, snapshot: Snapshot, resolvable: list[str]) -> bool:
     """Return whether victims on the pod's nominated node are still terminating.
 
     If eviction can't make that node fit, the pod may preempt elsewhere (plugins/defaultpreemption,
@@ -86,7 +86,7 @@ def _victims(
     return victims, sum(each.key in kept for each in victims), ()
 
 
-def _violating(pods: list[PodInfo], budgets: tuple[Budget, ...]) -> list[str]:
+def _violating(pods: list[PodInfo], budgets: tuple[BudgetInfo, ...]) -> list[str]:
     """Return the keys of the pods that a budget cannot spare, if the ones before them go as well."""
     left = {number: budget.allowed for number, budget in enumerate(budgets)}
     found = []
@@ -104,7 +104,7 @@ def _lacking(
 ) -> tuple[str, ...]:
     emptied = without(node, [each.key for each in gone])
     nodes = tuple(emptied if each.name == node.name else each for each in snapshot.nodes)
-    found = find_fitting(pod, Snapshot(nodes, snapshot.namespaces))
+    found = find_nodes_that_fit(pod, Snapshot(nodes, snapshot.namespaces))
     if found.rejected:
         return (found.rejected,)
     verdict = found.verdicts.get(node.name)
@@ -120,7 +120,7 @@ def _cost(victims: list[PodInfo], number: int) -> tuple[int, ...]:
     return (highest, total, len(victims), -earliest, number)
 
 
-def with_more(node: NodeInfo, pods: list[PodInfo]) -> NodeInfo:
+def with_pods(node: NodeInfo, pods: list[PodInfo]) -> NodeInfo:
     """Return a copy of a node with these pods added."""
     copy = without(node, [each.key for each in pods])
     for pod in pods:

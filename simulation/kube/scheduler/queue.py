@@ -14,7 +14,7 @@ BACKOFF_FIRST: Duration = SECOND
 FLUSH_PERIOD: Duration = 30 * SECOND
 
 
-class Waiting(State):
+class QueuedPodInfo(State):
     """A pod in the scheduling queue."""
 
     key: str
@@ -36,9 +36,9 @@ class Waiting(State):
 class SchedulingQueue(State):
     """The three places a pod can wait in, each by namespace/name."""
 
-    active: dict[str, Waiting] = {}
-    backing_off: dict[str, Waiting] = {}
-    unschedulable: dict[str, Waiting] = {}
+    active: dict[str, QueuedPodInfo] = {}
+    backing_off: dict[str, QueuedPodInfo] = {}
+    unschedulable: dict[str, QueuedPodInfo] = {}
 
     def __len__(self) -> int:
         return len(self.active) + len(self.backing_off) + len(self.unschedulable)
@@ -53,17 +53,17 @@ class SchedulingQueue(State):
             if each.nominated and each.priority >= priority and key != other_than
         }
 
-    def get(self, key: str) -> Waiting | None:
+    def get(self, key: str) -> QueuedPodInfo | None:
         """Return a waiting pod, wherever it waits."""
         return self.active.get(key) or self.backing_off.get(key) or self.unschedulable.get(key)
 
-    def add(self, waiting: Waiting, now: Instant) -> None:
+    def add(self, waiting: QueuedPodInfo, now: Instant) -> None:
         """Put a pod among the active."""
         self.remove(waiting.key)
         waiting.queued = now
         self.active[waiting.key] = waiting
 
-    def remove(self, key: str) -> Waiting | None:
+    def remove(self, key: str) -> QueuedPodInfo | None:
         """Forget a pod."""
         return (
             self.active.pop(key, None)
@@ -71,7 +71,7 @@ class SchedulingQueue(State):
             or self.unschedulable.pop(key, None)
         )
 
-    def pop(self, now: Instant) -> Waiting | None:
+    def pop(self, now: Instant) -> QueuedPodInfo | None:
         """Take the pod whose turn it is."""
         self.wake(now)
         if self.active:
@@ -80,16 +80,16 @@ class SchedulingQueue(State):
         early = [each for each in self.backing_off.values() if not each.failed_by_error]
         if not early:
             return None
-        first = min(early, key=lambda w: (backoff_ends(w), -w.priority, w.key))
+        first = min(early, key=lambda w: (backoff_expires_at(w), -w.priority, w.key))
         return self.backing_off.pop(first.key)
 
     def wake(self, now: Instant) -> None:
         """Put those among the active whose back-off is over."""
         for key in sorted(self.backing_off):
-            if backoff_ends(self.backing_off[key]) <= now:
+            if backoff_expires_at(self.backing_off[key]) <= now:
                 self.add(self.backing_off[key], now)
 
-    def give_up(self, waiting: Waiting, now: Instant, plugins: tuple[str, ...]) -> None:
+    def give_up(self, waiting: QueuedPodInfo, now: Instant, plugins: tuple[str, ...]) -> None:
         """Put a pod that found no node into the unschedulable pool."""
         waiting.attempts += 1
         waiting.tried = now
@@ -97,7 +97,7 @@ class SchedulingQueue(State):
         waiting.plugins = plugins
         self.unschedulable[waiting.key] = waiting
 
-    def retry(self, waiting: Waiting, now: Instant) -> None:
+    def retry(self, waiting: QueuedPodInfo, now: Instant) -> None:
         """Let a pod back off whose binding went wrong."""
         waiting.errors += 1
         waiting.tried = now
@@ -108,7 +108,7 @@ class SchedulingQueue(State):
         """Something happened that may help a pod: let it try again once its back-off is over."""
         waiting = self.unschedulable.pop(key)
         waiting.causes = (waiting.causes[:1] + causes)[:4]
-        if backoff_ends(waiting) <= now:
+        if backoff_expires_at(waiting) <= now:
             self.add(waiting, now)
         else:
             self.backing_off[key] = waiting
@@ -117,10 +117,10 @@ class SchedulingQueue(State):
         """Return when the next pod can be served; None if that takes an event."""
         if self.active or any(not each.failed_by_error for each in self.backing_off.values()):
             return now
-        return min((backoff_ends(each) for each in self.backing_off.values()), default=None)
+        return min((backoff_expires_at(each) for each in self.backing_off.values()), default=None)
 
 
-def backoff_ends(waiting: Waiting) -> Instant:
+def backoff_expires_at(waiting: QueuedPodInfo) -> Instant:
     """Return when a pod's backoff expires, in whole seconds as the queue counts it."""
     count = waiting.errors if waiting.failed_by_error else waiting.attempts
     if count == 0:
@@ -129,7 +129,7 @@ def backoff_ends(waiting: Waiting) -> Instant:
     return (waiting.tried + pause) // SECOND * SECOND
 
 
-def flushed_at(waiting: Waiting, start: Instant) -> Instant:
+def flush_time(waiting: QueuedPodInfo, start: Instant) -> Instant:
     """Return when the scheduler's 30 s periodic flush requeues an unschedulable pod."""
     due = waiting.tried + UNSCHEDULABLE_TIME_MAX - start
     return start + -(-due // FLUSH_PERIOD) * FLUSH_PERIOD

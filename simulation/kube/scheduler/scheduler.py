@@ -15,19 +15,25 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.api.servers import Reply
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.volumes import Where
-from simulation.kube.scheduler.alike import Templates
-from simulation.kube.scheduler.cycle import Scheduled, Unschedulable, schedule
+from simulation.kube.rules.volumes import NodeTopology
+from simulation.kube.scheduler.alike import EquivalenceCache
+from simulation.kube.scheduler.cycle import ScheduleResult, Unschedulable, schedule_pod
 from simulation.kube.scheduler.explain import Explanation, explain
-from simulation.kube.scheduler.hints import Happening, may_help
+from simulation.kube.scheduler.hints import ClusterEvent, is_worth_requeuing
 from simulation.kube.scheduler.infos import PodInfo
-from simulation.kube.scheduler.node_table import NodeTable
-from simulation.kube.scheduler.pod_infos import Latest, default_selector, pod_info
-from simulation.kube.scheduler.queue import SchedulingQueue, Waiting, flushed_at
-from simulation.kube.scheduler.state import Assumed, SchedulerState
-from simulation.kube.scheduler.turns import Turns
-from simulation.kube.scheduler.volumes import are_bound, choice, with_claims
-from simulation.kube.scheduler.writing import NAME, PROCESS, binding, tell, without_node
+from simulation.kube.scheduler.node_table import SchedulerCache
+from simulation.kube.scheduler.pod_infos import PodInfoCache, build_pod_info, default_selector
+from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue, flush_time
+from simulation.kube.scheduler.state import AssumedPod, SchedulerState
+from simulation.kube.scheduler.turns import ActiveQueue
+from simulation.kube.scheduler.volumes import are_bound, bind_pod_volumes, with_claims
+from simulation.kube.scheduler.writing import (
+    PROCESS,
+    SCHEDULER_NAME,
+    build_binding,
+    handle_scheduling_failure,
+    record_event,
+)
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Refused, Result
@@ -44,10 +50,10 @@ class Scheduler:
 
     def __init__(self, state: SchedulerState | None = None) -> None:
         self.state = state or SchedulerState()
-        self._turns = Turns()
-        self._table: NodeTable | None = None
-        self._latest = Latest()
-        self._templates: Templates | None = None
+        self._turns = ActiveQueue()
+        self._table: SchedulerCache | None = None
+        self._latest = PodInfoCache()
+        self._templates: EquivalenceCache | None = None
         """The table as the pods that came last see it."""
 
     def start(self, cluster: "SchedulerCluster", holder: str) -> None:
@@ -106,8 +112,8 @@ class Scheduler:
         """Say what every plugin thinks of every node for a pod, placed or not."""
         view = self._view(cluster)
         assumed = {key: each.node for key, each in self.state.assumed.items()}
-        table = NodeTable.rebuild(view, assumed)
-        info = with_claims(pod_info(pod, default_selector(pod, view)), pod, view)
+        table = SchedulerCache.rebuild(view, assumed)
+        info = with_claims(build_pod_info(pod, default_selector(pod, view)), pod, view)
         table.withdraw(info.key)
         return explain(msgspec.structs.replace(info, node_name=""), table.snapshot())
 
@@ -116,33 +122,33 @@ class Scheduler:
             return cluster.watches.view(cluster, PROCESS)
         return View(cluster.store)
 
-    def _nodes(self, cluster: "SchedulerCluster") -> NodeTable:
+    def _nodes(self, cluster: "SchedulerCluster") -> SchedulerCache:
         if self._table is None:
             assumed = {key: each.node for key, each in self.state.assumed.items()}
-            self._table = NodeTable.rebuild(cluster.watches.view(cluster, PROCESS), assumed)
+            self._table = SchedulerCache.rebuild(cluster.watches.view(cluster, PROCESS), assumed)
             self._templates = None
         return self._table
 
     def _choose(
         self, cluster: "SchedulerCluster", pod: PodInfo, start: int, attempt: int
-    ) -> Scheduled | None:
+    ) -> ScheduleResult | None:
         table = self._nodes(cluster)
         if self._templates is None:
-            self._templates = Templates(table)
+            self._templates = EquivalenceCache(table)
         return self._templates.choose(pod, start, cluster.dice, attempt)
 
     def _is_ours(self, pod: Pod) -> bool:
-        name = pod.spec.rest.get("schedulerName") or NAME
+        name = pod.spec.rest.get("schedulerName") or SCHEDULER_NAME
         return (
             not pod.spec.node_name
             and pod.metadata.deletion_timestamp is None
             and not pod.spec.scheduling_gates
-            and name == NAME
+            and name == SCHEDULER_NAME
         )
 
     def _enqueue(self, cluster: "SchedulerCluster", pod: Pod, causes: tuple[int, ...]) -> None:
         meta = pod.metadata
-        waiting = Waiting(
+        waiting = QueuedPodInfo(
             key=f"{meta.namespace}/{meta.name}",
             uid=meta.uid,
             priority=pod.spec.priority or 0,
@@ -166,14 +172,14 @@ class Scheduler:
         if assumed is not None and new is None:
             self._nodes(cluster).withdraw(change.key)
 
-    def _move(self, cluster: "SchedulerCluster", happening: Happening, change: Change) -> None:
+    def _move(self, cluster: "SchedulerCluster", happening: ClusterEvent, change: Change) -> None:
         """Let those pods try again that this change may help."""
         queue = self.state.queue
         view = cluster.watches.view(cluster, PROCESS) if queue.unschedulable else None
         for key in sorted(queue.unschedulable):
             pod = view.get(Pod, key) if view is not None else None
-            if isinstance(pod, Pod) and may_help(
-                queue.unschedulable[key].plugins, pod_info(pod), happening
+            if isinstance(pod, Pod) and is_worth_requeuing(
+                queue.unschedulable[key].plugins, build_pod_info(pod), happening
             ):
                 queue.move(key, cluster.now, (change.id,))
 
@@ -198,7 +204,7 @@ class Scheduler:
             self._serve(cluster, waiting)
         self._wake(cluster)
 
-    def _serve(self, cluster: "SchedulerCluster", waiting: Waiting) -> None:
+    def _serve(self, cluster: "SchedulerCluster", waiting: QueuedPodInfo) -> None:
         view = cluster.watches.view(cluster, PROCESS)
         pod = view.get(Pod, waiting.key)
         if not isinstance(pod, Pod) or not self._is_ours(pod) or pod.metadata.uid != waiting.uid:
@@ -210,10 +216,12 @@ class Scheduler:
         start = self.state.start_index % max(len(snapshot.nodes), 1)
         coming = self._nominated(view, waiting)
         quick = None if coming else self._choose(cluster, info, start, waiting.attempts)
-        outcome = quick or schedule(info, snapshot, cluster.dice, start, waiting.attempts, coming)
+        outcome = quick or schedule_pod(
+            info, snapshot, cluster.dice, start, waiting.attempts, coming
+        )
         if snapshot.nodes:
             self.state.start_index = (start + outcome.visited) % len(snapshot.nodes)
-        if isinstance(outcome, Scheduled):
+        if isinstance(outcome, ScheduleResult):
             node = cluster.placed_at_start(pod) or outcome.node
             self._nodes(cluster).place(info, node)
             self._reserve(cluster, info, node, waiting)
@@ -223,14 +231,14 @@ class Scheduler:
             self._give_up(cluster, pod, waiting, outcome)
 
     def _reserve(
-        self, cluster: "SchedulerCluster", pod: PodInfo, node: str, waiting: Waiting
+        self, cluster: "SchedulerCluster", pod: PodInfo, node: str, waiting: QueuedPodInfo
     ) -> None:
         """Assume a pod on its node; its claims get their volumes first."""
         view = cluster.watches.view(cluster, PROCESS)
         found = view.get(Node, node)
         labels = found.metadata.labels if found is not None else {}
-        chosen = choice(pod, Where(node, labels), view)
-        self.state.assumed[waiting.key] = Assumed(node, waiting, chosen.claims)
+        chosen = bind_pod_volumes(pod, NodeTopology(node, labels), view)
+        self.state.assumed[waiting.key] = AssumedPod(node, waiting, chosen.claims)
         if not chosen.claims:
             return
         data = (self.state.term, waiting.uid, waiting.attempts)
@@ -289,7 +297,7 @@ class Scheduler:
             text = (
                 'running PreBind plugin "VolumeBinding": binding volumes: context deadline exceeded'
             )
-            tell(cluster, pod, "Warning", "FailedScheduling", text)
+            record_event(cluster, pod, "Warning", "FailedScheduling", text)
         self._let_go(cluster, event.subject)
 
     def _still_waits(self, key: str, data: tuple[Datum, ...]) -> bool:
@@ -298,7 +306,7 @@ class Scheduler:
             return False
         return data == (self.state.term, assumed.waiting.uid, assumed.waiting.attempts)
 
-    def _nominated(self, view: View, waiting: Waiting) -> tuple[PodInfo, ...]:
+    def _nominated(self, view: View, waiting: QueuedPodInfo) -> tuple[PodInfo, ...]:
         """Return the other pods for which room is being made and that matter as much."""
         found: list[PodInfo] = []
         if not self._turns.is_room_made(self.state.queue):
@@ -306,10 +314,12 @@ class Scheduler:
         for key, node in self.state.queue.nominated(waiting.priority, waiting.key).items():
             pod = view.get(Pod, key)
             if pod is not None:
-                found.append(msgspec.structs.replace(pod_info(pod), nominated=node))
+                found.append(msgspec.structs.replace(build_pod_info(pod), nominated=node))
         return tuple(found)
 
-    def _bind(self, cluster: "SchedulerCluster", pod: Pod, node: str, waiting: Waiting) -> None:
+    def _bind(
+        self, cluster: "SchedulerCluster", pod: Pod, node: str, waiting: QueuedPodInfo
+    ) -> None:
         due = self._token(cluster)
         data = (self.state.term, waiting.key, node)
         if due <= cluster.now:
@@ -336,9 +346,9 @@ class Scheduler:
             self._send_binding(cluster, pod, str(node), assumed.waiting)
 
     def _send_binding(
-        self, cluster: "SchedulerCluster", pod: Pod, node: str, waiting: Waiting
+        self, cluster: "SchedulerCluster", pod: Pod, node: str, waiting: QueuedPodInfo
     ) -> None:
-        write = binding(pod, node, waiting, cluster.now)
+        write = build_binding(pod, node, waiting, cluster.now)
         reply = Reply("scheduler/bound", waiting.key, (self.state.term, waiting.uid))
         cluster.api.send(
             cluster, "kube-scheduler", self.state.holder, (write,), reply, waiting.causes
@@ -358,7 +368,7 @@ class Scheduler:
         if isinstance(result, Committed) and isinstance(result.object, Pod):
             node = result.object.spec.node_name
             text = f"Successfully assigned {key} to {node}"
-            tell(cluster, result.object, "Normal", "Scheduled", text)
+            record_event(cluster, result.object, "Normal", "Scheduled", text)
             return
         if term != self.state.term or assumed is None or assumed.waiting.uid != uid:
             return
@@ -369,16 +379,16 @@ class Scheduler:
         self._wake(cluster)
 
     def _give_up(
-        self, cluster: "SchedulerCluster", pod: Pod, waiting: Waiting, outcome: Unschedulable
+        self, cluster: "SchedulerCluster", pod: Pod, waiting: QueuedPodInfo, outcome: Unschedulable
     ) -> None:
         if not outcome.waits_for_room:
             waiting.nominated = outcome.nomination.node if outcome.nomination else ""
         self.state.queue.give_up(waiting, cluster.now, outcome.plugins)
-        due = flushed_at(waiting, self.state.since)
+        due = flush_time(waiting, self.state.since)
         data = (self.state.term, waiting.attempts)
         cluster.timeline.at(due, "scheduler/flush", waiting.key, data)
-        tell(cluster, pod, "Warning", "FailedScheduling", outcome.message)
-        writes = without_node(cluster, self.state.queue, pod, waiting, outcome)
+        record_event(cluster, pod, "Warning", "FailedScheduling", outcome.message)
+        writes = handle_scheduling_failure(cluster, self.state.queue, pod, waiting, outcome)
         if writes:
             reply = Reply("scheduler/noted", waiting.key)
             cluster.api.send(

@@ -4,14 +4,14 @@ import msgspec
 
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
-from simulation.kube.scheduler.queue import SchedulingQueue, Waiting
+from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue
 
 
-class Assumed(State):
+class AssumedPod(State):
     """A pod whose binding is in flight or hasn't appeared in the watch yet."""
 
     node: str
-    waiting: Waiting
+    waiting: QueuedPodInfo
     claims: tuple[str, ...] = ()
     """Claims that have to get their volumes before the binding is sent."""
 
@@ -24,7 +24,7 @@ class SchedulerState(State):
     """Counts holders, so that timers of an earlier one are stale."""
     since: Instant = 0
     queue: SchedulingQueue = msgspec.field(default_factory=SchedulingQueue)
-    assumed: dict[str, Assumed] = {}
+    assumed: dict[str, AssumedPod] = {}
     start_index: int = 0
     """Where the next cycle begins its search."""
     wake_at: Instant = -1

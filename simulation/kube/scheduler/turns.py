@@ -7,21 +7,21 @@ from heapq import heapify, heappop, heappush
 
 from simulation.kernel.units import Instant
 from simulation.kube.limits import STALE_TURNS_MAX
-from simulation.kube.scheduler.queue import SchedulingQueue, Waiting
+from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue
 
 Turn = tuple[int, Instant, str]
 
 
-class Turns:
+class ActiveQueue:
     """The active pods of a queue in a heap."""
 
     def __init__(self) -> None:
-        self._active: dict[str, Waiting] | None = None
+        self._active: dict[str, QueuedPodInfo] | None = None
         self._heap: list[Turn] = []
         self._since: Instant = 0
         self._nominated: dict[str, bool] = {}
 
-    def pop(self, queue: SchedulingQueue, now: Instant) -> Waiting | None:
+    def pop(self, queue: SchedulingQueue, now: Instant) -> QueuedPodInfo | None:
         """Take the pod whose turn it is."""
         queue.wake(now)
         self._follow(queue.active, now)
@@ -32,7 +32,7 @@ class Turns:
                 return queue.active.pop(waiting.key)
         return queue.pop(now)
 
-    def _follow(self, active: dict[str, Waiting], now: Instant) -> None:
+    def _follow(self, active: dict[str, QueuedPodInfo], now: Instant) -> None:
         if active is not self._active or len(self._heap) > 2 * len(active) + STALE_TURNS_MAX:
             self._active, self._heap = active, [_turn(each) for each in active.values()]
             heapify(self._heap)
@@ -57,5 +57,5 @@ class Turns:
         )
 
 
-def _turn(waiting: Waiting) -> Turn:
+def _turn(waiting: QueuedPodInfo) -> Turn:
     return -waiting.priority, waiting.queued, waiting.key

@@ -14,9 +14,9 @@ from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.rules.terms import NodeTerm
-from simulation.kube.rules.volumes import Where
-from simulation.kube.scheduler.infos import ClaimNeeds, PodInfo
-from simulation.kube.scheduler.plugins.volume_binding import chosen
+from simulation.kube.rules.volumes import NodeTopology
+from simulation.kube.scheduler.infos import ClaimInfo, PodInfo
+from simulation.kube.scheduler.plugins.volume_binding import find_pod_volumes
 from simulation.kube.store.view import View
 from simulation.kube.store.volume_writes import conditional_patch, with_annotations
 from simulation.kube.store.writes import Write
@@ -39,7 +39,7 @@ def with_claims(info: PodInfo, pod: Pod, view: View) -> PodInfo:
     """Add the node requirements of a pod's claims to its PodInfo, or why a claim is unusable (podHasPVCs)."""
     if not info.claims:
         return info
-    needs: list[ClaimNeeds] = []
+    needs: list[ClaimInfo] = []
     alone: list[str] = []
     is_unbound = False
     for name in info.claims:
@@ -66,27 +66,31 @@ def _trouble(claim: PersistentVolumeClaim | None, name: str, pod: Pod) -> str:
             return f'{text} "{name}"'
         return f'persistentvolumeclaim "{name}" not found'
     if claim.status.get("phase") == "Lost":
-        volume = volumes.volume_of(claim)
+        volume = volumes.claim_volume_name(claim)
         return f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
     if claim.metadata.deletion_timestamp is not None:
         return f'persistentvolumeclaim "{name}" is being deleted'
     return ""
 
 
-def _needs(claim: PersistentVolumeClaim, view: View) -> ClaimNeeds | None:
+def _needs(claim: PersistentVolumeClaim, view: View) -> ClaimInfo | None:
     """Return what a claim asks of a node, None if its volume is still to come from elsewhere."""
     name = key_of(claim)
     if volumes.is_bound(claim):
-        volume = view.get("PersistentVolume", volumes.volume_of(claim))
-        terms = volumes.terms_of(volume) if volume is not None else None
-        return ClaimNeeds(name, terms=terms, is_lost=volume is None)
-    storage_class = view.get("StorageClass", volumes.class_of(claim))
-    if storage_class is None or not volumes.binds_late(storage_class) or volumes.volume_of(claim):
+        volume = view.get("PersistentVolume", volumes.claim_volume_name(claim))
+        terms = volumes.node_affinity_terms(volume) if volume is not None else None
+        return ClaimInfo(name, terms=terms, is_lost=volume is None)
+    storage_class = view.get("StorageClass", volumes.storage_class_name(claim))
+    if (
+        storage_class is None
+        or not volumes.is_delay_binding_mode(storage_class)
+        or volumes.claim_volume_name(claim)
+    ):
         return None
     provisioner = storage_class.rest.get("provisioner") or volumes.NO_PROVISIONER
-    return ClaimNeeds(
+    return ClaimInfo(
         name,
-        terms=volumes.topologies_of(storage_class),
+        terms=volumes.allowed_topologies(storage_class),
         is_unbound=True,
         selected=claim.metadata.annotations.get(volumes.SELECTED_NODE, ""),
         can_be_made=provisioner != volumes.NO_PROVISIONER,
@@ -103,12 +107,12 @@ def _there(
     those: list[AnyObject] = view.list("PersistentVolume")
     anywhere = [_everywhere(each) for each in those]
     while True:
-        volume = volumes.best_match(claim, anywhere, is_late=False, taken=taken)
+        volume = volumes.find_matching_volume(claim, anywhere, is_late=False, taken=taken)
         if volume is None:
             return tuple(found)
         taken.append(volume.metadata.name)
         real = next(each for each in those if each.metadata.name == volume.metadata.name)
-        found.append((volume.metadata.name, volumes.terms_of(real)))
+        found.append((volume.metadata.name, volumes.node_affinity_terms(real)))
 
 
 def _everywhere(volume: AnyObject) -> AnyObject:
@@ -116,10 +120,10 @@ def _everywhere(volume: AnyObject) -> AnyObject:
     return replace(volume, rest={**volume.rest, "spec": spec})
 
 
-def choice(pod: PodInfo, node: Where, view: View) -> Choice:
+def bind_pod_volumes(pod: PodInfo, node: NodeTopology, view: View) -> Choice:
     """Return the writes that give a pod's claims their volumes (BindPodVolumes)."""
     writes = []
-    picked = chosen(pod, node) or {}
+    picked = find_pod_volumes(pod, node) or {}
     for key, name in sorted(picked.items()):
         claim = view.get(PersistentVolumeClaim, key)
         volume = view.get("PersistentVolume", name) if name else None
@@ -132,7 +136,7 @@ def choice(pod: PodInfo, node: Where, view: View) -> Choice:
                     conditional_patch(told, Reason("claim-placed", params), "metadata.annotations")
                 )
             continue
-        spec = {**volumes.spec_of(volume), "claimRef": volumes.reference_to(claim)}
+        spec = {**volumes.spec_of(volume), "claimRef": volumes.build_claim_ref(claim)}
         kept = replace(volume, rest={**volume.rest, "spec": spec})
         kept = with_annotations(kept, {volumes.BOUND_BY_CONTROLLER: "yes"})
         writes.append(

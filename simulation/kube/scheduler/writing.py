@@ -9,24 +9,26 @@ from simulation.kernel.units import Instant
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.pod import Pod, PodStatus
 from simulation.kube.scheduler.cycle import Unschedulable
-from simulation.kube.scheduler.queue import SchedulingQueue, Waiting
+from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue
 from simulation.kube.store.writes import Write
 
 if TYPE_CHECKING:
     from simulation.kube.scheduler.cluster import SchedulerCluster
 
 PROCESS = "kube-scheduler"
-NAME = "default-scheduler"
+SCHEDULER_NAME = "default-scheduler"
 LEAST_PRIORITY = -(1 << 31)
 """Priorities are int32: everything matters as much as this."""
 
 
-def tell(cluster: "SchedulerCluster", pod: Pod, kind: str, reason: str, message: str) -> None:
+def record_event(
+    cluster: "SchedulerCluster", pod: Pod, kind: str, reason: str, message: str
+) -> None:
     """Record a scheduler event for a pod."""
-    cluster.events.add(cluster.now, NAME, "", pod, kind, reason, message)
+    cluster.events.add(cluster.now, SCHEDULER_NAME, "", pod, kind, reason, message)
 
 
-def binding(pod: Pod, node: str, waiting: Waiting, now: Instant) -> Write:
+def build_binding(pod: Pod, node: str, waiting: QueuedPodInfo, now: Instant) -> Write:
     """Return the write that binds a pod to its node."""
     scheduled = Condition("PodScheduled", "True", last_transition_time=now)
     bound = msgspec.structs.replace(
@@ -45,11 +47,11 @@ def binding(pod: Pod, node: str, waiting: Waiting, now: Instant) -> Write:
     )
 
 
-def without_node(
+def handle_scheduling_failure(
     cluster: "SchedulerCluster",
     queue: SchedulingQueue,
     pod: Pod,
-    waiting: Waiting,
+    waiting: QueuedPodInfo,
     outcome: Unschedulable,
 ) -> tuple[Write, ...]:
     """Return the writes for an unschedulable pod: its condition, if it changed, and victim deletions."""
@@ -83,7 +85,9 @@ def without_node(
     return tuple(writes)
 
 
-def _outdone(cluster: "SchedulerCluster", queue: SchedulingQueue, waiting: Waiting) -> list[Write]:
+def _outdone(
+    cluster: "SchedulerCluster", queue: SchedulingQueue, waiting: QueuedPodInfo
+) -> list[Write]:
     """Take back the nominations of pods that matter less than the one that gets their node."""
     view, writes = cluster.watches.view(cluster, PROCESS), []
     for key, node in queue.nominated(LEAST_PRIORITY, waiting.key).items():
@@ -107,7 +111,7 @@ def _outdone(cluster: "SchedulerCluster", queue: SchedulingQueue, waiting: Waiti
 
 
 def _preemptions(
-    cluster: "SchedulerCluster", pod: Pod, waiting: Waiting, victims: tuple[str, ...]
+    cluster: "SchedulerCluster", pod: Pod, waiting: QueuedPodInfo, victims: tuple[str, ...]
 ) -> list[Write]:
     view = cluster.watches.view(cluster, PROCESS)
     writes = []
@@ -116,10 +120,10 @@ def _preemptions(
         if not isinstance(victim, Pod) or victim.metadata.deletion_timestamp is not None:
             continue
         text = f"Preempted by pod {pod.metadata.uid} on node {victim.spec.node_name}"
-        tell(cluster, victim, "Normal", "Preempted", text)
+        record_event(cluster, victim, "Normal", "Preempted", text)
         reason = Reason("pod-preempted", {"pod": key, "by": waiting.key})
         uid = victim.metadata.uid
-        told = f"{NAME}: preempting to accommodate a higher priority pod"
+        told = f"{SCHEDULER_NAME}: preempting to accommodate a higher priority pod"
         target = Condition("DisruptionTarget", "True", "PreemptionByScheduler", told, cluster.now)
         marked = msgspec.structs.replace(victim, status=_with_condition(victim, target))
         why = Reason("pod-marked", {"pod": key, "node": victim.spec.node_name})

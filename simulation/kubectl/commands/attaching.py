@@ -18,7 +18,7 @@ from simulation.kube.kubelet.stages import ProgramResult
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.pods import is_finished
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.access import ForbiddenError, authorize
 from simulation.kubectl.commands.session import INTERRUPTED, STDERR, Session, WaitTarget
@@ -81,7 +81,7 @@ def check_debug_interactive(session: Session, call: Call, container: dict[str, A
 
 
 def _refuse_within(session: Session, call: Call, container: Container) -> None:
-    program = program_of(replace(container, rest={"stdin": True}), Dice(0))
+    program = infer_process(replace(container, rest={"stdin": True}), Dice(0))
     if session.parent and program.is_shell:
         raise not_simulated_error(
             phrase("in-longer-line", command=f"kubectl {call.verb} -it"),
@@ -215,7 +215,7 @@ def interactive_shell(session: Session) -> dict[str, Any] | None:
 
 def _shell_of(world: "World", container: Container) -> str:
     """Return the shell that a container runs and that waits for lines, empty if it does something else."""
-    if not program_of(container, world.dice).is_shell:
+    if not infer_process(container, world.dice).is_shell:
         return ""
     words = container.command + container.args
     if words[:1] == ("chroot",):
@@ -251,7 +251,7 @@ def _once(world: "World", pod: Pod, container: Container) -> str:
     if _is_script(get_program_result(world, pod, container.name)):
         return ""
     words = container.command + container.args
-    if program_of(container, world.dice).looks_up:
+    if infer_process(container, world.dice).looks_up:
         answer = get_program_result(world, pod, container.name)
         return answer.text if answer is not None else ""
     try:

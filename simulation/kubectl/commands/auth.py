@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.api.authorization import authorize, request_attributes, rules_for
-from simulation.kube.rules.rbac import Question
+from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kubectl.access import LEARNER, impersonated_user
 from simulation.kubectl.describe.roles import policy_rule_rows
 from simulation.kubectl.grammar.errors import CommandError
@@ -42,12 +42,12 @@ VERBS = (
 """Verbs that `auth can-i` knows; about any other it asks all the same."""
 
 
-def _asked(call: Call, verb: str, what: str) -> tuple[str, Question]:
+def _asked(call: Call, verb: str, what: str) -> tuple[str, RequestAttributes]:
     """Return what is to be warned of, and the question that is meant."""
     if what.startswith("/"):
         if call.given("subresource"):
             raise CommandError("error: --subresource can not be used with NonResourceURL")
-        return "", Question(verb, url=what)
+        return "", RequestAttributes(verb, url=what)
     unknown = "" if verb in VERBS else _warning(f"verb '{verb}' is not a known verb")
     word, _, name = what.partition("/")
     part = call.flag("subresource")
@@ -57,7 +57,7 @@ def _asked(call: Call, verb: str, what: str) -> tuple[str, Question]:
         warning = (
             "" if word == "*" else _warning(f"the server doesn't have a resource type '{word}'")
         )
-        return unknown + warning, Question(
+        return unknown + warning, RequestAttributes(
             verb, "", f"{word}/{part}" if part else word, namespace, name
         )
     warning = unknown
@@ -65,7 +65,7 @@ def _asked(call: Call, verb: str, what: str) -> tuple[str, Question]:
         group = f" in group '{resource.group}'" if resource.group else ""
         warning += _warning(f"resource '{resource.plural}' is not namespace scoped{group}")
     asked = request_attributes(verb, resource.kind, namespace, name, part)
-    return warning, Question(verb, asked.group, asked.resource, namespace, name)
+    return warning, RequestAttributes(verb, asked.group, asked.resource, namespace, name)
 
 
 def _known(word: str) -> Resource | None:

@@ -82,7 +82,7 @@ def _status(world: "World", live: Unsimulated, approves: bool, forces: bool) -> 
 
 def _issued(world: "World", live: Unsimulated) -> str:
     spec = live.rest.get("spec") or {}
-    paper = signing.requested(str(spec.get("request") or ""))
+    paper = signing.parse_csr(str(spec.get("request") or ""))
     if paper is None:
         # Labs of earlier releases took any text for a request.
         return f"-----BEGIN CERTIFICATE-----\n({live.metadata.name})\n-----END CERTIFICATE-----\n"
@@ -93,4 +93,4 @@ def _issued(world: "World", live: Unsimulated) -> str:
         for at in (world.now - BACKDATED, world.now - earlier + lasts * SECOND)
     )
     serial = world.dice.roll("certificate", live.metadata.uid)
-    return signing.issued(paper, spec.get("usages") or (), begins, ends, serial)
+    return signing.issue_certificate(paper, spec.get("usages") or (), begins, ends, serial)

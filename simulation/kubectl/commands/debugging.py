@@ -13,7 +13,7 @@ from simulation.kube.api.subresources import EPHEMERAL
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.names import suffix
+from simulation.kube.rules.names import generate_suffix
 from simulation.kube.store.writes import Patch
 from simulation.kubectl.commands.attaching import attach_to, check_debug_interactive
 from simulation.kubectl.commands.profiles import (
@@ -170,7 +170,7 @@ def _named(world: "World", session: Session, call: Call, pod: Pod) -> str:
     if call.given("container"):
         return call.flag("container")
     salt = world.now
-    while (name := f"debugger-{suffix(world.dice, key_of(pod), salt)}") in taken:
+    while (name := f"debugger-{generate_suffix(world.dice, key_of(pod), salt)}") in taken:
         salt += 1
     if not call.on("quiet"):
         session.say(world.now, f"Defaulting debug container name to {name}.")
@@ -198,7 +198,7 @@ def _within(world: "World", session: Session, call: Call, pod: Pod, custom: Cont
 def _beside(world: "World", session: Session, call: Call, node: Node, custom: Content) -> str:
     """Create a pod that sees a node's processes, its network and its files; return its container."""
     node_name = node.metadata.name
-    name = f"node-debugger-{node_name}-{suffix(world.dice, node_name, world.now)}"
+    name = f"node-debugger-{node_name}-{generate_suffix(world.dice, node_name, world.now)}"
     inside = call.flag("container") or "debugger"
     if not call.on("quiet"):
         text = f"Creating debugging pod {name} with container {inside} on node {node_name}."

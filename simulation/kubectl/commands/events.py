@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Event
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 from simulation.kubectl.access import authorize
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import Call
@@ -63,8 +63,8 @@ def events(world: "World", call: Call) -> Output:
 
 def event_row(event: Event, now: int) -> list[str]:
     """Return the cells of an event."""
-    seen = age(event.last_timestamp, now)
+    seen = format_age_since(event.last_timestamp, now)
     if event.count > 1:
-        seen = f"{seen} (x{event.count} over {age(event.first_timestamp, now)})"
+        seen = f"{seen} (x{event.count} over {format_age_since(event.first_timestamp, now)})"
     about = event.involved_object
     return [seen, event.type, event.reason, f"{about.kind}/{about.name}", event.message]

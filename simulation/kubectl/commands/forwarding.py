@@ -8,7 +8,7 @@ ends with that pod. Follows staging/src/k8s.io/kubectl/pkg/cmd/portforward/portf
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from simulation.kube.controllers.endpointslice import target_port
+from simulation.kube.controllers.endpointslice import find_target_port
 from simulation.kube.kubelet.reaching import dial_error
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
@@ -112,7 +112,7 @@ def _remote(world: "World", call: Call, pod: Pod, text: str) -> int:
     if service is not None:
         for port in service.spec.ports:
             if text in (port.name, str(port.port)):
-                return target_port(port, pod) or port.port
+                return find_target_port(port, pod) or port.port
         raise CommandError(f"error: Service {name} does not have a service port {text}")
     if is_unsigned_int(text):
         if not 0 < int(text) <= LAST_PORT:

@@ -6,7 +6,7 @@ Each revision is a ControllerRevision. Follows kubectl's pkg/polymorphichelpers 
 from typing import TYPE_CHECKING, Any
 
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.controllers.history import Revised, number_of, revisions_of
+from simulation.kube.controllers.history import RevisionOwner, list_revisions, revision_number
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
@@ -30,7 +30,7 @@ def format_revision_table(rows: list[tuple[int, str]]) -> str:
     return "\n".join(first.ljust(width) + second for first, second in lines)
 
 
-def _kind(obj: Revised) -> str:
+def _kind(obj: RevisionOwner) -> str:
     return f"{type(obj).__name__.lower()}.apps"
 
 
@@ -39,32 +39,34 @@ def _template_of(revision: Unsimulated) -> dict[str, Any]:
     return {name: value for name, value in held.items() if name != "$patch"}
 
 
-def format_history(world: "World", call: Call, obj: Revised) -> str:
+def format_history(world: "World", call: Call, obj: RevisionOwner) -> str:
     """Return the output of `rollout history` for one workload."""
-    known, name = revisions_of(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
+    known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     if call.flag("revision", "0") == "0":
         causes = [each.metadata.annotations.get(CHANGE_CAUSE, "<none>") for each in known]
-        rows = list(zip(map(number_of, known), causes, strict=True))
+        rows = list(zip(map(revision_number, known), causes, strict=True))
         return f"{name} \n{format_revision_table(rows)}\n\n"
     wanted = parse_int(call.flag("revision"), "--revision")
     for each in known:
-        if number_of(each) == wanted:
+        if revision_number(each) == wanted:
             lines = "\n".join(describe_pod_template(world, _template_of(each)))
             return f"{name} with revision #{wanted}\n{lines}\n\n"
     raise CommandError("error: unable to find the specified revision")
 
 
-def roll_back(world: "World", session: Session, call: Call, obj: Revised, wanted: int) -> None:
+def roll_back(
+    world: "World", session: Session, call: Call, obj: RevisionOwner, wanted: int
+) -> None:
     """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
-    known, name = revisions_of(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
-    chosen = [each for each in known if number_of(each) == wanted] if wanted else known[-2:-1]
+    known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
+    chosen = [each for each in known if revision_number(each) == wanted] if wanted else known[-2:-1]
     if not chosen:
         none = f"unable to find specified revision {wanted} in history"
         session.complain(
             world.now, f"error: {none if wanted else 'no last revision to roll back to'}"
         )
         return
-    earlier, number = _template_of(chosen[0]), number_of(chosen[0])
+    earlier, number = _template_of(chosen[0]), revision_number(chosen[0])
     if earlier == to_json(obj, world.calendar)["spec"]["template"]:
         text = f"skipped rollback (current template already matches revision {number})"
         session.say(world.now, f"{name} {text}")

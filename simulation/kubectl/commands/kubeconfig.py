@@ -164,7 +164,7 @@ def _identity(world: "World", user: Json) -> dict[str, tuple[str, ...]]:
         text = base64.b64decode(text).decode()
     if text == HIDDEN:
         return {}
-    who = signing.holder(text)
+    who = signing.certificate_identity(text)
     if who is None:
         raise CommandError("error: You must be logged in to the server (Unauthorized)")
     return {"as": (who[0],), **({"as-group": who[1]} if who[1] else {})}

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.api.manifests.codec import from_json, to_json
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import Namespace
-from simulation.kube.rules.rbac import allows, single
+from simulation.kube.rules.rbac import break_down_rules, rule_allows
 from simulation.kubectl.commands.requests import compute_patch, plan_patch, plan_write
 from simulation.kubectl.commands.session import STDERR, Session
 from simulation.kubectl.commands.sources import Manifest, admit_manifest, load_manifests
@@ -116,7 +116,11 @@ def _merged(
 
 def _uncovered(held: list[Json], wanted: list[Json]) -> list[Json]:
     """Return the rules that others do not cover, taken apart."""
-    return [one for one, asked in single(wanted) if not any(allows(each, asked) for each in held)]
+    return [
+        one
+        for one, asked in break_down_rules(wanted)
+        if not any(rule_allows(each, asked) for each in held)
+    ]
 
 
 def _tell(

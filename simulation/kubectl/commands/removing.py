@@ -11,7 +11,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import LabelSelector, ObjectMeta
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.pods import is_finished, matches
+from simulation.kube.rules.pods import is_finished, matches_selector
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.writes import Committed, Refused, Result, Write
 from simulation.kubectl.access import with_impersonation
@@ -213,7 +213,7 @@ def _sorted_out(world: "World", call: Call, node: str) -> tuple[list[Pod], list[
     )
     for key, pod in world.store.by(PODS_BY_NODE, node):
         assert isinstance(pod, Pod), f"{key} is no pod"
-        if MIRROR in pod.metadata.annotations or not matches(chosen, pod.metadata.labels):
+        if MIRROR in pod.metadata.annotations or not matches_selector(chosen, pod.metadata.labels):
             continue
         if _is_not_waited_for(world, call, pod):
             continue

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.controllers.history import Revised, number_of, revisions_of
+from simulation.kube.controllers.history import RevisionOwner, list_revisions, revision_number
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
 from simulation.kube.rules.revisions import (
-    copied,
-    kept,
+    annotations_to_copy,
+    annotations_to_keep,
+    has_template,
     revision_of,
-    same_template,
     without_hash,
 )
 from simulation.kube.store.indexes import REPLICA_SETS_BY_OWNER
@@ -104,7 +104,7 @@ def undo(world: "World", session: Session, call: Call) -> None:
     several = len(found) > 1
     for resource, obj in found:
         name = obj.metadata.name
-        if isinstance(obj, Revised):
+        if isinstance(obj, RevisionOwner):
             histories.roll_back(world, session, call, obj, wanted)
             continue
         if not isinstance(obj, Deployment):
@@ -134,7 +134,7 @@ def undo(world: "World", session: Session, call: Call) -> None:
                     world.now, f'{before}no rollout history found for deployment "{name}"'
                 )
                 continue
-        if same_template(chosen[0], obj.spec.template):
+        if has_template(chosen[0], obj.spec.template):
             session.say(
                 world.now,
                 f"deployment.apps/{name} skipped rollback (current template already matches "
@@ -152,7 +152,10 @@ def undo(world: "World", session: Session, call: Call) -> None:
 
 def _back_to(world: "World", obj: Deployment, to: ReplicaSet) -> Patch:
     """Return the patch that puts an earlier template and its annotations back (rollback.go)."""
-    annotations = {**kept(obj.metadata.annotations), **copied(to.metadata.annotations)}
+    annotations = {
+        **annotations_to_keep(obj.metadata.annotations),
+        **annotations_to_copy(to.metadata.annotations),
+    }
     bare = replace(to, spec=replace(to.spec, template=without_hash(to.spec.template)))
     template = to_json(bare, world.calendar)["spec"]["template"]
     return Patch(
@@ -177,7 +180,7 @@ def history(world: "World", call: Call) -> Output:
         if number and call.given("output"):
             text.append(_printed(world, call, obj, number))
             continue
-        if isinstance(obj, Revised):
+        if isinstance(obj, RevisionOwner):
             text.append(histories.format_history(world, call, obj))
             continue
         if not isinstance(obj, Deployment):
@@ -200,8 +203,8 @@ def history(world: "World", call: Call) -> Output:
 def _printed(world: "World", call: Call, obj: AnyObject, number: int) -> str:
     """Return the ReplicaSet or ControllerRevision of a revision in a form of -o."""
     known: dict[int, AnyObject] = {}
-    if isinstance(obj, Revised):
-        known = {number_of(each): each for each in revisions_of(obj, View(world.store))}
+    if isinstance(obj, RevisionOwner):
+        known = {revision_number(each): each for each in list_revisions(obj, View(world.store))}
     elif isinstance(obj, Deployment):
         known = {revision_of(each): each for each in _revisions(world, obj)}
     if number not in known:

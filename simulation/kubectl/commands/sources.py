@@ -26,7 +26,7 @@ from simulation.kube.api.manifests.validation import prune_unknown_fields, stric
 from simulation.kube.api.manifests.versions import READABLE_VERSIONS, to_storage_version
 from simulation.kube.api.updating import decode_manifest
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kube.rules.pods import matches
+from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.commands.kustomize.building import build_kustomization
 from simulation.kubectl.commands.session import STDERR, Session
@@ -222,7 +222,7 @@ def _is_chosen(call: Call, document: Document) -> bool:
         return True
     meta = document.content.get("metadata")
     labels = meta.get("labels") if isinstance(meta, dict) else None
-    return matches(
+    return matches_selector(
         parse_label_selector(call.flag("selector")), labels if isinstance(labels, dict) else {}
     )
 

@@ -8,8 +8,8 @@ from simulation.kube.api.manifests.token_volumes import TOKEN_MOUNT_PATH
 from simulation.kube.api.reads import lookup_object
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.names import uid
-from simulation.kube.rules.tokens import AUTHORITY, signed
+from simulation.kube.rules.names import generate_uid
+from simulation.kube.rules.tokens import CA_CERTIFICATE, generate_token
 from simulation.kubectl.access import authorize
 from simulation.kubectl.grammar.durations import parse_duration
 from simulation.kubectl.grammar.errors import CommandError, usage_error
@@ -93,7 +93,7 @@ def service_account_files(world: "World", pod: Pod) -> dict[str, str]:
         return {}
     about = {"pod": {"name": meta.name, "uid": meta.uid}}
     return {
-        f"{TOKEN_MOUNT_PATH}/ca.crt": AUTHORITY,
+        f"{TOKEN_MOUNT_PATH}/ca.crt": CA_CERTIFICATE,
         f"{TOKEN_MOUNT_PATH}/namespace": meta.namespace,
         f"{TOKEN_MOUNT_PATH}/token": _issued(world, account, LASTS_S, [ISSUER], about),
     }
@@ -110,7 +110,7 @@ def _issued(
         "exp": begun + lasts,
         "iat": begun,
         "iss": ISSUER,
-        "jti": uid(world.dice, "TokenRequest", namespace, name, world.now),
+        "jti": generate_uid(world.dice, "TokenRequest", namespace, name, world.now),
         "kubernetes.io": {
             "namespace": namespace,
             "serviceaccount": {"name": name, "uid": account.metadata.uid},
@@ -119,4 +119,4 @@ def _issued(
         "nbf": begun,
         "sub": f"system:serviceaccount:{namespace}:{name}",
     }
-    return signed(world.dice, claims, name, world.now)
+    return generate_token(world.dice, claims, name, world.now)

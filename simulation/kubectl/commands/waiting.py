@@ -14,8 +14,8 @@ from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
-from simulation.kube.rules.pods import condition
-from simulation.kube.rules.revisions import REVISION, annotated
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.rules.revisions import REVISION, int_annotation
 from simulation.kubectl.commands.session import STDERR, Session, WaitTarget
 from simulation.kubectl.commands.sources import resolve_targets
 from simulation.kubectl.grammar.durations import parse_duration
@@ -123,7 +123,7 @@ def deployment_status(obj: AnyObject) -> tuple[str, bool | None]:
     name, wanted, status = obj.metadata.name, obj.spec.replicas, obj.status
     if obj.metadata.generation > status.observed_generation:
         return "Waiting for deployment spec update to be observed...", False
-    progressing = condition(obj, "Progressing")
+    progressing = get_condition(obj, "Progressing")
     if progressing is not None and progressing.reason == "ProgressDeadlineExceeded":
         return f'error: deployment "{name}" exceeded its progress deadline', None
     rest = f'Waiting for deployment "{name}" rollout to finish: '
@@ -148,7 +148,7 @@ def _of_revision(
     obj: AnyObject, wanted: int, text: str, over: bool | None
 ) -> tuple[str, bool | None]:
     """Return a status, or that another revision is the one that runs."""
-    revision = annotated(obj, REVISION) or 0
+    revision = int_annotation(obj, REVISION) or 0
     if wanted > 0 and revision != wanted:
         return (
             f"error: desired revision ({wanted}) is different from the running revision ({revision})",

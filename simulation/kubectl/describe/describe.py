@@ -12,7 +12,7 @@ from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.reads import build_event, list_kind, lookup_object
 from simulation.kube.objects.config import Event
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 from simulation.kubectl.describe import (
     autoscaling,
     config,
@@ -116,9 +116,9 @@ def _events(world: "World", obj: AnyObject) -> Lines:
 
 
 def _seen(event: Event, now: int) -> str:
-    last = age(event.last_timestamp, now)
+    last = format_age_since(event.last_timestamp, now)
     if event.count > 1:
-        return f"{last} (x{event.count} over {age(event.first_timestamp, now)})"
+        return f"{last} (x{event.count} over {format_age_since(event.first_timestamp, now)})"
     return last
 
 

@@ -6,7 +6,7 @@ from simulation.kernel.units import MINUTE
 from simulation.kube.api.printing.tables import node_roles
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kubectl.describe.pods import format_timestamp
@@ -130,7 +130,7 @@ def _pods(world: "World", obj: Node) -> Lines:
         used = _sums(pod)
         totals = [a + b for a, b in zip(totals, used, strict=True)]
         shares = "\t".join(_shares(used[:4], alls))
-        old = age(pod.metadata.creation_timestamp, world.now)
+        old = format_age_since(pod.metadata.creation_timestamp, world.now)
         lines.append(f"  {pod.metadata.namespace}\t{pod.metadata.name}\t\t{shares}\t{old}")
     cpu, cpu_limit, memory, memory_limit, disk, disk_limit = _shares(totals, alls)
     return [

@@ -3,8 +3,8 @@
 from typing import TYPE_CHECKING, Any
 
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.ages import age
-from simulation.kube.rules.pods import MIRROR, qos_class
+from simulation.kube.rules.ages import format_age_since
+from simulation.kube.rules.pods import MIRROR_ANNOTATION, qos_class
 from simulation.kubectl.describe.text import (
     NONE,
     UNSET,
@@ -41,7 +41,7 @@ def describe_controller(meta: Json) -> Lines:
 def describe_pod(world: "World", content: Json) -> Lines:
     """Describe a Pod."""
     meta, spec, status = content["metadata"], content["spec"], content.get("status") or {}
-    is_static = MIRROR in (meta.get("annotations") or {})
+    is_static = MIRROR_ANNOTATION in (meta.get("annotations") or {})
     node = spec.get("nodeName")
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
     if spec.get("priority") is not None:
@@ -89,7 +89,7 @@ def _phase(world: "World", meta: Json, status: Json) -> Lines:
     if meta.get("deletionTimestamp") and status.get("reason") != "NodeLost":
         began = world.calendar.instant_of(meta["deletionTimestamp"])
         lines += [
-            f"Status:\tTerminating (lasts {age(began, world.now)})",
+            f"Status:\tTerminating (lasts {format_age_since(began, world.now)})",
             f"Termination Grace Period:\t{meta.get('deletionGracePeriodSeconds', 0)}s",
         ]
     else:

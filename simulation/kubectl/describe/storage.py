@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.api.printing.config import format_access_modes
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 from simulation.kubectl.describe.text import (
     NONE,
     UNSET,
@@ -56,7 +56,7 @@ def _status(world: "World", meta: Json, status: Json) -> str:
     if not meta.get("deletionTimestamp"):
         return f"Status:\t{status.get('phase', '')}"
     began = world.calendar.instant_of(meta["deletionTimestamp"])
-    return f"Status:\tTerminating (lasts {age(began, world.now)})"
+    return f"Status:\tTerminating (lasts {format_age_since(began, world.now)})"
 
 
 def describe_persistent_volume(world: "World", content: Json) -> Lines:

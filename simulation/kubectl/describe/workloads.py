@@ -8,7 +8,7 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.rules.ages import human_duration
-from simulation.kube.rules.revisions import revision_of, same_template
+from simulation.kube.rules.revisions import has_template, revision_of
 from simulation.kube.store.indexes import PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
 from simulation.kubectl.describe.pods import (
     describe_controller,
@@ -102,7 +102,7 @@ def _replicasets(world: "World", content: Json) -> Lines:
         for _, each in world.store.by(REPLICA_SETS_BY_OWNER, meta.get("uid", ""))
         if isinstance(each, ReplicaSet)
     ]
-    new = [each for each in owned if same_template(each, live.spec.template)][:1]
+    new = [each for each in owned if has_template(each, live.spec.template)][:1]
     old = sorted((each for each in owned if each not in new), key=revision_of)
     lines = [f"OldReplicaSets:\t{_counts(old)}"]
     return [*lines, f"NewReplicaSet:\t{_counts(new)}"]

@@ -14,7 +14,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import Ingress
-from simulation.kube.rules.ingress.annotations import remarks
+from simulation.kube.rules.ingress.annotations import check_annotations
 from simulation.kubectl.grammar.resources import Resource
 from simulation.kubectl.output.forms import ResourceInfos
 from simulation.kubectl.output.partly import ignored_field_notes
@@ -28,7 +28,7 @@ def object_note(resource: Resource, obj: AnyObject, name: str = "") -> str:
     what = f"{resource.typed}/{name or obj.metadata.name}"
     if _is_only_stored(resource, obj):
         return _stored_only(resource, what)
-    said = remarks(obj) if isinstance(obj, Ingress) else ignored_field_notes(obj)
+    said = check_annotations(obj) if isinstance(obj, Ingress) else ignored_field_notes(obj)
     if isinstance(obj, Unsimulated) and obj.actual_kind == CRD_KIND:
         said = _about_definition(obj)
     return "\n".join(said)

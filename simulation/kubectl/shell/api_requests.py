@@ -15,7 +15,7 @@ from simulation.kube.network.hops import LOAD_BALANCER, REFUSED, Hop, Request, T
 from simulation.kube.network.knowledge import get_service_map
 from simulation.kube.network.trace import trace_from_machine
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.rbac import Question
+from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Refused, Requester, not_found
 from simulation.kubectl.access import service_account_user
 from simulation.kubectl.grammar.errors import API_ENDPOINT
@@ -97,7 +97,7 @@ def _place(found: Any, port: str) -> tuple[str, int]:
     return found.spec.cluster_ip, int(port) if is_unsigned_int(port) else number
 
 
-def _refused(done: Trace, why: Refused, asked: Question) -> Trace:
+def _refused(done: Trace, why: Refused, asked: RequestAttributes) -> Trace:
     headers = {**done.headers, "Content-Type": "application/json"}
     body = _indented(render_status(why, asked))
     return msgspec.structs.replace(done, code=why.code, body=body, headers=headers)
@@ -113,7 +113,7 @@ def _told(world: "World", request: Request, done: Trace, who: Requester | None) 
     place, path = parse_request_path(request.path), request.path or "/"
     verb = "get" if place is None or place.name else "list"
     asked = (
-        Question(verb, url=path)
+        RequestAttributes(verb, url=path)
         if place is None
         else request_attributes(verb, place.kind.kind, place.namespace, place.name)
     )

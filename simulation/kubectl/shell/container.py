@@ -13,7 +13,7 @@ from simulation.kube.kubelet import files, resuming, users
 from simulation.kube.kubelet.manifest_folder import STATIC_POD_PATH
 from simulation.kube.kubelet.stages import effective_spec
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
@@ -101,7 +101,7 @@ class ContainerHost(RemoteHost):
 
     def _of_script(self) -> dict[str, str]:
         """Return the files that its own command has made by now, as far as its text tells."""
-        program = program_of(effective_spec(self.run_of_pod, self.own), self.world.dice)
+        program = infer_process(effective_spec(self.run_of_pod, self.own), self.world.dice)
         age = self.world.now - self.own.started
         return {
             each.path: ""

@@ -21,7 +21,7 @@ from simulation.kube.network.hops import (
 )
 from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.ingress.certificates import Certificate, is_for
+from simulation.kube.rules.ingress.certificates import Certificate, matches_hostname
 from simulation.kubectl.limits import REQUESTS_MAX
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import forwarded
@@ -139,7 +139,7 @@ def _distrust(certificate: Certificate, host: str, options: CurlOptions) -> str:
         if certificate.is_self_signed:
             return "SSL certificate problem: self-signed certificate"
         return "SSL certificate problem: unable to get local issuer certificate"
-    if is_for(certificate, host):
+    if matches_hostname(certificate, host):
         return ""
     return f"SSL: no alternative certificate subject name matches target host name '{host}'"
 

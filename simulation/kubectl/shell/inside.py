@@ -12,7 +12,7 @@ from simulation.kube.network import dns
 from simulation.kube.network.resolver import get_pod_dns, render_hosts_file
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.hostnames import hostname_of
+from simulation.kube.rules.hostnames import pod_hostname
 from simulation.kubectl.grammar.parse import not_simulated_error
 from simulation.kubectl.output.forms import Output
 from simulation.kubectl.shell import lookups, reaching
@@ -88,7 +88,7 @@ def _hosts(world: "World", pod: Pod) -> str:
 
 
 def _hostname_file(world: "World", pod: Pod) -> str:
-    return f"{hostname_of(pod)}\n"
+    return f"{pod_hostname(pod)}\n"
 
 
 def _hostname(world: "World", pod: Pod, words: list[str]) -> Output:

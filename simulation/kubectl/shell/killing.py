@@ -7,7 +7,7 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
 from simulation.kube.kubelet.sharing import command_line_of
 from simulation.kube.kubelet.stages import ContainerRun, PodRun, effective_spec
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.kubectl.output.forms import Output
 from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
@@ -53,7 +53,7 @@ def send_signal(
             is_missed = True
             stderr += MISSED.get(words[0], "").format(target)
         for each in found:
-            program = program_of(effective_spec(run, each), dice)
+            program = infer_process(effective_spec(run, each), dice)
             if signal in ("INT", "QUIT", "TERM") and program.stops_after is not None:
                 ended.append(Termination(each.name, 0))
             elif shared and signal in ENDING.values():

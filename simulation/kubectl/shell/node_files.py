@@ -14,7 +14,7 @@ from simulation.kube.kubelet.logs import list_stored_logs
 from simulation.kube.kubelet.manifest_folder import STATIC_POD_PATH
 from simulation.kube.kubelet.stages import PodRun
 from simulation.kube.network.resolver import NAMESERVER, UPSTREAM_NAMESERVER, render_hosts_file
-from simulation.kube.rules.hostnames import ZONE
+from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 from simulation.kubectl.grammar.errors import API_ENDPOINT
 from simulation.machines.machines import CONTROL_PLANE
 
@@ -75,7 +75,7 @@ CONFIG: dict[str, Any] = {
     "apiVersion": "kubelet.config.k8s.io/v1beta1",
     "cgroupDriver": "systemd",
     "clusterDNS": [NAMESERVER],
-    "clusterDomain": ZONE,
+    "clusterDomain": CLUSTER_DOMAIN,
     "containerRuntimeEndpoint": SOCKET,
     "kind": "KubeletConfiguration",
     "rotateCertificates": True,

@@ -6,7 +6,7 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.kube.controllers.deployment import Rollout
-from simulation.kube.controllers.manager import Tools
+from simulation.kube.controllers.manager import SyncContext
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Container, PodSpec, PodTemplateSpec
 from simulation.kube.objects.workload import (
@@ -29,7 +29,7 @@ OLD = PodTemplateSpec(spec=PodSpec((Container("old"),)))
 
 def _bounds(given: Given) -> rules.Fenceposts:
     surge, unavailable = given.get("max_surge"), given.get("max_unavailable")
-    return rules.fenceposts(surge or 0, unavailable or 0, given["desired"])
+    return rules.resolve_fenceposts(surge or 0, unavailable or 0, given["desired"])
 
 
 def reconcile_new_rs(given: Given) -> Given:
@@ -39,19 +39,19 @@ def reconcile_new_rs(given: Given) -> Given:
     return {"scaled": size != before, "new_replicas": size}
 
 
-def _old(given: Given) -> list[rules.Share]:
-    return [rules.Share("old", given["old_replicas"], given["old_available"])]
+def _old(given: Given) -> list[rules.ReplicaSetSize]:
+    return [rules.ReplicaSetSize("old", given["old_replicas"], given["old_available"])]
 
 
 def reconcile_old_rs(given: Given) -> Given:
-    new = rules.Share("new", given["new_replicas"], given["new_available"])
+    new = rules.ReplicaSetSize("new", given["new_replicas"], given["new_available"])
     unavailable = _bounds(given).unavailable
     sizes = rules.reconcile_old(given["desired"], unavailable, _old(given), new)
     return {"scaled": sizes["old"] != given["old_replicas"], "old_replicas": sizes["old"]}
 
 
 def cleanup_unhealthy(given: Given) -> Given:
-    sizes = rules.clean_unhealthy(_old(given), given["max_cleanup"])
+    sizes = rules.cleanup_unhealthy_replicas(_old(given), given["max_cleanup"])
     return {"cleaned": given["old_replicas"] - sizes["old"]}
 
 
@@ -64,7 +64,7 @@ def scale_down_old(given: Given) -> Given:
 def proportional_scale(given: Given) -> Given:
     calendar = Calendar(0)
     shares = [
-        rules.Share(
+        rules.ReplicaSetSize(
             each["name"],
             each["replicas"],
             each.get("available", 0),
@@ -90,7 +90,7 @@ def proportional_scale(given: Given) -> Given:
     else:
         total = sum(share.replicas for share in shares)
         surge = _bounds(given).surge if given.get("max_surge") else 0
-        sizes = rules.proportional(given["desired"], surge, shares, total)
+        sizes = rules.scale_proportionally(given["desired"], surge, shares, total)
     return {"replicas": sizes}
 
 
@@ -126,7 +126,7 @@ def _clean_up(given: Given) -> list[str]:
 
 
 def _rollout(deployment: Deployment, sets: list[ReplicaSet]) -> Rollout:
-    tools = Tools(Dice(1), Settings(), lambda *_: None)
+    tools = SyncContext(Dice(1), Settings(), lambda *_: None)
     return Rollout(deployment, sets, NOW, tools)
 
 
@@ -173,11 +173,15 @@ def min_available(given: Given) -> Given:
 
 
 def rs_fraction(given: Given) -> Given:
-    share = rules.Share(
+    share = rules.ReplicaSetSize(
         "rs", given["rs_replicas"], annotated_max=given["rs_annotation_max_replicas"]
     )
     surge = _bounds(given).surge
-    return {"fraction": rules.fraction(share, given["desired"], surge, given["status_replicas"])}
+    return {
+        "fraction": rules.replica_set_fraction(
+            share, given["desired"], surge, given["status_replicas"]
+        )
+    }
 
 
 def _progress(given: Given) -> rules.Progress:

@@ -18,22 +18,31 @@ from simulation.kube.objects.pod import (
     ResourceRequirements,
 )
 from simulation.kube.rules.autoscaling import behaviors, pods
-from simulation.kube.rules.autoscaling.behaviors import Behavior, Dated, Policy, Rules
+from simulation.kube.rules.autoscaling.behaviors import (
+    Behavior,
+    ScalingPolicy,
+    ScalingRules,
+    TimestampedReplicas,
+)
 from simulation.kube.rules.autoscaling.decisions import (
-    Defaults,
-    Memory,
+    AutoscalerFlags,
     Scale,
+    ScalingHistory,
+    build_status,
     decide,
-    status_after,
 )
 from simulation.kube.rules.autoscaling.recommendations import (
-    NotMeasured,
-    Patience,
-    Sample,
+    MetricsError,
+    PodMetric,
+    StartupPeriods,
     Tolerance,
-    grouped,
 )
-from simulation.kube.rules.autoscaling.sources import Scene, Unavailable, recommended
+from simulation.kube.rules.autoscaling.recommendations import group_pods as grouped
+from simulation.kube.rules.autoscaling.sources import (
+    MetricContext,
+    MetricUnavailableError,
+    compute_replicas_for_metric,
+)
 
 Given = dict[str, Any]
 
@@ -61,11 +70,11 @@ class CaseMetrics:
 
     def of_resource(
         self, namespace: str, pods: Sequence[str], resource: str, container: str
-    ) -> Mapping[str, Sample]:
+    ) -> Mapping[str, PodMetric]:
         if not self.rows:
-            raise NotMeasured("no metrics returned from resource metrics API")
+            raise MetricsError("no metrics returned from resource metrics API")
         return {
-            row["pod"]: Sample(
+            row["pod"]: PodMetric(
                 row["usage"][container] if container else sum(row["usage"].values()),
                 _instant(row["timestamp_s"]) or 0,
                 row["window_s"] * SECOND,
@@ -76,8 +85,8 @@ class CaseMetrics:
 
     def of_pods(
         self, namespace: str, pods: Sequence[str], metric: str, selector: Given
-    ) -> Mapping[str, Sample]:
-        return {row["pod"]: Sample(row["value_milli"]) for row in self.rows}
+    ) -> Mapping[str, PodMetric]:
+        return {row["pod"]: PodMetric(row["value_milli"]) for row in self.rows}
 
     def of_object(self, namespace: str, kind: str, name: str, metric: str, selector: Given) -> int:
         return self.values[0]
@@ -109,14 +118,14 @@ def _pod(given: Given) -> Pod:
     )
 
 
-def _patience(given: Given) -> Patience:
-    return Patience(
+def _patience(given: Given) -> StartupPeriods:
+    return StartupPeriods(
         given["cpu_initialization_period_s"] * SECOND, given["initial_readiness_delay_s"] * SECOND
     )
 
 
-def _scene(given: Given) -> Scene:
-    return Scene(
+def _scene(given: Given) -> MetricContext:
+    return MetricContext(
         "default",
         given["current_replicas"],
         given["current_replicas"],
@@ -135,8 +144,10 @@ def utilization(given: Given) -> Given:
         source["container"] = given["container"]
         metric = {"type": "ContainerResource", "containerResource": source}
     try:
-        found = recommended(metric, _scene(given), CaseMetrics(given)).recommendation
-    except Unavailable as problem:
+        found = compute_replicas_for_metric(
+            metric, _scene(given), CaseMetrics(given)
+        ).recommendation
+    except MetricUnavailableError as problem:
         return _error(problem)
     return {
         "replicas": found.replicas,
@@ -154,20 +165,22 @@ def custom_metric(given: Given) -> Given:
         source["describedObject"] = {"kind": "Service", "name": "some"}
     metric = {"type": sort.capitalize(), sort: source}
     try:
-        found = recommended(metric, _scene(given), CaseMetrics(given)).recommendation
-    except Unavailable as problem:
+        found = compute_replicas_for_metric(
+            metric, _scene(given), CaseMetrics(given)
+        ).recommendation
+    except MetricUnavailableError as problem:
         return _error(problem)
     return {"replicas": found.replicas, "usage_milli": found.current}
 
 
 def group_pods(given: Given) -> Given:
     samples = {
-        row["pod"]: Sample(
+        row["pod"]: PodMetric(
             row["value_milli"], row["timestamp_s"] * SECOND, row["window_s"] * SECOND
         )
         for row in given["metrics"]
     }
-    candidates = [pods.candidate(_pod(each)) for each in given["pods"]]
+    candidates = [pods.to_pod_state(_pod(each)) for each in given["pods"]]
     now = given["now_s"] * SECOND
     found = grouped(candidates, samples, given["resource"], now, _patience(given))
     return {
@@ -200,14 +213,14 @@ def pod_requests(given: Given) -> Given:
         )
         found.append(Pod(ObjectMeta(each["name"]), spec=spec))
     try:
-        amounts = pods.requests(found, given["resource"], given["container"] or "")
-    except NotMeasured as problem:
+        amounts = pods.calculate_requests(found, given["resource"], given["container"] or "")
+    except MetricsError as problem:
         return _error(problem)
     return {"requests_milli": amounts}
 
 
 def clamp_default(given: Given) -> Given:
-    found = behaviors.bounded(
+    found = behaviors.apply_default_limits(
         given["desired"],
         given["current"],
         given["min"],
@@ -217,13 +230,14 @@ def clamp_default(given: Given) -> Given:
     return {"replicas": found.replicas, "reason": found.reason}
 
 
-def _rules(given: Given | None, usual: Rules) -> Rules:
+def _rules(given: Given | None, usual: ScalingRules) -> ScalingRules:
     if given is None:
         return usual
     policies = tuple(
-        Policy(each["type"], each["value"], each["period_s"] * SECOND) for each in given["policies"]
+        ScalingPolicy(each["type"], each["value"], each["period_s"] * SECOND)
+        for each in given["policies"]
     )
-    return Rules(
+    return ScalingRules(
         policies or usual.policies,
         given["select"] or usual.select,
         (given.get("stabilization_s") or 0) * SECOND,
@@ -233,13 +247,15 @@ def _rules(given: Given | None, usual: Rules) -> Rules:
 NOW: Instant = 10_000_000
 
 
-def _dated(rows: list[Given], name: str) -> tuple[Dated, ...]:
-    return tuple(Dated(each[name], NOW - round(each["age_s"] * SECOND)) for each in rows)
+def _dated(rows: list[Given], name: str) -> tuple[TimestampedReplicas, ...]:
+    return tuple(
+        TimestampedReplicas(each[name], NOW - round(each["age_s"] * SECOND)) for each in rows
+    )
 
 
 def behavior_rate(given: Given) -> Given:
     usual = Behavior()
-    found = behaviors.slowed(
+    found = behaviors.apply_behavior_limits(
         given["desired"],
         given["current"],
         given["min"],
@@ -256,34 +272,43 @@ def behavior_limit(given: Given) -> Given:
     upwards = given["direction"] == "up"
     changes = _dated(given["events"], "change")
     added, removed = (changes, ()) if upwards else ((), changes)
-    rules = _rules(given["rules"], Rules())
-    return {"limit": behaviors.rate_limit(given["current"], added, removed, NOW, rules, upwards)}
+    rules = _rules(given["rules"], ScalingRules())
+    return {
+        "limit": behaviors.calculate_scale_limit(
+            given["current"], added, removed, NOW, rules, upwards
+        )
+    }
 
 
 def stabilize_default(given: Given) -> Given:
     earlier = _dated(given["recommendations"], "replicas")
-    kept = behaviors.remembered(earlier, given["desired"], NOW, None)
-    found = behaviors.stabilized(given["desired"], given["desired"], earlier, NOW, None)
+    kept = behaviors.store_recommendation(earlier, given["desired"], NOW, None)
+    found = behaviors.stabilize_recommendation(
+        given["desired"], given["desired"], earlier, NOW, None
+    )
     return {"replicas": found.replicas, "log_length": len(kept)}
 
 
 def stabilize_behavior(given: Given) -> Given:
     earlier = _dated(given["recommendations"], "replicas")
     behavior = Behavior(
-        Rules(window=given["up_window_s"] * SECOND), Rules(window=given["down_window_s"] * SECOND)
+        ScalingRules(window=given["up_window_s"] * SECOND),
+        ScalingRules(window=given["down_window_s"] * SECOND),
     )
-    kept = behaviors.remembered(earlier, given["desired"], NOW, behavior)
-    found = behaviors.stabilized(given["desired"], given["current"], earlier, NOW, behavior)
+    kept = behaviors.store_recommendation(earlier, given["desired"], NOW, behavior)
+    found = behaviors.stabilize_recommendation(
+        given["desired"], given["current"], earlier, NOW, behavior
+    )
     return {"replicas": found.replicas, "log_values": [each.replicas for each in kept]}
 
 
 def store_events(given: Given) -> Given:
     earlier = _dated(given["events"], "change")
-    before = behaviors.changed_within(earlier, NOW, given["window_s"] * SECOND)
+    before = behaviors.replicas_changed_in_period(earlier, NOW, given["window_s"] * SECOND)
     if given["rules"] is None:
         return {"change_in_window_before": before, "events_after": []}
-    rules = _rules(given["rules"], Rules())
-    after = behaviors.recorded(earlier, given["new_change"], NOW, rules)
+    rules = _rules(given["rules"], ScalingRules())
+    after = behaviors.store_scale_event(earlier, given["new_change"], NOW, rules)
     return {
         "change_in_window_before": before,
         "events_after": [
@@ -331,10 +356,12 @@ def controller_sync(given: Given) -> Given:
         min_replicas=given["min"], max_replicas=given["max"], metrics=(metric,), behavior=behavior
     )
     prior = given["prior_recommendations"]
-    memory = Memory(
+    memory = ScalingHistory(
         None
         if prior is None
-        else tuple(Dated(each["replicas"], now - each["age_s"] * SECOND) for each in prior)
+        else tuple(
+            TimestampedReplicas(each["replicas"], now - each["age_s"] * SECOND) for each in prior
+        )
     )
     scale = Scale(
         given["spec_replicas"],
@@ -342,12 +369,12 @@ def controller_sync(given: Given) -> Given:
         "name=test-pod",
         tuple(map(_pod, given["pods"])),
     )
-    defaults = Defaults(
+    defaults = AutoscalerFlags(
         given["default_tolerance"], _patience(given), given["scale_up_limit_factor"]
     )
     autoscaler = HorizontalPodAutoscaler(spec=spec)
     found = decide(autoscaler, scale, memory, CaseMetrics(given), now, defaults)
-    status = status_after(found, HorizontalPodAutoscalerStatus())
+    status = build_status(found, HorizontalPodAutoscalerStatus())
     return {
         "desired_replicas": found.wanted,
         "conditions": {

@@ -3,21 +3,23 @@
 from typing import Any
 
 from simulation.kube.network.flows import RESPONDS, Target, solve_flow
-from simulation.kube.rules.routing import PREFIX, Rule, route
+from simulation.kube.rules.routing import PREFIX, RouteRule, match_rule
 
 Given = dict[str, Any]
 
 
-def _rules(ingresses: list[Given]) -> list[Rule]:
+def _rules(ingresses: list[Given]) -> list[RouteRule]:
     rules = []
     for ingress in ingresses:
         if ingress.get("default_backend"):
             rules += [
-                Rule(rule.get("host") or "", "/", PREFIX, ingress["default_backend"], default=True)
+                RouteRule(
+                    rule.get("host") or "", "/", PREFIX, ingress["default_backend"], default=True
+                )
                 for rule in ingress["rules"] or [{}]
             ]
         rules += [
-            Rule(rule.get("host") or "", path["path"], path["type"], path["backend"])
+            RouteRule(rule.get("host") or "", path["path"], path["type"], path["backend"])
             for rule in ingress["rules"]
             for path in rule["paths"]
         ]
@@ -26,7 +28,7 @@ def _rules(ingresses: list[Given]) -> list[Rule]:
 
 def routed(given: Given) -> Given:
     request = given["request"]
-    found = route(_rules(given["ingresses"]), request["host"], request["path"])
+    found = match_rule(_rules(given["ingresses"]), request["host"], request["path"])
     return {"backend": found.backend if found else None, "status": 200 if found else 404}
 
 

@@ -8,13 +8,13 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.kube.api.mutating import mutate_object
 from simulation.kube.controllers.heartbeats import SEEN_AFTER, NodeLease
-from simulation.kube.controllers.node_lifecycle import POD, no_schedule
+from simulation.kube.controllers.node_lifecycle import POD_KEY_PREFIX, sync_no_schedule_taints
 from simulation.kube.kubelet.stages import ContainerRun, crash_delay, increase_crash_backoff
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Pod, PodSpec, PodStatus, Toleration
 from simulation.kube.rules import backoff, zones
 from simulation.kube.rules.pods import is_ready
-from simulation.kube.rules.taints import minimum
+from simulation.kube.rules.taints import min_toleration_time
 from simulation.kube.settings import Settings
 from simulation.kube.store.store import Store
 from tests.conformance.adapters.node_lifecycle_worlds import (
@@ -35,7 +35,10 @@ Given = dict[str, Any]
 def zone_state(given: Given) -> Given:
     ready = [True] * given["ready_nodes"] + [False] * given["not_ready_nodes"]
     percent = round(100 * given["unhealthy_zone_threshold"])
-    return {"state": str(zones.state_of(ready, percent)), "not_ready_counted": ready.count(False)}
+    return {
+        "state": str(zones.compute_zone_state(ready, percent)),
+        "not_ready_counted": ready.count(False),
+    }
 
 
 def _states(world: NodeWorld) -> dict[str, str]:
@@ -118,7 +121,7 @@ def taint_by_condition(given: Given) -> Given:
     made = node(conditions=conditions)
     if given.get("unschedulable"):
         made = replace(made, spec=replace(made.spec, unschedulable=True))
-    return {"taints": [f"{each.key}:{each.effect}" for each in no_schedule(made, 0)]}
+    return {"taints": [f"{each.key}:{each.effect}" for each in sync_no_schedule_taints(made, 0)]}
 
 
 def noexecute_taints(given: Given) -> Given:
@@ -135,7 +138,7 @@ def noexecute_taints(given: Given) -> Given:
         for name in given["nodes"]
     }
     every = {each for found in taints.values() for each in found}
-    keys = every | {f"{key}:NoExecute" for key in zones.TAINT_OF.values()}
+    keys = every | {f"{key}:NoExecute" for key in zones.TAINT_BY_READY_STATUS.values()}
     return {
         "no_taints_on": [
             name
@@ -156,7 +159,7 @@ def pod_added_to_node(given: Given) -> Given:
     meta = ObjectMeta(name="pod0", namespace="default", uid="pod0")
     status = PodStatus("Running", conditions)
     world.put(Pod(metadata=meta, spec=PodSpec(node_name=NODE), status=status))
-    world.visit(f"{POD}default/pod0")
+    world.visit(f"{POD_KEY_PREFIX}default/pod0")
     return {"pod_marked_not_ready": bool(world.written)}
 
 
@@ -197,7 +200,7 @@ def eviction_multi(given: Given) -> Given:
 
 def min_toleration(given: Given) -> Given:
     used = [Toleration(toleration_seconds=each) for each in given["toleration_seconds"]]
-    wait = minimum(used)
+    wait = min_toleration_time(used)
     return {"wait_s": None if wait is None else wait // SECOND}
 
 
@@ -247,13 +250,13 @@ def _backoff(given: Given) -> backoff.Backoff:
 
 
 def _delays(rules: backoff.Backoff, runs: list[float]) -> list[float]:
-    now, failures, delays = 0, backoff.Failures(), []
+    now, failures, delays = 0, backoff.BackoffEntry(), []
     for seconds in runs:
         finished = now + round(seconds * SECOND)
-        delay = backoff.wait_after(rules, failures, finished)
+        delay = backoff.delay_after(rules, failures, finished)
         delays.append(delay / SECOND)
         now = finished + delay
-        failures = backoff.counted(rules, failures, finished, now)
+        failures = backoff.record_failure(rules, failures, finished, now)
     return delays
 
 
@@ -265,7 +268,7 @@ def crashloop_series(given: Given) -> Given:
 def crashloop_runs(given: Given) -> Given:
     runs = given["run_seconds_before_each_failure"]
     rules = _backoff(given)
-    if rules != backoff.configured():
+    if rules != backoff.crash_loop_backoff():
         return {"delay_before_restart_after_failure_s": _delays(rules, runs)}
     container, now, delays = ContainerRun("main"), 0, []
     for seconds in runs:
@@ -278,42 +281,42 @@ def crashloop_runs(given: Given) -> Given:
 
 def crashloop_config(given: Given) -> Given:
     limit = ms(given.get("configured_max_s"))
-    rules = backoff.configured(given["reduced_default_enabled"], limit)
+    rules = backoff.crash_loop_backoff(given["reduced_default_enabled"], limit)
     return {"max_s": rules.limit / SECOND, "initial_s": rules.first / SECOND}
 
 
 def backoff_values(given: Given) -> Given:
-    rules, failures, now, values = _backoff(given), backoff.Failures(), 0, []
+    rules, failures, now, values = _backoff(given), backoff.BackoffEntry(), 0, []
     for _ in range(given["calls"]):
         now += round(given["advance_before_each_s"] * SECOND)
         values.append(failures.wait / SECOND)
-        failures = backoff.counted(rules, failures, now, now)
+        failures = backoff.record_failure(rules, failures, now, now)
     return {
         "value_before_each_call_s": values,
-        "after_reset_s": backoff.wait_after(rules, backoff.Failures(), now),
+        "after_reset_s": backoff.delay_after(rules, backoff.BackoffEntry(), now),
     }
 
 
 def backoff_expiry(given: Given) -> Given:
-    rules, failures, now = _backoff(given), backoff.Failures(), 0
+    rules, failures, now = _backoff(given), backoff.BackoffEntry(), 0
     for _ in range(given["failures_first"]):
-        failures = backoff.counted(rules, failures, now, now)
+        failures = backoff.record_failure(rules, failures, now, now)
     now += ms(given["then_idle_s"]) or 0
     if given["then_fail_once"]:
-        failures = backoff.counted(rules, failures, now, now)
+        failures = backoff.record_failure(rules, failures, now, now)
     return {"value_s": failures.wait / SECOND}
 
 
 def backoff_window(given: Given) -> Given:
-    rules, failures, rows = _backoff(given), backoff.Failures(), []
+    rules, failures, rows = _backoff(given), backoff.BackoffEntry(), []
     instants = given.get("at_s") or [*range(36), 56, 57]
     for second in instants:
         now = second * SECOND
-        waits = now - failures.counted_at < backoff.wait_after(rules, failures, now)
+        waits = now - failures.counted_at < backoff.delay_after(rules, failures, now)
         value = failures.wait / SECOND if waits else None
         rows.append({"at_s": second, "in_backoff": waits, "value_s": value})
         if not waits:
-            failures = backoff.counted(rules, failures, now, now)
+            failures = backoff.record_failure(rules, failures, now, now)
     return {"rows": rows}
 
 

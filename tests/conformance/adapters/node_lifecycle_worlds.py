@@ -15,7 +15,7 @@ from simulation.kernel.timeline import Timeline
 from simulation.kernel.units import SECOND
 from simulation.kube.controllers import heartbeats
 from simulation.kube.controllers.heartbeats import Heartbeats, NodeLease
-from simulation.kube.controllers.manager import Outcome, Reconciler, Tools
+from simulation.kube.controllers.manager import Reconciler, SyncContext, SyncResult
 from simulation.kube.controllers.node_lifecycle import NodeLifecycleController
 from simulation.kube.controllers.taint_eviction import TaintEvictionController
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
@@ -99,11 +99,11 @@ class Ring:
         """Let belief hold an object as it is given."""
         return self.store.put(kind_of(obj), key_of(obj), obj, self.now, "test", LISTED)
 
-    def tools(self) -> Tools:
+    def tools(self) -> SyncContext:
         """Return what the reconciler may use."""
-        return Tools(self.dice, self.settings, lambda *told: None, notes=self.notes)
+        return SyncContext(self.dice, self.settings, lambda *told: None, notes=self.notes)
 
-    def visit(self, key: str) -> Outcome:
+    def visit(self, key: str) -> SyncResult:
         """Visit one key and carry out what is wanted."""
         outcome = self.reconciler.reconcile(key, View(self.store), self.now, self.tools())
         for name, note in outcome.notes.items():
@@ -172,10 +172,10 @@ class NodeWorld(Ring):
         """Tell that the controller's machine runs."""
         return True
 
-    def tools(self) -> Tools:
+    def tools(self) -> SyncContext:
         """Return what the node controller may use."""
         heartbeats = self.heartbeats
-        return Tools(
+        return SyncContext(
             self.dice,
             self.settings,
             lambda *told: None,

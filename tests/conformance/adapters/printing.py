@@ -309,7 +309,7 @@ def _whole(seconds: float) -> int:
 
 
 def age_since(given: Given) -> Given:
-    return {"text": ages.age(_ago(given["timestamp_age_s"]), NOW)}
+    return {"text": ages.format_age_since(_ago(given["timestamp_age_s"]), NOW)}
 
 
 ADAPTERS = {

@@ -32,7 +32,7 @@ def _order(difference: int) -> Given:
 
 
 def sort_active_pods(given: Given) -> Given:
-    pods = ranking.in_order_of_deletion(list(map(_pod, given["pods"])), ranked=False)
+    pods = ranking.sort_for_deletion(list(map(_pod, given["pods"])), ranked=False)
     return {"delete_first_order": [pod.name for pod in pods]}
 
 
@@ -51,7 +51,7 @@ def compare_ranked(given: Given) -> Given:
 
 def pods_to_delete(given: Given) -> Given:
     pods, related = list(map(_pod, given["pods"])), list(map(_pod, given["related"]))
-    doomed = ranking.to_delete(pods, related, given["count"])
+    doomed = ranking.select_pods_to_delete(pods, related, given["count"])
     return {"deleted_names_in_order": [pod.name for pod in doomed]}
 
 
@@ -66,7 +66,7 @@ def filter_active(given: Given) -> Given:
 
 def slow_start_batch(given: Given) -> Given:
     left, calls, successes = given["calls_that_succeed_before_failing"], 0, 0
-    for size in ranking.slow_start(given["count"], given["initial_batch"]):
+    for size in ranking.slow_start_batches(given["count"], given["initial_batch"]):
         calls += size
         good = min(size, left - successes)
         successes += good

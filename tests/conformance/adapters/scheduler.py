@@ -11,29 +11,36 @@ from simulation.kube.rules.terms import (
     Requirement,
     Selector,
     SpreadConstraint,
-    selector_of,
+    selector_from_labels,
 )
-from simulation.kube.scheduler.cycle import fit_error
-from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Rejected, Skip, Snapshot, Verdict
-from simulation.kube.scheduler.plugins.image_locality import ImageLocality, normalised
+from simulation.kube.scheduler.cycle import format_fit_error
+from simulation.kube.scheduler.infos import (
+    FilterStatus,
+    NodeInfo,
+    PodInfo,
+    PreFilterRejection,
+    Skip,
+    Snapshot,
+)
+from simulation.kube.scheduler.plugins.image_locality import ImageLocality, normalize_image_name
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity
 from simulation.kube.scheduler.plugins.node_basics import NodeName, NodePorts, NodeUnschedulable
 from simulation.kube.scheduler.plugins.node_resources import (
-    balanced,
-    evenness,
-    insufficient,
-    least_allocated,
-    most_allocated,
-    requested_to_capacity,
+    balance_before_and_after,
+    balanced_allocation_score,
+    find_insufficient_resources,
+    least_allocated_score,
+    most_allocated_score,
+    requested_to_capacity_score,
 )
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 from simulation.kube.scheduler.pod_infos import (
-    Needs,
+    ContainerRequests,
     effective_requests,
-    own_score,
-    scored_requests,
+    incoming_pod_requests,
+    non_zero_requests,
 )
 from simulation.kube.scheduler.preemption import preempt
 
@@ -50,7 +57,7 @@ def requirements(given: list[Given]) -> tuple[Requirement, ...]:
 def selector(given: Given | None) -> Selector | None:
     if given is None:
         return None
-    labels = selector_of(given.get("match_labels") or {}).requirements
+    labels = selector_from_labels(given.get("match_labels") or {}).requirements
     return Selector(labels + requirements(given.get("expressions") or []))
 
 
@@ -103,9 +110,9 @@ def constraint(given: Given, pod: Given, gates: Given) -> SpreadConstraint:
     )
 
 
-def needs(given: Given, gates: Given) -> Needs:
+def needs(given: Given, gates: Given) -> ContainerRequests:
     of_pod = gates.get("pod_level_resources_enabled", True)
-    return Needs(
+    return ContainerRequests(
         containers=tuple(each.get("requests") or {} for each in given.get("containers") or []),
         init_containers=tuple(
             (each.get("requests") or {}, bool(each.get("sidecar")))
@@ -118,7 +125,7 @@ def needs(given: Given, gates: Given) -> Needs:
 
 def pod_info(given: Given, gates: Given | None = None) -> PodInfo:
     wanted = needs(given, gates or {})
-    cpu, memory = scored_requests(wanted)
+    cpu, memory = non_zero_requests(wanted)
     node_affinity = given.get("node_affinity") or {}
     terms = node_affinity.get("required")
     required, preferred = affinity_terms(given.get("pod_affinity"), given)
@@ -134,7 +141,7 @@ def pod_info(given: Given, gates: Given | None = None) -> PodInfo:
         requests=effective_requests(wanted),
         scored_cpu=cpu,
         scored_memory=memory,
-        own_score=own_score(wanted),
+        own_score=incoming_pod_requests(wanted),
         host_ports=tuple(
             (port.get("host_ip") or "0.0.0.0", port.get("protocol") or "TCP", port["host_port"])
             for each in running(given)
@@ -178,7 +185,7 @@ def node_info(given: Given) -> NodeInfo:
         unschedulable=bool(given.get("unschedulable")),
         allocatable=given.get("allocatable") or {},
         images={
-            normalised(name): image["size_bytes"]
+            normalize_image_name(name): image["size_bytes"]
             for image in given.get("images") or []
             for name in image["names"]
         },
@@ -194,7 +201,7 @@ def cluster_of(given: Given, nodes: list[Given]) -> Snapshot:
     return Snapshot(tuple(infos.values()), given.get("namespaces") or {})
 
 
-def status(verdict: Verdict) -> Answer:
+def status(verdict: FilterStatus) -> Answer:
     if verdict.ok:
         return {"status": "ok", "reasons": []}
     word = "unschedulable" if verdict.resolvable else "unresolvable"
@@ -205,7 +212,7 @@ def judged(plugin: Any, pod: PodInfo, node: NodeInfo, snapshot: Snapshot) -> Ans
     state = plugin.prepare(pod, snapshot)
     if isinstance(state, Skip):
         return {"status": "skip", "reasons": []}
-    if isinstance(state, Rejected):
+    if isinstance(state, PreFilterRejection):
         return {"status": "unresolvable", "reasons": [state.message]}
     return status(plugin.filter(pod, node, state))
 
@@ -215,8 +222,10 @@ def fit_filter(given: Given) -> Answer:
     for number, each in enumerate(given.get("existing_pods") or []):
         node.add(pod_info({**each, "name": f"existing-{number}"}, given))
     groups = given.get("ignored_resource_groups") or []
-    short = insufficient(pod, node, (*(given.get("ignored_resources") or ()), *groups))
-    verdict = Verdict(
+    short = find_insufficient_resources(
+        pod, node, (*(given.get("ignored_resources") or ()), *groups)
+    )
+    verdict = FilterStatus(
         tuple(each.reason for each in short), not any(each.unresolvable for each in short)
     )
     details = [
@@ -236,7 +245,7 @@ def is_fit(given: Given) -> Answer:
     if given["node"] is None:
         return {"fits": False}
     pod, node = pod_info(given["pod"], given), node_info(given["node"])
-    return {"fits": not insufficient(pod, node)}
+    return {"fits": not find_insufficient_resources(pod, node)}
 
 
 def fit_score(given: Given) -> Answer:
@@ -244,9 +253,11 @@ def fit_score(given: Given) -> Answer:
     weights = tuple((each["name"], each["weight"]) for each in given["resources"])
     shape = tuple((each["utilization"], 10 * each["score"]) for each in given.get("shape") or [])
     strategies: dict[str, Callable[[NodeInfo], int]] = {
-        "LeastAllocated": lambda node: least_allocated(pod, node, weights),
-        "MostAllocated": lambda node: most_allocated(pod, node, weights),
-        "RequestedToCapacityRatio": lambda node: requested_to_capacity(pod, node, weights, shape),
+        "LeastAllocated": lambda node: least_allocated_score(pod, node, weights),
+        "MostAllocated": lambda node: most_allocated_score(pod, node, weights),
+        "RequestedToCapacityRatio": lambda node: requested_to_capacity_score(
+            pod, node, weights, shape
+        ),
     }
     return {"scores": {node.name: strategies[given["strategy"]](node) for node in snapshot.nodes}}
 
@@ -256,14 +267,22 @@ def balanced_score(given: Given) -> Answer:
     resources = tuple(each["name"] for each in given["resources"])
     if given["prescore_run"] and not any(pod.requests.get(each, 0) for each in resources):
         return {"skip": True}
-    return {"scores": {node.name: balanced(pod, node, resources) for node in snapshot.nodes}}
+    return {
+        "scores": {
+            node.name: balanced_allocation_score(pod, node, resources) for node in snapshot.nodes
+        }
+    }
 
 
 def balanced_score_classic(given: Given) -> Answer:
     """Before v1.36 the score was how even the use is with the pod: a part of today's."""
     snapshot, pod = cluster_of(given, given["nodes"]), pod_info(given["pod"])
     resources = tuple(each["name"] for each in given["resources"])
-    return {"scores": {node.name: evenness(pod, node, resources)[1] for node in snapshot.nodes}}
+    return {
+        "scores": {
+            node.name: balance_before_and_after(pod, node, resources)[1] for node in snapshot.nodes
+        }
+    }
 
 
 def taint_filter(given: Given) -> Answer:
@@ -301,7 +320,7 @@ def node_affinity_filter(given: Given) -> Answer:
     answer: Answer = {}
     if isinstance(state, Skip):
         answer["prefilter"] = {"status": "skip", "reasons": []}
-    if isinstance(state, Rejected):
+    if isinstance(state, PreFilterRejection):
         answer["prefilter"] = {"status": "unresolvable", "reasons": [state.message]}
     names = plugin.named_nodes(pod)
     if names:
@@ -323,7 +342,7 @@ def per_node(plugin: Any, given: Given) -> Answer:
 
 def pod_affinity_filter(given: Given) -> Answer:
     plugin, snapshot = InterPodAffinity(), cluster_of(given, given["nodes"])
-    if isinstance(plugin.prepare(pod_info(given["pod"]), snapshot), Rejected):
+    if isinstance(plugin.prepare(pod_info(given["pod"]), snapshot), PreFilterRejection):
         failed = {"status": "unresolvable", "prefilter_failed": True, "reasons": []}
         verdict = {**failed, "invalid_selector_value": True}
         return {"nodes": {node.name: verdict for node in snapshot.nodes}}
@@ -374,7 +393,7 @@ def preemption(given: Given) -> Answer:
 def fit_error_message(given: Given) -> Answer:
     reasons = {name: tuple(each) for name, each in given["node_reasons"].items()}
     return {
-        "message": fit_error(
+        "message": format_fit_error(
             given["total_nodes"], reasons, given["prefilter_message"], given["postfilter_message"]
         )
     }

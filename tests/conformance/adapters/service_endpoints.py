@@ -6,16 +6,16 @@ from simulation.kernel.reasons import Reason
 from simulation.kube.api.manifests.defaults import with_defaults
 from simulation.kube.api.manifests.network_checks import validate_session_affinity
 from simulation.kube.controllers.endpointslice import (
-    endpoints_of,
-    has_endpoint,
-    target_port,
+    build_endpoints,
+    find_target_port,
+    should_be_in_endpoints,
 )
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, ContainerPort, Pod, PodIP, PodSpec, PodStatus
 from simulation.kube.objects.service import Endpoint, Service, ServicePort, ServiceSpec
 from simulation.kube.rules import proxying
-from simulation.kube.rules.slicing import packed
+from simulation.kube.rules.slicing import pack_endpoints
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
 
@@ -58,7 +58,7 @@ def endpoint_from_pod(given: Given) -> Given:
     )
     spec = ServiceSpec(LABELS, publish_not_ready_addresses=asked["publish_not_ready"])
     meta = ObjectMeta(name=asked["name"], namespace=named["namespace"])
-    (made,) = endpoints_of(Service(metadata=meta, spec=spec), [pod], _view(_node(given)))
+    (made,) = build_endpoints(Service(metadata=meta, spec=spec), [pod], _view(_node(given)))
     return {
         "addresses": list(made.addresses),
         "ready": made.conditions.ready,
@@ -75,7 +75,7 @@ def pod_included(given: Given) -> Given:
     status = PodStatus(given["phase"], pod_ip="1.2.3.4" if given["has_ip"] else "")
     spec = PodSpec(restart_policy=given["restart_policy"] or "")
     pod = Pod(metadata=meta, spec=spec, status=status)
-    return {"included": has_endpoint(pod, given["include_terminating"])}
+    return {"included": should_be_in_endpoints(pod, given["include_terminating"])}
 
 
 def _containers(given: list[list[Given]], policy: str | None = None) -> tuple[Container, ...]:
@@ -94,19 +94,19 @@ def find_port(given: Given) -> Given:
         _containers(given["containers"]), _containers(given["sidecar_containers"], "Always")
     )
     port = ServicePort(80, protocol=given["protocol"], target_port=given["service_target_port"])
-    found = target_port(port, Pod(spec=spec))
+    found = find_target_port(port, Pod(spec=spec))
     return {"found": found is not None, "port": found}
 
 
 def slice_sizes(given: Given) -> Given:
     endpoints = [Endpoint((str(number),)) for number in range(given["ready_pods"])]
-    slices = packed(endpoints, given["max_endpoints_per_slice"])
+    slices = pack_endpoints(endpoints, given["max_endpoints_per_slice"])
     return {"slice_lengths": [len(each) for each in slices]}
 
 
 def proxy_endpoints(given: Given) -> Given:
     candidates = [
-        proxying.Candidate(
+        proxying.ProxyEndpoint(
             each["address"],
             each["ready"],
             each["serving"],
@@ -117,11 +117,13 @@ def proxy_endpoints(given: Given) -> Given:
         )
         for each in given["endpoints"]
     ]
-    policies = proxying.Policies(
+    policies = proxying.TrafficPolicies(
         given["internal_policy"], given["external_policy"], given["externally_reachable"]
     )
-    place = proxying.Place(given["node_name"], given["node_zone"], given["prefer_same_enabled"])
-    choice = proxying.choose(candidates, policies, place)
+    place = proxying.ProxyLocation(
+        given["node_name"], given["node_zone"], given["prefer_same_enabled"]
+    )
+    choice = proxying.categorize_endpoints(candidates, policies, place)
     return {
         "cluster": list(choice.cluster),
         "local": list(choice.local),

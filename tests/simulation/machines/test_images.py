@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kernel.dice import Dice
 from simulation.kube.objects.pod import Container, ContainerPort
-from simulation.kube.rules.programs import program_of
+from simulation.kube.rules.programs import infer_process
 from simulation.machines.images import (
     behavior_of,
     invalid_reference_message,
@@ -103,4 +103,4 @@ def test_a_program_listens_where_it_is_known_to_or_else_where_its_container_decl
 ):
     container = Container("main", image, command, ports=tuple(map(ContainerPort, declared)))
 
-    assert program_of(container, Dice(1)).ports == ports
+    assert infer_process(container, Dice(1)).ports == ports

@@ -7,7 +7,7 @@ added here instead (convertContainerStatusResources in pkg/kubelet/kubelet_pods.
 from copy import deepcopy
 from typing import Any
 
-from simulation.kube.rules.pods import OWN_CONDITIONS
+from simulation.kube.rules.pods import BUILT_IN_CONDITIONS
 
 Json = dict[str, Any]
 LISTS = (
@@ -24,7 +24,7 @@ def add_derived_fields(content: Json) -> None:
     for each in status.get("conditions") or ():
         # Go prints a time that is not set.
         each.setdefault("lastProbeTime", None)
-        if seen is not None and each.get("type") in OWN_CONDITIONS:
+        if seen is not None and each.get("type") in BUILT_IN_CONDITIONS:
             each.setdefault("observedGeneration", seen)
     for containers, statuses in LISTS:
         asked = {each["name"]: each.get("resources") or {} for each in spec.get(containers) or ()}

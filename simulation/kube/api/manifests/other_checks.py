@@ -155,7 +155,7 @@ def validate_role_binding(content: Json) -> ErrorList:
 def validate_signing_request(content: Json) -> ErrorList:
     """Return what is wrong with a CertificateSigningRequest."""
     request = str((content.get("spec") or {}).get("request") or "")
-    if signing.requested(request) is not None:
+    if signing.parse_csr(request) is not None:
         return []
     return [invalid_value("spec.request", request, "PEM block type must be CERTIFICATE REQUEST")]
 

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from simulation.kube.objects.wording import ErrorList, invalid_value
-from simulation.kube.rules.pod_resources import can_be_shared
+from simulation.kube.rules.pod_resources import is_pod_level_resource
 from simulation.machines import quantities
 
 Json = dict[str, Any]
@@ -21,7 +21,7 @@ def validate_pod_resources(path: str, spec: Json) -> ErrorList:
     found: ErrorList = []
     for field in ("limits", "requests"):
         for name in given.get(field) or {}:
-            if not can_be_shared(name):
+            if not is_pod_level_resource(name):
                 where = f"{path}.resources.{field}[{name}]"
                 found.append(invalid_value(where, name, "must be a supported pod-level resource"))
     for name, text in (given.get("requests") or {}).items():

@@ -7,7 +7,7 @@ leaving it out lets the pods of one template share their spec in memory.
 from typing import Any
 
 from simulation.kube.rules.names import SUFFIX_LENGTH, safe_encode
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 
 Json = dict[str, Any]
 
@@ -23,7 +23,7 @@ CONTAINERS = ("containers", "initContainers")
 def add_token_volume(content: Json) -> None:
     """Add the token volume to the JSON of a pod that has been created."""
     meta, spec = content.get("metadata") or {}, content.get("spec") or {}
-    uid, is_static = meta.get("uid"), MIRROR in (meta.get("annotations") or {})
+    uid, is_static = meta.get("uid"), MIRROR_ANNOTATION in (meta.get("annotations") or {})
     if not uid or is_static or spec.get("automountServiceAccountToken") is False:
         return
     name = f"{PREFIX}{safe_encode(uid[-SUFFIX_LENGTH:])}"

@@ -6,7 +6,7 @@ from simulation.kernel.units import Instant
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import LabelSelector
 from simulation.kube.objects.pod import Container
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 
 NONE = "<none>"
 UNKNOWN = "<unknown>"
@@ -19,7 +19,7 @@ Cells = list[Any]
 
 def age_cell(obj: AnyObject, now: Instant) -> str:
     """Return the AGE cell of an object."""
-    return age(obj.metadata.creation_timestamp, now)
+    return format_age_since(obj.metadata.creation_timestamp, now)
 
 
 def format_first_three(texts: list[str]) -> str:

@@ -17,7 +17,7 @@ from simulation.kube.objects.config import (
     Unsimulated,
 )
 from simulation.kube.objects.policy import PodDisruptionBudget, ResourceQuota
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 
 METRICS_SHOWN = 2
 """How many of an autoscaler's metrics are named."""
@@ -55,14 +55,14 @@ def _event(obj: Event, now: Instant) -> Cells:
     about = obj.involved_object
     component, host = obj.source.get("component", ""), obj.source.get("host", "")
     return [
-        age(obj.last_timestamp, now),
+        format_age_since(obj.last_timestamp, now),
         obj.type,
         obj.reason,
         f"{about.kind.lower()}/{about.name}",
         about.field_path,
         ", ".join(each for each in (component or obj.reporting_component, host) if each),
         obj.message.strip(),
-        age(obj.first_timestamp, now),
+        format_age_since(obj.first_timestamp, now),
         obj.count,
         obj.metadata.name,
     ]
@@ -277,7 +277,7 @@ def _signing_request(obj: Unsimulated, now: Instant) -> Cells:
     said = [str(each.get("type")) for each in status.get("conditions") or ()] or ["Pending"]
     said += ["Issued"] if status.get("certificate") else []
     seconds = spec.get("expirationSeconds")
-    lasts = age(now - int(seconds) * SECOND, now) if seconds else NONE
+    lasts = format_age_since(now - int(seconds) * SECOND, now) if seconds else NONE
     who = spec.get("username") or "learner"
     return [
         obj.metadata.name,

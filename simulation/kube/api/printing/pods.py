@@ -9,7 +9,7 @@ from simulation.kube.objects.pod import (
     ContainerStatus,
     Pod,
 )
-from simulation.kube.rules.ages import age
+from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.pods import is_finished
 
 ROLE_PREFIX = "node-role.kubernetes.io/"
@@ -144,7 +144,7 @@ def _restarts(statuses: list[ContainerStatus], now: Instant) -> str:
         and each.last_state.terminated.finished_at is not None
     ]
     if count and ends:
-        return f"{count} ({age(max(ends), now)} ago)"
+        return f"{count} ({format_age_since(max(ends), now)} ago)"
     return str(count)
 
 

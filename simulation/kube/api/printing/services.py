@@ -23,7 +23,7 @@ from simulation.kube.objects.service import (
     LoadBalancerIngress,
     Service,
 )
-from simulation.kube.rules.loose import part, parts, text, texts
+from simulation.kube.rules.loose import get_map, get_maps, get_string, get_strings
 
 LOAD_BALANCER_WIDTH = 16
 
@@ -118,36 +118,38 @@ def _endpoints(obj: Unsimulated, now: Instant) -> Cells:
 
 def _ipaddress(obj: Unsimulated, now: Instant) -> Cells:
     """Follow formatParentRef of pkg/printers/internalversion."""
-    parent = part(part(obj.rest, "spec"), "parentRef")
-    words = (text(parent, name) for name in ("group", "resource", "namespace", "name"))
+    parent = get_map(get_map(obj.rest, "spec"), "parentRef")
+    words = (get_string(parent, name) for name in ("group", "resource", "namespace", "name"))
     return [obj.metadata.name, "/".join(filter(None, words)) or NONE]
 
 
 def _servicecidr(obj: Unsimulated, now: Instant) -> Cells:
-    ranges = texts(part(obj.rest, "spec"), "cidrs")
+    ranges = get_strings(get_map(obj.rest, "spec"), "cidrs")
     return [obj.metadata.name, ",".join(ranges), age_cell(obj, now)]
 
 
 def _told(obj: Unsimulated, sort: str) -> str:
     """Return the status of a condition, Unknown if nobody has judged the object."""
-    conditions = parts(part(obj.rest, "status"), "conditions")
-    return next((text(e, "status") for e in conditions if text(e, "type") == sort), "Unknown")
+    conditions = get_maps(get_map(obj.rest, "status"), "conditions")
+    return next(
+        (get_string(e, "status") for e in conditions if get_string(e, "type") == sort), "Unknown"
+    )
 
 
 def _gateway(obj: Unsimulated, now: Instant) -> Cells:
-    addresses = parts(part(obj.rest, "status"), "addresses")
-    sort = text(part(obj.rest, "spec"), "gatewayClassName")
-    shown = text(addresses[0], "value") if addresses else ""
+    addresses = get_maps(get_map(obj.rest, "status"), "addresses")
+    sort = get_string(get_map(obj.rest, "spec"), "gatewayClassName")
+    shown = get_string(addresses[0], "value") if addresses else ""
     return [obj.metadata.name, sort, shown, _told(obj, "Programmed"), age_cell(obj, now)]
 
 
 def _gatewayclass(obj: Unsimulated, now: Instant) -> Cells:
-    controller = text(part(obj.rest, "spec"), "controllerName")
+    controller = get_string(get_map(obj.rest, "spec"), "controllerName")
     return [obj.metadata.name, controller, _told(obj, "Accepted"), age_cell(obj, now)]
 
 
 def _httproute(obj: Unsimulated, now: Instant) -> Cells:
-    hosts = texts(part(obj.rest, "spec"), "hostnames")
+    hosts = get_strings(get_map(obj.rest, "spec"), "hostnames")
     shown = f"[{','.join(json.dumps(each) for each in hosts)}]" if hosts else ""
     return [obj.metadata.name, shown, age_cell(obj, now)]
 

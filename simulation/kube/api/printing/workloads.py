@@ -22,7 +22,7 @@ from simulation.kube.objects.workload import (
     ReplicaSet,
     StatefulSet,
 )
-from simulation.kube.rules.ages import age, human_duration, whole_seconds
+from simulation.kube.rules.ages import format_age_since, human_duration, whole_seconds
 
 
 def _deployment(obj: Deployment, now: Instant) -> Cells:
@@ -121,7 +121,7 @@ def _cronjob(obj: CronJob, now: Instant) -> Cells:
         obj.spec.time_zone or NONE,
         str(obj.spec.suspend),
         len(obj.status.active),
-        NONE if last is None else age(last, now),
+        NONE if last is None else format_age_since(last, now),
         age_cell(obj, now),
         *template_cells(obj.spec.job_template.spec.template.spec.containers),
         format_label_selector(obj.spec.job_template.spec.selector),

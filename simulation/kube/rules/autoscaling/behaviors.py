@@ -17,14 +17,14 @@ DOWNSCALE_WINDOW: Duration = 300 * SECOND
 GROWTH_FACTOR, GROWTH_LEAST = 2, 4
 """scaleUpLimitFactor and scaleUpLimitMinimum: at most twice the pods, four are always allowed."""
 
-WITHIN = "DesiredWithinRange"
+DESIRED_WITHIN_RANGE = "DesiredWithinRange"
 TOO_FEW, TOO_MANY = "TooFewReplicas", "TooManyReplicas"
 UP_LIMIT, DOWN_LIMIT = "ScaleUpLimit", "ScaleDownLimit"
 UP_STABILIZED, DOWN_STABILIZED = "ScaleUpStabilized", "ScaleDownStabilized"
-READY = "ReadyForNewScale"
+READY_FOR_NEW_SCALE = "ReadyForNewScale"
 
 MESSAGES = {
-    WITHIN: "the desired count is within the acceptable range",
+    DESIRED_WITHIN_RANGE: "the desired count is within the acceptable range",
     TOO_FEW: "the desired replica count is less than the minimum replica count",
     TOO_MANY: "the desired replica count is more than the maximum replica count",
     UP_LIMIT: "the desired replica count is increasing faster than the maximum scale rate",
@@ -33,11 +33,11 @@ MESSAGES = {
     "recommendation",
     DOWN_STABILIZED: "recent recommendations were higher than current one, applying the highest "
     "recent recommendation",
-    READY: "recommended size matches current size",
+    READY_FOR_NEW_SCALE: "recommended size matches current size",
 }
 
 
-class Policy(Record):
+class ScalingPolicy(Record):
     """The number or percentage of pods that may change in a period."""
 
     type: str
@@ -45,10 +45,10 @@ class Policy(Record):
     period: Duration
 
 
-class Rules(Record):
+class ScalingRules(Record):
     """The policies and stabilization window for one direction."""
 
-    policies: tuple[Policy, ...] = ()
+    policies: tuple[ScalingPolicy, ...] = ()
     select: str = "Max"
     """Max takes the policy that changes most, Min the one that changes least."""
     window: Duration = 0
@@ -62,18 +62,22 @@ class Rules(Record):
 class Behavior(Record):
     """The scaling rules for both directions."""
 
-    up: Rules = Rules((Policy("Pods", 4, 15 * SECOND), Policy("Percent", 100, 15 * SECOND)))
-    down: Rules = Rules((Policy("Percent", 100, 15 * SECOND),), window=DOWNSCALE_WINDOW)
+    up: ScalingRules = ScalingRules(
+        (ScalingPolicy("Pods", 4, 15 * SECOND), ScalingPolicy("Percent", 100, 15 * SECOND))
+    )
+    down: ScalingRules = ScalingRules(
+        (ScalingPolicy("Percent", 100, 15 * SECOND),), window=DOWNSCALE_WINDOW
+    )
 
 
-class Dated(Record):
+class TimestampedReplicas(Record):
     """A number of replicas that was recommended, added or removed at a given time."""
 
     replicas: int
     at: Instant
 
 
-class Verdict(Record):
+class NormalizedReplicas(Record):
     """A replica count after stabilization or limits, with the reason."""
 
     replicas: int
@@ -88,28 +92,30 @@ class Verdict(Record):
 # --- windows
 
 
-def stabilized(
+def stabilize_recommendation(
     recommended: int,
     current: int,
-    earlier: Sequence[Dated],
+    earlier: Sequence[TimestampedReplicas],
     now: Instant,
     behavior: Behavior | None,
-) -> Verdict:
+) -> NormalizedReplicas:
     """Adjust the newest recommendation using those within the stabilization window."""
     if behavior is None:
         recent = _since(earlier, now, DOWNSCALE_WINDOW)
         highest = max((recommended, *recent))
-        return Verdict(highest, DOWN_STABILIZED if highest != recommended else READY)
+        return NormalizedReplicas(
+            highest, DOWN_STABILIZED if highest != recommended else READY_FOR_NEW_SCALE
+        )
     least = min((recommended, *_since(earlier, now, behavior.up.window)))
     most = max((recommended, *_since(earlier, now, behavior.down.window)))
     found = min(max(current, least), most)
     if found == recommended:
-        return Verdict(found, READY)
-    return Verdict(found, UP_STABILIZED if recommended >= current else DOWN_STABILIZED)
+        return NormalizedReplicas(found, READY_FOR_NEW_SCALE)
+    return NormalizedReplicas(found, UP_STABILIZED if recommended >= current else DOWN_STABILIZED)
 
 
-def released_at(
-    found: Verdict, earlier: Sequence[Dated], behavior: Behavior | None
+def scale_down_allowed_at(
+    found: NormalizedReplicas, earlier: Sequence[TimestampedReplicas], behavior: Behavior | None
 ) -> Instant | None:
     """Return when the recommendation that blocks a scale-down expires, or None if there is none."""
     if found.reason != DOWN_STABILIZED:
@@ -119,29 +125,33 @@ def released_at(
     return max(holding) + window if holding else None
 
 
-def _since(earlier: Sequence[Dated], now: Instant, window: Duration) -> list[int]:
+def _since(earlier: Sequence[TimestampedReplicas], now: Instant, window: Duration) -> list[int]:
     return [each.replicas for each in earlier if now - each.at < window]
 
 
-def remembered(
-    earlier: Sequence[Dated], replicas: int, now: Instant, behavior: Behavior | None
-) -> tuple[Dated, ...]:
+def store_recommendation(
+    earlier: Sequence[TimestampedReplicas], replicas: int, now: Instant, behavior: Behavior | None
+) -> tuple[TimestampedReplicas, ...]:
     """Add a recommendation, replacing one that is outside every window."""
     longest = DOWNSCALE_WINDOW
     if behavior is not None:
         longest = max(behavior.up.window, behavior.down.window)
-    return _stored(earlier, Dated(replicas, now), [now - each.at >= longest for each in earlier])
+    return _stored(
+        earlier, TimestampedReplicas(replicas, now), [now - each.at >= longest for each in earlier]
+    )
 
 
-def recorded(
-    changes: Sequence[Dated], replicas: int, now: Instant, rules: Rules
-) -> tuple[Dated, ...]:
+def store_scale_event(
+    changes: Sequence[TimestampedReplicas], replicas: int, now: Instant, rules: ScalingRules
+) -> tuple[TimestampedReplicas, ...]:
     """Add a scale event for one direction, replacing one that is outside every policy's period."""
     outdated = [now - each.at >= rules.longest for each in changes]
-    return _stored(changes, Dated(replicas, now), outdated)
+    return _stored(changes, TimestampedReplicas(replicas, now), outdated)
 
 
-def _stored(earlier: Sequence[Dated], new: Dated, is_outdated: Sequence[bool]) -> tuple[Dated, ...]:
+def _stored(
+    earlier: Sequence[TimestampedReplicas], new: TimestampedReplicas, is_outdated: Sequence[bool]
+) -> tuple[TimestampedReplicas, ...]:
     """Put something into the last slot that is free, as upstream does, or behind all."""
     slots = list(earlier)
     free = [place for place, outdated in enumerate(is_outdated) if outdated]
@@ -155,24 +165,26 @@ def _stored(earlier: Sequence[Dated], new: Dated, is_outdated: Sequence[bool]) -
 # --- rates and bounds
 
 
-def changed_within(changes: Sequence[Dated], now: Instant, period: Duration) -> int:
+def replicas_changed_in_period(
+    changes: Sequence[TimestampedReplicas], now: Instant, period: Duration
+) -> int:
     """Return how many pods were added, or removed, in a period."""
     return sum(_since(changes, now, period))
 
 
 def policy_limits(
     current: int,
-    added: Sequence[Dated],
-    removed: Sequence[Dated],
+    added: Sequence[TimestampedReplicas],
+    removed: Sequence[TimestampedReplicas],
     now: Instant,
-    rules: Rules,
+    rules: ScalingRules,
     upwards: bool,
 ) -> tuple[int, ...]:
     """Return up or down to which number each policy lets it go now."""
     found = []
     for policy in rules.policies:
-        begun = current - changed_within(added, now, policy.period)
-        begun += changed_within(removed, now, policy.period)
+        begun = current - replicas_changed_in_period(added, now, policy.period)
+        begun += replicas_changed_in_period(removed, now, policy.period)
         if policy.type == "Pods":
             found.append(begun + policy.value if upwards else begun - policy.value)
         elif upwards:
@@ -183,12 +195,12 @@ def policy_limits(
     return tuple(found)
 
 
-def rate_limit(
+def calculate_scale_limit(
     current: int,
-    added: Sequence[Dated],
-    removed: Sequence[Dated],
+    added: Sequence[TimestampedReplicas],
+    removed: Sequence[TimestampedReplicas],
     now: Instant,
-    rules: Rules,
+    rules: ScalingRules,
     upwards: bool,
 ) -> int:
     """Return the highest or lowest replica count that the policies allow now."""
@@ -201,35 +213,53 @@ def rate_limit(
     return max(limits) if takes_highest else min(limits)
 
 
-def bounded(
+def apply_default_limits(
     wanted: int, current: int, least: int, most: int, factor: int = GROWTH_FACTOR
-) -> Verdict:
+) -> NormalizedReplicas:
     """Apply the replica limits of an autoscaler that has no behavior."""
     growth = max(factor * current, GROWTH_LEAST)
     if wanted < least:
-        return Verdict(least, TOO_FEW)
+        return NormalizedReplicas(least, TOO_FEW)
     if most > growth:
-        return Verdict(growth, UP_LIMIT) if wanted > growth else Verdict(wanted, WITHIN)
-    return Verdict(most, TOO_MANY) if wanted > most else Verdict(wanted, WITHIN)
+        return (
+            NormalizedReplicas(growth, UP_LIMIT)
+            if wanted > growth
+            else NormalizedReplicas(wanted, DESIRED_WITHIN_RANGE)
+        )
+    return (
+        NormalizedReplicas(most, TOO_MANY)
+        if wanted > most
+        else NormalizedReplicas(wanted, DESIRED_WITHIN_RANGE)
+    )
 
 
-def slowed(
+def apply_behavior_limits(
     wanted: int,
     current: int,
     least: int,
     most: int,
-    added: Sequence[Dated],
-    removed: Sequence[Dated],
+    added: Sequence[TimestampedReplicas],
+    removed: Sequence[TimestampedReplicas],
     now: Instant,
     behavior: Behavior,
-) -> Verdict:
+) -> NormalizedReplicas:
     """Apply a behavior's rate policies and the minimum and maximum replica counts."""
     if wanted > current:
-        limit = max(rate_limit(current, added, removed, now, behavior.up, True), current)
+        limit = max(calculate_scale_limit(current, added, removed, now, behavior.up, True), current)
         highest, reason = (limit, UP_LIMIT) if most > limit else (most, TOO_MANY)
-        return Verdict(highest, reason) if wanted > highest else Verdict(wanted, WITHIN)
+        return (
+            NormalizedReplicas(highest, reason)
+            if wanted > highest
+            else NormalizedReplicas(wanted, DESIRED_WITHIN_RANGE)
+        )
     if wanted < current:
-        limit = min(rate_limit(current, added, removed, now, behavior.down, False), current)
+        limit = min(
+            calculate_scale_limit(current, added, removed, now, behavior.down, False), current
+        )
         lowest, reason = (limit, DOWN_LIMIT) if least < limit else (least, TOO_FEW)
-        return Verdict(lowest, reason) if wanted < lowest else Verdict(wanted, WITHIN)
-    return Verdict(wanted, WITHIN)
+        return (
+            NormalizedReplicas(lowest, reason)
+            if wanted < lowest
+            else NormalizedReplicas(wanted, DESIRED_WITHIN_RANGE)
+        )
+    return NormalizedReplicas(wanted, DESIRED_WITHIN_RANGE)

@@ -22,9 +22,25 @@ from simulation.kube.objects.autoscaling import (
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling import behaviors
-from simulation.kube.rules.autoscaling.behaviors import Behavior, Dated, Policy, Rules, Verdict
-from simulation.kube.rules.autoscaling.recommendations import Patience, Recommendation, Tolerance
-from simulation.kube.rules.autoscaling.sources import Json, Metrics, Scene, Unavailable, recommended
+from simulation.kube.rules.autoscaling.behaviors import (
+    Behavior,
+    NormalizedReplicas,
+    ScalingPolicy,
+    ScalingRules,
+    TimestampedReplicas,
+)
+from simulation.kube.rules.autoscaling.recommendations import (
+    Recommendation,
+    StartupPeriods,
+    Tolerance,
+)
+from simulation.kube.rules.autoscaling.sources import (
+    Json,
+    MetricContext,
+    MetricsClient,
+    MetricUnavailableError,
+    compute_replicas_for_metric,
+)
 from simulation.kube.rules.pods import set_condition
 from simulation.machines import quantities
 
@@ -43,13 +59,13 @@ class Scale(Record):
     """All autoscalers of these pods, if there are several."""
 
 
-class Memory(Record):
+class ScalingHistory(Record):
     """One autoscaler's past recommendations and scale events. Lost when the process exits."""
 
-    recommendations: tuple[Dated, ...] | None = None
+    recommendations: tuple[TimestampedReplicas, ...] | None = None
     """None before the first look: then the present number counts as recommended."""
-    added: tuple[Dated, ...] = ()
-    removed: tuple[Dated, ...] = ()
+    added: tuple[TimestampedReplicas, ...] = ()
+    removed: tuple[TimestampedReplicas, ...] = ()
 
 
 class Notice(Record):
@@ -60,7 +76,7 @@ class Notice(Record):
     type: str = WARNING
 
 
-class Sum(Record):
+class MetricResult(Record):
     """The recommendation or the error for one metric."""
 
     metric: dict[str, Any]
@@ -77,13 +93,13 @@ class Decision(Record):
     wanted: int
     least: int = 1
     most: int = 0
-    sums: tuple[Sum, ...] = ()
+    sums: tuple[MetricResult, ...] = ()
     metric: str = ""
     """The metric that asked for most."""
     recommended: int | None = None
     """What the metrics ask for; None if nothing was calculated."""
-    stabilized: Verdict | None = None
-    limited: Verdict | None = None
+    stabilized: NormalizedReplicas | None = None
+    limited: NormalizedReplicas | None = None
     held_until: Instant | None = None
     """When the recommendation is forgotten that keeps it from shrinking, None if none does."""
     reason: str = ""
@@ -96,7 +112,7 @@ class Decision(Record):
     """Whether no number could be calculated, so that the status keeps the one it had."""
     trouble: str = ""
     """Why not."""
-    memory: Memory = Memory()
+    memory: ScalingHistory = ScalingHistory()
 
     @property
     def scales(self) -> bool:
@@ -104,31 +120,31 @@ class Decision(Record):
         return self.wanted != self.current
 
 
-class Defaults(Record):
+class AutoscalerFlags(Record):
     """The kube-controller-manager flags that affect autoscaling."""
 
     tolerance: float = 0.1
-    patience: Patience = Patience()
+    patience: StartupPeriods = StartupPeriods()
     growth_factor: int = behaviors.GROWTH_FACTOR
 
 
-DEFAULTS = Defaults()
+DEFAULTS = AutoscalerFlags()
 
 
 def decide(
     autoscaler: HorizontalPodAutoscaler,
     scale: Scale,
-    memory: Memory,
-    metrics: Metrics,
+    memory: ScalingHistory,
+    metrics: MetricsClient,
     now: Instant,
-    defaults: Defaults = DEFAULTS,
+    defaults: AutoscalerFlags = DEFAULTS,
 ) -> Decision:
     """Return what an autoscaler wants now, and why."""
     spec = autoscaler.spec
     least = 1 if spec.min_replicas is None else spec.min_replicas
     current, most = scale.replicas, spec.max_replicas
     if memory.recommendations is None:
-        memory = Memory((Dated(current, now),))
+        memory = ScalingHistory((TimestampedReplicas(current, now),))
     able = Condition(ABLE, "True", "SucceededGetScale", GOT_SCALE)
     begun = Decision(now, current, current, least, most, conditions=(able,), memory=memory)
     if current == 0 and least != 0:
@@ -142,7 +158,7 @@ def decide(
         )
         return _rescaled(_with(begun, reason=reason), most if above else least, behavior)
     tolerance = tolerance_of(spec.behavior, defaults.tolerance)
-    scene = Scene(
+    scene = MetricContext(
         autoscaler.metadata.namespace,
         current,
         scale.reported,
@@ -170,15 +186,15 @@ def _rescaled(decision: Decision, wanted: int, behavior: Behavior | None) -> Dec
     """Decide on a number, and note how many pods come or go: the policies of a behavior count them."""
     memory, current, now = decision.memory, decision.current, decision.at
     if behavior is not None and wanted > current:
-        added = behaviors.recorded(memory.added, wanted - current, now, behavior.up)
-        memory = Memory(memory.recommendations, added, memory.removed)
+        added = behaviors.store_scale_event(memory.added, wanted - current, now, behavior.up)
+        memory = ScalingHistory(memory.recommendations, added, memory.removed)
     elif behavior is not None and wanted < current:
-        removed = behaviors.recorded(memory.removed, current - wanted, now, behavior.down)
-        memory = Memory(memory.recommendations, memory.added, removed)
+        removed = behaviors.store_scale_event(memory.removed, current - wanted, now, behavior.down)
+        memory = ScalingHistory(memory.recommendations, memory.added, removed)
     return _with(decision, wanted=wanted, memory=memory)
 
 
-def status_after(
+def build_status(
     decision: Decision, status: HorizontalPodAutoscalerStatus
 ) -> HorizontalPodAutoscalerStatus:
     """Return the autoscaler's status after a decision has been applied to the target."""
@@ -202,29 +218,33 @@ def status_after(
 
 
 def _measured(
-    begun: Decision, scale: Scale, metrics: tuple[Json, ...], scene: Scene, source: Metrics
+    begun: Decision,
+    scale: Scale,
+    metrics: tuple[Json, ...],
+    scene: MetricContext,
+    source: MetricsClient,
 ) -> Decision:
     """Ask all metrics; the highest recommendation counts."""
     trouble = _selector_trouble(scale)
     if trouble is not None:
         told = _with(begun, notices=(Notice(trouble.reason, trouble.text),))
         return _failed(told, trouble, trouble.summary, trouble.text)
-    sums: list[Sum] = []
+    sums: list[MetricResult] = []
     statuses: list[Json] = []
     notices: list[Notice] = []
-    first: Unavailable | None = None
+    first: MetricUnavailableError | None = None
     best, name = 0, ""
     for metric in metrics:
         try:
-            found = recommended(metric, scene, source)
-        except Unavailable as problem:
+            found = compute_replicas_for_metric(metric, scene, source)
+        except MetricUnavailableError as problem:
             first = first or problem
             notices.append(Notice(problem.reason, problem.text))
-            sums.append(Sum(metric, trouble=problem.text))
+            sums.append(MetricResult(metric, trouble=problem.text))
             # An entry of a metric that has no value: all that Go prints of it.
             statuses.append({"type": ""})
             continue
-        sums.append(Sum(metric, found.recommendation))
+        sums.append(MetricResult(metric, found.recommendation))
         statuses.append(found.status)
         if best == 0 or found.recommendation.replicas > best:
             best, name = found.recommendation.replicas, found.name
@@ -239,7 +259,9 @@ def _measured(
     return _with(seen, recommended=best, metric=name, conditions=(*seen.conditions, active))
 
 
-def _failed(decision: Decision, trouble: Unavailable, summary: str, message: str) -> Decision:
+def _failed(
+    decision: Decision, trouble: MetricUnavailableError, summary: str, message: str
+) -> Decision:
     inactive = Condition(ACTIVE, "False", trouble.reason, message)
     notices = (*decision.notices, Notice("FailedComputeMetricsReplicas", summary))
     conditions = (*decision.conditions, inactive)
@@ -248,31 +270,31 @@ def _failed(decision: Decision, trouble: Unavailable, summary: str, message: str
     )
 
 
-def _selector_trouble(scale: Scale) -> Unavailable | None:
+def _selector_trouble(scale: Scale) -> MetricUnavailableError | None:
     if len(scale.rivals) > 1:
         text = (
             f"pods by selector {scale.selector} are controlled by multiple HPAs: "
             f"[{' '.join(scale.rivals)}]"
         )
-        return Unavailable("AmbiguousSelector", text, text)
+        return MetricUnavailableError("AmbiguousSelector", text, text)
     return None
 
 
 # --- limiting
 
 
-def _limited(decision: Decision, behavior: Behavior | None, defaults: Defaults) -> Decision:
+def _limited(decision: Decision, behavior: Behavior | None, defaults: AutoscalerFlags) -> Decision:
     """Let windows, policies and bounds have their say."""
     wanted, current, now = decision.recommended or 0, decision.current, decision.at
     memory = decision.memory
     earlier = memory.recommendations or ()
-    stabilized = behaviors.stabilized(wanted, current, earlier, now, behavior)
+    stabilized = behaviors.stabilize_recommendation(wanted, current, earlier, now, behavior)
     if behavior is None:
-        limited = behaviors.bounded(
+        limited = behaviors.apply_default_limits(
             stabilized.replicas, current, decision.least, decision.most, defaults.growth_factor
         )
     else:
-        limited = behaviors.slowed(
+        limited = behaviors.apply_behavior_limits(
             stabilized.replicas,
             current,
             decision.least,
@@ -282,7 +304,7 @@ def _limited(decision: Decision, behavior: Behavior | None, defaults: Defaults) 
             now,
             behavior,
         )
-    recommendations = behaviors.remembered(earlier, wanted, now, behavior)
+    recommendations = behaviors.store_recommendation(earlier, wanted, now, behavior)
     reason = f"{decision.metric} above target" if wanted > current else ""
     reason = "All metrics below target" if wanted < current else reason
     is_limited = "False" if limited.replicas == stabilized.replicas else "True"
@@ -295,11 +317,11 @@ def _limited(decision: Decision, behavior: Behavior | None, defaults: Defaults) 
     judged = _with(
         decision,
         stabilized=stabilized,
-        held_until=behaviors.released_at(stabilized, earlier, behavior),
+        held_until=behaviors.scale_down_allowed_at(stabilized, earlier, behavior),
         limited=limited,
         reason=reason,
         conditions=conditions,
-        memory=Memory(recommendations, memory.added, memory.removed),
+        memory=ScalingHistory(recommendations, memory.added, memory.removed),
     )
     return _rescaled(judged, limited.replicas, behavior)
 
@@ -318,13 +340,13 @@ def behavior_of(content: Json | None) -> Behavior | None:
     )
 
 
-def _rules(content: Json, usual: Rules) -> Rules:
+def _rules(content: Json, usual: ScalingRules) -> ScalingRules:
     window = content.get("stabilizationWindowSeconds")
     policies = tuple(
-        Policy(each["type"], each["value"], each["periodSeconds"] * SECOND)
+        ScalingPolicy(each["type"], each["value"], each["periodSeconds"] * SECOND)
         for each in content.get("policies") or ()
     )
-    return Rules(
+    return ScalingRules(
         policies or usual.policies,
         content.get("selectPolicy") or usual.select,
         usual.window if window is None else window * SECOND,

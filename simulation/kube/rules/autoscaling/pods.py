@@ -4,18 +4,18 @@ from collections.abc import Sequence
 
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.autoscaling.recommendations import CPU, Candidate, Milli, NotMeasured
-from simulation.kube.rules.pods import condition, is_terminating
+from simulation.kube.rules.autoscaling.recommendations import CPU, MetricsError, Milli, PodState
+from simulation.kube.rules.pods import get_condition, is_terminating
 from simulation.machines import quantities
 
 SIDECAR = "Always"
 """The restart policy of an init container that keeps running."""
 
 
-def candidate(pod: Pod) -> Candidate:
+def to_pod_state(pod: Pod) -> PodState:
     """Return the fields of a pod that the autoscaler uses."""
-    ready = condition(pod, "Ready")
-    return Candidate(
+    ready = get_condition(pod, "Ready")
+    return PodState(
         pod.metadata.name,
         pod.status.phase,
         ready.status if ready is not None else None,
@@ -25,7 +25,7 @@ def candidate(pod: Pod) -> Candidate:
     )
 
 
-def requests(pods: Sequence[Pod], resource: str, container: str = "") -> dict[str, Milli]:
+def calculate_requests(pods: Sequence[Pod], resource: str, container: str = "") -> dict[str, Milli]:
     """Return each pod's request for a resource by pod name, optionally for a single container.
 
     Raises MetricsError if a request is missing, because utilization is undefined without one.
@@ -42,18 +42,18 @@ def _request(pod: Pod, resource: str, container: str) -> Milli:
         if resource in of_pod:
             return quantities.milli_value(of_pod[resource])
         if not any(known):
-            raise NotMeasured(
+            raise MetricsError(
                 f"missing pod-level request for {resource} in Pod {pod.metadata.name}"
             )
         return sum(amount or 0 for amount in known)
     meant = [each for each in running if container in ("", each.name)]
     if container and not meant:
-        raise NotMeasured(f"container {container} not found in Pod {pod.metadata.name}")
+        raise MetricsError(f"container {container} not found in Pod {pod.metadata.name}")
     found = 0
     for each in meant:
         amount = amount_of(each.resources.requests, resource)
         if amount is None:
-            raise NotMeasured(
+            raise MetricsError(
                 f"missing request for {resource} in container {each.name} of Pod {pod.metadata.name}"
             )
         found += amount

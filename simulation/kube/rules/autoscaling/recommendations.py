@@ -31,7 +31,7 @@ class Tolerance(Record):
         return 1.0 - self.down <= ratio <= 1.0 + self.up
 
 
-class Patience(Record):
+class StartupPeriods(Record):
     """How long a new pod's CPU usage is ignored."""
 
     initialization: Duration = 300 * SECOND
@@ -40,7 +40,7 @@ class Patience(Record):
     """--horizontal-pod-autoscaler-initial-readiness-delay."""
 
 
-class Candidate(Record):
+class PodState(Record):
     """The fields of a pod that the autoscaler uses."""
 
     name: str
@@ -57,7 +57,7 @@ class Candidate(Record):
         return self.phase == "Running" and self.ready == "True"
 
 
-class Sample(Record):
+class PodMetric(Record):
     """One pod's measurement, with its timestamp and window."""
 
     value: Milli
@@ -102,11 +102,11 @@ CONTRADICTED = "contradicted"
 """With the pods that had to be guessed the sum would turn to the other direction."""
 
 
-class NotMeasured(Exception):
+class MetricsError(Exception):
     """There are no usable metrics. The message matches upstream."""
 
 
-class Yardstick(Protocol):
+class MetricTarget(Protocol):
     """Compares the usage of pods with a target."""
 
     target: Milli
@@ -118,7 +118,7 @@ class Yardstick(Protocol):
         """Return what a pod is taken to use of which nothing is known, if there are too many."""
 
 
-class Share:
+class UtilizationTarget:
     """A target given as a percentage of the pods' requests."""
 
     def __init__(self, requests: Mapping[str, Milli], target: int) -> None:
@@ -129,7 +129,7 @@ class Share:
         known = [name for name in used if name in self.requests]
         requested = sum(self.requests[name] for name in known)
         if not requested:
-            raise NotMeasured("no metrics returned matched known pods")
+            raise MetricsError("no metrics returned matched known pods")
         percent = sum(used[name] for name in known) * 100 // requested
         return percent / self.target, percent
 
@@ -143,7 +143,7 @@ class Share:
         return sum(known) // len(known)
 
 
-class Amount:
+class AverageValueTarget:
     """A target given as an amount per pod."""
 
     def __init__(self, target: Milli) -> None:
@@ -159,12 +159,12 @@ class Amount:
         return self.target
 
 
-def grouped(
-    pods: Sequence[Candidate],
-    samples: Mapping[str, Sample],
+def group_pods(
+    pods: Sequence[PodState],
+    samples: Mapping[str, PodMetric],
     resource: str,
     now: Instant,
-    patience: Patience,
+    patience: StartupPeriods,
 ) -> Groups:
     """Group pods by whether their metrics count."""
     found: dict[str, list[str]] = {"ready": [], "unready": [], "missing": [], "ignored": []}
@@ -174,7 +174,7 @@ def grouped(
 
 
 def _group_of(
-    pod: Candidate, sample: Sample | None, resource: str, now: Instant, patience: Patience
+    pod: PodState, sample: PodMetric | None, resource: str, now: Instant, patience: StartupPeriods
 ) -> str:
     if pod.is_leaving or pod.phase == "Failed":
         return "ignored"
@@ -187,7 +187,9 @@ def _group_of(
     return "ready"
 
 
-def _is_warming_up(pod: Candidate, sample: Sample, now: Instant, patience: Patience) -> bool:
+def _is_warming_up(
+    pod: PodState, sample: PodMetric, now: Instant, patience: StartupPeriods
+) -> bool:
     """Tell whether a pod's CPU says nothing of its load yet."""
     if pod.ready is None or pod.started is None:
         return True
@@ -198,11 +200,11 @@ def _is_warming_up(pod: Candidate, sample: Sample, now: Instant, patience: Patie
     return is_unready and pod.started + patience.first_ready > pod.ready_changed
 
 
-def by_pods(
+def calc_per_pod_replicas(
     current: int,
-    samples: Mapping[str, Sample],
+    samples: Mapping[str, PodMetric],
     groups: Groups,
-    yardstick: Yardstick,
+    yardstick: MetricTarget,
     tolerance: Tolerance,
 ) -> Recommendation:
     """Return the recommendation for a metric that is measured per pod.
@@ -218,7 +220,7 @@ def by_pods(
     used = {name: each.value for name, each in samples.items() if name not in unusable}
     assert used, "nothing was measured"
     ratio, shown = yardstick.compare(used)
-    average = yardstick.average(used) if isinstance(yardstick, Share) else shown
+    average = yardstick.average(used) if isinstance(yardstick, UtilizationTarget) else shown
     grows = ratio > 1.0
 
     def sum_of(
@@ -249,8 +251,8 @@ def by_pods(
     return sum_of(wanted, again, len(used), guessed)
 
 
-def by_value(
-    current: int, pods: Sequence[Candidate], value: Milli, target: Milli, tolerance: Tolerance
+def calc_value_replicas(
+    current: int, pods: Sequence[PodState], value: Milli, target: Milli, tolerance: Tolerance
 ) -> Recommendation:
     """Return the recommendation for a single value that covers all pods. It can scale up from zero."""
     ratio = value / target
@@ -261,14 +263,16 @@ def by_value(
     if tolerance.forgives(ratio):
         return Recommendation(current, value, 0, ready, value, target, exact, TOLERATED)
     if not pods:
-        raise NotMeasured(
+        raise MetricsError(
             "unable to calculate ready pods: no pods returned by selector while calculating "
             "replica count"
         )
     return Recommendation(_rounded_up(ratio * ready), value, 0, ready, value, target, exact)
 
 
-def by_average(current: int, value: Milli, target: Milli, tolerance: Tolerance) -> Recommendation:
+def calc_average_value_replicas(
+    current: int, value: Milli, target: Milli, tolerance: Tolerance
+) -> Recommendation:
     """Return the recommendation for a single value that is divided among the pods."""
     exact = min(int(value / target * 1_000), QUANTITY_MAX)
     # Go divides by zero here and gets infinity, which is outside every tolerance.
@@ -281,7 +285,7 @@ def by_average(current: int, value: Milli, target: Milli, tolerance: Tolerance) 
     )
 
 
-def total(values: Sequence[Milli]) -> Milli:
+def sum_metric_values(values: Sequence[Milli]) -> Milli:
     """Sum an external metric's values, capped at 64 bits."""
     return min(sum(values), QUANTITY_MAX)
 

@@ -10,40 +10,42 @@ from typing import Any, Protocol
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.autoscaling.pods import candidate, requests
+from simulation.kube.rules.autoscaling.pods import calculate_requests, to_pod_state
 from simulation.kube.rules.autoscaling.recommendations import (
-    Amount,
-    Candidate,
+    AverageValueTarget,
+    MetricsError,
+    MetricTarget,
     Milli,
-    NotMeasured,
-    Patience,
+    PodMetric,
+    PodState,
     Recommendation,
-    Sample,
-    Share,
+    StartupPeriods,
     Tolerance,
-    Yardstick,
-    by_average,
-    by_pods,
-    by_value,
-    grouped,
-    total,
+    UtilizationTarget,
+    calc_average_value_replicas,
+    calc_per_pod_replicas,
+    calc_value_replicas,
+    group_pods,
+    sum_metric_values,
 )
-from simulation.kube.rules.selectors import in_go
+from simulation.kube.rules.selectors import format_go_selector
 from simulation.machines import quantities
 
 Json = dict[str, Any]
-Samples = Mapping[str, Sample]
+PodMetricsInfo = Mapping[str, PodMetric]
 
 
-class Metrics(Protocol):
+class MetricsClient(Protocol):
     """The three metrics APIs. Each method raises MetricsError if it has no data."""
 
     def of_resource(
         self, namespace: str, pods: Sequence[str], resource: str, container: str
-    ) -> Samples:
+    ) -> PodMetricsInfo:
         """metrics.k8s.io: return what pods use, or one container of each."""
 
-    def of_pods(self, namespace: str, pods: Sequence[str], metric: str, selector: Json) -> Samples:
+    def of_pods(
+        self, namespace: str, pods: Sequence[str], metric: str, selector: Json
+    ) -> PodMetricsInfo:
         """custom.metrics.k8s.io: return a number of each pod."""
 
     def of_object(self, namespace: str, kind: str, name: str, metric: str, selector: Json) -> Milli:
@@ -53,7 +55,7 @@ class Metrics(Protocol):
         """external.metrics.k8s.io: return the numbers of something outside the cluster."""
 
 
-class Scene(Record):
+class MetricContext(Record):
     """The target's state and the settings needed to evaluate a metric."""
 
     namespace: str
@@ -64,7 +66,7 @@ class Scene(Record):
     pods: tuple[Pod, ...]
     now: Instant
     tolerance: Tolerance = Tolerance()
-    patience: Patience = Patience()
+    patience: StartupPeriods = StartupPeriods()
 
     @property
     def names(self) -> list[str]:
@@ -72,12 +74,12 @@ class Scene(Record):
         return [pod.metadata.name for pod in self.pods]
 
     @property
-    def candidates(self) -> list[Candidate]:
+    def candidates(self) -> list[PodState]:
         """Return the pods as the arithmetic sees them."""
-        return [candidate(pod) for pod in self.pods]
+        return [to_pod_state(pod) for pod in self.pods]
 
 
-class Found(Record):
+class ReplicaProposal(Record):
     """One metric's recommendation, name and status entry."""
 
     recommendation: Recommendation
@@ -87,12 +89,14 @@ class Found(Record):
     """Its entry in `status.currentMetrics`."""
 
 
-def recommended(metric: Json, scene: Scene, metrics: Metrics) -> Found:
+def compute_replicas_for_metric(
+    metric: Json, scene: MetricContext, metrics: MetricsClient
+) -> ReplicaProposal:
     """Return the recommendation for one entry in `metrics`, or raise MetricUnavailableError."""
     return _SOURCES[metric["type"]](metric, scene, metrics)
 
 
-class Unavailable(Exception):
+class MetricUnavailableError(Exception):
     """A metric couldn't be evaluated. Holds the event's reason and text, and a summary for the HPA."""
 
     def __init__(self, reason: str, text: str, summary: str) -> None:
@@ -104,28 +108,33 @@ class Unavailable(Exception):
 
 
 def _per_pod(
-    scene: Scene, samples: Samples, resource: str, yardstick: Callable[[], Yardstick]
+    scene: MetricContext,
+    samples: PodMetricsInfo,
+    resource: str,
+    yardstick: Callable[[], MetricTarget],
 ) -> Recommendation:
     if not scene.pods:
-        raise NotMeasured("no pods returned by selector while calculating replica count")
-    groups = grouped(scene.candidates, samples, resource, scene.now, scene.patience)
+        raise MetricsError("no pods returned by selector while calculating replica count")
+    groups = group_pods(scene.candidates, samples, resource, scene.now, scene.patience)
     usable = set(samples) - {*groups.ignored, *groups.unready}
     if not usable:
-        raise NotMeasured("did not receive metrics for targeted pods (pods might be unready)")
-    return by_pods(scene.replicas, samples, groups, yardstick(), scene.tolerance)
+        raise MetricsError("did not receive metrics for targeted pods (pods might be unready)")
+    return calc_per_pod_replicas(scene.replicas, samples, groups, yardstick(), scene.tolerance)
 
 
-def _resource(metric: Json, scene: Scene, metrics: Metrics) -> Found:
+def _resource(metric: Json, scene: MetricContext, metrics: MetricsClient) -> ReplicaProposal:
     source = metric["resource"]
     summary = f"failed to get {source['name']} resource metric value"
     recommendation, name, current = _of_resource(
         source, "", scene, metrics, ("FailedGetResourceMetric", summary)
     )
     status = {"type": "Resource", "resource": {"name": source["name"], "current": current}}
-    return Found(recommendation, name, status)
+    return ReplicaProposal(recommendation, name, status)
 
 
-def _container_resource(metric: Json, scene: Scene, metrics: Metrics) -> Found:
+def _container_resource(
+    metric: Json, scene: MetricContext, metrics: MetricsClient
+) -> ReplicaProposal:
     source = metric["containerResource"]
     container = source.get("container", "")
     summary = f"failed to get {container} container metric value"
@@ -133,33 +142,41 @@ def _container_resource(metric: Json, scene: Scene, metrics: Metrics) -> Found:
         source, container, scene, metrics, ("FailedGetContainerResourceMetric", summary)
     )
     told = {"name": source["name"], "container": container, "current": current}
-    return Found(recommendation, name, {"type": "ContainerResource", "containerResource": told})
+    return ReplicaProposal(
+        recommendation, name, {"type": "ContainerResource", "containerResource": told}
+    )
 
 
 def _of_resource(
-    source: Json, container: str, scene: Scene, metrics: Metrics, failure: tuple[str, str]
+    source: Json,
+    container: str,
+    scene: MetricContext,
+    metrics: MetricsClient,
+    failure: tuple[str, str],
 ) -> tuple[Recommendation, str, Json]:
     resource, target = source["name"], source.get("target") or {}
     amount = target.get("averageValue")
     what = "utilization" if amount is None else "usage"
 
-    def samples() -> Samples:
+    def samples() -> PodMetricsInfo:
         try:
             return metrics.of_resource(scene.namespace, scene.names, resource, container)
-        except NotMeasured as problem:
-            raise NotMeasured(f"unable to get metrics for resource {resource}: {problem}") from None
+        except MetricsError as problem:
+            raise MetricsError(
+                f"unable to get metrics for resource {resource}: {problem}"
+            ) from None
 
-    def yardstick() -> Yardstick:
+    def yardstick() -> MetricTarget:
         if amount is not None:
-            return Amount(quantities.milli_value(amount))
-        requested = requests(scene.pods, resource, container)
-        return Share(requested, target["averageUtilization"])
+            return AverageValueTarget(quantities.milli_value(amount))
+        requested = calculate_requests(scene.pods, resource, container)
+        return UtilizationTarget(requested, target["averageUtilization"])
 
     try:
         recommendation = _per_pod(scene, samples(), resource, yardstick)
-    except NotMeasured as problem:
+    except MetricsError as problem:
         text = f"failed to get {resource} {what}: {problem}"
-        raise Unavailable(failure[0], text, f"{failure[1]}: {text}") from None
+        raise MetricUnavailableError(failure[0], text, f"{failure[1]}: {text}") from None
     if amount is not None:
         return (
             recommendation,
@@ -174,7 +191,7 @@ def _of_resource(
     return recommendation, f"{resource} {sort} utilization (percentage of request)", current
 
 
-def _pods(metric: Json, scene: Scene, metrics: Metrics) -> Found:
+def _pods(metric: Json, scene: MetricContext, metrics: MetricsClient) -> ReplicaProposal:
     source = metric["pods"]
     wanted = source["metric"]
     name, target = wanted["name"], quantities.milli_value(source["target"]["averageValue"])
@@ -183,20 +200,20 @@ def _pods(metric: Json, scene: Scene, metrics: Metrics) -> Found:
             samples = metrics.of_pods(
                 scene.namespace, scene.names, name, wanted.get("selector") or {}
             )
-        except NotMeasured as problem:
-            raise NotMeasured(f"unable to get metric {name}: {problem}") from None
-        recommendation = _per_pod(scene, samples, "", lambda: Amount(target))
-    except NotMeasured as problem:
+        except MetricsError as problem:
+            raise MetricsError(f"unable to get metric {name}: {problem}") from None
+        recommendation = _per_pod(scene, samples, "", lambda: AverageValueTarget(target))
+    except MetricsError as problem:
         summary = f"failed to get pods metric value: {problem}"
-        raise Unavailable("FailedGetPodsMetric", str(problem), summary) from None
+        raise MetricUnavailableError("FailedGetPodsMetric", str(problem), summary) from None
     status = {"metric": wanted, "current": {"averageValue": _text(recommendation.current)}}
-    return Found(recommendation, f"pods metric {name}", {"type": "Pods", "pods": status})
+    return ReplicaProposal(recommendation, f"pods metric {name}", {"type": "Pods", "pods": status})
 
 
 # --- metrics of something else
 
 
-def _object(metric: Json, scene: Scene, metrics: Metrics) -> Found:
+def _object(metric: Json, scene: MetricContext, metrics: MetricsClient) -> ReplicaProposal:
     source = metric["object"]
     wanted, described = source["metric"], source["describedObject"]
     name, kind = wanted["name"], described["kind"]
@@ -207,57 +224,63 @@ def _object(metric: Json, scene: Scene, metrics: Metrics) -> Found:
             return metrics.of_object(
                 scene.namespace, kind, described["name"], name, wanted.get("selector") or {}
             )
-        except NotMeasured as problem:
+        except MetricsError as problem:
             where = f"{kind} {scene.namespace}/{described['name']}"
-            raise NotMeasured(f"unable to get metric {name}: {problem} on {where}") from None
+            raise MetricsError(f"unable to get metric {name}: {problem} on {where}") from None
 
     try:
         recommendation, current = _against(source["target"], scene, value)
-    except NotMeasured as problem:
+    except MetricsError as problem:
         text = f"failed to get {name} object metric: {problem}" if is_shared else str(problem)
         summary = f"failed to get object metric value: {text}"
-        raise Unavailable("FailedGetObjectMetric", str(problem), summary) from None
+        raise MetricUnavailableError("FailedGetObjectMetric", str(problem), summary) from None
     # Upstream calls a shared number of an object external, too.
     told = f"external metric {_labelled(wanted)}" if is_shared else f"{kind} metric {name}"
     status = {"metric": wanted, "describedObject": described, "current": current}
-    return Found(recommendation, told, {"type": "Object", "object": status})
+    return ReplicaProposal(recommendation, told, {"type": "Object", "object": status})
 
 
-def _external(metric: Json, scene: Scene, metrics: Metrics) -> Found:
+def _external(metric: Json, scene: MetricContext, metrics: MetricsClient) -> ReplicaProposal:
     source = metric["external"]
     wanted = source["metric"]
     name, selector = wanted["name"], wanted.get("selector")
 
     def value() -> Milli:
         try:
-            return total(metrics.external(scene.namespace, name, selector or {}))
-        except NotMeasured as problem:
+            return sum_metric_values(metrics.external(scene.namespace, name, selector or {}))
+        except MetricsError as problem:
             where = f"{scene.namespace}/{name}/{_selector_text(selector)}"
-            raise NotMeasured(f"unable to get external metric {where}: {problem}") from None
+            raise MetricsError(f"unable to get external metric {where}: {problem}") from None
 
     try:
         recommendation, current = _against(source["target"], scene, value)
-    except NotMeasured as problem:
+    except MetricsError as problem:
         is_shared = source["target"].get("averageValue") is not None
         what = f"{name} external metric" if is_shared else f"external metric {name}"
         summary = f"failed to get {name} external metric value: failed to get {what}: {problem}"
-        raise Unavailable("FailedGetExternalMetric", str(problem), summary) from None
+        raise MetricUnavailableError("FailedGetExternalMetric", str(problem), summary) from None
     status = {"metric": wanted, "current": current}
-    return Found(
+    return ReplicaProposal(
         recommendation,
         f"external metric {_labelled(wanted)}",
         {"type": "External", "external": status},
     )
 
 
-def _against(target: Json, scene: Scene, value: Callable[[], Milli]) -> tuple[Recommendation, Json]:
+def _against(
+    target: Json, scene: MetricContext, value: Callable[[], Milli]
+) -> tuple[Recommendation, Json]:
     """Compare one number with its target: as a whole, or divided among the pods."""
     if target.get("averageValue") is not None:
         shared = quantities.milli_value(target["averageValue"])
-        recommendation = by_average(scene.reported, value(), shared, scene.tolerance)
+        recommendation = calc_average_value_replicas(
+            scene.reported, value(), shared, scene.tolerance
+        )
         return recommendation, {"averageValue": _text(recommendation.current)}
     wanted = quantities.milli_value(target["value"])
-    recommendation = by_value(scene.replicas, scene.candidates, value(), wanted, scene.tolerance)
+    recommendation = calc_value_replicas(
+        scene.replicas, scene.candidates, value(), wanted, scene.tolerance
+    )
     return recommendation, {"value": _text(recommendation.current)}
 
 
@@ -278,10 +301,10 @@ def _selector_text(selector: Json | None) -> str:
         (str(each.get("key")), str(each.get("operator")), each.get("values") or ())
         for each in selector.get("matchExpressions") or ()
     )
-    return in_go(selector.get("matchLabels") or {}, needs)
+    return format_go_selector(selector.get("matchLabels") or {}, needs)
 
 
-_SOURCES: dict[str, Callable[[Json, Scene, Metrics], Found]] = {
+_SOURCES: dict[str, Callable[[Json, MetricContext, MetricsClient], ReplicaProposal]] = {
     "ContainerResource": _container_resource,
     "External": _external,
     "Object": _object,

@@ -2,7 +2,7 @@
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.rules.autoscaling import behaviors
-from simulation.kube.rules.autoscaling.decisions import Decision, Sum
+from simulation.kube.rules.autoscaling.decisions import Decision, MetricResult
 from simulation.kube.rules.autoscaling.recommendations import Milli, Recommendation
 from simulation.machines import quantities
 
@@ -15,20 +15,20 @@ LATE = {
 WHOLE = 1_000
 
 
-def is_share(metric: dict) -> bool:
+def is_utilization_metric(metric: dict) -> bool:
     """Return whether a metric's target is a percentage of the pods' requests."""
     source = metric.get("resource") or metric.get("containerResource") or {}
     return (source.get("target") or {}).get("averageValue") is None and bool(source)
 
 
-def name_of(metric: dict) -> str:
+def metric_name(metric: dict) -> str:
     """Return a metric's name, such as cpu."""
     sort = str(metric.get("type", ""))
     source = metric.get(sort[:1].lower() + sort[1:]) or {}
     return str(source.get("name") or (source.get("metric") or {}).get("name", ""))
 
 
-def deciding(decision: Decision) -> tuple[Sum, Recommendation] | None:
+def deciding(decision: Decision) -> tuple[MetricResult, Recommendation] | None:
     """Return the sum that asked for most, None if nothing was calculated."""
     found = [
         (each, each.recommendation) for each in decision.sums if each.recommendation is not None
@@ -36,7 +36,7 @@ def deciding(decision: Decision) -> tuple[Sum, Recommendation] | None:
     return max(found, key=lambda pair: pair[1].replicas, default=None)
 
 
-def told(decision: Decision, autoscaler: str, target: str) -> Reason:
+def explain_decision(decision: Decision, autoscaler: str, target: str) -> Reason:
     """Return the reason for a target's new replica count."""
     params: dict[str, str | int] = {
         "autoscaler": autoscaler,
@@ -52,7 +52,7 @@ def told(decision: Decision, autoscaler: str, target: str) -> Reason:
         return Reason(LATE[decision.stabilized.reason], params)
     each, recommendation = found
     params |= {
-        "metric": name_of(each.metric),
+        "metric": metric_name(each.metric),
         "pods": recommendation.pods,
         "used": _amount(each, recommendation.used),
         "goal": _amount(each, recommendation.target),
@@ -65,5 +65,5 @@ def told(decision: Decision, autoscaler: str, target: str) -> Reason:
     return Reason("autoscaler-scales", params)
 
 
-def _amount(each: Sum, amount: Milli) -> str:
-    return f"{amount}%" if is_share(each.metric) else quantities.format_milli(amount)
+def _amount(each: MetricResult, amount: Milli) -> str:
+    return f"{amount}%" if is_utilization_metric(each.metric) else quantities.format_milli(amount)

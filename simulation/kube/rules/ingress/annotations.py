@@ -7,8 +7,8 @@ annotation that the lab ignores needs a warning, because a real controller would
 from simulation.kernel.messages import message
 from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kube.objects.service import Ingress
-from simulation.kube.rules.ingress.given import FALSE, PREFIX, TRUE, WHOLE
-from simulation.kube.rules.ingress.patterns import path_pattern
+from simulation.kube.rules.ingress.given import FALSE, INTEGER_PATTERN, PREFIX, TRUE
+from simulation.kube.rules.ingress.patterns import compile_path
 
 
 def _words(text: str) -> tuple[str, ...]:
@@ -94,7 +94,7 @@ ELSEWHERE = _words(
 """What is real and not simulated."""
 
 
-def remarks(ingress: Ingress) -> list[str]:
+def check_annotations(ingress: Ingress) -> list[str]:
     """Return warnings about the annotations of an Ingress that ingress-nginx serves."""
     given = {
         name.removeprefix(PREFIX): value
@@ -112,7 +112,7 @@ def remarks(ingress: Ingress) -> list[str]:
             said.append(message(key, names=", ".join(PREFIX + name for name in names)))
     for name, value in given.items():
         is_wrong = (name in SWITCHES and value not in (*TRUE, *FALSE)) or (
-            name in NUMBERS and not WHOLE.fullmatch(value)
+            name in NUMBERS and not INTEGER_PATTERN.fullmatch(value)
         )
         if is_wrong:
             key = (
@@ -135,7 +135,7 @@ def _patterns(ingress: Ingress, given: dict[str, str]) -> list[str]:
     paths = [path.path for rule in ingress.spec.rules if rule.http for path in rule.http.paths]
     for path in paths:
         try:
-            path_pattern(path)
+            compile_path(path)
         except InvalidPattern as problem:
             said.append(message("note-path-invalid", path=path, problem=problem))
         except UnsupportedPattern:

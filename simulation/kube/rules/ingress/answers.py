@@ -10,7 +10,7 @@ from simulation.kube.rules.ingress.given import Annotations
 HEADER_NAME = re.compile(r"[a-zA-Z0-9_-]+")
 
 
-class Sources(NamedTuple):
+class AnnotationResolver(NamedTuple):
     """Looks up the objects that annotations name as "namespace/name", and holds the controller's settings."""
 
     secret: Callable[[str], Secret | None]
@@ -19,7 +19,9 @@ class Sources(NamedTuple):
     """The ConfigMap of the controller."""
 
 
-def headers_of(given: Annotations, sources: Sources) -> tuple[str, dict[str, str]]:
+def parse_custom_headers(
+    given: Annotations, sources: AnnotationResolver
+) -> tuple[str, dict[str, str]]:
     """Return (error that rejects every request, response headers). Follows annotations/customheaders."""
     name = given.text("custom-headers")
     if not name:

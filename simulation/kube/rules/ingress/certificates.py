@@ -29,7 +29,7 @@ ALTERNATIVE_NAMES = bytes((85, 29, 17))
 VERSION, EXTENSIONS, DNS_NAME, PUBLIC_KEY = 0xA0, 0xA3, 0x82, 0xA1
 
 
-class Unreadable(Exception):
+class KeyPairError(Exception):
     """A certificate or key is invalid, or the two don't match. The message matches Go's."""
 
 
@@ -55,23 +55,23 @@ class Certificate(Record):
 
 
 _ACME = "O=Acme Co; CN=Kubernetes Ingress Controller Fake Certificate"
-FAKE = Certificate(_ACME, _ACME, ("ingress.local",))
+FAKE_CERTIFICATE = Certificate(_ACME, _ACME, ("ingress.local",))
 """What ingress-nginx shows where it has nothing better (internal/net/ssl/ssl.go, GetFakeSSLCert)."""
 
 
-def is_for(certificate: Certificate, host: str) -> bool:
+def matches_hostname(certificate: Certificate, host: str) -> bool:
     """Return whether a certificate is valid for a host. A wildcard matches one label."""
     label, _, domain = host.lower().partition(".")
     return any(name in (host.lower(), f"*.{domain}") and label for name in certificate.names)
 
 
 @lru_cache(maxsize=256)
-def pair_of(certificate: str, key: str, secret: str = "") -> Certificate:
+def load_key_pair(certificate: str, key: str, secret: str = "") -> Certificate:
     """Parse a certificate and check its key, or raise KeyPairError (crypto/tls, X509KeyPair)."""
     shown, public = _certificate(_block(certificate, "certificate", "CERTIFICATE"), secret)
     private = _key(_block(key, "key", "PRIVATE KEY"))
     if private is not None and private != public:
-        raise Unreadable("tls: private key does not match public key")
+        raise KeyPairError("tls: private key does not match public key")
     return shown
 
 
@@ -79,27 +79,27 @@ def _block(text: str, sort: str, wanted: str) -> bytes:
     """Return the first part of a PEM file that is of a kind."""
     blocks = PEM.findall(text[:CERTIFICATE_CHARACTERS_MAX])
     if not blocks:
-        raise Unreadable(f"tls: failed to find any PEM data in {sort} input")
+        raise KeyPairError(f"tls: failed to find any PEM data in {sort} input")
     for name, body in blocks:
         if name.endswith(wanted):
             try:
                 return base64.b64decode("".join(body.split()), validate=True)
             except binascii.Error:
-                raise Unreadable(f"tls: failed to find any PEM data in {sort} input") from None
+                raise KeyPairError(f"tls: failed to find any PEM data in {sort} input") from None
     names = " ".join(name for name, _ in blocks)
     if sort == "certificate" and names.endswith("PRIVATE KEY"):
-        raise Unreadable(
+        raise KeyPairError(
             "tls: failed to find certificate PEM data in certificate input, but did find a private "
             "key; PEM inputs may have been switched"
         )
     if sort == "key" and names.startswith("CERTIFICATE"):
-        raise Unreadable(
+        raise KeyPairError(
             "tls: found a certificate rather than a key in the PEM for the private key"
         )
     ending = '"CERTIFICATE" PEM block in certificate input'
     if sort == "key":
         ending = 'PEM block with type ending in "PRIVATE KEY" in key input'
-    raise Unreadable(
+    raise KeyPairError(
         f"tls: failed to find {ending} after skipping PEM blocks of the following types: [{names}]"
     )
 
@@ -129,7 +129,7 @@ def _certificate(der: bytes, secret: str) -> tuple[Certificate, bytes]:
         shown = Certificate(named, _name(issuer), names, begins, expires, secret)
         return shown, _public(_parts(key)[1][1][1:])
     except (IndexError, ValueError):
-        raise Unreadable("x509: malformed certificate") from None
+        raise KeyPairError("x509: malformed certificate") from None
 
 
 def _public(bits: bytes) -> bytes:
@@ -187,4 +187,4 @@ def _key(der: bytes) -> bytes | None:
         points = [content for tag, content in parts if tag == PUBLIC_KEY]
         return _parts(points[0])[0][1][1:] if points else None
     except IndexError:
-        raise Unreadable("tls: failed to parse private key") from None
+        raise KeyPairError("tls: failed to parse private key") from None

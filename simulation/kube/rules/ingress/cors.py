@@ -25,7 +25,7 @@ HEADER_LIST = re.compile(r"[A-Za-z0-9_, -]+")
 EXPOSED_LIST = re.compile(r"([A-Za-z0-9_-]+|\*)((, ?| )([A-Za-z0-9_-]+|\*))*,? ?")
 
 
-class Cors(Record):
+class CorsConfig(Record):
     """The CORS settings of an Ingress."""
 
     origins: tuple[str, ...] = (ANY,)
@@ -37,11 +37,11 @@ class Cors(Record):
     max_age: int = MAX_AGE
 
 
-def cors_of(given: Annotations) -> Cors | None:
+def parse_cors(given: Annotations) -> CorsConfig | None:
     """Return the CORS settings of an Ingress, or None if it has none."""
     if not given.flag("enable-cors"):
         return None
-    return Cors(
+    return CorsConfig(
         _origins(given.text("cors-allow-origin")),
         given.listed("cors-allow-methods", METHOD_LIST, METHODS),
         given.listed("cors-allow-headers", HEADER_LIST, HEADERS),
@@ -61,7 +61,7 @@ def _origins(text: str) -> tuple[str, ...]:
     return tuple(each for each in given if each and ORIGIN.fullmatch(each))
 
 
-def headers_for(cors: Cors, origin: str) -> dict[str, str]:
+def build_cors_headers(cors: CorsConfig, origin: str) -> dict[str, str]:
     """Return the response headers for an origin. An origin that isn't allowed gets none."""
     if ANY in cors.origins:
         origin = ANY

@@ -11,8 +11,8 @@ from ipaddress import ip_address, ip_network
 PREFIX = "nginx.ingress.kubernetes.io/"
 TRUE, FALSE = ("1", "t", "T", "TRUE", "true", "True"), ("0", "f", "F", "FALSE", "false", "False")
 """What Go reads as a truth value (strconv.ParseBool)."""
-WHOLE = re.compile(r"[0-9]{1,9}")
-STATUSES = range(400, 600)
+INTEGER_PATTERN = re.compile(r"[0-9]{1,9}")
+ERROR_STATUSES = range(400, 600)
 """Of HTTP, those that tell of failures."""
 
 
@@ -38,7 +38,7 @@ class Annotations:
     def number(self, name: str, default: int = 0) -> int:
         """Return a whole number."""
         text = self.text(name)
-        return int(text) if WHOLE.fullmatch(text) else default
+        return int(text) if INTEGER_PATTERN.fullmatch(text) else default
 
     def listed(self, name: str, form: re.Pattern[str], default: str) -> str:
         """Return a list of names; the default if it has not the form of one."""
@@ -60,7 +60,7 @@ def is_network(text: str) -> bool:
     return True
 
 
-def is_within(address: str, networks: tuple[str, ...]) -> bool:
+def is_in_networks(address: str, networks: tuple[str, ...]) -> bool:
     """Return whether an IP address is in any of the networks."""
     try:
         place = ip_address(address)

@@ -21,7 +21,7 @@ UNCHECKED = ("$2a$", "$2b$", "$2y$", "$5$", "$6$")
 """Hashes that a real nginx knows and a lab does not."""
 
 
-def may_pass(users: Mapping[str, str], header: str) -> bool:
+def is_authenticated(users: Mapping[str, str], header: str) -> bool:
     """Return whether the Authorization header has a valid user name and password."""
     sort, _, encoded = header.partition(" ")
     if sort.lower() != "basic":
@@ -34,7 +34,7 @@ def may_pass(users: Mapping[str, str], header: str) -> bool:
     return hashed is not None and _is_right(password.encode()[:PASSWORD_BYTES_MAX], hashed)
 
 
-def asked_of_httpbin(path: str, header: str) -> int:
+def httpbin_auth_status(path: str, header: str) -> int:
     """Return httpbin's status for /basic-auth/NAME/PASSWORD, or 0 for any other path.
 
     The documentation's `auth-url` example calls httpbin, and so do most examples based on it.

@@ -11,10 +11,14 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.objects.service import Ingress
 from simulation.kube.rules.ingress import urls
-from simulation.kube.rules.ingress.answers import Sources, cookie_attributes, headers_of
-from simulation.kube.rules.ingress.cors import Cors, cors_of
-from simulation.kube.rules.ingress.given import STATUSES, WHOLE, Annotations
-from simulation.kube.rules.ingress.throttling import Throttle, throttle_of
+from simulation.kube.rules.ingress.answers import (
+    AnnotationResolver,
+    cookie_attributes,
+    parse_custom_headers,
+)
+from simulation.kube.rules.ingress.cors import CorsConfig, parse_cors
+from simulation.kube.rules.ingress.given import ERROR_STATUSES, INTEGER_PATTERN, Annotations
+from simulation.kube.rules.ingress.throttling import RateLimit, parse_rate_limit
 
 HTTP = ("http://", "https://")
 MOVED, FOUND, REDIRECTED = 301, 302, 308
@@ -58,8 +62,8 @@ class Options(Record):
     """The Service, "namespace/name", that answers while the one of the rule has no endpoint."""
     service_upstream: bool = False
     """Requests go to the address of the Service, not to its endpoints."""
-    cors: Cors | None = None
-    throttle: Throttle | None = None
+    cors: CorsConfig | None = None
+    throttle: RateLimit | None = None
     headers: dict[str, str] = {}
     """What is put on every answer."""
     any_will_do: bool = False
@@ -93,19 +97,19 @@ class Canary(Record):
     cookie: str = ""
 
 
-PLAIN = Options()
+DEFAULT_OPTIONS = Options()
 """What holds without annotations."""
 
 
-def options_of(ingress: Ingress, sources: Sources) -> Options:
+def parse_options(ingress: Ingress, sources: AnnotationResolver) -> Options:
     """Parse the annotations of an Ingress into options."""
     given = Annotations(ingress.metadata.annotations)
     if not given.given:
-        return PLAIN
+        return DEFAULT_OPTIONS
     redirect_to, redirect_code = _redirect(given)
     namespace = ingress.metadata.namespace
     denied, login = _login(given, namespace, sources)
-    unfit, headers = headers_of(given, sources)
+    unfit, headers = parse_custom_headers(given, sources)
     app_root, backend = given.text("app-root"), given.text("default-backend")
     is_sticky = given.text("affinity") == "cookie"
     return Options(
@@ -128,8 +132,8 @@ def options_of(ingress: Ingress, sources: Sources) -> Options:
         cookie=given.text("session-cookie-name") or COOKIE if is_sticky else "",
         default_backend=f"{namespace}/{backend}" if backend else "",
         service_upstream=given.flag("service-upstream"),
-        cors=cors_of(given),
-        throttle=throttle_of(given, sources.settings),
+        cors=parse_cors(given),
+        throttle=parse_rate_limit(given, sources.settings),
         headers=headers,
         any_will_do=given.text("satisfy") == "any",
         auth_url=given.text("auth-url"),
@@ -143,10 +147,14 @@ def options_of(ingress: Ingress, sources: Sources) -> Options:
 
 def _statuses(text: str) -> tuple[int, ...]:
     parts = [part.strip() for part in text.split(",")]
-    return tuple(int(part) for part in parts if WHOLE.fullmatch(part) and int(part) in STATUSES)
+    return tuple(
+        int(part)
+        for part in parts
+        if INTEGER_PATTERN.fullmatch(part) and int(part) in ERROR_STATUSES
+    )
 
 
-def canary_of(ingress: Ingress, backend: str) -> Canary | None:
+def parse_canary(ingress: Ingress, backend: str) -> Canary | None:
     """Return the canary settings of an Ingress, or None if it isn't a canary."""
     given = Annotations(ingress.metadata.annotations)
     if not given.flag("canary"):
@@ -165,7 +173,7 @@ def canary_of(ingress: Ingress, backend: str) -> Canary | None:
     )
 
 
-def aliases_of(ingress: Ingress) -> tuple[str, ...]:
+def parse_aliases(ingress: Ingress) -> tuple[str, ...]:
     """Return the server aliases of an Ingress."""
     names = Annotations(ingress.metadata.annotations).text("server-alias").split(",")
     return tuple(name.strip().lower() for name in names if name.strip())
@@ -174,11 +182,11 @@ def aliases_of(ingress: Ingress) -> tuple[str, ...]:
 def _redirect(given: Annotations) -> tuple[str, int]:
     """Return where every request is sent, and with which code; the temporal one comes first."""
     url = given.text("temporal-redirect")
-    if url.startswith(HTTP) and urls.read(url):
+    if url.startswith(HTTP) and urls.parse_url(url):
         code = given.number("temporal-redirect-code", FOUND)
         return url, code if code in REDIRECTS else FOUND
     url = given.text("permanent-redirect")
-    if url.startswith(HTTP) and urls.read(url):
+    if url.startswith(HTTP) and urls.parse_url(url):
         code = given.number("permanent-redirect-code", MOVED)
         return url, code if code in REDIRECTS else MOVED
     return "", 0
@@ -191,7 +199,9 @@ def _tries(given: Annotations) -> int:
     return given.number("proxy-next-upstream-tries")
 
 
-def _login(given: Annotations, namespace: str, sources: Sources) -> tuple[str, Login | None]:
+def _login(
+    given: Annotations, namespace: str, sources: AnnotationResolver
+) -> tuple[str, Login | None]:
     """Return (why every request is refused, who may pass): internal/ingress/annotations/auth/main.go."""
     sort = given.text("auth-type")
     if not sort:

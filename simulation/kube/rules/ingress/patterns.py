@@ -8,12 +8,12 @@ from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 PLACEHOLDER = re.compile(r"\$(?:\{(\w+)\}|([0-9])|([a-z_]+))")
 
 
-def path_pattern(path: str) -> Program:
+def compile_path(path: str) -> Program:
     """Return a path as nginx matches it; raise Invalid or Unsupported."""
     return compile_pattern(f"^{path}", ignore_case=True)
 
 
-def is_met(path: str, request: str) -> bool:
+def matches_path(path: str, request: str) -> bool:
     """Return whether a request path matches a regular expression. An invalid expression matches nothing."""
     try:
         return search(f"^{path}", request, ignore_case=True).groups is not None
@@ -21,7 +21,7 @@ def is_met(path: str, request: str) -> bool:
         return False
 
 
-def rewritten(path: str, target: str, request: str, variables: dict[str, str]) -> str:
+def rewrite_path(path: str, target: str, request: str, variables: dict[str, str]) -> str:
     """Return the path that is sent to the endpoint, like nginx's `rewrite "(?i)PATH" TARGET break`."""
     try:
         groups = search(path, request, ignore_case=True).groups

@@ -16,12 +16,12 @@ from simulation.kernel.captures import search
 from simulation.kernel.messages import Text, phrase
 from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
 from simulation.kernel.records import Record
-from simulation.kube.rules.ingress.cors import headers_for
-from simulation.kube.rules.ingress.given import is_within
-from simulation.kube.rules.ingress.logins import may_pass
+from simulation.kube.rules.ingress.cors import build_cors_headers
+from simulation.kube.rules.ingress.given import is_in_networks
+from simulation.kube.rules.ingress.logins import is_authenticated
 from simulation.kube.rules.ingress.options import FOUND, REDIRECTED, Canary, Options
-from simulation.kube.rules.ingress.patterns import rewritten
-from simulation.kube.rules.routing import Rule, host_rank, is_pattern, route
+from simulation.kube.rules.ingress.patterns import rewrite_path
+from simulation.kube.rules.routing import RouteRule, host_rank, match_rule, uses_regex
 
 HTTP, HTTPS = "http", "https"
 USER_ADDRESS = "198.51.100.7"
@@ -33,7 +33,7 @@ PREFLIGHT = "OPTIONS"
 replace = msgspec.structs.replace
 
 
-class Asked(Record):
+class NginxRequest(Record):
     """A request as nginx sees it."""
 
     host: str
@@ -55,7 +55,7 @@ class Asked(Record):
         return ""
 
 
-class Judged(Record):
+class NginxDecision(Record):
     """nginx's own response to a request, or the rule and path to proxy it with."""
 
     status: int = 0
@@ -63,38 +63,40 @@ class Judged(Record):
     why: Text = ""
     location: str = ""
     """Where it sends the client instead."""
-    rule: Rule | None = None
+    rule: RouteRule | None = None
     path: str = ""
     """What the Service is asked for."""
     headers: dict[str, str] = {}
     """What is said beside any answer."""
 
 
-Permit = tuple[int, str]
+AuthResponse = tuple[int, str]
 """(status, header WWW-Authenticate)"""
 
 
-class Means(NamedTuple):
+class RequestHooks(NamedTuple):
     """Callbacks for the TLS, rate limit and external authentication checks."""
 
     is_secured: Callable[[str], bool]
     """Whether an Ingress with a TLS section names a host."""
-    refusal: Callable[[Rule], int] = lambda rule: 0
+    refusal: Callable[[RouteRule], int] = lambda rule: 0
     """The status for a client that asks more than a rule allows; 0 if it does not."""
-    permission: Callable[[str], Permit] = lambda url: (NO_CONTENT, "")
+    permission: Callable[[str], AuthResponse] = lambda url: (NO_CONTENT, "")
     """What somebody else answers who is asked whether the request may pass."""
 
 
-def judge(rules: list[Rule], asked: Asked, means: Means) -> Judged:
+def handle_request(
+    rules: list[RouteRule], asked: NginxRequest, means: RequestHooks
+) -> NginxDecision:
     """Decide what nginx does with a request."""
     rules = [each for each in rules if each.scheme in ("", asked.scheme)]
-    rule = route(rules, asked.host, asked.path)
+    rule = match_rule(rules, asked.host, asked.path)
     if rule is None or rule.default:
         www = _www(rules, asked)
         if www is not None:
             return www
     if rule is None:
-        return Judged(NO_LOCATION, phrase("hop-no-rule"))
+        return NginxDecision(NO_LOCATION, phrase("hop-no-rule"))
     before = _before_location(rule, asked)
     if before is not None:
         return before
@@ -107,20 +109,20 @@ def judge(rules: list[Rule], asked: Asked, means: Means) -> Judged:
     if own is not None:
         return replace(own, headers={**headers, **own.headers}, rule=rule)
     path = asked.path
-    if is_pattern(rule) and rule.options.rewrite_target:
-        path = rewritten(rule.path, rule.options.rewrite_target, path, _variables(asked))
+    if uses_regex(rule) and rule.options.rewrite_target:
+        path = rewrite_path(rule.path, rule.options.rewrite_target, path, _variables(asked))
     elif rule.options.new_prefix:
         rest = path.removeprefix(rule.path.rstrip("/"))
         path = rule.options.new_prefix.rstrip("/") + rest or "/"
-    return Judged(rule=rule, path=path, headers=headers)
+    return NginxDecision(rule=rule, path=path, headers=headers)
 
 
-def _headers(options: Options, asked: Asked) -> dict[str, str]:
+def _headers(options: Options, asked: NginxRequest) -> dict[str, str]:
     origin = asked.headers.get("origin", "")
-    return {**(headers_for(options.cors, origin) if options.cors else {}), **options.headers}
+    return {**(build_cors_headers(options.cors, origin) if options.cors else {}), **options.headers}
 
 
-def _variables(asked: Asked) -> dict[str, str]:
+def _variables(asked: NginxRequest) -> dict[str, str]:
     return {
         "host": asked.host,
         "scheme": asked.scheme,
@@ -133,7 +135,7 @@ def _variables(asked: Asked) -> dict[str, str]:
     }
 
 
-def _www(rules: list[Rule], asked: Asked) -> Judged | None:
+def _www(rules: list[RouteRule], asked: NginxRequest) -> NginxDecision | None:
     """Redirect a host with or without `www.` to the other one, if its Ingress wants that."""
     host = asked.host.lower()
     if any(rule.host == host for rule in rules):
@@ -142,7 +144,7 @@ def _www(rules: list[Rule], asked: Asked) -> Judged | None:
     for rule in rules:
         if rule.options.from_to_www and rule.host == other:
             location = f"{asked.scheme}://{other}{asked.path}{asked.query}"
-            return Judged(
+            return NginxDecision(
                 REDIRECTED,
                 phrase("hop-redirect-host", ingress=rule.ingress, host=other),
                 location,
@@ -151,46 +153,50 @@ def _www(rules: list[Rule], asked: Asked) -> Judged | None:
     return None
 
 
-def _before_location(rule: Rule, asked: Asked) -> Judged | None:
+def _before_location(rule: RouteRule, asked: NginxRequest) -> NginxDecision | None:
     """Return what nginx answers before it looks at the location, None if it does."""
     options, name = rule.options, rule.ingress
     if options.app_root and asked.path == "/":
         location = f"{asked.scheme}://{asked.host}{options.app_root}"
-        return Judged(FOUND, phrase("hop-redirect-root", ingress=name), location, rule)
+        return NginxDecision(FOUND, phrase("hop-redirect-root", ingress=name), location, rule)
     if options.denied:
-        return Judged(
+        return NginxDecision(
             UNAVAILABLE, phrase("hop-denies-all", ingress=name, cause=options.denied), rule=rule
         )
     return None
 
 
-def _rewritten(rule: Rule, asked: Asked, means: Means, headers: Mapping[str, str]) -> Judged | None:
+def _rewritten(
+    rule: RouteRule, asked: NginxRequest, means: RequestHooks, headers: Mapping[str, str]
+) -> NginxDecision | None:
     """Return the answer to a preflight, or where a client is sent instead."""
     options, name = rule.options, rule.ingress
     if asked.method == PREFLIGHT and "Access-Control-Allow-Origin" in headers and options.cors:
-        return Judged(NO_CONTENT, phrase("hop-preflight", ingress=name))
+        return NginxDecision(NO_CONTENT, phrase("hop-preflight", ingress=name))
     if options.redirect_to:
         location = _filled(options.redirect_to, _variables(asked))
-        return Judged(options.redirect_code, phrase("hop-redirect", ingress=name), location)
+        return NginxDecision(options.redirect_code, phrase("hop-redirect", ingress=name), location)
     is_wanted = options.ssl_redirect and means.is_secured(asked.host)
     if asked.scheme == HTTP and (options.force_ssl_redirect or is_wanted):
         why = phrase("hop-redirect-tls" if is_wanted else "hop-redirect-https", ingress=name)
-        return Judged(REDIRECTED, why, _over_tls(rule, asked))
+        return NginxDecision(REDIRECTED, why, _over_tls(rule, asked))
     return None
 
 
-def _throttled(rule: Rule, means: Means) -> Judged | None:
+def _throttled(rule: RouteRule, means: RequestHooks) -> NginxDecision | None:
     status = means.refusal(rule) if rule.options.throttle else 0
-    return Judged(status, phrase("hop-rate-limited", ingress=rule.ingress)) if status else None
+    return (
+        NginxDecision(status, phrase("hop-rate-limited", ingress=rule.ingress)) if status else None
+    )
 
 
-def _barred(rule: Rule, asked: Asked, means: Means) -> Judged | None:
+def _barred(rule: RouteRule, asked: NginxRequest, means: RequestHooks) -> NginxDecision | None:
     """Return why a client may not pass, None if it may.
 
     Its address, its password and somebody's permission all have to do, or by `satisfy: any` one of them.
     """
     options = rule.options
-    checks: list[Callable[[], Judged | None]] = []
+    checks: list[Callable[[], NginxDecision | None]] = []
     if options.allowed or options.forbidden:
         checks.append(lambda: _by_address(rule, asked))
     if options.login:
@@ -208,27 +214,31 @@ def _barred(rule: Rule, asked: Asked, means: Means) -> Judged | None:
     return refused
 
 
-def _by_address(rule: Rule, asked: Asked) -> Judged | None:
+def _by_address(rule: RouteRule, asked: NginxRequest) -> NginxDecision | None:
     options, name = rule.options, rule.ingress
-    if is_within(asked.address, options.forbidden):
-        return Judged(FORBIDDEN, phrase("hop-address-denied", ingress=name, address=asked.address))
-    if options.allowed and not is_within(asked.address, options.allowed):
+    if is_in_networks(asked.address, options.forbidden):
+        return NginxDecision(
+            FORBIDDEN, phrase("hop-address-denied", ingress=name, address=asked.address)
+        )
+    if options.allowed and not is_in_networks(asked.address, options.allowed):
         allowed = ", ".join(options.allowed)
-        return Judged(
+        return NginxDecision(
             FORBIDDEN,
             phrase("hop-address-not-allowed", ingress=name, allowed=allowed, address=asked.address),
         )
     return None
 
 
-def _by_password(rule: Rule, asked: Asked) -> Judged | None:
+def _by_password(rule: RouteRule, asked: NginxRequest) -> NginxDecision | None:
     login = rule.options.login
-    if login is None or may_pass(login.users, asked.headers.get("authorization", "")):
+    if login is None or is_authenticated(login.users, asked.headers.get("authorization", "")):
         return None
-    return Judged(UNAUTHORIZED, phrase("hop-needs-password", ingress=rule.ingress))
+    return NginxDecision(UNAUTHORIZED, phrase("hop-needs-password", ingress=rule.ingress))
 
 
-def _by_permission(rule: Rule, asked: Asked, means: Means) -> Judged | None:
+def _by_permission(
+    rule: RouteRule, asked: NginxRequest, means: RequestHooks
+) -> NginxDecision | None:
     """Ask who is named by `auth-url`: ngx_http_auth_request_module.c."""
     variables, options = _variables(asked), rule.options
     url = _filled(options.auth_url, variables)
@@ -237,9 +247,11 @@ def _by_permission(rule: Rule, asked: Asked, means: Means) -> Judged | None:
     if status in range(200, 300):
         return None
     if status == UNAUTHORIZED and options.signin:
-        return Judged(FOUND, why, _filled(_with_return(options.signin), variables))
+        return NginxDecision(FOUND, why, _filled(_with_return(options.signin), variables))
     told = {"WWW-Authenticate": challenge} if challenge else {}
-    return Judged(status if status in (UNAUTHORIZED, FORBIDDEN) else BROKEN, why, headers=told)
+    return NginxDecision(
+        status if status in (UNAUTHORIZED, FORBIDDEN) else BROKEN, why, headers=told
+    )
 
 
 def _with_return(signin: str) -> str:
@@ -256,7 +268,7 @@ def _filled(url: str, variables: Mapping[str, str]) -> str:
     return url
 
 
-def _over_tls(rule: Rule, asked: Asked) -> str:
+def _over_tls(rule: RouteRule, asked: NginxRequest) -> str:
     """Return the same address with https.
 
     lua_ingress.lua cuts off a slash at the end. That of the root stays here: a client asks for the
@@ -271,7 +283,7 @@ def _over_tls(rule: Rule, asked: Asked) -> str:
 # --- canaries
 
 
-def is_chosen(canary: Canary, asked: Asked, chance: Callable[[int], int]) -> bool:
+def should_use_canary(canary: Canary, asked: NginxRequest, chance: Callable[[int], int]) -> bool:
     """Return whether the canary gets a request, checking the header, then the cookie, then the weight.
 
     `chance(n)` returns a random number from 0 to n - 1.
@@ -282,7 +294,7 @@ def is_chosen(canary: Canary, asked: Asked, chance: Callable[[int], int]) -> boo
     return chance(canary.total) < canary.weight if told is None else told
 
 
-def _told_by_header(canary: Canary, asked: Asked) -> bool | None:
+def _told_by_header(canary: Canary, asked: NginxRequest) -> bool | None:
     value = asked.headers.get(canary.header.lower()) if canary.header else None
     if value is None:
         return None
@@ -300,17 +312,17 @@ def _told_by_header(canary: Canary, asked: Asked) -> bool | None:
 # --- what keeps a client with one endpoint
 
 
-def hash_key(options: Options, asked: Asked) -> str:
+def hash_key(options: Options, asked: NginxRequest) -> str:
     """Return the part of a request that picks its endpoint, or an empty string if there is none."""
     return _filled(options.hash_by, _variables(asked)) if options.hash_by else ""
 
 
-def cookie_of(endpoint: str) -> str:
+def affinity_cookie(endpoint: str) -> str:
     """Return the session affinity cookie value for an endpoint."""
     return md5(endpoint.encode(), usedforsecurity=False).hexdigest()
 
 
-def has_host(hosts: list[str], asked: str) -> str:
+def best_host_match(hosts: list[str], asked: str) -> str:
     """Return the exact or wildcard host that best matches the requested one."""
     best = max(hosts, key=lambda each: host_rank(each, asked), default="")
     return best if best and host_rank(best, asked) > 1 else ""

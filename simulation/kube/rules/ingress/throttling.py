@@ -9,14 +9,14 @@ from collections.abc import Mapping
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
-from simulation.kube.rules.ingress.given import STATUSES, WHOLE, Annotations
+from simulation.kube.rules.ingress.given import ERROR_STATUSES, INTEGER_PATTERN, Annotations
 
 BURST_FACTOR = 5
 MILLI = 1_000
 UNAVAILABLE = 503
 
 
-class Throttle(Record):
+class RateLimit(Record):
     """The per-client limits of an Ingress. 0 means no limit."""
 
     connections: int = 0
@@ -41,7 +41,7 @@ class Throttle(Record):
         return min((count * MILLI * SECOND // span for count, span in self.rates), default=0)
 
 
-def throttle_of(given: Annotations, settings: Mapping[str, str]) -> Throttle | None:
+def parse_rate_limit(given: Annotations, settings: Mapping[str, str]) -> RateLimit | None:
     """Return the per-client limits of an Ingress, or None if it has none.
 
     `settings` is the controller's ConfigMap.
@@ -50,7 +50,7 @@ def throttle_of(given: Annotations, settings: Mapping[str, str]) -> Throttle | N
     per_second, per_minute = given.number("limit-rps"), given.number("limit-rpm")
     if not (connections or per_second or per_minute):
         return None
-    return Throttle(
+    return RateLimit(
         connections,
         per_second,
         per_minute,
@@ -62,7 +62,11 @@ def throttle_of(given: Annotations, settings: Mapping[str, str]) -> Throttle | N
 
 
 def _status(text: str) -> int:
-    return int(text) if WHOLE.fullmatch(text) and int(text) in STATUSES else UNAVAILABLE
+    return (
+        int(text)
+        if INTEGER_PATTERN.fullmatch(text) and int(text) in ERROR_STATUSES
+        else UNAVAILABLE
+    )
 
 
 class Bucket(Record):
@@ -73,7 +77,7 @@ class Bucket(Record):
     """Thousandths of requests above what is allowed, for each limit."""
 
 
-def pour(throttle: Throttle, bucket: Bucket | None, now: Instant) -> Bucket | None:
+def add_request(throttle: RateLimit, bucket: Bucket | None, now: Instant) -> Bucket | None:
     """Return a client's bucket after one more request, or None if the request is rejected."""
     if bucket is None or len(bucket.filled) != len(throttle.rates):
         return Bucket(now, (0,) * len(throttle.rates))

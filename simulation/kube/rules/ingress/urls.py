@@ -18,7 +18,7 @@ class Url(Record):
     """With its question mark."""
 
 
-def read(text: str) -> Url | None:
+def parse_url(text: str) -> Url | None:
     """Return the parts of a URL, or None if it's invalid."""
     try:
         found = urlsplit(text)

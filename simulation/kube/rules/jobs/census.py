@@ -14,19 +14,25 @@ from simulation.kernel.records import Record
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Job, JobStatus, UncountedTerminatedPods
 from simulation.kube.rules.jobs import policies
-from simulation.kube.rules.jobs.indexes import index_of, indexes_in, indexes_of, is_indexed, text_of
+from simulation.kube.rules.jobs.indexes import (
+    completion_index,
+    completion_indexes,
+    format_indexes,
+    is_indexed,
+    parse_indexes,
+)
 from simulation.kube.rules.pods import is_active, is_finished, is_terminating
 
 replace = msgspec.structs.replace
 
-TRACKING = "batch.kubernetes.io/job-tracking"
+TRACKING_FINALIZER = "batch.kubernetes.io/job-tracking"
 """The finalizer of a pod that its Job has not counted yet."""
 INDEX_FAILURES = "batch.kubernetes.io/job-index-failure-count"
 INDEX_FAILURES_IGNORED = "batch.kubernetes.io/job-index-ignored-failure-count"
 """Annotations of a pod: how often its index failed before."""
 
 
-class Census(Record):
+class JobPods(Record):
     """A Job's pods, grouped and counted."""
 
     status: JobStatus
@@ -51,7 +57,7 @@ class Census(Record):
 
 def is_tracked(pod: Pod) -> bool:
     """Tell whether a pod is still to be counted."""
-    return TRACKING in pod.metadata.finalizers
+    return TRACKING_FINALIZER in pod.metadata.finalizers
 
 
 def has_limit_per_index(job: Job) -> bool:
@@ -59,9 +65,9 @@ def has_limit_per_index(job: Job) -> bool:
     return is_indexed(job) and job.spec.rest.get("backoffLimitPerIndex") is not None
 
 
-def taken(
+def count_pods(
     job: Job, pods: Sequence[Pod], is_decided: bool = False, is_failing: bool = False
-) -> Census:
+) -> JobPods:
     """Group and count the pods of a Job.
 
     `is_decided` means that the Job's result is already known. `is_failing` means that the Job is failing, in
@@ -77,7 +83,7 @@ def taken(
     failed = [pod for pod in fresh if _has_failed(pod, job, is_failing)]
     # Pods that go because the Job is over fail their indexes no more (calculateFailedIndexes).
     failed_indexes = _failed_indexes(job, () if is_decided else failed)
-    indexes = indexes_in(status.completed_indexes) | indexes_of(succeeded, job)
+    indexes = parse_indexes(status.completed_indexes) | completion_indexes(succeeded, job)
     last = {} if is_decided else _last_failed(job, failed, active)
     settled = failed_indexes | indexes
     waiting = {pod.metadata.uid for index, pod in last.items() if index not in settled}
@@ -87,15 +93,15 @@ def taken(
         if pod.metadata.uid not in waiting and _counts(job, pod) and _has_place(pod, job)
     ]
     if is_indexed(job):
-        status = replace(status, succeeded=len(indexes), completed_indexes=text_of(indexes))
+        status = replace(status, succeeded=len(indexes), completed_indexes=format_indexes(indexes))
     else:
         named = (*noted.succeeded, *(pod.metadata.uid for pod in succeeded))
         noted = replace(noted, succeeded=named)
     noted = replace(noted, failed=(*noted.failed, *(pod.metadata.uid for pod in counting)))
     if has_limit_per_index(job):
-        status = replace(status, failed_indexes=text_of(failed_indexes))
+        status = replace(status, failed_indexes=format_indexes(failed_indexes))
     ended = [pod for pod in tracked if pod.metadata.uid in known or pod in (*succeeded, *failed)]
-    return Census(
+    return JobPods(
         replace(status, uncounted_terminated_pods=noted),
         active,
         tuple(pod for pod in ended if pod.metadata.uid not in waiting),
@@ -133,22 +139,22 @@ def _has_failed(pod: Pod, job: Job, is_failing: bool) -> bool:
 
 
 def _counts(job: Job, pod: Pod) -> bool:
-    return policies.judged(job, pod).action != policies.IGNORE
+    return policies.match_pod_failure_policy(job, pod).action != policies.IGNORE
 
 
 def _has_place(pod: Pod, job: Job) -> bool:
-    return not is_indexed(job) or index_of(pod, job) is not None
+    return not is_indexed(job) or completion_index(pod, job) is not None
 
 
 def _verdict(job: Job, pod: Pod) -> str:
-    judgement = policies.judged(job, pod)
+    judgement = policies.match_pod_failure_policy(job, pod)
     return judgement.message if judgement.action == policies.FAIL_JOB else ""
 
 
 # --- backoffLimitPerIndex
 
 
-def failures_of(pod: Pod) -> tuple[int, int]:
+def index_failure_counts(pod: Pod) -> tuple[int, int]:
     """Return how many earlier pods with this pod's index failed, and how many failures were ignored."""
     notes = pod.metadata.annotations
     texts = notes.get(INDEX_FAILURES, ""), notes.get(INDEX_FAILURES_IGNORED, "")
@@ -161,11 +167,14 @@ def _failed_indexes(job: Job, failed: Sequence[Pod]) -> set[int]:
     if not has_limit_per_index(job):
         return set()
     limit = job.spec.rest["backoffLimitPerIndex"]
-    found = indexes_in(job.status.failed_indexes or "")
+    found = parse_indexes(job.status.failed_indexes or "")
     for pod in failed:
-        index, action = index_of(pod, job), policies.judged(job, pod).action
+        index, action = (
+            completion_index(pod, job),
+            policies.match_pod_failure_policy(job, pod).action,
+        )
         given_up = action == policies.FAIL_INDEX or (
-            action != policies.IGNORE and failures_of(pod)[0] >= limit
+            action != policies.IGNORE and index_failure_counts(pod)[0] >= limit
         )
         if index is not None and given_up:
             found.add(index)
@@ -176,10 +185,10 @@ def _last_failed(job: Job, failed: Sequence[Pod], active: Sequence[Pod]) -> dict
     """Return the failed pod of each index that has no successor yet: it is kept until there is one."""
     if not has_limit_per_index(job):
         return {}
-    replaced = indexes_of(active, job)
+    replaced = completion_indexes(active, job)
     found: dict[int, Pod] = {}
-    for pod in sorted(failed, key=lambda each: sum(failures_of(each))):
-        index = index_of(pod, job)
+    for pod in sorted(failed, key=lambda each: sum(index_failure_counts(each))):
+        index = completion_index(pod, job)
         if index is not None and index not in replaced:
             found[index] = pod
     return found

@@ -8,12 +8,12 @@ from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.workload import Job
 from simulation.kube.rules.jobs import policies
-from simulation.kube.rules.jobs.census import Census, has_limit_per_index
+from simulation.kube.rules.jobs.census import JobPods, has_limit_per_index
 from simulation.kube.rules.jobs.indexes import is_indexed
-from simulation.kube.rules.pods import condition
+from simulation.kube.rules.pods import get_condition
 
 SUCCESS, FAILURE = "SuccessCriteriaMet", "FailureTarget"
-ENDINGS = {SUCCESS: "Complete", FAILURE: "Failed"}
+FINAL_CONDITIONS = {SUCCESS: "Complete", FAILURE: "Failed"}
 """What is decided, and what it ends in."""
 
 TOO_MANY_FAILURES = "BackoffLimitExceeded", "Job has reached the specified backoff limit"
@@ -23,45 +23,47 @@ TOO_MANY_INDEXES = (
     "Job has exceeded the specified maximal number of failed indexes",
 )
 SOME_INDEXES = "FailedIndexes", "Job has failed indexes"
-ENOUGH = "CompletionsReached", "Reached expected number of succeeded pods"
+COMPLETIONS_REACHED = "CompletionsReached", "Reached expected number of succeeded pods"
 
 
-def ending_of(job: Job) -> Condition | None:
+def finished_condition(job: Job) -> Condition | None:
     """Return a Job's Complete or Failed condition, or None if it hasn't finished."""
-    return _first_true(job, tuple(ENDINGS.values()))
+    return _first_true(job, tuple(FINAL_CONDITIONS.values()))
 
 
-def decided(job: Job) -> Condition | None:
+def interim_condition(job: Job) -> Condition | None:
     """Return a Job's SuccessCriteriaMet or FailureTarget condition, if it has one."""
-    return _first_true(job, tuple(ENDINGS))
+    return _first_true(job, tuple(FINAL_CONDITIONS))
 
 
 def _first_true(job: Job, types: tuple[str, ...]) -> Condition | None:
-    found = (condition(job, each) for each in types)
+    found = (get_condition(job, each) for each in types)
     return next((each for each in found if each is not None and each.status == "True"), None)
 
 
-def since(type: str, why: tuple[str, str], now: Instant) -> Condition:
+def new_condition(type: str, why: tuple[str, str], now: Instant) -> Condition:
     """Return a condition that has just become true."""
     return Condition(type, "True", *why, last_transition_time=now, last_probe_time=now)
 
 
-def judged(job: Job, count: Census, now: Instant) -> Condition | None:
+def check_early_finish(job: Job, count: JobPods, now: Instant) -> Condition | None:
     """Return the condition that finishes a Job before all of its work is done, or None."""
     failure = _failure(job, count, now)
     if failure is not None:
-        return since(FAILURE, failure, now)
-    rule = policies.met(job, set(count.succeeded_indexes)) if is_indexed(job) else ""
-    return since(SUCCESS, ("SuccessPolicy", rule), now) if rule else None
+        return new_condition(FAILURE, failure, now)
+    rule = (
+        policies.match_success_policy(job, set(count.succeeded_indexes)) if is_indexed(job) else ""
+    )
+    return new_condition(SUCCESS, ("SuccessPolicy", rule), now) if rule else None
 
 
-def _failure(job: Job, count: Census, now: Instant) -> tuple[str, str] | None:
+def _failure(job: Job, count: JobPods, now: Instant) -> tuple[str, str] | None:
     spec = job.spec
     if count.verdict:
         return "PodFailurePolicy", count.verdict
     if count.failed > _limit(job) or _restarted_too_often(job, count):
         return TOO_MANY_FAILURES
-    deadline = deadline_of(job)
+    deadline = active_deadline(job)
     if deadline is not None and now >= deadline:
         return TOO_LONG
     if not has_limit_per_index(job) or not count.failed_indexes:
@@ -77,7 +79,7 @@ def _limit(job: Job) -> int:
     return 6 if job.spec.backoff_limit is None else job.spec.backoff_limit
 
 
-def _restarted_too_often(job: Job, count: Census) -> bool:
+def _restarted_too_often(job: Job, count: JobPods) -> bool:
     """Tell whether containers were restarted too often in their pods, which then do not fail."""
     if job.spec.template.spec.restart_policy != "OnFailure":
         return False
@@ -89,7 +91,7 @@ def _restarted_too_often(job: Job, count: Census) -> bool:
     return restarts >= max(_limit(job), 1)
 
 
-def deadline_of(job: Job) -> Instant | None:
+def active_deadline(job: Job) -> Instant | None:
     """Return the time by which a Job must finish, or None if it has no deadline."""
     started, seconds = job.status.start_time, job.spec.active_deadline_seconds
     if started is None or seconds is None or job.spec.suspend:

@@ -11,7 +11,7 @@ from itertools import islice
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Job
 
-INDEX = "batch.kubernetes.io/job-completion-index"
+COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index"
 """Label and annotation of a pod: the index that it works on."""
 
 NUMBER = re.compile(r"[0-9]{1,10}")
@@ -25,19 +25,19 @@ def is_indexed(job: Job) -> bool:
     return job.spec.completion_mode == "Indexed"
 
 
-def index_of(pod: Pod, job: Job) -> int | None:
+def completion_index(pod: Pod, job: Job) -> int | None:
     """Return the index that a pod works on, None if its Job has no such index."""
-    text = pod.metadata.annotations.get(INDEX, "")
+    text = pod.metadata.annotations.get(COMPLETION_INDEX, "")
     index = int(text) if NUMBER.fullmatch(text) else -1
     return index if 0 <= index < (job.spec.completions or 0) else None
 
 
-def indexes_of(pods: Iterable[Pod], job: Job) -> set[int]:
+def completion_indexes(pods: Iterable[Pod], job: Job) -> set[int]:
     """Return the indexes that pods work on."""
-    return {index for index in (index_of(pod, job) for pod in pods) if index is not None}
+    return {index for index in (completion_index(pod, job) for pod in pods) if index is not None}
 
 
-def intervals_in(text: str) -> Intervals:
+def parse_intervals(text: str) -> Intervals:
     """Parse text such as "0,2-5" into intervals."""
     found = []
     for part in text.split(","):
@@ -47,12 +47,12 @@ def intervals_in(text: str) -> Intervals:
     return tuple(found)
 
 
-def indexes_in(text: str) -> set[int]:
+def parse_indexes(text: str) -> set[int]:
     """Parse the indexes that a status lists."""
-    return {index for first, last in intervals_in(text) for index in range(first, last + 1)}
+    return {index for first, last in parse_intervals(text) for index in range(first, last + 1)}
 
 
-def text_of(indexes: Iterable[int]) -> str:
+def format_indexes(indexes: Iterable[int]) -> str:
     """Format indexes for a status. Only runs of three or more use a dash."""
     runs: list[tuple[int, int]] = []
     for index in sorted(indexes):
@@ -69,7 +69,7 @@ def _run(first: int, last: int) -> str:
     return f"{first},{last}" if first + 1 == last else f"{first}-{last}"
 
 
-def pending(job: Job, taken: Collection[int], most: int) -> list[int]:
+def first_pending_indexes(job: Job, taken: Collection[int], most: int) -> list[int]:
     """Return up to `most` of the lowest indexes that aren't taken."""
     free = (index for index in range(job.spec.completions or 0) if index not in taken)
     return list(islice(free, max(most, 0)))

@@ -9,7 +9,7 @@ from typing import Any
 from simulation.kernel.records import Record
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.objects.workload import Job
-from simulation.kube.rules.jobs.indexes import intervals_in
+from simulation.kube.rules.jobs.indexes import parse_intervals
 
 Json = dict[str, Any]
 
@@ -23,7 +23,7 @@ class Judgement(Record):
     message: str = ""
 
 
-def judged(job: Job, pod: Pod) -> Judgement:
+def match_pod_failure_policy(job: Job, pod: Pod) -> Judgement:
     """Apply the first rule that matches a failed pod. If none matches, the failure counts."""
     policy = job.spec.rest.get("podFailurePolicy") or {}
     where = f"{pod.metadata.namespace}/{pod.metadata.name}"
@@ -61,7 +61,7 @@ def _has_condition(pod: Pod, wanted: Json) -> bool:
     return any((each.type, each.status) == meant for each in pod.status.conditions)
 
 
-def met(job: Job, succeeded: set[int]) -> str:
+def match_success_policy(job: Job, succeeded: set[int]) -> str:
     """Return which successPolicy rule is met, or an empty string if none is."""
     policy = job.spec.rest.get("successPolicy") or {}
     for number, rule in enumerate(policy.get("rules") or ()):
@@ -69,7 +69,7 @@ def met(job: Job, succeeded: set[int]) -> str:
         if rule.get("succeededIndexes") is None:
             is_met = count is not None and len(succeeded) >= count
         else:
-            wanted = intervals_in(str(rule["succeededIndexes"]))
+            wanted = parse_intervals(str(rule["succeededIndexes"]))
             there = sum(any(a <= each <= b for a, b in wanted) for each in succeeded)
             all_of_them = sum(last - first + 1 for first, last in wanted)
             is_met = there >= (all_of_them if count is None else count)

@@ -14,7 +14,7 @@ FIRST: Duration = 10 * SECOND
 LONGEST: Duration = 10 * MINUTE
 
 
-class Failures(Record):
+class BackoffRecord(Record):
     """A Job's recent failures, kept in the controller's memory until its process exits."""
 
     counted: int = 0
@@ -23,9 +23,9 @@ class Failures(Record):
     latest: Instant = 0
 
 
-def remembered(
-    known: Failures | None, failed: int, new: Sequence[Pod], succeeded: Sequence[Pod]
-) -> Failures:
+def update_backoff_record(
+    known: BackoffRecord | None, failed: int, new: Sequence[Pod], succeeded: Sequence[Pod]
+) -> BackoffRecord:
     """Return the backoff record after a sync.
 
     `failed` is the total number of failed pods. `new` and `succeeded` are the pods that finished since the last
@@ -34,16 +34,16 @@ def remembered(
     if succeeded:
         since = max(map(finished_at, succeeded))
         later = [at for at in map(finished_at, new) if at > since]
-        return Failures(failed, len(later), max(later, default=0))
-    known = known or Failures(failed - len(new))
+        return BackoffRecord(failed, len(later), max(later, default=0))
+    known = known or BackoffRecord(failed - len(new))
     added = failed - known.counted
     if added <= 0:
-        return Failures(failed, known.in_a_row, known.latest)
+        return BackoffRecord(failed, known.in_a_row, known.latest)
     latest = max(map(finished_at, new), default=known.latest)
-    return Failures(failed, known.in_a_row + added, max(latest, known.latest))
+    return BackoffRecord(failed, known.in_a_row + added, max(latest, known.latest))
 
 
-def due(in_a_row: int, latest: Instant) -> Instant:
+def next_retry_at(in_a_row: int, latest: Instant) -> Instant:
     """Return when a pod may be replaced after this many consecutive failures, or 0 if there were none."""
     return latest + min(FIRST << min(in_a_row - 1, 10), LONGEST) if in_a_row else 0
 

@@ -18,7 +18,7 @@ class ImageLocality:
         """Score the bytes that need not be pulled."""
         if not pod.images:
             return [0 for _ in candidates]
-        wanted = [normalised(image) for image in pod.images]
+        wanted = [normalize_image_name(image) for image in pod.images]
         spread = {
             image: sum(image in node.images for node in snapshot.nodes) for image in sorted(wanted)
         }
@@ -26,10 +26,10 @@ class ImageLocality:
 
     def _score(self, node: NodeInfo, wanted: list[str], spread: dict[str, int], nodes: int) -> int:
         present = [(node.images[image], spread[image]) for image in wanted if image in node.images]
-        return points(present, len(wanted), nodes)
+        return calculate_image_score(present, len(wanted), nodes)
 
 
-def points(present: list[tuple[Bytes, int]], images: int, nodes: int) -> int:
+def calculate_image_score(present: list[tuple[Bytes, int]], images: int, nodes: int) -> int:
     """Score a node from 0 to 100, given (size, number of nodes that have it) for each image it has."""
     if not images:
         return 0
@@ -39,6 +39,6 @@ def points(present: list[tuple[Bytes, int]], images: int, nodes: int) -> int:
     return 100 * (spared - SMALLEST) // (largest - SMALLEST)
 
 
-def normalised(image: str) -> str:
+def normalize_image_name(image: str) -> str:
     """Return the image's name with its tag, `latest` when it has none."""
     return image if image.rfind(":") > image.rfind("/") else image + ":latest"

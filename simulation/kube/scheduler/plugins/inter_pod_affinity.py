@@ -5,18 +5,20 @@ from simulation.kube.rules.terms import AffinityTerm
 from simulation.kube.scheduler.infos import (
     FITS,
     SKIP,
+    FilterStatus,
     NodeInfo,
     PodInfo,
-    Rejected,
+    PreFilterRejection,
     Skip,
     Snapshot,
-    Verdict,
 )
 
-APART = Verdict(("node(s) didn't match pod affinity rules",))
-CROWDED = Verdict(("node(s) didn't match pod anti-affinity rules",), resolvable=True)
-UNWELCOME = Verdict(("node(s) didn't satisfy existing pods anti-affinity rules",), resolvable=True)
-INVALID = Rejected("parsing pod: the label selector of an affinity term is invalid")
+APART = FilterStatus(("node(s) didn't match pod affinity rules",))
+CROWDED = FilterStatus(("node(s) didn't match pod anti-affinity rules",), resolvable=True)
+UNWELCOME = FilterStatus(
+    ("node(s) didn't satisfy existing pods anti-affinity rules",), resolvable=True
+)
+INVALID = PreFilterRejection("parsing pod: the label selector of an affinity term is invalid")
 
 Domain = tuple[str, str]
 """A topology key and one of its values."""
@@ -43,7 +45,7 @@ class InterPodAffinity:
         self.hard_weight = hard_weight
         self.ignore_preferences_of_others = ignore_preferences_of_others
 
-    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Neighbours | Skip | Rejected:
+    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Neighbours | Skip | PreFilterRejection:
         """Count the neighbours that the pod names, and those that would object to it."""
         preferred = pod.preferred_affinity + pod.preferred_anti_affinity
         required = pod.required_affinity + pod.required_anti_affinity
@@ -60,7 +62,7 @@ class InterPodAffinity:
             return SKIP
         return state
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: Neighbours) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: Neighbours) -> FilterStatus:
         """Reject a node without the wanted, with unwanted, or with objecting neighbours."""
         if not _is_beside_wanted(pod, node, state):
             return APART

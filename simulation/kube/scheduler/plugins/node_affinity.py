@@ -4,20 +4,20 @@ from simulation.kube.rules.terms import NodeTerm
 from simulation.kube.scheduler.infos import (
     FITS,
     SKIP,
+    FilterStatus,
     NodeInfo,
     PodInfo,
-    Rejected,
+    PreFilterRejection,
     Skip,
     Snapshot,
-    Verdict,
-    default_normalised,
+    default_normalize_score,
 )
 
-ELSEWHERE = Verdict(("node(s) didn't match Pod's node affinity/selector",))
-CONFLICT = Rejected("pod affinity terms conflict")
+ELSEWHERE = FilterStatus(("node(s) didn't match Pod's node affinity/selector",))
+CONFLICT = PreFilterRejection("pod affinity terms conflict")
 
 
-def wants(pod: PodInfo, node: NodeInfo) -> bool:
+def matches_node_affinity(pod: PodInfo, node: NodeInfo) -> bool:
     """Return whether a node matches a pod's nodeSelector and required node affinity."""
     for key, value in pod.node_selector.items():
         if node.labels.get(key) != value:
@@ -42,7 +42,7 @@ class NodeAffinity:
         self.added_required = added_required
         self.added_preferred = added_preferred
 
-    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Skip | Rejected | None:
+    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Skip | PreFilterRejection | None:
         """Skip pods that do not care; reject those whose terms contradict each other."""
         if pod.required_nodes is None and not pod.node_selector and self.added_required is None:
             return SKIP
@@ -60,11 +60,11 @@ class NodeAffinity:
             names += [name for name in named if name not in names]
         return tuple(sorted(names))
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a node that is not meant."""
         if self.added_required is not None and not _any_matches(self.added_required, node):
-            return Verdict(("node(s) didn't match scheduler-enforced node affinity",))
-        return FITS if wants(pod, node) else ELSEWHERE
+            return FilterStatus(("node(s) didn't match scheduler-enforced node affinity",))
+        return FITS if matches_node_affinity(pod, node) else ELSEWHERE
 
     def scores(
         self, pod: PodInfo, candidates: list[NodeInfo], snapshot: Snapshot
@@ -77,4 +77,4 @@ class NodeAffinity:
             sum(weight for weight, term in preferred if term.matches(node.name, node.labels))
             for node in candidates
         ]
-        return default_normalised(raw, reverse=False)
+        return default_normalize_score(raw, reverse=False)

@@ -6,19 +6,19 @@ from simulation.kube.scheduler.infos import (
     FITS,
     SKIP,
     UNSCHEDULABLE_TAINT,
+    FilterStatus,
     HostPort,
     NodeInfo,
     PodInfo,
     Skip,
     Snapshot,
-    Verdict,
 )
 from simulation.kube.scheduler.plugins.taint_toleration import tolerates
 
-CORDONED = Verdict(("node(s) were unschedulable",))
-OTHER_NAME = Verdict(("node(s) didn't match the requested node name",))
-NO_DEVICES = Verdict(("cannot allocate all claims",))
-PORTS_TAKEN = Verdict(
+CORDONED = FilterStatus(("node(s) were unschedulable",))
+OTHER_NAME = FilterStatus(("node(s) didn't match the requested node name",))
+NO_DEVICES = FilterStatus(("cannot allocate all claims",))
+PORTS_TAKEN = FilterStatus(
     ("node(s) didn't have free ports for the requested pod ports",), resolvable=True
 )
 
@@ -31,7 +31,7 @@ class NodeUnschedulable:
     def prepare(self, pod: PodInfo, snapshot: Snapshot) -> None:
         """Need nothing."""
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a cordoned node."""
         cordon = Taint(key=UNSCHEDULABLE_TAINT, effect="NoSchedule")
         if node.unschedulable and not any(tolerates(each, cordon) for each in pod.tolerations):
@@ -47,7 +47,7 @@ class NodeName:
     def prepare(self, pod: PodInfo, snapshot: Snapshot) -> None:
         """Need nothing."""
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject every other node."""
         return FITS if pod.node_name in ("", node.name) else OTHER_NAME
 
@@ -61,7 +61,7 @@ class NodePorts:
         """Skip pods that ask for no port of the node."""
         return None if pod.host_ports else SKIP
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a node where a port is taken."""
         if not node.with_host_ports:
             return FITS
@@ -79,7 +79,7 @@ class DynamicResources:
         """Skip pods that claim nothing."""
         return None if pod.wants_devices else SKIP
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject every node."""
         return NO_DEVICES
 

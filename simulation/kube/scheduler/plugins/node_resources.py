@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from math import sqrt
 
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.infos import FITS, NodeInfo, PodInfo, Snapshot, Verdict
+from simulation.kube.scheduler.infos import FITS, FilterStatus, NodeInfo, PodInfo, Snapshot
 
 PODS = "pods"
 CORE = ("cpu", "memory", "ephemeral-storage")
@@ -18,7 +18,7 @@ Shape = tuple[tuple[int, int], ...]
 """Points (utilisation in percent, score of 0 to 100) of RequestedToCapacityRatio."""
 
 
-class Insufficient(Record):
+class InsufficientResource(Record):
     """A resource that a node doesn't have enough of."""
 
     resource: str
@@ -37,7 +37,9 @@ class Insufficient(Record):
         return self.resource != PODS and self.requested > self.capacity
 
 
-def insufficient(pod: PodInfo, node: NodeInfo, ignored: tuple[str, ...] = ()) -> list[Insufficient]:
+def find_insufficient_resources(
+    pod: PodInfo, node: NodeInfo, ignored: tuple[str, ...] = ()
+) -> list[InsufficientResource]:
     """Return every insufficient resource in kube-scheduler's order, starting with pods.
 
     `ignored` holds extended resources, or their domain prefixes, that are managed elsewhere.
@@ -45,7 +47,7 @@ def insufficient(pod: PodInfo, node: NodeInfo, ignored: tuple[str, ...] = ()) ->
     short = []
     capacity = node.allocatable.get(PODS, 0)
     if len(node.pods) + 1 > capacity:
-        short.append(Insufficient(PODS, 1, len(node.pods), capacity))
+        short.append(InsufficientResource(PODS, 1, len(node.pods), capacity))
     for resource in _in_order(pod.requests):
         if resource not in CORE and (resource in ignored or resource.split("/")[0] in ignored):
             continue
@@ -53,7 +55,7 @@ def insufficient(pod: PodInfo, node: NodeInfo, ignored: tuple[str, ...] = ()) ->
         capacity = node.allocatable.get(resource, 0)
         used = node.requested.get(resource, 0)
         if requested > 0 and requested > capacity - used:
-            short.append(Insufficient(resource, requested, used, capacity))
+            short.append(InsufficientResource(resource, requested, used, capacity))
     return short
 
 
@@ -70,12 +72,12 @@ class NodeResourcesFit:
     def prepare(self, pod: PodInfo, snapshot: Snapshot) -> None:
         """Need nothing."""
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a node that has not enough left, with a reason for each resource."""
-        short = insufficient(pod, node)
+        short = find_insufficient_resources(pod, node)
         if not short:
             return FITS
-        return Verdict(
+        return FilterStatus(
             tuple(each.reason for each in short),
             resolvable=bool(short) and not any(each.unresolvable for each in short),
         )
@@ -84,10 +86,10 @@ class NodeResourcesFit:
         self, pod: PodInfo, candidates: list[NodeInfo], snapshot: Snapshot
     ) -> list[int] | None:
         """Score what would be left, in percent."""
-        return [least_allocated(pod, node) for node in candidates]
+        return [least_allocated_score(pod, node) for node in candidates]
 
 
-def least_allocated(
+def least_allocated_score(
     pod: PodInfo, node: NodeInfo, weights: tuple[tuple[str, int], ...] = WEIGHTS
 ) -> int:
     """Return the mean percentage that would stay free."""
@@ -97,7 +99,7 @@ def least_allocated(
     )
 
 
-def most_allocated(
+def most_allocated_score(
     pod: PodInfo, node: NodeInfo, weights: tuple[tuple[str, int], ...] = WEIGHTS
 ) -> int:
     """Return the mean percentage that would be taken."""
@@ -107,7 +109,7 @@ def most_allocated(
     )
 
 
-def requested_to_capacity(
+def requested_to_capacity_score(
     pod: PodInfo, node: NodeInfo, weights: tuple[tuple[str, int], ...], shape: Shape
 ) -> int:
     """Return the mean of the scores that the shape gives to each utilisation."""
@@ -171,16 +173,20 @@ class NodeResourcesBalancedAllocation:
         """Score the balance that the pod brings; skip pods that request neither resource."""
         if not any(pod.requests.get(resource, 0) for resource, _ in WEIGHTS):
             return None
-        return [balanced(pod, node) for node in candidates]
+        return [balanced_allocation_score(pod, node) for node in candidates]
 
 
-def balanced(pod: PodInfo, node: NodeInfo, resources: tuple[str, ...] = ("cpu", "memory")) -> int:
+def balanced_allocation_score(
+    pod: PodInfo, node: NodeInfo, resources: tuple[str, ...] = ("cpu", "memory")
+) -> int:
     """Return the score of v1.36: 75 when nothing changes, more when balance improves."""
-    before, after = evenness(pod, node, resources)
+    before, after = balance_before_and_after(pod, node, resources)
     return 50 + (50 + after - before) // 2
 
 
-def evenness(pod: PodInfo, node: NodeInfo, resources: tuple[str, ...]) -> tuple[int, int]:
+def balance_before_and_after(
+    pod: PodInfo, node: NodeInfo, resources: tuple[str, ...]
+) -> tuple[int, int]:
     """Return how evenly a node's resources are used without and with a pod. 100 is perfectly even."""
     before, after = [], []
     for resource in resources:

@@ -14,17 +14,17 @@ from simulation.kube.scheduler.infos import (
     HOSTNAME,
     SKIP,
     ZONE,
+    FilterStatus,
     NodeInfo,
     PodInfo,
     Skip,
     Snapshot,
-    Verdict,
 )
-from simulation.kube.scheduler.plugins.node_affinity import wants
+from simulation.kube.scheduler.plugins.node_affinity import matches_node_affinity
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
 
-UNEVEN = Verdict(("node(s) didn't match pod topology spread constraints",), resolvable=True)
-NO_DOMAIN = Verdict(
+UNEVEN = FilterStatus(("node(s) didn't match pod topology spread constraints",), resolvable=True)
+NO_DOMAIN = FilterStatus(
     ("node(s) didn't match pod topology spread constraints (missing required label)",)
 )
 DEFAULT_SKEWS = ((HOSTNAME, 3), (ZONE, 5))
@@ -55,11 +55,11 @@ class PodTopologySpread:
             for constraint, count in zip(hard, counts, strict=True):
                 if _included(pod, node, constraint):
                     domain = node.labels[constraint.topology_key]
-                    found = matching_pods(node, pod.namespace, constraint.selector)
+                    found = count_matching_pods(node, pod.namespace, constraint.selector)
                     count[domain] = count.get(domain, 0) + found
         return Domains(hard, counts)
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: Domains) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: Domains) -> FilterStatus:
         """Reject a node whose domain would hold too many more than the emptiest."""
         for constraint, counts in zip(state.constraints, state.counts, strict=True):
             domain = node.labels.get(constraint.topology_key)
@@ -90,7 +90,7 @@ class PodTopologySpread:
             0 if skipped else _raw_score(pod, node, soft, counts, len(scored))
             for node, skipped in zip(candidates, ignored, strict=True)
         ]
-        return normalised(raw, ignored)
+        return normalize_spread_scores(raw, ignored)
 
 
 def default_constraints(pod: PodInfo) -> tuple[SpreadConstraint, ...]:
@@ -102,7 +102,7 @@ def default_constraints(pod: PodInfo) -> tuple[SpreadConstraint, ...]:
     )
 
 
-def matching_pods(node: NodeInfo, namespace: str, selector: Selector | None) -> int:
+def count_matching_pods(node: NodeInfo, namespace: str, selector: Selector | None) -> int:
     """Count a node's pods that match a selector, excluding terminating pods.
 
     An empty selector counts none, even though it matches every pod (podtopologyspread/common.go,
@@ -126,7 +126,7 @@ def _has_keys(node: NodeInfo, constraints: tuple[SpreadConstraint, ...]) -> bool
 
 
 def _included(pod: PodInfo, node: NodeInfo, constraint: SpreadConstraint) -> bool:
-    if constraint.honor_affinity and not wants(pod, node):
+    if constraint.honor_affinity and not matches_node_affinity(pod, node):
         return False
     return not constraint.honor_taints or _TAINTS.filter(pod, node, None).ok
 
@@ -151,7 +151,7 @@ def _domain_counts(
         for constraint, count in zip(soft, counts, strict=True):
             domain = node.labels.get(constraint.topology_key, "")
             if domain in count and _included(pod, node, constraint):
-                count[domain] += matching_pods(node, pod.namespace, constraint.selector)
+                count[domain] += count_matching_pods(node, pod.namespace, constraint.selector)
     return counts
 
 
@@ -168,7 +168,7 @@ def _raw_score(
         if domain is None:
             continue
         if constraint.topology_key == HOSTNAME:
-            found, domains = matching_pods(node, pod.namespace, constraint.selector), hosts
+            found, domains = count_matching_pods(node, pod.namespace, constraint.selector), hosts
         else:
             found, domains = count[domain], len(count)
         score += found * natural_log(domains + 2) + (constraint.max_skew - 1)
@@ -189,7 +189,7 @@ def default_score(here: int | None, in_zone: int | None, hosts: int, zones: int)
     return int(score + 0.5)
 
 
-def normalised(raw: list[int], ignored: list[bool] | None = None) -> list[int]:
+def normalize_spread_scores(raw: list[int], ignored: list[bool] | None = None) -> list[int]:
     """Scale to 0..100, the lowest score highest."""
     ignored = ignored or [False for _ in raw]
     counted = [score for score, skipped in zip(raw, ignored, strict=True) if not skipped]

@@ -4,17 +4,17 @@ import re
 
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.terms import integer
+from simulation.kube.rules.terms import parse_int64
 from simulation.kube.scheduler.infos import (
     FITS,
+    FilterStatus,
     NodeInfo,
     PodInfo,
     Snapshot,
-    Verdict,
-    default_normalised,
+    default_normalize_score,
 )
 
-REPELLED = Verdict(("node(s) had untolerated taint(s)",))
+REPELLED = FilterStatus(("node(s) had untolerated taint(s)",))
 HARD_EFFECTS = ("NoSchedule", "NoExecute")
 SOFT_EFFECT = "PreferNoSchedule"
 DECIMAL = re.compile(r"^(0|-?[1-9][0-9]*)$")
@@ -33,7 +33,7 @@ def tolerates(toleration: Toleration, taint: Taint, comparisons: bool = False) -
         return False
     if not (DECIMAL.match(toleration.value) and DECIMAL.match(taint.value)):
         return False
-    bound, value = integer(toleration.value), integer(taint.value)
+    bound, value = parse_int64(toleration.value), parse_int64(taint.value)
     if bound is None or value is None:
         return False
     return value > bound if toleration.operator == "Gt" else value < bound
@@ -50,7 +50,7 @@ class TaintToleration:
     def prepare(self, pod: PodInfo, snapshot: Snapshot) -> None:
         """Need nothing."""
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a node with a taint that the pod does not tolerate."""
         for taint in node.taints:
             if taint.effect in HARD_EFFECTS and not self._tolerated(pod.tolerations, taint):
@@ -61,7 +61,7 @@ class TaintToleration:
         self, pod: PodInfo, candidates: list[NodeInfo], snapshot: Snapshot
     ) -> list[int] | None:
         """Score the fewest untolerated soft taints highest."""
-        return default_normalised(
+        return default_normalize_score(
             [self.soft_taints(pod, node) for node in candidates], reverse=True
         )
 

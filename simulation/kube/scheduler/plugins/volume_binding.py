@@ -5,16 +5,16 @@ each claim's node requirements beforehand. Follows pkg/scheduler/framework/plugi
 and FindPodVolumes).
 """
 
-from simulation.kube.rules.volumes import Where, is_reachable
+from simulation.kube.rules.volumes import NodeTopology, is_reachable
 from simulation.kube.scheduler.infos import (
     FITS,
     SKIP,
+    FilterStatus,
     NodeInfo,
     PodInfo,
-    Rejected,
+    PreFilterRejection,
     Skip,
     Snapshot,
-    Verdict,
 )
 
 ELSEWHERE = "node(s) didn't match PersistentVolume's node affinity"
@@ -35,10 +35,10 @@ class VolumeRestrictions:
 
     name = "VolumeRestrictions"
 
-    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Skip | Rejected | None:
+    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Skip | PreFilterRejection | None:
         """Say which claim is missing, if one is."""
         if pod.claim_trouble.endswith(" not found"):
-            return Rejected(pod.claim_trouble)
+            return PreFilterRejection(pod.claim_trouble)
         is_taken = pod.alone and any(
             other.namespace == pod.namespace and not set(pod.alone).isdisjoint(other.claims)
             for node in snapshot.nodes
@@ -46,9 +46,9 @@ class VolumeRestrictions:
         )
         return None if is_taken else SKIP
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject every node as long as another pod has the claim, wherever that is."""
-        return Verdict((IN_USE,), resolvable=True)
+        return FilterStatus((IN_USE,), resolvable=True)
 
 
 class VolumeBinding:
@@ -56,32 +56,32 @@ class VolumeBinding:
 
     name = "VolumeBinding"
 
-    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Skip | Rejected | None:
+    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Skip | PreFilterRejection | None:
         """Say what is wrong with the pod's claims, if anything is."""
         if pod.claim_trouble:
-            return Rejected(pod.claim_trouble)
+            return PreFilterRejection(pod.claim_trouble)
         return None if pod.claim_needs else SKIP
 
-    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> Verdict:
+    def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a node without the pod's volumes."""
-        where = Where(node.name, node.labels)
+        where = NodeTopology(node.name, node.labels)
         bound = [each for each in pod.claim_needs if not each.is_unbound]
         reasons = []
         if any(not is_reachable(each.terms, where) for each in bound):
             reasons.append(ELSEWHERE)
-        if chosen(pod, node) is None:
+        if find_pod_volumes(pod, node) is None:
             reasons.append(NONE_THERE)
         if any(each.is_lost for each in bound):
             reasons.append(LOST)
-        return Verdict(tuple(reasons)) if reasons else FITS
+        return FilterStatus(tuple(reasons)) if reasons else FITS
 
 
-def chosen(pod: PodInfo, node: NodeInfo | Where) -> dict[str, str] | None:
+def find_pod_volumes(pod: PodInfo, node: NodeInfo | NodeTopology) -> dict[str, str] | None:
     """Map each claim to its volume on a node, or to an empty string if one must be provisioned.
 
     Returns None if any claim can't be satisfied.
     """
-    where = Where(node.name, node.labels)
+    where = NodeTopology(node.name, node.labels)
     found: dict[str, str] = {}
     for need in pod.claim_needs:
         if not need.is_unbound:

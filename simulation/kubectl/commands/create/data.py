@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from simulation.kube.objects.wording import CONFIG_KEY_MESSAGE
-from simulation.kube.rules.ingress.certificates import Unreadable, pair_of
+from simulation.kube.rules.ingress.certificates import KeyPairError, load_key_pair
 from simulation.kubectl.commands.create.manifests import (
     Content,
     build_registry_secret,
@@ -163,8 +163,8 @@ def _tls_secret(session: Session, call: Call) -> Content:
             raise CommandError(f"error: Cannot read file {path}, {why}")
         texts[key] = session.files[home_relative(path)]
     try:
-        pair_of(texts["tls.crt"], texts["tls.key"])
-    except Unreadable as problem:
+        load_key_pair(texts["tls.crt"], texts["tls.key"])
+    except KeyPairError as problem:
         raise CommandError(f"error: {problem}") from None
     data = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()}
     return new_manifest("v1", "Secret", name, data=data, type="kubernetes.io/tls")

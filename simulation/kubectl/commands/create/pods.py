@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.kube.rules.names import suffix
+from simulation.kube.rules.names import generate_suffix
 from simulation.kubectl.commands.attaching import check_run_interactive
 from simulation.kubectl.commands.create.manifests import Content, name_from_args, parse_key_values
 from simulation.kubectl.commands.session import Session
@@ -62,7 +62,7 @@ def _named_well(world: "World", containers: list[Content]) -> list[Content]:
     for number, each in enumerate(containers):
         if set("._") & set(each["name"]):
             plain = each["name"].replace("_", "-").replace(".", "-")
-            each["name"] = f"{plain}-{suffix(world.dice, each['image'], number)}"
+            each["name"] = f"{plain}-{generate_suffix(world.dice, each['image'], number)}"
     return containers
 
 

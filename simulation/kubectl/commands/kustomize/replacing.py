@@ -11,7 +11,7 @@ from typing import Any
 
 from simulation.kernel.budget import charge
 from simulation.kube.api.manifests.codec import to_yaml
-from simulation.kube.rules.pods import matches
+from simulation.kube.rules.pods import matches_selector
 from simulation.kubectl.commands.kustomize.replacement_fields import unmarshal_error
 from simulation.kubectl.grammar.errors import CommandError
 from simulation.kubectl.grammar.numbers import is_unsigned_int
@@ -113,7 +113,7 @@ def _is_meant(each: Json, name: str, about: Json) -> bool:
         ("version", (version,)),
     )
     chosen = all(
-        matches(parse_label_selector(about[selector]), meta.get(field) or {})
+        matches_selector(parse_label_selector(about[selector]), meta.get(field) or {})
         for selector, field in SELECTORS.items()
         if about.get(selector)
     )

@@ -16,7 +16,7 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.meta import OwnerReference
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, Toleration
-from simulation.kube.rules.pods import MIRROR
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.shell import node_files
 
@@ -96,7 +96,7 @@ def parse_static_pod(world: "World", node: str, path: str, text: str) -> Pod | s
     annotations = {
         **pod.metadata.annotations,
         "kubernetes.io/config.hash": digest,
-        MIRROR: digest,
+        MIRROR_ANNOTATION: digest,
         "kubernetes.io/config.source": "file",
     }
     meta = replace(

@@ -6,7 +6,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Container, ContainerPort, PodSpec
-from simulation.kube.rules.pod_security import BASELINE, RESTRICTED, Asked, violations
+from simulation.kube.rules.pod_security import BASELINE, RESTRICTED, CheckInput, find_violations
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 GOOD = {
@@ -23,7 +23,9 @@ def a_spec(of_container: dict[str, Any] | None = None, **rest: Any) -> PodSpec:
 
 
 def told(level: str, spec: PodSpec, minor: int = 36) -> str:
-    return ", ".join(f"{each[0]} ({each[1]})" for each in violations(level, Asked(spec, {}, minor)))
+    return ", ".join(
+        f"{each[0]} ({each[1]})" for each in find_violations(level, CheckInput(spec, {}, minor))
+    )
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Outcome, Reconciler, Tools
+from simulation.kube.controllers.manager import Reconciler, SyncContext, SyncResult
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, LabelSelector, ObjectMeta, OwnerReference
 from simulation.kube.objects.node import Node, NodeSpec, NodeStatus, Taint
@@ -150,10 +150,10 @@ def visit(
     heartbeats: Mapping[str, Instant] | None = None,
     notes: Mapping[str, tuple[int, ...]] | None = None,
     settings: Settings | None = None,
-) -> Outcome:
+) -> SyncResult:
     """Let a reconciler visit a key once."""
     told: list[Any] = []
-    tools = Tools(
+    tools = SyncContext(
         Dice(1),
         settings or Settings(),
         lambda *event: told.append(event),
@@ -164,7 +164,7 @@ def visit(
     return reconciler.reconcile(key, a_view(*objects), now, tools)
 
 
-def summary(outcome: Outcome) -> list[list[str]]:
+def summary(outcome: SyncResult) -> list[list[str]]:
     """Return "verb kind/name" of every write, batch by batch."""
     return [
         [
@@ -176,7 +176,7 @@ def summary(outcome: Outcome) -> list[list[str]]:
     ]
 
 
-def sizes(outcome: Outcome) -> dict[str, int]:
+def sizes(outcome: SyncResult) -> dict[str, int]:
     """Return the size that each ReplicaSet is scaled to or created with."""
     return {
         write.object.metadata.name: write.object.spec.replicas

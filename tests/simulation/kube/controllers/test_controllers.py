@@ -13,8 +13,8 @@ from simulation.kube.controllers.taint_eviction import TaintEvictionController
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, Toleration
 from simulation.kube.objects.service import EndpointSlice
-from simulation.kube.rules.eviction import timer_of
-from simulation.kube.rules.revisions import DESIRED, REVISION
+from simulation.kube.rules.eviction import update_timer
+from simulation.kube.rules.revisions import DESIRED_REPLICAS, REVISION
 from simulation.kube.store.store import Change
 from tests.simulation.kube.controllers.builders import (
     a_deployment,
@@ -109,7 +109,9 @@ def test_a_new_template_begins_with_the_surge() -> None:
 
 
 def test_a_new_size_is_followed_before_a_new_template() -> None:
-    old = a_replicaset("web-1", replicas=2, have=2, owner="web", annotations={DESIRED: "2"})
+    old = a_replicaset(
+        "web-1", replicas=2, have=2, owner="web", annotations={DESIRED_REPLICAS: "2"}
+    )
 
     outcome = visit(DeploymentController(), "default/web", a_deployment(4, "web:2"), old)
 
@@ -128,7 +130,7 @@ def test_a_new_size_is_followed_before_a_new_template() -> None:
 def test_a_rollout_moves_in_one_direction_a_visit(
     wanted: int, old: int, new: int, new_available: int, expected: dict[str, int]
 ) -> None:
-    sizes_of = {DESIRED: str(wanted), REVISION: "1"}
+    sizes_of = {DESIRED_REPLICAS: str(wanted), REVISION: "1"}
     before = a_replicaset("web-1", old, old, "web:1", "web", sizes_of)
     after = a_replicaset("web-2", new, new_available, "web:2", "web", {**sizes_of, REVISION: "2"})
 
@@ -210,7 +212,7 @@ def test_a_node_is_lost_strictly_after_the_grace_period(silent_for: int, lost: b
 
 def _notes(tolerations: tuple) -> dict[str, tuple[int, int]]:
     """What the controller noted when the taint came, at second 0."""
-    timer = timer_of((LOST,), tolerations, None, 0)
+    timer = update_timer((LOST,), tolerations, None, 0)
     return {} if timer is None else {"worker-1/web-a": (timer.set_at, timer.due)}
 
 

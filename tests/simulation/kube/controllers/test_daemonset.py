@@ -7,7 +7,7 @@ import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.controllers.daemonset import HASH_LABEL, DaemonSetController
-from simulation.kube.controllers.manager import Outcome
+from simulation.kube.controllers.manager import SyncResult
 from simulation.kube.objects.meta import LabelSelector, ObjectMeta
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Pod
@@ -63,18 +63,18 @@ def a_daemonset() -> DaemonSet:
 
 def visited(
     *pods: Pod, now: int = 1_000, notes: dict[str, tuple[int, ...]] | None = None
-) -> Outcome:
+) -> SyncResult:
     """Let the controller look at one node with these pods."""
     controller = DaemonSetController()
     return visit(controller, "default/agent", a_daemonset(), a_node(), *pods, now=now, notes=notes)
 
 
-def writes(outcome: Outcome) -> list[str]:
+def writes(outcome: SyncResult) -> list[str]:
     """Return the writes to pods."""
     return [each for batch in summary(outcome) for each in batch if " Pod/" in each]
 
 
-def status_in(outcome: Outcome) -> DaemonSetStatus:
+def status_in(outcome: SyncResult) -> DaemonSetStatus:
     """Return the status that a visit writes."""
     [found] = [
         write.object.status

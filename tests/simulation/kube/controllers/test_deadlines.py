@@ -8,8 +8,8 @@ from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.objects.workload import Deployment, DeploymentSpec, DeploymentStatus
-from simulation.kube.rules.rollout_status import deadline_in
-from simulation.kube.rules.taints import NO_EXECUTE, UNREACHABLE, minimum
+from simulation.kube.rules.rollout_status import time_until_deadline
+from simulation.kube.rules.taints import NO_EXECUTE, UNREACHABLE, min_toleration_time
 from tests.simulation.kube.controllers.builders import a_node, a_pod, summary, visit
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -34,7 +34,7 @@ def test_a_rollout_is_looked_at_again_when_its_deadline_is_over(
     moved = Condition("Progressing", "True", reason, last_update_time=AT - 50 * SECOND)
     deployment = Deployment(spec=DeploymentSpec(progress_deadline_seconds=600))
 
-    assert deadline_in(deployment, DeploymentStatus(conditions=(moved,)), AT) == wait
+    assert time_until_deadline(deployment, DeploymentStatus(conditions=(moved,)), AT) == wait
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_the_shortest_toleration_counts_and_none_is_less_than_nothing(
 ) -> None:
     every = [Toleration(operator="Exists", toleration_seconds=each) for each in seconds]
 
-    assert minimum(every) == (stay * SECOND if stay is not None else None)
+    assert min_toleration_time(every) == (stay * SECOND if stay is not None else None)
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 from simulation.kernel.units import SECOND
 from simulation.kube import controllers
-from simulation.kube.controllers.hearing import Hearing
+from simulation.kube.controllers.hearing import WatchFilter
 from simulation.kube.store.store import Change
 from tests.laws.test_lab_laws import opened, play
 
@@ -24,7 +24,7 @@ def test_all_whose_business_a_change_is_are_asked() -> None:
     lines = [(3 * SECOND, {"do": "kubectl", "argv": line.split()}) for line in DEEDS]
     play(lab, [*lines, (SECOND, {"do": "power-off", "node": "worker-2"}), (400 * SECOND, None)])
     watches = {each.name: each.watches for each in controllers.RECONCILERS}
-    hearing = Hearing(watches)
+    hearing = WatchFilter(watches)
 
     for change in changes:
         asked = {(name, *keys_of(change)) for name, keys_of in hearing.of(change)}

@@ -6,7 +6,7 @@ import pytest
 from simulation.kernel.reasons import Reason
 from simulation.kube.controllers import owners as claims
 from simulation.kube.controllers.deployment import DeploymentController
-from simulation.kube.controllers.manager import Outcome
+from simulation.kube.controllers.manager import SyncResult
 from simulation.kube.controllers.replicaset import ReplicaSetController
 from simulation.kube.objects.kinds import key_of, kind_of
 from simulation.kube.objects.meta import LabelSelector, OwnerReference, SelectorExpression
@@ -25,13 +25,13 @@ from tests.simulation.kube.controllers.builders import (
 replace = msgspec.structs.replace
 
 
-def owners(outcome: Outcome) -> dict[str, tuple[OwnerReference, ...]]:
+def owners(outcome: SyncResult) -> dict[str, tuple[OwnerReference, ...]]:
     """Return what becomes of the ownerReferences of each patched dependent."""
     return {
         write.object.metadata.name: write.object.metadata.owner_references
         for batch in outcome.batches
         for write in batch
-        if write.fields == claims.FIELDS
+        if write.fields == claims.OWNER_FIELDS
     }
 
 
@@ -129,7 +129,7 @@ def test_whoever_selects_an_orphan_is_visited_for_it() -> None:
 
 
 def test_an_orphan_is_news_only_when_it_comes_or_its_labels_change() -> None:
-    keys = claims.concerned("ReplicaSet")
+    keys = claims.make_owner_key_func("ReplicaSet")
     pod = a_pod("bare")
     owned = a_pod("bare", owner="web-1")
 

@@ -4,10 +4,15 @@ import msgspec
 
 from simulation.kernel.dice import Dice
 from simulation.kube.controllers.deployment import Rollout
-from simulation.kube.controllers.manager import Outcome, Tools
+from simulation.kube.controllers.manager import SyncContext, SyncResult
 from simulation.kube.limits import REVISION_HISTORY_CHARS_MAX
 from simulation.kube.objects.workload import Deployment, ReplicaSet
-from simulation.kube.rules.revisions import HISTORY, LAST_APPLIED, REVISION, newest_annotations
+from simulation.kube.rules.revisions import (
+    LAST_APPLIED,
+    REVISION,
+    REVISION_HISTORY,
+    new_replica_set_annotations,
+)
 from simulation.kube.settings import Settings
 from tests.scenarios.playing import played
 from tests.simulation.kube.controllers.builders import a_deployment, a_replicaset, a_view
@@ -15,10 +20,10 @@ from tests.simulation.kube.controllers.builders import a_deployment, a_replicase
 replace = msgspec.structs.replace
 
 
-def looked_at(deployment: Deployment, *sets: ReplicaSet) -> tuple[Outcome, list[str]]:
+def looked_at(deployment: Deployment, *sets: ReplicaSet) -> tuple[SyncResult, list[str]]:
     """Return what one look at a Deployment writes, and the events that it makes."""
     told: list[str] = []
-    tools = Tools(Dice(1), Settings(), lambda obj, type_, reason, text: told.append(text))
+    tools = SyncContext(Dice(1), Settings(), lambda obj, type_, reason, text: told.append(text))
     outcome = Rollout(deployment, list(sets), 1_000, tools).next_step(a_view())
     return outcome, told
 
@@ -48,18 +53,18 @@ def test_its_minimum_of_ready_seconds_follows_too() -> None:
 
 
 def test_a_replicaset_that_is_the_newest_again_remembers_its_earlier_revisions() -> None:
-    once = newest_annotations({}, a_replicaset(annotations={REVISION: "1"}), 2)
-    twice = newest_annotations({}, a_replicaset(annotations=once), 4)
+    once = new_replica_set_annotations({}, a_replicaset(annotations={REVISION: "1"}), 2)
+    twice = new_replica_set_annotations({}, a_replicaset(annotations=once), 4)
 
-    assert once == {REVISION: "3", HISTORY: "1"}
-    assert twice == {REVISION: "5", HISTORY: "1,3"}
+    assert once == {REVISION: "3", REVISION_HISTORY: "1"}
+    assert twice == {REVISION: "5", REVISION_HISTORY: "1,3"}
 
 
 def test_the_list_of_earlier_revisions_stays_short() -> None:
     long = ",".join(str(number) for number in range(1, 900))
-    before = a_replicaset(annotations={REVISION: "900", HISTORY: long})
+    before = a_replicaset(annotations={REVISION: "900", REVISION_HISTORY: long})
 
-    history = newest_annotations({}, before, 900)[HISTORY]
+    history = new_replica_set_annotations({}, before, 900)[REVISION_HISTORY]
 
     assert len(history) <= REVISION_HISTORY_CHARS_MAX
     assert history.endswith(",899,900")

@@ -5,7 +5,7 @@ import pytest
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
-from simulation.kube.rules.pods import condition
+from simulation.kube.rules.pods import get_condition
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -19,7 +19,7 @@ def told(lab: Lab, line: str, wait: int = 0) -> None:
 def progressing(lab: Lab) -> tuple[str, str]:
     deployment = lab.world.store.get(Deployment, "default/web")
     assert deployment is not None
-    found = condition(deployment, "Progressing")
+    found = get_condition(deployment, "Progressing")
     assert found is not None
     return found.status, found.reason
 
@@ -60,14 +60,14 @@ def test_pods_that_are_refused_are_a_condition_until_they_are_not() -> None:
     lab = a_lab()
     told(lab, "kubectl scale deploy web --replicas=300", 30 * SECOND)
     deployment = lab.world.store.get(Deployment, "default/web")
-    failure = condition(deployment, "ReplicaFailure")
+    failure = get_condition(deployment, "ReplicaFailure")
     assert failure is not None
     assert (failure.status, failure.reason) == ("True", "FailedCreate")
     assert "exceeded quota" in failure.message
 
     told(lab, "kubectl scale deploy web --replicas=6", MINUTE)
 
-    assert condition(lab.world.store.get(Deployment, "default/web"), "ReplicaFailure") is None
+    assert get_condition(lab.world.store.get(Deployment, "default/web"), "ReplicaFailure") is None
 
 
 @pytest.mark.parametrize(

@@ -33,13 +33,13 @@ NEW_YORK, SEOUL = "America/New_York", "Asia/Seoul"
     ],
 )
 def test_a_schedule_is_due_at(schedule, zone, after, due):
-    found = schedules.next_after(schedule, CALENDAR.instant_of(after), CALENDAR, zone)
+    found = schedules.next_schedule_time(schedule, CALENDAR.instant_of(after), CALENDAR, zone)
 
     assert found is not None and CALENDAR.rfc3339(found) == due
 
 
 def test_a_day_that_never_comes_is_not_waited_for():
-    assert schedules.next_after("0 0 31 2 *", 0, CALENDAR) is None
+    assert schedules.next_schedule_time("0 0 31 2 *", 0, CALENDAR) is None
 
 
 @pytest.mark.parametrize("zone", ["", NEW_YORK, "Asia/Kolkata", "Australia/Lord_Howe"])
@@ -49,9 +49,9 @@ def test_a_day_that_never_comes_is_not_waited_for():
 def test_no_minute_is_overlooked(schedule, zone):
     """Going from minute to minute finds the same."""
     after = CALENDAR.instant_of("2026-03-07T20:00:00Z")
-    found = schedules.next_after(schedule, after, CALENDAR, zone)
+    found = schedules.next_schedule_time(schedule, after, CALENDAR, zone)
 
-    meant = schedules.read(schedule)
+    meant = schedules.parse_schedule(schedule)
     for at in count(after + MINUTE, MINUTE):
         clock = CALENDAR.clock(at, zone)
         is_day = clock.day in meant.days and clock.weekday in meant.weekdays
@@ -67,7 +67,7 @@ def test_times_that_were_missed_are_counted():
         CALENDAR.instant_of("2026-03-07T16:20:00Z"),
     )
 
-    due, missed = schedules.latest("0 * * * *", since, now, CALENDAR)
+    due, missed = schedules.most_recent_schedule_time("0 * * * *", since, now, CALENDAR)
 
     assert due is not None
     assert (CALENDAR.rfc3339(due), missed) == ("2026-03-07T16:00:00Z", 3)

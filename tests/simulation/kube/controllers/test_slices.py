@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kube.controllers.endpointslice import EndpointSliceController
-from simulation.kube.controllers.manager import Tools
+from simulation.kube.controllers.manager import SyncContext
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.service import (
@@ -16,7 +16,7 @@ from simulation.kube.objects.service import (
     EndpointSlice,
     ObjectReference,
 )
-from simulation.kube.rules.slicing import Wanted, pod_of, repacked
+from simulation.kube.rules.slicing import DesiredEndpoint, endpoint_pod_name, reconcile_slices
 from simulation.kube.settings import Settings
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
@@ -34,17 +34,17 @@ CHANGES = st.lists(
 )
 
 
-def a_wanted(pod: str, port: int, ready: bool) -> Wanted:
+def a_wanted(pod: str, port: int, ready: bool) -> DesiredEndpoint:
     reference = ObjectReference("Pod", "default", pod, pod)
     endpoint = Endpoint((pod,), EndpointConditions(ready, ready, False), reference)
-    return Wanted((EndpointPort("", port),), endpoint)
+    return DesiredEndpoint((EndpointPort("", port),), endpoint)
 
 
 def carried_out(
     slices: list[EndpointSlice], wanted: dict, touched: set | None, step: int = 0
 ) -> list:
     """Return the slices after a visit that looks at some pods."""
-    packing = repacked(slices, wanted, touched, size=3)
+    packing = reconcile_slices(slices, wanted, touched, size=3)
     there = {each.metadata.name: each for each in slices}
     for each in packing.emptied:
         del there[each.metadata.name]
@@ -60,18 +60,20 @@ def carried_out(
 @given(CHANGES)
 def test_a_look_at_what_changed_packs_like_a_look_at_everything(changes: list[dict]) -> None:
     slices: list[EndpointSlice] = []
-    pods: dict[str, Wanted] = {}
+    pods: dict[str, DesiredEndpoint] = {}
     for step, change in enumerate(changes):
         wanted = {pod: a_wanted(pod, *new) if new else None for pod, new in change.items()}
         pods = {key: each for key, each in {**pods, **wanted}.items() if each is not None}
-        listed = {pod_of(e): each.metadata.name for each in slices for e in each.endpoints}
+        listed = {
+            endpoint_pod_name(e): each.metadata.name for each in slices for e in each.endpoints
+        }
         touched = {listed[pod] for pod in wanted if pod in listed}
 
         everything = carried_out(slices, {**dict.fromkeys(listed), **pods}, None, step)
         slices = carried_out(slices, wanted, touched, step)
 
         assert slices == everything
-        found = [(pod_of(e), each.ports, e) for each in slices for e in each.endpoints]
+        found = [(endpoint_pod_name(e), each.ports, e) for each in slices for e in each.endpoints]
         assert sorted(found) == sorted((key, e.ports, e.endpoint) for key, e in pods.items())
         assert all(len(each.endpoints) <= 3 for each in slices)
         assert bool(pods) == all(each.endpoints for each in slices)
@@ -81,7 +83,7 @@ def test_news_of_one_pod_are_written_into_one_slice() -> None:
     pods = {f"web-{n:03}": a_wanted(f"web-{n:03}", 80, True) for n in range(0, 250, 2)}
     slices = carried_out([], pods, None)
 
-    packing = repacked(slices, {"web-001": a_wanted("web-001", 80, True)}, set(), size=3)
+    packing = reconcile_slices(slices, {"web-001": a_wanted("web-001", 80, True)}, set(), size=3)
 
     assert len(packing.filled) == 1
 
@@ -103,7 +105,7 @@ def test_a_controller_that_remembers_writes_what_one_without_memory_writes(write
     store.put("Service", "default/web", a_service(), 0, "test", Reason("listed"))
 
     def visit(memory: dict) -> list:
-        tools = Tools(Dice(1), Settings(), lambda *_: None, kept=memory)
+        tools = SyncContext(Dice(1), Settings(), lambda *_: None, kept=memory)
         view = View(store)
         outcome = EndpointSliceController().reconcile("namespace:default", view, now, tools)
         return list(outcome.batches[0])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.controllers.workqueue import Flight, QueueState
+from simulation.kube.controllers.workqueue import InFlightWrites, QueueState
 from simulation.kube.limits import REQUEUE_BACKOFF_MAX
 
 
@@ -37,7 +37,7 @@ def test_a_key_waits_until_its_own_last_write_has_been_seen(seen, ready):
 
 
 def test_a_key_is_not_visited_while_an_answer_is_outstanding():
-    queue = QueueState(flights={"web": Flight(())})
+    queue = QueueState(flights={"web": InFlightWrites(())})
     queue.add("web", 0)
     queue.add("cart", 5)
 

@@ -5,15 +5,15 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.kube.rules import zones
 from simulation.kube.rules.taints import NOT_READY, UNREACHABLE
-from simulation.kube.rules.zones import NEVER, NodeMemory, Seen, ZoneState
+from simulation.kube.rules.zones import NEVER, NodeMonitorState, ObservedNode, ZoneState
 from simulation.kube.settings import Settings
 
 RULES = Settings()
 
 
-def a_zone(zone: str, lost: int, total: int, taint: str = "") -> list[Seen]:
+def a_zone(zone: str, lost: int, total: int, taint: str = "") -> list[ObservedNode]:
     return [
-        Seen(
+        ObservedNode(
             f"{zone}-{number:03d}",
             "Unknown" if number < lost else "True",
             zone,
@@ -23,9 +23,11 @@ def a_zone(zone: str, lost: int, total: int, taint: str = "") -> list[Seen]:
     ]
 
 
-def looked(*zones_seen: list[Seen], memory: NodeMemory | None = None, now: int = 0) -> NodeMemory:
-    memory = memory or NodeMemory()
-    zones.look(memory, [node for each in zones_seen for node in each], now, RULES)
+def looked(
+    *zones_seen: list[ObservedNode], memory: NodeMonitorState | None = None, now: int = 0
+) -> NodeMonitorState:
+    memory = memory or NodeMonitorState()
+    zones.monitor_node_health(memory, [node for each in zones_seen for node in each], now, RULES)
     return memory
 
 
@@ -52,9 +54,9 @@ def test_the_nodes_of_a_zone_take_turns() -> None:
     memory = looked(a_zone("a", 2, 5))
     zone = memory.zones["a"]
 
-    first = zones.next_turn(zone, 0)
-    zones.take_turn(memory, "a", "Unknown", 100)
-    second = zones.next_turn(zone, 100)
+    first = zones.next_taint_at(zone, 0)
+    zones.pop_node_to_taint(memory, "a", "Unknown", 100)
+    second = zones.next_taint_at(zone, 100)
 
     assert (first, second) == (100, 100 + 10 * SECOND)
     assert memory.orders == {"a-000": UNREACHABLE}
@@ -64,9 +66,9 @@ def test_the_nodes_of_a_zone_take_turns() -> None:
 def test_when_all_zones_are_lost_every_taint_is_taken_back_and_nobody_waits_for_a_turn() -> None:
     memory = looked(a_zone("a", 2, 2, UNREACHABLE), a_zone("b", 2, 2))
 
-    assert zones.is_stopped(memory)
+    assert zones.is_eviction_stopped(memory)
     assert memory.orders == {"a-000": "", "a-001": ""}
-    assert zones.next_turn(memory.zones["b"], 0) is None
+    assert zones.next_taint_at(memory.zones["b"], 0) is None
 
 
 def test_when_the_first_node_returns_every_other_gets_a_fresh_start() -> None:
@@ -75,23 +77,25 @@ def test_when_the_first_node_returns_every_other_gets_a_fresh_start() -> None:
     looked(a_zone("a", 1, 2), a_zone("b", 2, 2), memory=memory, now=900 * SECOND)
 
     assert memory.fresh_from == 900 * SECOND
-    assert not zones.is_stopped(memory)
-    assert zones.next_turn(memory.zones["b"], 900 * SECOND) == 910 * SECOND, "no token was saved"
+    assert not zones.is_eviction_stopped(memory)
+    assert zones.next_taint_at(memory.zones["b"], 900 * SECOND) == 910 * SECOND, (
+        "no token was saved"
+    )
 
 
 def test_a_node_that_is_not_counted_does_not_save_its_zone() -> None:
-    spared = Seen("b-000", "True", "b", counts=False)
+    spared = ObservedNode("b-000", "True", "b", counts=False)
 
     memory = looked(a_zone("a", 2, 2), [spared])
 
     assert memory.zones["a"].state is ZoneState.FULL
     assert memory.orders == {}
-    assert zones.next_turn(memory.zones["a"], 0) is None
+    assert zones.next_taint_at(memory.zones["a"], 0) is None
 
 
 def test_a_node_whose_state_changes_swaps_its_taint_without_a_turn() -> None:
-    changed = Seen("a-000", "False", "a", taint=UNREACHABLE)
-    returned = Seen("a-001", "True", "a", taint=NOT_READY)
+    changed = ObservedNode("a-000", "False", "a", taint=UNREACHABLE)
+    returned = ObservedNode("a-001", "True", "a", taint=NOT_READY)
 
     memory = looked([changed, returned], a_zone("b", 0, 1))
 
@@ -100,9 +104,9 @@ def test_a_node_whose_state_changes_swaps_its_taint_without_a_turn() -> None:
 
 def test_a_lower_rate_makes_who_waits_for_a_token_wait_for_the_new_one() -> None:
     memory = looked(a_zone("a", 1, 60), a_zone("b", 0, 1))
-    zones.take_turn(memory, "a", "Unknown", 100)
+    zones.pop_node_to_taint(memory, "a", "Unknown", 100)
 
     looked(a_zone("a", 40, 60), a_zone("b", 0, 1), memory=memory, now=5 * SECOND)
 
     assert memory.zones["a"].interval == 100 * SECOND
-    assert zones.next_turn(memory.zones["a"], 5 * SECOND) == 105 * SECOND
+    assert zones.next_taint_at(memory.zones["a"], 5 * SECOND) == 105 * SECOND

@@ -11,10 +11,10 @@ from simulation.kube.kubelet.pressure import DISK, MEMORY, check_pressure_admiss
 from simulation.kube.kubelet.stages import KubeletState
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.rules.node_pressure import (
-    Eater,
-    in_order_of_eviction,
-    in_order_of_the_kernel,
+    PodUsage,
     oom_score_adjustment,
+    rank_for_eviction,
+    rank_for_oom_kill,
 )
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
@@ -46,12 +46,12 @@ def pod_on(lab: Lab, node: str, app: str) -> str:
 
 
 def test_who_exceeds_its_request_goes_first_then_low_priority_then_the_larger_excess() -> None:
-    modest = Eater("modest", 50, 100)
-    greedy = Eater("greedy", 300, 100)
-    greedier = Eater("greedier", 500, 100)
-    important = Eater("important", 900, 100, priority=10)
+    modest = PodUsage("modest", 50, 100)
+    greedy = PodUsage("greedy", 300, 100)
+    greedier = PodUsage("greedier", 500, 100)
+    important = PodUsage("important", 900, 100, priority=10)
 
-    order = in_order_of_eviction([modest, important, greedy, greedier])
+    order = rank_for_eviction([modest, important, greedy, greedier])
 
     assert [each.uid for each in order] == ["greedier", "greedy", "important", "modest"]
 
@@ -59,25 +59,25 @@ def test_who_exceeds_its_request_goes_first_then_low_priority_then_the_larger_ex
 @pytest.mark.parametrize(
     ("eater", "score"),
     [
-        (Eater("a", 0, 0, quality="BestEffort"), 1000),
-        (Eater("a", 0, GIB, quality="Guaranteed"), -997),
-        (Eater("a", 0, GIB), 750),
-        (Eater("a", 0, 0), 999),
-        (Eater("a", 0, 4 * GIB), 3),
-        (Eater("a", 0, 0, priority=2_000_001_000), -997),
+        (PodUsage("a", 0, 0, quality="BestEffort"), 1000),
+        (PodUsage("a", 0, GIB, quality="Guaranteed"), -997),
+        (PodUsage("a", 0, GIB), 750),
+        (PodUsage("a", 0, 0), 999),
+        (PodUsage("a", 0, 4 * GIB), 3),
+        (PodUsage("a", 0, 0, priority=2_000_001_000), -997),
     ],
 )
-def test_the_kernel_is_told_whom_to_kill_first(eater: Eater, score: int) -> None:
+def test_the_kernel_is_told_whom_to_kill_first(eater: PodUsage, score: int) -> None:
     assert oom_score_adjustment(eater, 4 * GIB) == score
 
 
 def test_the_kernel_kills_the_best_effort_container_before_a_larger_guaranteed_one() -> None:
     eaters = [
-        Eater("guaranteed", 3 * GIB, 3 * GIB, quality="Guaranteed"),
-        Eater("best-effort", 100 * MIB, 0, quality="BestEffort"),
+        PodUsage("guaranteed", 3 * GIB, 3 * GIB, quality="Guaranteed"),
+        PodUsage("best-effort", 100 * MIB, 0, quality="BestEffort"),
     ]
 
-    assert in_order_of_the_kernel(eaters, 4 * GIB)[0].uid == "best-effort"
+    assert rank_for_oom_kill(eaters, 4 * GIB)[0].uid == "best-effort"
 
 
 def test_a_leak_below_the_threshold_is_pressure_and_costs_the_leaking_pod_its_place() -> None:

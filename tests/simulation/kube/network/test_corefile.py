@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.rules.corefile import USUAL
+from simulation.kube.rules.corefile import DEFAULT_COREFILE
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
@@ -48,7 +48,10 @@ def test_a_cluster_comes_with_its_settings(lab: Lab) -> None:
 def test_a_second_domain_leads_to_services(lab: Lab) -> None:
     address = looked_up(lab, "web.default.svc.cluster.local")
     settings(
-        lab, USUAL.replace("kubernetes cluster.local", "kubernetes custom-domain cluster.local")
+        lab,
+        DEFAULT_COREFILE.replace(
+            "kubernetes cluster.local", "kubernetes custom-domain cluster.local"
+        ),
     )
 
     for domain in ("custom-domain", "cluster.local"):
@@ -57,14 +60,14 @@ def test_a_second_domain_leads_to_services(lab: Lab) -> None:
 
 def test_hosts_and_rewritten_names_are_found(lab: Lab) -> None:
     rewrite = "    rewrite name shop.example.org web.default.svc.cluster.local\n"
-    settings(lab, USUAL.replace("    ready\n", f"    ready\n{HOSTS}{rewrite}"))
+    settings(lab, DEFAULT_COREFILE.replace("    ready\n", f"    ready\n{HOSTS}{rewrite}"))
 
     assert looked_up(lab, "db.example.org") == "10.1.1.1"
     assert looked_up(lab, "shop.example.org") == looked_up(lab, "web")
 
 
 def test_a_domain_of_a_server_that_nobody_reaches_fails(lab: Lab) -> None:
-    settings(lab, USUAL + STUB)
+    settings(lab, DEFAULT_COREFILE + STUB)
 
     assert "SERVFAIL" in typed(lab, "kubectl exec deploy/web -- nslookup a.corp.test.").stdout
     assert looked_up(lab, "web")
@@ -77,7 +80,7 @@ def test_without_the_plugin_kubernetes_no_service_is_found(lab: Lab) -> None:
 
 
 def test_a_file_that_nobody_can_read_changes_nothing(lab: Lab) -> None:
-    settings(lab, USUAL.removesuffix("}\n"))
+    settings(lab, DEFAULT_COREFILE.removesuffix("}\n"))
 
     assert looked_up(lab, "web")
 

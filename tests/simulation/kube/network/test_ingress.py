@@ -4,7 +4,7 @@ import pytest
 
 from simulation.kube.network.hops import Request
 from simulation.kube.network.trace import trace_from_outside
-from simulation.kube.rules.routing import BALANCER_ADDRESS
+from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS
 from simulation.kubectl.shell.urls import parse_url
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -210,7 +210,7 @@ def test_an_ingress_without_a_class_gets_the_default_one(lab: Lab) -> None:
     rows = typed(lab, "kubectl get ingress unnamed foreign --no-headers").stdout.splitlines()
 
     assert [row.split()[:4] for row in rows] == [
-        ["unnamed", "nginx", "unnamed.test", BALANCER_ADDRESS],
+        ["unnamed", "nginx", "unnamed.test", LOAD_BALANCER_ADDRESS],
         ["foreign", "<none>", "foreign.test", "80"],
     ]
     assert answering(lab, "http://unnamed.test/") == "web"

@@ -2,14 +2,14 @@
 
 import pytest
 
-from simulation.kube.rules.isolation import End, Policy, Wanted, in_the_way
+from simulation.kube.rules.isolation import DestinationPort, Peer, Policy, check_connection
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
-WEB = End("10.244.1.2", "n1", "web", "shop", {"app": "web"}, {"team": "a"}, {"http": 8080})
-DB = End("10.244.2.3", "n2", "db", "data", {"app": "db"}, {"team": "b"}, {"sql": 5432})
-OUTSIDE = End("198.51.100.7", "internet")
-MACHINE = End("10.0.0.2", "n2")
+WEB = Peer("10.244.1.2", "n1", "web", "shop", {"app": "web"}, {"team": "a"}, {"http": 8080})
+DB = Peer("10.244.2.3", "n2", "db", "data", {"app": "db"}, {"team": "b"}, {"sql": 5432})
+OUTSIDE = Peer("198.51.100.7", "internet")
+MACHINE = Peer("10.0.0.2", "n2")
 FROM_TEAM_A = {"from": [{"namespaceSelector": {"matchLabels": {"team": "a"}}}]}
 
 
@@ -45,17 +45,19 @@ def a_policy(namespace: str = "data", **spec: object) -> Policy:
     ],
 )
 def test_a_selected_pod_is_reached_only_by_whom_a_rule_names(
-    spec: dict, sender: End, is_let_in: bool
+    spec: dict, sender: Peer, is_let_in: bool
 ) -> None:
-    assert (in_the_way([a_policy(**spec)], sender, DB, Wanted(5432)) == "") == is_let_in
+    assert (
+        check_connection([a_policy(**spec)], sender, DB, DestinationPort(5432)) == ""
+    ) == is_let_in
 
 
 def test_both_ends_have_to_agree() -> None:
     out = a_policy("shop", policyTypes=["Egress"], egress=[{"ports": [{"port": 80}]}])
     into = a_policy("data", ingress=[{}])
 
-    assert in_the_way([out, into], WEB, DB, Wanted(80)) == ""
-    why = str(in_the_way([out, into], WEB, DB, Wanted(5432)))
+    assert check_connection([out, into], WEB, DB, DestinationPort(80)) == ""
+    why = str(check_connection([out, into], WEB, DB, DestinationPort(5432)))
     assert "egress rule in NetworkPolicy shop/p" in why
 
 

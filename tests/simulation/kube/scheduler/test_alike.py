@@ -7,13 +7,13 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.units import GIB, MIB
 from simulation.kube.objects.meta import ObjectMeta, Resources
 from simulation.kube.objects.node import ContainerImage, Node, NodeSpec, NodeStatus, Taint
-from simulation.kube.rules.terms import NodeTerm, Requirement, selector_of
-from simulation.kube.scheduler.alike import Templates
-from simulation.kube.scheduler.cycle import Scheduled, schedule
+from simulation.kube.rules.terms import NodeTerm, Requirement, selector_from_labels
+from simulation.kube.scheduler.alike import EquivalenceCache
+from simulation.kube.scheduler.cycle import ScheduleResult, schedule_pod
 from simulation.kube.scheduler.infos import HOSTNAME, ZONE, PodInfo
-from simulation.kube.scheduler.node_table import NodeTable
+from simulation.kube.scheduler.node_table import SchedulerCache
 
-SPREAD = selector_of({"app": "web"})
+SPREAD = selector_from_labels({"app": "web"})
 TEMPLATES = [
     {"cpu": 400, "labels": {"app": "web"}, "default_selector": SPREAD, "images": ("web",)},
     {"cpu": 900, "labels": {"app": "cart"}, "images": ("cart", "web")},
@@ -69,11 +69,11 @@ EVENTS = st.lists(
 def test_like_pods_get_the_nodes_that_the_plain_cycle_gives_them(
     sorts: list[int], times: int, events: list[tuple[str, int, int]]
 ) -> None:
-    table, dice, start = NodeTable(), Dice(3), 0
+    table, dice, start = SchedulerCache(), Dice(3), 0
     nodes = sorts * times
     for number, sort in enumerate(nodes):
         table.node_changed(a_node(number, sort))
-    templates = Templates(table)
+    templates = EquivalenceCache(table)
     for number, (what, first, second) in enumerate(events):
         if what == "go":
             table.withdraw(f"default/web-{first}")
@@ -82,10 +82,10 @@ def test_like_pods_get_the_nodes_that_the_plain_cycle_gives_them(
         else:
             # Some are for one node only, as the pods of a DaemonSet.
             pod = a_pod(number, first, f"n{second % len(nodes)}" if second < 4 else "")
-            plain = schedule(pod, table.snapshot(), dice, start)
+            plain = schedule_pod(pod, table.snapshot(), dice, start)
             quick = templates.choose(pod, start, dice, 0)
 
-            if isinstance(plain, Scheduled):
+            if isinstance(plain, ScheduleResult):
                 assert quick is not None
                 assert (quick.node, quick.visited) == (plain.node, plain.visited)
                 table.place(pod, plain.node)

@@ -5,21 +5,28 @@ import pytest
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import GIB, MIB
 from simulation.kube.objects.node import Taint
-from simulation.kube.rules.terms import AffinityTerm, selector_of
-from simulation.kube.scheduler.cycle import Scheduled, Unschedulable, schedule
-from simulation.kube.scheduler.filtering import nodes_wanted
+from simulation.kube.rules.terms import AffinityTerm, selector_from_labels
+from simulation.kube.scheduler.cycle import ScheduleResult, Unschedulable, schedule_pod
+from simulation.kube.scheduler.filtering import num_feasible_nodes_to_find
 from simulation.kube.scheduler.infos import (
     HOSTNAME,
     NOT_STARTED,
-    Budget,
+    BudgetInfo,
     NodeInfo,
     PodInfo,
     Snapshot,
 )
 from simulation.kube.scheduler.plugins.image_locality import ImageLocality
-from simulation.kube.scheduler.plugins.node_resources import balanced, least_allocated
+from simulation.kube.scheduler.plugins.node_resources import (
+    balanced_allocation_score,
+    least_allocated_score,
+)
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
-from simulation.kube.scheduler.pod_infos import Needs, own_score, scored_requests
+from simulation.kube.scheduler.pod_infos import (
+    ContainerRequests,
+    incoming_pod_requests,
+    non_zero_requests,
+)
 
 ZONE = "topology.kubernetes.io/zone"
 
@@ -42,7 +49,7 @@ def an_info(name: str = "web", cpu: int = 500, memory: int = GIB, **fields: obje
     [(99, 99), (200, 100), (500, 230), (1000, 420), (2000, 680), (5000, 500)],
 )
 def test_large_clusters_are_searched_in_part(nodes: int, wanted: int):
-    assert nodes_wanted(nodes) == wanted
+    assert num_feasible_nodes_to_find(nodes) == wanted
 
 
 @pytest.mark.parametrize(("cpu", "memory", "least"), [(1000, 2, 62), (3000, 1, 43)])
@@ -50,19 +57,19 @@ def test_scores_of_a_node_in_use(cpu: int, memory: int, least: int):
     node = a_node("n")
     node.add(an_info("other", cpu, memory * GIB))
 
-    assert least_allocated(an_info(), node) == least
-    assert balanced(an_info(), node) == 75
+    assert least_allocated_score(an_info(), node) == least
+    assert balanced_allocation_score(an_info(), node) == 75
 
 
 def test_what_a_pod_asks_for_as_a_whole_counts_on_its_node_but_not_in_its_own_score():
-    needs = Needs(({"cpu": 1000},), of_pod={"cpu": 3000, "memory": 4 * GIB})
+    needs = ContainerRequests(({"cpu": 1000},), of_pod={"cpu": 3000, "memory": 4 * GIB})
 
-    assert scored_requests(needs) == (3000, 4 * GIB)
-    assert own_score(needs) == (1000, 200 * MIB)
+    assert non_zero_requests(needs) == (3000, 4 * GIB)
+    assert incoming_pod_requests(needs) == (1000, 200 * MIB)
 
 
 def test_like_pods_are_spread_over_the_zones():
-    like = selector_of({"app": "web"})
+    like = selector_from_labels({"app": "web"})
     nodes = [a_node(f"n{count}", f"zone-{count}") for count in range(3)]
     for count, node in enumerate(nodes):
         for number in range(count):
@@ -94,7 +101,7 @@ def test_the_message_counts_every_reason_and_says_why_preemption_would_not_help(
     for node in full:
         node.add(an_info(f"big-{node.name}", cpu=3900))
 
-    outcome = schedule(an_info(), Snapshot((a_node("cp", taints=(taint,)), *full)), Dice(1))
+    outcome = schedule_pod(an_info(), Snapshot((a_node("cp", taints=(taint,)), *full)), Dice(1))
 
     assert isinstance(outcome, Unschedulable)
     assert outcome.message == (
@@ -112,7 +119,7 @@ def test_who_waits_for_a_victim_to_end_makes_no_more_room():
     node.add(an_info("staying", cpu=2000))
     vip = an_info("vip", cpu=2000, priority=9, nominated="n")
 
-    outcome = schedule(vip, Snapshot((node,)), Dice(1))
+    outcome = schedule_pod(vip, Snapshot((node,)), Dice(1))
 
     assert isinstance(outcome, Unschedulable)
     assert (outcome.nomination, outcome.waits_for_room) == (None, True)
@@ -127,7 +134,7 @@ def test_a_nominated_node_that_can_never_fit_is_given_up():
     other.add(an_info("low", cpu=4000))
     vip = an_info("vip", cpu=2000, priority=9, nominated="n")
 
-    outcome = schedule(vip, Snapshot((node, other)), Dice(1))
+    outcome = schedule_pod(vip, Snapshot((node, other)), Dice(1))
 
     assert isinstance(outcome, Unschedulable) and outcome.nomination is not None
     assert outcome.nomination.node == "other"
@@ -138,18 +145,18 @@ def test_room_for_a_nominated_pod_counts_as_taken():
     nodes[1].add(an_info("big", cpu=3000))
     coming = an_info("vip", cpu=3000, priority=9, nominated="n")
 
-    placed = schedule(an_info(cpu=1000), Snapshot(nodes), Dice(1), nominated=(coming,))
-    refused = schedule(an_info(cpu=1500), Snapshot(nodes), Dice(1), nominated=(coming,))
+    placed = schedule_pod(an_info(cpu=1000), Snapshot(nodes), Dice(1), nominated=(coming,))
+    refused = schedule_pod(an_info(cpu=1500), Snapshot(nodes), Dice(1), nominated=(coming,))
 
-    assert isinstance(placed, Scheduled)
+    assert isinstance(placed, ScheduleResult)
     assert isinstance(refused, Unschedulable)
 
 
 def test_a_pod_that_wants_a_nominated_one_beside_it_has_to_wait_for_it():
-    term = AffinityTerm(HOSTNAME, selector_of({"app": "vip"}), ("default",))
+    term = AffinityTerm(HOSTNAME, selector_from_labels({"app": "vip"}), ("default",))
     coming = an_info("vip", cpu=1000, labels={"app": "vip"}, priority=9, nominated="n")
 
-    outcome = schedule(
+    outcome = schedule_pod(
         an_info(required_affinity=(term,)), Snapshot((a_node("n"),)), Dice(1), nominated=(coming,)
     )
 
@@ -159,11 +166,11 @@ def test_a_pod_that_wants_a_nominated_one_beside_it_has_to_wait_for_it():
 def test_a_tie_is_a_roll_and_the_only_fitting_node_is_not_even_scored():
     nodes = tuple(a_node(f"n{number}") for number in range(4))
 
-    places = [schedule(an_info(), Snapshot(nodes), Dice(seed)) for seed in range(20)]
-    alone = schedule(an_info(), Snapshot(nodes[:1]), Dice(1))
+    places = [schedule_pod(an_info(), Snapshot(nodes), Dice(seed)) for seed in range(20)]
+    alone = schedule_pod(an_info(), Snapshot(nodes[:1]), Dice(1))
 
-    assert len({place.node for place in places if isinstance(place, Scheduled)}) > 1
-    assert alone == Scheduled("n0", {}, 1)
+    assert len({place.node for place in places if isinstance(place, ScheduleResult)}) > 1
+    assert alone == ScheduleResult("n0", {}, 1)
 
 
 @pytest.mark.parametrize(
@@ -177,10 +184,10 @@ def test_room_is_made_where_no_budget_is_violated(
     first, second = a_node("a"), a_node("b")
     first.add(an_info("guarded", cpu=4000, priority=1, labels={"app": "db"}))
     second.add(an_info("plain", cpu=4000, priority=5))
-    budget = Budget("default", selector_of({"app": "db"}), allowed, granted)
+    budget = BudgetInfo("default", selector_from_labels({"app": "db"}), allowed, granted)
     vip = an_info("vip", cpu=2000, priority=9)
 
-    outcome = schedule(vip, Snapshot((first, second), {}, (budget,)), Dice(1))
+    outcome = schedule_pod(vip, Snapshot((first, second), {}, (budget,)), Dice(1))
 
     assert isinstance(outcome, Unschedulable) and outcome.nomination is not None
     assert outcome.nomination.node == chosen
@@ -190,10 +197,12 @@ def test_who_is_guarded_by_a_budget_is_spared_first_and_goes_if_nothing_else_hel
     node = a_node("n")
     node.add(an_info("guarded", cpu=2000, priority=1, labels={"app": "db"}))
     node.add(an_info("plain", cpu=2000, priority=5))
-    snapshot = Snapshot((node,), {}, (Budget("default", selector_of({"app": "db"}), 0),))
+    snapshot = Snapshot(
+        (node,), {}, (BudgetInfo("default", selector_from_labels({"app": "db"}), 0),)
+    )
 
-    small = schedule(an_info("vip", cpu=2000, priority=9), snapshot, Dice(1))
-    large = schedule(an_info("vip", cpu=4000, priority=9), snapshot, Dice(1))
+    small = schedule_pod(an_info("vip", cpu=2000, priority=9), snapshot, Dice(1))
+    large = schedule_pod(an_info("vip", cpu=4000, priority=9), snapshot, Dice(1))
 
     assert isinstance(small, Unschedulable) and small.nomination is not None
     assert isinstance(large, Unschedulable) and large.nomination is not None
@@ -206,13 +215,13 @@ def test_of_equals_the_pod_that_no_kubelet_has_seen_yet_has_to_go():
     node.add(an_info("coming", cpu=2000, started=NOT_STARTED))
     node.add(an_info("running", cpu=2000, started=1000))
 
-    outcome = schedule(an_info("vip", cpu=2000, priority=9), Snapshot((node,)), Dice(1))
+    outcome = schedule_pod(an_info("vip", cpu=2000, priority=9), Snapshot((node,)), Dice(1))
 
     assert isinstance(outcome, Unschedulable) and outcome.nomination is not None
     assert outcome.nomination.victims == ("default/coming",)
 
 
 def test_a_budget_that_selects_everybody_keeps_nobody_from_preemption():
-    nobody = Budget("default", selector_of({}), 0)
+    nobody = BudgetInfo("default", selector_from_labels({}), 0)
 
     assert not nobody.governs(an_info("web", labels={"app": "web"}))

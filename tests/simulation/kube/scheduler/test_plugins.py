@@ -9,11 +9,14 @@ from simulation.kube.rules.terms import (
     Requirement,
     Selector,
     SpreadConstraint,
-    selector_of,
+    selector_from_labels,
 )
-from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Rejected, Snapshot
+from simulation.kube.scheduler.infos import NodeInfo, PodInfo, PreFilterRejection, Snapshot
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
-from simulation.kube.scheduler.plugins.node_resources import insufficient, least_allocated
+from simulation.kube.scheduler.plugins.node_resources import (
+    find_insufficient_resources,
+    least_allocated_score,
+)
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
 from simulation.kube.scheduler.plugins.taint_toleration import tolerates
 
@@ -51,7 +54,7 @@ def test_extended_resources_that_others_look_after_are_not_missed() -> None:
     pod = PodInfo("p", "default", requests={"a.example/x": 1, "b.example/y": 1, "cpu": 1})
     node = NodeInfo(name="n", allocatable={"cpu": 4, "pods": 10})
 
-    short = insufficient(pod, node, ignored=("a.example/x", "b.example", "cpu"))
+    short = find_insufficient_resources(pod, node, ignored=("a.example/x", "b.example", "cpu"))
 
     assert short == []
 
@@ -60,11 +63,11 @@ def test_ephemeral_storage_is_scored_even_for_a_pod_that_asks_for_none() -> None
     node = NodeInfo(name="n", allocatable={"ephemeral-storage": 100})
     node.add(PodInfo("other", "default", requests={"ephemeral-storage": 40}))
 
-    assert least_allocated(PodInfo("p", "default"), node, (("ephemeral-storage", 1),)) == 60
+    assert least_allocated_score(PodInfo("p", "default"), node, (("ephemeral-storage", 1),)) == 60
 
 
 def test_preferences_of_neighbours_count_for_a_pod_with_preferences_of_its_own() -> None:
-    beside = AffinityTerm("zone", selector_of({"app": "web"}), ("default",))
+    beside = AffinityTerm("zone", selector_from_labels({"app": "web"}), ("default",))
     nodes = [NodeInfo(name=zone, labels={"zone": zone}) for zone in ("a", "b")]
     fan = PodInfo("fan", "default", preferred_affinity=((5, beside),))
     nodes[1].add(fan)
@@ -80,7 +83,7 @@ def test_an_invalid_selector_of_a_preference_rejects_the_pod_too() -> None:
     broken = Selector((Requirement("app", "In", ("no value!",)),))
     pod = PodInfo("p", "default", preferred_affinity=((1, AffinityTerm("zone", broken)),))
 
-    assert isinstance(InterPodAffinity().prepare(pod, Snapshot(())), Rejected)
+    assert isinstance(InterPodAffinity().prepare(pod, Snapshot(())), PreFilterRejection)
 
 
 def test_a_spread_constraint_with_an_empty_selector_counts_nobody() -> None:

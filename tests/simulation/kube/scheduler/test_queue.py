@@ -4,12 +4,17 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from simulation.kube.scheduler.queue import SchedulingQueue, Waiting, backoff_ends, flushed_at
-from simulation.kube.scheduler.turns import Turns
+from simulation.kube.scheduler.queue import (
+    QueuedPodInfo,
+    SchedulingQueue,
+    backoff_expires_at,
+    flush_time,
+)
+from simulation.kube.scheduler.turns import ActiveQueue
 
 
-def a_waiting(key: str, priority: int = 0) -> Waiting:
-    return Waiting(key=key, uid=key, priority=priority)
+def a_waiting(key: str, priority: int = 0) -> QueuedPodInfo:
+    return QueuedPodInfo(key=key, uid=key, priority=priority)
 
 
 def test_the_most_important_pod_is_served_first_and_then_the_oldest():
@@ -30,7 +35,7 @@ def test_the_back_off_doubles_up_to_ten_seconds(attempts: int, seconds: int):
     waiting = a_waiting("web")
     waiting.attempts, waiting.tried = attempts, 60_000
 
-    assert backoff_ends(waiting) == 60_000 + 1000 * seconds
+    assert backoff_expires_at(waiting) == 60_000 + 1000 * seconds
 
 
 def test_a_pod_that_found_no_node_is_not_served_until_something_happens():
@@ -68,8 +73,8 @@ def test_the_safety_net_looks_every_thirty_seconds_for_pods_older_than_five_minu
     waiting = a_waiting("web")
     waiting.tried = 12_345
 
-    assert flushed_at(waiting, 0) == 330_000
-    assert flushed_at(waiting, 12_345) == 312_345
+    assert flush_time(waiting, 0) == 330_000
+    assert flush_time(waiting, 12_345) == 312_345
 
 
 @settings(max_examples=100)
@@ -84,7 +89,7 @@ def test_the_safety_net_looks_every_thirty_seconds_for_pods_older_than_five_minu
     )
 )
 def test_the_heap_of_turns_serves_in_the_order_of_the_queue(steps: list[tuple[str, int, int]]):
-    plain, heaped, turns, now = SchedulingQueue(), SchedulingQueue(), Turns(), 0
+    plain, heaped, turns, now = SchedulingQueue(), SchedulingQueue(), ActiveQueue(), 0
 
     for what, number, priority in steps:
         if what == "pop":

@@ -7,7 +7,7 @@ from simulation.kernel.units import GIB, SECOND
 from simulation.kube.api.manifests.codec import from_json
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Taint
-from simulation.kube.scheduler.node_table import NodeTable
+from simulation.kube.scheduler.node_table import SchedulerCache
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 from tests.simulation.kube.kubelet.small_world import BECAUSE, SmallWorld, a_pod
@@ -237,7 +237,7 @@ def test_the_table_that_follows_changes_equals_one_that_is_rebuilt():
 
     followed = world.scheduler._nodes(world).as_plain()
 
-    assert followed == NodeTable.rebuild(View(world.store), {}).as_plain()
+    assert followed == SchedulerCache.rebuild(View(world.store), {}).as_plain()
 
 
 def test_the_explanation_names_every_plugin_for_every_node():
