@@ -24,10 +24,10 @@ import tools.bench_frames
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.objects.node import Node
-from simulation.lab import birth as birth_of_labs
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
+from simulation.lab.setup import initial_world as birth_of_labs
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
 from tests import bootstrap

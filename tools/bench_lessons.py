@@ -6,7 +6,7 @@ from typing import Any
 
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
-from simulation.lab.conditions import Observer, Stop, Watch
+from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of

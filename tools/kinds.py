@@ -7,9 +7,9 @@ import sys
 from pathlib import Path
 
 from simulation.kernel.message_catalog import CATALOG
-from simulation.kube.objects.kind import KindInfo
+from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.output import partly
+from simulation.kubectl.printers import ignored_fields
 
 PAGE = Path(__file__).parent.parent / "docs" / "kinds.md"
 HEAD = """# Kinds
@@ -43,13 +43,19 @@ describe an object that sets one.
 def fields() -> str:
     """Return the table rows for the fields that aren't simulated."""
     listed = [
-        *(("Pod", name, key) for name, key, _ in partly.IGNORED_POD_FIELDS),
-        *(("Pod", f"containers.{name}", key) for name, key, _ in partly.IGNORED_CONTAINER_FIELDS),
+        *(("Pod", name, key) for name, key, _ in ignored_fields.IGNORED_POD_FIELDS),
+        *(
+            ("Pod", f"containers.{name}", key)
+            for name, key, _ in ignored_fields.IGNORED_CONTAINER_FIELDS
+        ),
         *(
             ("Pod", f"securityContext.{name}", "field-profiles")
-            for name in partly.IGNORED_SECURITY_PROFILES
+            for name in ignored_fields.IGNORED_SECURITY_PROFILES
         ),
-        *(("PersistentVolumeClaim", name, key) for name, key in partly.IGNORED_CLAIM_FIELDS),
+        *(
+            ("PersistentVolumeClaim", name, key)
+            for name, key in ignored_fields.IGNORED_CLAIM_FIELDS
+        ),
     ]
     return "".join(f"| {kind} | `spec.{name}` | {CATALOG[key]} |\n" for kind, name, key in listed)
 

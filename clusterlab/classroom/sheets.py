@@ -27,9 +27,9 @@ from clusterlab.lessons.scenes import AS_IT_IS, END, LATE, Scene
 from clusterlab.lessons.structure import FIRST, NEW, Step
 from clusterlab.lessons.texts import Section
 from clusterlab.runtime import pacer
-from simulation.kubectl.grammar.errors import CommandError
+from simulation.kubectl.errors import CommandError
 from simulation.lab.commands.words import VERBS
-from simulation.lab.expressions import compile_expression
+from simulation.lab.conditions.expressions import compile_expression
 from simulation.scenarios import catalogue, script
 from simulation.scenarios.script import ScriptError, parse_duration
 

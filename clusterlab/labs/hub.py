@@ -24,7 +24,7 @@ from clusterlab.labs.closing import CANNOT_BE_TOLD, MOVED, TOO_SILENT
 from clusterlab.labs.wire import Send, text_message
 from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime import limits as runtime_limits
-from simulation.projection.changes import merge
+from simulation.projection.deltas import merge
 
 log = logging.getLogger(__name__)
 SNAPSHOT_PERIOD = 1.0

@@ -8,7 +8,7 @@ from clusterlab.lessons.structure import Setup
 from clusterlab.lessons.written import no_yaml
 from simulation.kernel.calendar import Calendar
 from simulation.kube.limits import WORKERS_MAX
-from simulation.lab.birth import create_world
+from simulation.lab.setup.initial_world import create_world
 from simulation.scenarios import catalogue
 from simulation.scenarios.player import CREATED_AT
 

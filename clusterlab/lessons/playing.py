@@ -19,7 +19,7 @@ from clusterlab.lessons.structure import FIRST, NEW, Step, Task
 from clusterlab.lessons.texts import texts_of
 from simulation.__main__ import read_relative_files
 from simulation.kernel.units import MINUTE, SECOND, Duration
-from simulation.lab.conditions import Observer, Watch
+from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.player import CREATED_AT, Player

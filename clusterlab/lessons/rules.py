@@ -9,7 +9,7 @@ from clusterlab.lessons.problems import Problem
 from clusterlab.lessons.reading import Lesson
 from clusterlab.lessons.structure import Step
 from clusterlab.lessons.texts import Section, Text, plain
-from simulation.lab import expressions
+from simulation.lab.conditions import expressions
 
 QUESTIONS = ("recall", "predict", "see")
 LISTS = ("hints", "terms", "times", "simplified")

@@ -2,7 +2,7 @@
 
 The server posts these scenes to a lab's host, and the proof plays the same ones on the engine, so that
 a lesson that was proved is the lesson that is learned. A watch is plain data here, as it travels
-(simulation/lab/conditions.py).
+(simulation/lab/conditions/observer.py).
 """
 
 from typing import Any

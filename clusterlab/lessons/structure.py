@@ -1,7 +1,7 @@
 """What a lesson.yaml holds: steps, and in each step its phases, in the order in which they happen.
 
 Everything that is the same in all languages stands there: what is checked, where the clock stops,
-which answer is right. Conditions are CEL (simulation/lab/conditions.py); words are texts.py's.
+which answer is right. Conditions are CEL (simulation/lab/conditions/observer.py); words are texts.py's.
 """
 
 from typing import Annotated

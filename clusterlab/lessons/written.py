@@ -12,7 +12,7 @@ import msgspec
 import yaml
 
 from clusterlab.lessons.problems import Problem, meant
-from simulation.kubectl.grammar.errors import CommandError
+from simulation.kubectl.errors import CommandError
 from simulation.scenarios.script import parse_duration
 
 Path = tuple[str | int, ...]

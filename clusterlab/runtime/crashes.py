@@ -16,7 +16,7 @@ import msgspec
 from clusterlab.runtime import keys, limits, models, publishing
 from clusterlab.runtime.mailbox import refusal_of
 from simulation.kernel.reasons import Reason
-from simulation.kubectl.commands.session import DONE
+from simulation.kubectl.session import DONE
 from simulation.lab.genesis import ENGINE
 from simulation.lab.lab import Lab
 

@@ -44,7 +44,7 @@ class Lab(models.Model):
     reached = models.BigIntegerField(default=0)
     """The instant it was last known to have reached."""
     watch = models.JSONField(default=dict, db_default=models.Value({}, models.JSONField()))
-    """What a lesson waits for in it, and what has come true (simulation/lab/conditions.py)."""
+    """What a lesson waits for in it, and what has come true (simulation/lab/conditions/observer.py)."""
     trouble = models.TextField(default="", blank=True)
     """Why it stands still; empty while it is well."""
     falls = models.JSONField(default=list)

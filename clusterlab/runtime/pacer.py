@@ -12,7 +12,7 @@ import msgspec
 
 from clusterlab.runtime import limits
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.lab.anticipation import Countdown
+from simulation.lab.countdowns import Countdown
 
 SPEEDS = (0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 8.0, 12.0, 30.0, 60.0, 100.0)
 SOFT_LANDING: Duration = 1_500

@@ -10,9 +10,9 @@ from typing import Any
 
 from clusterlab.runtime.mailbox import Message
 from simulation.kernel.reasons import Refused
-from simulation.kubectl.commands.session import DONE
+from simulation.kubectl.session import DONE
 from simulation.lab.lab import Lab
-from simulation.lab.lines import handle_line
+from simulation.lab.terminal_input import handle_line
 
 log = logging.getLogger(__name__)
 

@@ -17,7 +17,7 @@ from django.db import transaction
 
 from clusterlab.runtime import limits, models
 from clusterlab.runtime.archive import Fenced
-from simulation.lab.conditions import Observer, Watch
+from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.genesis import ENGINE, STATE
 from simulation.lab.lab import Lab
 

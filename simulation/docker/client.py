@@ -7,17 +7,18 @@ commands. Any other command becomes an invocation, which the caller drives in la
 
 from collections.abc import Callable
 
-from simulation.docker import build, moving, others, running, texts
-from simulation.docker.finding import find_container, get_server
-from simulation.docker.grammar import DockerError, ParsedCommand, parse
+from simulation.containers import engine
+from simulation.docker import formatter
+from simulation.docker.commands import build, lifecycle, pull_push, system
+from simulation.docker.commands.lifecycle import STOP_TIMEOUT
+from simulation.docker.commands.read_only import READ_ONLY_COMMANDS, needs_invocation
 from simulation.docker.invocation import STDERR, Invocation, Step, StepHandler, Task
-from simulation.docker.reads import READ_ONLY_COMMANDS, needs_invocation
-from simulation.docker.running import STOP_TIMEOUT
+from simulation.docker.lookup import find_container, get_server
+from simulation.docker.parser import DockerError, ParsedCommand, parse
 from simulation.kernel.reasons import Refused
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
-from simulation.machines import engine
-from simulation.machines.machines import Machine
+from simulation.machines.machine import Machine
 from simulation.machines.room import Room
 
 NAME = "docker"
@@ -30,36 +31,36 @@ STEPS: dict[str, StepHandler] = {
     "build/export": build.export_image,
     "build/next": build.run_instruction,
     "build/stands": build.finish_base_image,
-    "context use": others.context_use,
-    "create": running.create,
-    "exec": running.execute,
-    "follow": running.attach,
-    "gone": running.wait_until_stopped,
-    "kill": running.kill,
-    "login": others.login,
-    "logout": others.logout,
-    "logs": running.follow_logs,
-    "not started": running.report_start_failures,
-    "pause": running.pause,
-    "prune": others.prune_containers,
-    "prune images": moving.prune_images,
-    "prune volumes": others.prune_volumes,
-    "pull": moving.pull,
-    "push": moving.push,
-    "reclaimed": others.print_reclaimed_space,
-    "rename": running.rename,
-    "rm": running.remove,
-    "rmi": moving.remove_image,
-    "run": running.run,
-    "say": running.report_started,
-    "start": running.start,
-    "stats": others.watch_stats,
-    "stop": running.stop,
-    "tag": moving.tag,
-    "unpause": running.unpause,
-    "volume create": others.volume_create,
-    "volume rm": others.volume_remove,
-    "wait": running.wait,
+    "context use": system.context_use,
+    "create": lifecycle.create,
+    "exec": lifecycle.execute,
+    "follow": lifecycle.attach,
+    "gone": lifecycle.wait_until_stopped,
+    "kill": lifecycle.kill,
+    "login": system.login,
+    "logout": system.logout,
+    "logs": lifecycle.follow_logs,
+    "not started": lifecycle.report_start_failures,
+    "pause": lifecycle.pause,
+    "prune": system.prune_containers,
+    "prune images": pull_push.prune_images,
+    "prune volumes": system.prune_volumes,
+    "pull": pull_push.pull,
+    "push": pull_push.push,
+    "reclaimed": system.print_reclaimed_space,
+    "rename": lifecycle.rename,
+    "rm": lifecycle.remove,
+    "rmi": pull_push.remove_image,
+    "run": lifecycle.run,
+    "say": lifecycle.report_started,
+    "start": lifecycle.start,
+    "stats": system.watch_stats,
+    "stop": lifecycle.stop,
+    "tag": pull_push.tag,
+    "unpause": lifecycle.unpause,
+    "volume create": system.volume_create,
+    "volume rm": system.volume_remove,
+    "wait": lifecycle.wait,
 }
 
 ONE_BY_ONE = ("kill", "pause", "rm", "rmi", "unpause", "volume rm", "wait")
@@ -137,7 +138,7 @@ def run_read_only(room: Room, words: tuple[str, ...]) -> ReadResult:
         call = parse(words)
         if call.verb == "exec" and not call.on("detach"):
             # An exec that writes nothing returns immediately.
-            said = running.exec_result(get_server(room, call), call)
+            said = lifecycle.exec_result(get_server(room, call), call)
             return (
                 ReadResult(waits=True)
                 if said.written
@@ -188,7 +189,7 @@ def resume_invocation(room: Room, invocation: Invocation) -> StepResult:
                 invocation.steps = []
             pause = 0
         except Refused as refused:
-            task.complain(texts.limit_message(refused.reason))
+            task.complain(formatter.limit_message(refused.reason))
             invocation.steps, pause = [], 0
         if pause:
             return StepResult(tuple(task.lines), pause)

@@ -6,14 +6,14 @@ requests: an engine finishes a request even if the client is interrupted.
 
 from collections.abc import Callable
 
-from simulation.docker.finding import get_container
-from simulation.docker.grammar import ParsedCommand
+from simulation.containers.build import Stage
+from simulation.containers.engine import engine_of
+from simulation.docker.lookup import get_container
+from simulation.docker.parser import ParsedCommand
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Bytes, Duration, Instant
-from simulation.machines.building import Stage
-from simulation.machines.containers import Container, EngineState, ImageOperation
-from simulation.machines.engine import engine_of
-from simulation.machines.machines import Machine
+from simulation.machines.engine_state import Container, EngineState, ImageOperation
+from simulation.machines.machine import Machine
 from simulation.machines.room import Room
 
 STDOUT, STDERR = "stdout", "stderr"

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from simulation.docker.grammar import DockerError, not_simulated_error
+from simulation.docker.parser import DockerError, not_simulated_error
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 

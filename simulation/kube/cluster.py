@@ -16,7 +16,7 @@ from simulation.kube.settings import Settings
 from simulation.kube.store.events import EventLog
 from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import Change, Store
-from simulation.machines.machines import CONTROL_PLANE, ON, WORKER
+from simulation.machines.machine import CONTROL_PLANE, ON, WORKER
 from simulation.machines.room import Room
 
 

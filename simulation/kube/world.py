@@ -11,44 +11,55 @@ from weakref import ref
 
 import msgspec
 
+from simulation.containers import engine, server_fill, virtual_machines
+from simulation.containers.images.web_servers import WebResponse
+from simulation.containers.script_analysis import Asking
 from simulation.kernel.calendar import Calendar
+from simulation.kernel.change_tracker import ChangeTracker
 from simulation.kernel.dice import Dice
-from simulation.kernel.marks import ChangeTracker
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Timeline
 from simulation.kernel.units import Duration, Instant
 from simulation.kube import controllers
-from simulation.kube.api import definitions, health, kubernetes_service, reads, servers, watches
-from simulation.kube.api.built_in_roles import BINDING, ROLE
+from simulation.kube.api import health, kubernetes_service, reads, server, watches
 from simulation.kube.api.health import ServerHealth, ServerHealthState
-from simulation.kube.api.servers import Api, ApiState
+from simulation.kube.api.rbac.bootstrap_policy import BINDING, ROLE
+from simulation.kube.api.registry import custom_resources
+from simulation.kube.api.server import Api, ApiState
 from simulation.kube.api.watches import Watch, Watches, WatchesState
-from simulation.kube.controllers import heartbeats, leader_election, leases, manager
-from simulation.kube.controllers.heartbeats import Heartbeats, HeartbeatsState
-from simulation.kube.controllers.leader_election import LeaderElection, LeaderElectionState
-from simulation.kube.controllers.manager import ControllerManager, ManagerState
+from simulation.kube.controllers import leases
+from simulation.kube.controllers.framework import heartbeats, leader_election, manager
+from simulation.kube.controllers.framework.heartbeats import Heartbeats, HeartbeatsState
+from simulation.kube.controllers.framework.leader_election import (
+    LeaderElection,
+    LeaderElectionState,
+)
+from simulation.kube.controllers.framework.manager import ControllerManager, ManagerState
 from simulation.kube.etcd import leadership
 from simulation.kube.etcd.group import RaftGroup
 from simulation.kube.etcd.leadership import LeadershipObserver, LeadershipState
 from simulation.kube.etcd.state import RaftGroupState
-from simulation.kube.faults import aftermath, control_plane, disks, power, processes
-from simulation.kube.faults import members as membership
-from simulation.kube.faults.aftermath import FaultImpact
+from simulation.kube.faults import control_plane, disks, impact, membership, power, processes
 from simulation.kube.faults.cluster import FaultsCluster
-from simulation.kube.faults.members import Members, MembersState
-from simulation.kube.kubelet import files, kubelet, liveness, pages, pressure, timers
-from simulation.kube.kubelet.stages import ProgramResult, ScriptResult
+from simulation.kube.faults.impact import FaultImpact
+from simulation.kube.faults.membership import Members, MembersState
+from simulation.kube.kubelet import apiserver_liveness, eviction, kubelet, timer_handlers
+from simulation.kube.kubelet.checkpoint import compact_kubelet_state, restore_kubelet_state
+from simulation.kube.kubelet.pod_state import ProgramResult, ScriptResult
+from simulation.kube.kubelet.programs import web_server
 from simulation.kube.kubelet.state import Kubelets, KubeletsState
-from simulation.kube.kubelet.stored import compact_kubelet_state, restore_kubelet_state
-from simulation.kube.network import clients, lanes, metrics_paths, policies, solving
-from simulation.kube.network.metrics import MetricsApi
-from simulation.kube.network.remembering import (
+from simulation.kube.kubelet.volumes import filesystem
+from simulation.kube.network import policies, service_colors
+from simulation.kube.network.checkpoint import (
     PackedProxyCaches,
     pack_proxy_caches,
     unpack_proxy_caches,
 )
+from simulation.kube.network.metrics import api
+from simulation.kube.network.metrics.server import MetricsApi
+from simulation.kube.network.routes import Traffic
 from simulation.kube.network.state import TrafficState
-from simulation.kube.network.traffic import Traffic
+from simulation.kube.network.traffic import clients, solver
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.scheduler import scheduler
@@ -59,12 +70,9 @@ from simulation.kube.store.events import EventLog, EventLogState
 from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import Change, Store, StoreState, compact_for_checkpoint
 from simulation.kube.store.writes import Refused
-from simulation.machines import engine, filling, virtual
 from simulation.machines.cables import Links, LinksState
-from simulation.machines.machines import Machine
+from simulation.machines.machine import Machine
 from simulation.machines.room import ExternalState
-from simulation.machines.shell import Asking
-from simulation.machines.web_servers import WebResponse
 from simulation.raft.roles import Role
 
 
@@ -119,7 +127,7 @@ class World(FaultsCluster):
         self.links = Links(dice, state.links)
         self.outside = state.outside
         self.store = Store(state.store)
-        self.kinds = definitions.custom_kinds(self.store)
+        self.kinds = custom_resources.custom_kinds(self.store)
         """Those that its CustomResourceDefinitions bring."""
         self.api = Api(state.api)
         self.server_health = ServerHealth(state.server_health)
@@ -158,12 +166,12 @@ class World(FaultsCluster):
         self.placement: dict[str, list[str]] = {}
         self.observers: list[Callable[[Change], None]] = []
         self.handlers: dict[str, Callable[[World, Event], None]] = {
-            **servers.HANDLERS,
+            **server.HANDLERS,
             **power.HANDLERS,
             **disks.HANDLERS,
             **heartbeats.HANDLERS,
             **leadership.HANDLERS,
-            **{purpose: _marked(handler) for purpose, handler in timers.HANDLERS.items()},
+            **{purpose: _marked(handler) for purpose, handler in timer_handlers.HANDLERS.items()},
             **kubernetes_service.HANDLERS,
             **manager.HANDLERS,
             **membership.HANDLERS,
@@ -171,10 +179,10 @@ class World(FaultsCluster):
             **watches.HANDLERS,
             **scheduler.HANDLERS,
             **health.HANDLERS,
-            **solving.HANDLERS,
+            **solver.HANDLERS,
             **engine.HANDLERS,
-            **filling.HANDLERS,
-            **virtual.HANDLERS,
+            **server_fill.HANDLERS,
+            **virtual_machines.HANDLERS,
             **dict.fromkeys(CONSENSUS_PURPOSES, _consensus_event),
         }
         self.replies: dict[str, Callable[..., None]] = {
@@ -232,7 +240,7 @@ class World(FaultsCluster):
         return self.kubelets.works(self, node)
 
     def liveness_fails_at(self, node: str, container: str, since: Instant) -> Instant | None:
-        return liveness.liveness_failure_time(self, node, container, since)
+        return apiserver_liveness.liveness_failure_time(self, node, container, since)
 
     def requests_served(self, pod: str) -> list[tuple[str, int]]:
         routes = self.traffic.state.routes
@@ -257,15 +265,15 @@ class World(FaultsCluster):
             self.heartbeats.add(self, change.key, self.now)
         if change.kind == "Node" and change.new is None:
             self.heartbeats.remove(change.key)
-        if change.kind == definitions.CRD_KIND:
+        if change.kind == custom_resources.CRD_KIND:
             self.kinds.clear()
-            self.kinds.update(definitions.custom_kinds(self.store))
+            self.kinds.update(custom_resources.custom_kinds(self.store))
         if change.kind == "PersistentVolume":
-            files.reclaim_volume_files(self.machines, self.outside.written, change)
+            filesystem.reclaim_volume_files(self.machines, self.outside.written, change)
         if change.kind in ("Deployment", "Node"):
-            aftermath.update_impact(self)
+            impact.update_impact(self)
         kubernetes_service.on_change(self, change)
-        lanes.on_service_changed(self, change)
+        service_colors.on_service_changed(self, change)
 
     def reality_changed(self, cause: int = 0, before_ticks: bool = False) -> None:
         if self.control_plane():
@@ -302,16 +310,16 @@ class World(FaultsCluster):
         self.traffic.serves_otherwise(self, pod)
 
     def asked_from(self) -> set[str]:
-        return solving.machines_routing_traffic(self)
+        return solver.machines_routing_traffic(self)
 
     def page(self, pod: Pod, port: int, path: str, client: str = "") -> WebResponse | None:
-        return pages.serve_from_pod(self, pod, port, path, client)
+        return web_server.serve_from_pod(self, pod, port, path, client)
 
     def traffic_solved(self) -> None:
-        aftermath.update_impact(self)
+        impact.update_impact(self)
 
     def memory_taken(self, node: str, owner: str = "") -> None:
-        pressure.on_usage_increased(self, node, owner)
+        eviction.on_usage_increased(self, node, owner)
 
     def shutdown_done(self, node: str) -> None:
         power.lose_power(self, node)
@@ -343,7 +351,7 @@ class World(FaultsCluster):
         control_plane.stop_component(self, node, process, cause)
 
     def liveness_failed(self, node: str, container: str, text: str) -> None:
-        liveness.fail_liveness_probe(self, node, container, text)
+        apiserver_liveness.fail_liveness_probe(self, node, container, text)
 
     def set_load(
         self, route: str, rps: int, shape: str = "", over: Duration = 0, keeps: bool = False
@@ -355,7 +363,7 @@ class World(FaultsCluster):
         return MetricsApi(self)
 
     def aggregated(self, path: str) -> dict[str, Any] | Refused | None:
-        return metrics_paths.serve_metrics_path(self, path)
+        return api.serve_metrics_path(self, path)
 
     def watch_connected(self, watch: Watch) -> None:
         self.marks.add(watch.name)
@@ -368,7 +376,7 @@ class World(FaultsCluster):
     def watch_lost(self, watch: Watch) -> None:
         self.marks.add(watch.name)
         if watch.name in self.machines:
-            solving.freeze_proxy_cache(self, watch.name)
+            solver.freeze_proxy_cache(self, watch.name)
             kubelet.on_disconnected(self, watch.name)
 
     def heard(self, watch: Watch, changes: list[Change]) -> None:
@@ -383,7 +391,7 @@ class World(FaultsCluster):
             if False in are_routed:
                 self.marks.add(watch.name)
             if True in are_routed:
-                solving.schedule_proxy_sync(self, watch.name)
+                solver.schedule_proxy_sync(self, watch.name)
 
     def relisted(self, watch: Watch) -> None:
         if watch.name == manager.PROCESS:
@@ -393,7 +401,7 @@ class World(FaultsCluster):
         else:
             self.marks.add(watch.name)
             kubelet.on_relist(self, watch.name)
-            solving.schedule_proxy_sync(self, watch.name)
+            solver.schedule_proxy_sync(self, watch.name)
 
     def lease_won(self, lease: str, holder: str) -> None:
         part = self.manager if lease == manager.PROCESS else self.scheduler

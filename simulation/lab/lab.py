@@ -17,22 +17,23 @@ from simulation.kernel.limits import EVENTS_PER_INSTANT_MAX
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
-from simulation.kube.api.structured import migrate_objects
+from simulation.kube.api.registry.migration import migrate_objects
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.world import World, WorldState
-from simulation.kubectl.commands.session import SessionsState
-from simulation.kubectl.sessions.sessions import attach_terminal
-from simulation.lab import birth, migrations
-from simulation.lab.anticipation import Countdown, next_countdown
+from simulation.kubectl.session import SessionsState
+from simulation.lab import migrations
 from simulation.lab.commands import Command
-from simulation.lab.foresight import step_end
+from simulation.lab.countdowns import Countdown, next_countdown
 from simulation.lab.genesis import ENGINE, STATE, Genesis
 from simulation.lab.limits import ACTORS_KEPT_MAX, REFUSALS_KEPT_MAX
-from simulation.lab.notable import is_notable
-from simulation.lab.renewal import upgrade_world
+from simulation.lab.notable_events import is_notable
+from simulation.lab.setup import initial_world
+from simulation.lab.step_limit import step_end
+from simulation.lab.upgrade import upgrade_world
+from simulation.terminal.sessions.manager import attach_terminal
 
 if TYPE_CHECKING:
-    from simulation.lab.conditions import Observer
+    from simulation.lab.conditions.observer import Observer
 
 CHECKPOINT_FILTERS = [
     {
@@ -132,9 +133,9 @@ class Lab:
     @classmethod
     def create(cls, genesis: Genesis) -> "Lab":
         """Create a lab and let its cluster settle until it opens."""
-        world = birth.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
+        world = initial_world.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
         lab = cls(genesis, world)
-        lab.advance(birth.OPENS_AT)
+        lab.advance(initial_world.OPENS_AT)
         return lab
 
     @classmethod

@@ -5,22 +5,22 @@ from typing import Any
 
 from simulation.kernel.messages import collect_messages, messages_in_output
 from simulation.kernel.reasons import Refused
-from simulation.kube.api.manifests.codec import to_json, to_yaml
 from simulation.kube.api.reads import lookup_object
+from simulation.kube.api.serialization.codec import to_json, to_yaml
 from simulation.kube.network.policies import isolating_policies
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
-from simulation.kubectl import terminal
-from simulation.kubectl.commands.remembering import get_last_applied
-from simulation.kubectl.shell.home import prompt_fields
-from simulation.kubectl.shell.lines import MANIFEST_SUFFIXES
-from simulation.lab.edge import require_serializable
+from simulation.kubectl.cmd.last_applied import get_last_applied
+from simulation.lab.etcd_log import describe_log_index
+from simulation.lab.input_validation import require_serializable
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
-from simulation.lab.lines import handle_line
-from simulation.lab.log_entries import describe_log_index
+from simulation.lab.terminal_input import handle_line
+from simulation.shell.command_line import MANIFEST_SUFFIXES
+from simulation.terminal import terminal
+from simulation.terminal.hosts.workstation import prompt_fields
 
 
 def answer(lab: Lab, question: dict[str, Any]) -> Any:

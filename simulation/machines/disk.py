@@ -4,7 +4,7 @@ import msgspec
 
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Bytes
-from simulation.machines.containers import EngineState, HistoryEntry, Image, Layer, LayerProgress
+from simulation.machines.engine_state import EngineState, HistoryEntry, Image, Layer, LayerProgress
 from simulation.machines.limits import CACHE_STEPS_MAX, IMAGES_MAX
 
 

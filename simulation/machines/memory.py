@@ -6,7 +6,7 @@ kernel kills the process that uses the most (mm/oom_kill.c).
 """
 
 from simulation.kernel.units import Bytes
-from simulation.machines.machines import SYSTEM_MEMORY, Machine, Process
+from simulation.machines.machine import SYSTEM_MEMORY, Machine, Process
 
 
 def used_bytes(machine: Machine) -> Bytes:

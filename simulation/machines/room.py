@@ -8,8 +8,8 @@ from simulation.kernel.records import State
 from simulation.kernel.timeline import Timeline
 from simulation.kernel.units import Instant
 from simulation.machines.cables import Links
-from simulation.machines.containers import Image
-from simulation.machines.machines import SERVER, VIRTUAL, Machine
+from simulation.machines.engine_state import Image
+from simulation.machines.machine import SERVER, VIRTUAL, Machine
 
 
 class ExternalState(State):

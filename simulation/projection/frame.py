@@ -12,20 +12,20 @@ from simulation.kernel.reasons import Refused
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.indexes import PODS_BY_NODE
-from simulation.kubectl.shell.home import list_home
-from simulation.lab import birth
 from simulation.lab.lab import Lab
 from simulation.lab.limits import STORY_MAX
-from simulation.lab.notable import is_notable, severity_of
+from simulation.lab.notable_events import is_notable, severity_of
+from simulation.lab.setup import initial_world
 from simulation.projection import rows, servers
-from simulation.projection.changes import Delta, Rows, Tables, compute_delta, update_rows
-from simulation.projection.clocks import clocks_row
+from simulation.projection.autoscalers import autoscaler_rows
+from simulation.projection.deltas import Delta, Rows, Tables, compute_delta, update_rows
+from simulation.projection.dirty_set import DirtySet, DirtyTracker
+from simulation.projection.fault_clocks import clocks_row
 from simulation.projection.history import History
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
-from simulation.projection.news import DirtySet, DirtyTracker
 from simulation.projection.pods import PodTable
-from simulation.projection.scaling import autoscaler_rows
 from simulation.projection.tiles import TileTable
+from simulation.terminal.hosts.workstation import list_home
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -108,7 +108,9 @@ class FrameFolder:
             "link": links,
             "story": self._tell(),
             "settings": {
-                "lab": rows.settings_row(world, genesis.scenario, genesis.seed, birth.OPENS_AT)
+                "lab": rows.settings_row(
+                    world, genesis.scenario, genesis.seed, initial_world.OPENS_AT
+                )
             },
         }
         texts = list_home(world)
@@ -206,7 +208,7 @@ class FrameFolder:
                     "system": _is_system(entry.subject),
                 }
                 self._story[str(entry.id)] = row
-                if row["notable"] and entry.at >= birth.OPENS_AT:
+                if row["notable"] and entry.at >= initial_world.OPENS_AT:
                     self.history.mark(str(entry.id), row)
         self._told = ledger.next_id - 1
         self._forget()

@@ -9,7 +9,7 @@ from typing import Any
 
 from simulation.kernel.units import Instant
 from simulation.lab.limits import HISTORY_MARKS_MAX, HISTORY_SAMPLES_MAX
-from simulation.projection.changes import Tables
+from simulation.projection.deltas import Tables
 
 Sample = dict[str, Any]
 MARKED = ("at", "reason", "level")

@@ -4,9 +4,9 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.objects.pod import Pod
 from simulation.projection import rows
-from simulation.projection.changes import Row, Rows, update_rows
-from simulation.projection.news import DirtySet
-from simulation.projection.places import SlotAllocator
+from simulation.projection.deltas import Row, Rows, update_rows
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.slots import SlotAllocator
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

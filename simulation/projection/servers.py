@@ -5,8 +5,11 @@ Everything is the actual state, except for a container's state, which is what it
 
 from typing import TYPE_CHECKING, Any
 
-from simulation.machines import disk, dockerfile, engine, machines, memory, published, virtual
-from simulation.machines.containers import (
+from simulation.containers import dockerfile, engine, published_ports, virtual_machines
+from simulation.containers.images.profiles import parse_reference, profile_of
+from simulation.machines import disk, memory
+from simulation.machines import machine as machines_machine
+from simulation.machines.engine_state import (
     SHORT_ID_LENGTH,
     Container,
     EngineState,
@@ -14,8 +17,7 @@ from simulation.machines.containers import (
     ImageOperation,
     Layer,
 )
-from simulation.machines.images import parse_reference, profile_of
-from simulation.machines.machines import BOOTING, SYSTEM_MEMORY, Machine
+from simulation.machines.machine import BOOTING, SYSTEM_MEMORY, Machine
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -77,7 +79,7 @@ def _virtual(world: "World") -> Rows:
     rows: Rows = {}
     slots: dict[str, int] = {}
     for name, machine in world.machines.items():
-        if machine.role != machines.VIRTUAL:
+        if machine.role != machines_machine.VIRTUAL:
             continue
         slots[machine.host] = slots.get(machine.host, -1) + 1
         program = profile_of(machine.program, world.dice).memory
@@ -91,7 +93,7 @@ def _virtual(world: "World") -> Rows:
             "slot": slots[machine.host],
             "state": "running" if machine.is_on else machine.power,
             "ready_at": machine.ready_at if machine.power == BOOTING else None,
-            "serves": virtual.is_serving(world, machine),
+            "serves": virtual_machines.is_serving(world, machine),
         }
     return rows
 
@@ -115,7 +117,7 @@ def _container(world: "World", machine: Machine, each: Container) -> Row:
         "layers": [layer.id[:SHORT_ID_LENGTH] for layer in image.layers],
         "state": each.state,
         "alive": process is not None,
-        "serves": published.is_container_serving(world, machine, each),
+        "serves": published_ports.is_container_serving(world, machine, each),
         "slot": each.slot,
         "memory": process.memory if process is not None else 0,
         "takes": _takes(world, machine, each),

@@ -14,10 +14,10 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_ready
 from simulation.projection import rows
-from simulation.projection.changes import Row, Rows, update_rows
+from simulation.projection.deltas import Row, Rows, update_rows
+from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import UNWELL_PODS_TOLD_MAX
-from simulation.projection.news import DirtySet
-from simulation.projection.places import SlotAllocator
+from simulation.projection.slots import SlotAllocator
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -5,29 +5,29 @@ from collections.abc import Callable
 
 from simulation.kernel.limits import EVENTS_PER_INSTANT_MAX
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
-from simulation.kubectl import pipes, terminal
-from simulation.kubectl.commands import docker, forwarding
-from simulation.kubectl.commands.session import DONE, WAITING, SessionsState
-from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import parse
-from simulation.kubectl.output.forms import split_stderr
-from simulation.kubectl.sessions.sessions import attach_terminal
-from simulation.kubectl.sessions.telling import WATCHES
-from simulation.kubectl.shell import request
-from simulation.kubectl.shell.home import home_relative
-from simulation.kubectl.shell.lines import BASH_C, with_status
+from simulation.kubectl.cli.parser import parse
+from simulation.kubectl.cmd import port_forward
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import split_stderr
+from simulation.kubectl.session import DONE, WAITING, SessionsState
 from simulation.lab import commands
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.words import VERBS, parse_action, to_commands
-from simulation.lab.conditions import Observer
+from simulation.lab.conditions.observer import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab, RefusedCommand
-from simulation.lab.notable import severity_of
+from simulation.lab.notable_events import severity_of
 from simulation.scenarios.catalogue import content_of, with_control_plane
 from simulation.scenarios.encodings import UnsupportedEncoding
 from simulation.scenarios.examples import with_examples
 from simulation.scenarios.script import MORE, PROMPT, Script, ScriptError, Statement, parse_duration
-from simulation.scenarios.telling import format_clock, format_reason
+from simulation.scenarios.story_format import format_clock, format_reason
+from simulation.shell.command_line import BASH_C, with_status
+from simulation.terminal import pipelines, terminal
+from simulation.terminal.hosts.workstation import home_relative
+from simulation.terminal.programs import docker, request
+from simulation.terminal.sessions.manager import attach_terminal
+from simulation.terminal.sessions.status import WATCHES
 
 CREATED_AT = 1_763_942_400
 """Monday, 24 November 2025: a script prints the same dates whenever it is played."""
@@ -137,8 +137,8 @@ class Player:
     def _terminal(self, statement: Statement) -> None:
         words = list(statement.words)
         if self.status and "$?" in statement.text:
-            words = pipes.split_line(with_status(statement.text, self.status))
-        if pipes.is_session(words):
+            words = pipelines.split_line(with_status(statement.text, self.status))
+        if pipelines.is_session(words):
             self._session(statement, words)
             return
         sessions = self.lab.world.sessions
@@ -184,7 +184,7 @@ class Player:
             self._tell()
             if session.stage == DONE:
                 break
-            if session.stage == WAITING and session.goal == forwarding.GOAL:
+            if session.stage == WAITING and session.goal == port_forward.GOAL:
                 # It keeps running in the background during the following lines.
                 return
             due = self.lab.next_due()
@@ -218,7 +218,7 @@ class Player:
                 files |= self.file(name) or {}
             return files
         files |= self._beside(words)
-        for place, part in enumerate(pipes.split_pipeline(words)):
+        for place, part in enumerate(pipelines.split_pipeline(words)):
             for name in self._named(part):
                 # What comes through a pipe is no file.
                 if name in files or (name == "-" and place):
@@ -239,7 +239,7 @@ class Player:
         """Return the files that a command names."""
         if words[0] == "cat":
             return words[1:]
-        if words[0] not in pipes.KUBECTL_NAMES:
+        if words[0] not in pipelines.KUBECTL_NAMES:
             return []
         call = parse(tuple(words))
         named = [name for value in call.values("filename") for name in value.split(",")]

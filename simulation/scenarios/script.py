@@ -9,22 +9,23 @@ import re
 from collections.abc import Iterator
 
 from simulation.docker import client as docker
-from simulation.docker import files
+from simulation.docker import workdir
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.controllers import RECONCILERS
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl import pipes, terminal
-from simulation.kubectl.grammar.durations import parse_duration as duration
-from simulation.kubectl.grammar.errors import CommandError, NotSimulatedError
-from simulation.kubectl.grammar.parse import parse
-from simulation.kubectl.shell import home, request
-from simulation.kubectl.shell.builtins import BUILTINS
+from simulation.kubectl.cli.durations import parse_duration as duration
+from simulation.kubectl.cli.parser import parse
+from simulation.kubectl.errors import CommandError, NotSimulatedError
 from simulation.lab.commands.words import VERBS, parse_action
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios.catalogue import DEFAULT, content_of, names
 from simulation.scenarios.limits import LINES_MAX
+from simulation.shell.builtins.registry import BUILTINS
+from simulation.terminal import pipelines, terminal
+from simulation.terminal.hosts import workstation
+from simulation.terminal.programs import request
 
 SEED = 7
 PROGRESS = re.compile(r"#\d+ ")
@@ -175,14 +176,14 @@ def _statement(
         else:
             raise ScriptError(number, f"the here-document is missing its closing {heredoc[1]} line")
         stdin = "\n".join(body) + "\n"
-        if command.split()[0] not in (*pipes.KUBECTL_NAMES, "cat", docker.NAME):
+        if command.split()[0] not in (*pipelines.KUBECTL_NAMES, "cat", docker.NAME):
             # Only those commands get the text as the file "-". For the others, the shell reads it.
             text = f"{command}\n{stdin}{heredoc[1]}"
     try:
-        words = tuple(pipes.split_line(text))
+        words = tuple(pipelines.split_line(text))
     except CommandError as problem:
         raise ScriptError(number, problem.text) from None
-    words, behind = pipes.split_background(words)
+    words, behind = pipelines.split_background(words)
     verb = words[0] if words else ""
     statement = Statement(number, command, verb, words, stdin, behind)
     if verb in TERMINAL_COMMANDS:
@@ -200,8 +201,8 @@ def _statement(
 
 def _check_kubectl(statement: Statement) -> None:
     try:
-        first = pipes.split_pipeline(list(statement.words))[0]
-        if first[0] in pipes.KUBECTL_NAMES:
+        first = pipelines.split_pipeline(list(statement.words))[0]
+        if first[0] in pipelines.KUBECTL_NAMES:
             parse(tuple(first))
     except NotSimulatedError:
         # No mistake of who wrote it: the line says so when its turn comes, and the rest is played.
@@ -220,12 +221,12 @@ SCRIPT_VERBS = {
 TERMINAL_COMMANDS = tuple(
     name
     for name in (
-        *pipes.KUBECTL_NAMES,
+        *pipelines.KUBECTL_NAMES,
         *terminal.PROGRAMS,
-        *home.PROGRAMS,
+        *workstation.PROGRAMS,
         *BUILTINS,
         docker.NAME,
-        *files.NAMES,
+        *workdir.NAMES,
     )
     if name not in SCRIPT_VERBS
 )

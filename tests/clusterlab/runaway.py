@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from typing import Any
 
-from simulation.kubectl.sessions.sessions import SessionManager
 from simulation.lab import queries
+from simulation.terminal.sessions.manager import SessionManager
 
 LINE = ["kubectl", "create", "configmap", "runaway"]
 

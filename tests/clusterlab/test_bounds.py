@@ -41,7 +41,7 @@ from clusterlab.runtime.web import daphne
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands
-from simulation.lab.anticipation import Countdown
+from simulation.lab.countdowns import Countdown
 from simulation.lab.genesis import ENGINE, STATE
 from tests.clusterlab.running import PATIENCE_S, ROOT
 

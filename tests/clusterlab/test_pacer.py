@@ -8,10 +8,10 @@ from clusterlab.runtime import limits, pacer
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
-from simulation.lab.anticipation import Countdown
+from simulation.lab.countdowns import Countdown
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.projection.clocks import clocks_row
+from simulation.projection.fault_clocks import clocks_row
 from simulation.scenarios.catalogue import DEFAULT, content_of
 
 TURN_S = 0.1

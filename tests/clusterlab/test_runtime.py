@@ -10,7 +10,7 @@ from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
 from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
-from tests.simulation.kube.api.test_definitions import CRD, applied, cron_tab
+from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}

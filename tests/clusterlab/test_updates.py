@@ -24,8 +24,8 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import genesis, migrations
 from simulation.lab import lab as lab_module
-from simulation.lab.birth import OPENS_AT
 from simulation.lab.migrations import Tree
+from simulation.lab.setup.initial_world import OPENS_AT
 from tests.stored import SAMPLES, Sample, StoredLab
 
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -16,7 +16,7 @@ from random import Random
 from simulation.kernel.budget import time_slices
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.commands.session import DONE
+from simulation.kubectl.session import DONE
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab

@@ -2,7 +2,7 @@
 
 import json
 
-from simulation.kubectl import pipes
+from simulation.terminal import pipelines
 
 KINDS = ("Gadget", "Widget")
 
@@ -67,4 +67,4 @@ def deletions(kind: str) -> tuple[str, ...]:
 
 def command(line: str) -> dict:
     """Return the command that types a line."""
-    return {"do": "kubectl", "argv": pipes.split_line(line)}
+    return {"do": "kubectl", "argv": pipelines.split_line(line)}

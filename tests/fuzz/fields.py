@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from simulation.kube.api.manifests.known_fields import element_type, struct_fields
+from simulation.kube.api.schema.known_fields import element_type, struct_fields
 from tests.fuzz.lines import VALUES, texts
 
 NUMBERS = (0, 1, 2, 3, 5, 10, 30, 80, 8080, 65535, 100_000, 2**31 - 1, 2**53, 2**63 - 1, -1)

@@ -16,14 +16,14 @@ from typing import Any
 import yaml
 
 from simulation.kernel.reasons import Refused
-from simulation.kubectl.commands import plans, reads
+from simulation.kubectl.cmd import read_verbs, session_verbs
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from simulation.scenarios import examples
 from tests.simulation.kubectl.terminals import a_lab
 
 INTERNAL = "(InternalError): an error on the server ("
-VERBS = sorted({*reads.READ_HANDLERS, *plans.PLANNERS})
+VERBS = sorted({*read_verbs.READ_HANDLERS, *session_verbs.PLANNERS})
 WORDS = (
     (
         "² ٣ -1 0 99999999999999999999 1e400 \u202e \u200b \x1b[31m \0 / // . .. - -- = a= =b a=b a- * {} [ ] "

@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from simulation.kube.etcd import rest, silence
-from simulation.kube.etcd import wires as consensus_air
+from simulation.kube.etcd import quiescence, ticker
+from simulation.kube.etcd import transport as consensus_air
 from simulation.kube.kubelet import outages
-from simulation.machines import machines
+from simulation.machines import machine as machines_machine
 from simulation.raft import elections, quorum, replication
 from simulation.raft.log import Log
 from simulation.raft.member import LEADER_MESSAGE_HANDLERS, Member
@@ -130,8 +130,8 @@ def _hear_late(*given: Any) -> int | None:
     return None if heard is None else heard - 300
 
 
-def _keep_processes(machine: machines.Machine, now: int) -> list[machines.Process]:
-    machine.power, machine.since = machines.OFF, now
+def _keep_processes(machine: machines_machine.Machine, now: int) -> list[machines_machine.Process]:
+    machine.power, machine.since = machines_machine.OFF, now
     return []
 
 
@@ -146,7 +146,7 @@ _maybe_append = Log.maybe_append
 _step = Member.step
 _handle_append = replication.handle_append
 _accept_newer_term = Member._accept_newer_term
-_last_beat_heard = silence.last_heartbeat_received
+_last_beat_heard = quiescence.last_heartbeat_received
 
 BUGS: dict[str, tuple[Patch, ...]] = {
     "votes twice in a term": ((elections, "handle_vote_request", _vote_twice),),
@@ -188,18 +188,18 @@ DIRECTED_BUGS: dict[str, tuple[Patch, ...]] = {
 
 SILENT_BUGS: dict[str, tuple[Patch, ...]] = {
     "computes when a heartbeat was heard, and is wrong": (
-        (silence, "last_beat_heard", _hear_late),
-        (rest, "last_beat_heard", _hear_late),
+        (quiescence, "last_beat_heard", _hear_late),
+        (ticker, "last_beat_heard", _hear_late),
     ),
     "forgets who answered while the group was silent": (
-        (silence, "_wake_leader", lambda *_: None),
+        (quiescence, "_wake_leader", lambda *_: None),
     ),
 }
 """What is wrong with the elision of heartbeats; found by comparing with a group that ticks."""
 
 LAB_BUGS: dict[str, tuple[Patch, ...]] = {
     "lets programs run without power": (
-        (machines, "switch_off", _keep_processes),
+        (machines_machine, "switch_off", _keep_processes),
         (outages, "power_off", lambda *_: None),
     ),
     "hears through cables that are cut": ((consensus_air, "is_open", _hear_through_cuts),),

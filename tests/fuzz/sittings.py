@@ -23,10 +23,10 @@ from typing import Any
 
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kube.api.manifests.codec import to_json
+from simulation.kube.api.serialization.codec import to_json
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
-from simulation.projection.changes import apply
+from simulation.projection.deltas import apply
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.examples import attach_examples
 from tests.fuzz import fields

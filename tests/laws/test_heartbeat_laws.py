@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from simulation.kernel.units import SECOND
-from simulation.kube.controllers.heartbeats import (
+from simulation.kube.controllers.framework.heartbeats import (
     SEEN_AFTER,
     Heartbeats,
     HeartbeatsState,

@@ -9,13 +9,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from simulation.kernel.units import SECOND
-from simulation.kubectl import pipes
 from simulation.lab import commands
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.projection.changes import apply, compute_delta, merge, reverse
+from simulation.projection.deltas import apply, compute_delta, merge, reverse
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
+from simulation.terminal import pipelines
 from tests.fuzz import custom_kinds
 
 MACHINES = ["cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-3", "worker-4"]
@@ -73,7 +73,7 @@ BUSY = (
 def _grown_busy(seed: int) -> bytes:
     lab = opened(seed)
     for line in BUSY:
-        command = {"do": "kubectl", "argv": pipes.split_line(line)}
+        command = {"do": "kubectl", "argv": pipelines.split_line(line)}
         lab.submit(commands.parse(command), line, "somebody")
     lab.advance(lab.now + 20 * SECOND)
     return lab.freeze()

@@ -9,7 +9,7 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.lab import commands, queries
-from simulation.lab.conditions import Observer, Stop, Watch
+from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 from tests.laws.test_lab_laws import newborn

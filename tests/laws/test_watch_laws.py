@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
-from simulation.lab.conditions import Observer, Stop, Watch
+from simulation.lab.conditions.observer import Observer, Stop, Watch
 from simulation.lab.lab import Lab
 from tests.laws.test_lab_laws import JOURNALS, SEEDS, opened
 

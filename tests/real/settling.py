@@ -12,9 +12,9 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.api.manifests.codec import from_json, to_json
-from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.controllers.manager import Note, Reconciler, SyncContext
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.api.serialization.codec import from_json, to_json
+from simulation.kube.controllers.framework.manager import Note, Reconciler, SyncContext
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished, is_terminating

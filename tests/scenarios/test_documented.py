@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from simulation.kubectl import terminal
-from simulation.kubectl.grammar.verbs import VERBS as KUBECTL_VERBS
-from simulation.kubectl.shell import home
+from simulation.kubectl.cli.verbs import VERBS as KUBECTL_VERBS
 from simulation.lab.commands.words import VERBS
 from simulation.scenarios.player import Player
 from simulation.scenarios.script import HEADERS, SCRIPT_VERBS, parse_script
+from simulation.terminal import terminal
+from simulation.terminal.hosts import workstation
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 PAGE = (DOCS / "scripts.md").read_text(encoding="utf-8")
@@ -54,6 +54,10 @@ def test_every_line_that_there_is_stands_there() -> None:
 
 def test_the_terminal_page_lists_every_kubectl_command_and_program() -> None:
     page = (DOCS / "terminal.md").read_text(encoding="utf-8")
-    names = {*(verb.split()[0] for verb in KUBECTL_VERBS), *terminal.PROGRAMS, *home.PROGRAMS}
+    names = {
+        *(verb.split()[0] for verb in KUBECTL_VERBS),
+        *terminal.PROGRAMS,
+        *workstation.PROGRAMS,
+    }
 
     assert [name for name in sorted(names) if f"`{name}`" not in page] == []

@@ -15,7 +15,7 @@ from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kube.api.watches import Watches, WatchesCluster
 from simulation.kube.limits import CACHE_KEPT
-from simulation.machines.machines import process_of
+from simulation.machines.machine import process_of
 
 API_SERVER = "kube-apiserver"
 CHECK_TIMEOUT: Duration = 2 * SECOND

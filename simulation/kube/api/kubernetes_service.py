@@ -13,9 +13,9 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration
-from simulation.kube.api.manifests.defaults import with_defaults
+from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.printing.pods import node_roles
-from simulation.kube.api.servers import Reply
+from simulation.kube.api.server import Reply
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.service import (

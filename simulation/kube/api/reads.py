@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, Any
 from zlib import crc32
 
 from simulation.kernel.units import SECOND
-from simulation.kube.api import authorization, gateway_statuses, quota, service_ranges
-from simulation.kube.api.built_in_roles import BINDING, ROLE
-from simulation.kube.api.built_in_settings import built_in_config_maps
+from simulation.kube.api.admission import lab_quota
+from simulation.kube.api.rbac import authorizer
+from simulation.kube.api.rbac.bootstrap_policy import BINDING, ROLE
+from simulation.kube.api.virtual import gateway_status, service_cidrs
+from simulation.kube.api.virtual.config_maps import built_in_config_maps
 from simulation.kube.objects.config import Event, Lease, Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
@@ -48,10 +50,10 @@ def list_kind(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
     if kind in _MADE:
         return _MADE[kind](cluster)
     if kind in (ROLE, BINDING):
-        return list(authorization.list_cluster_rbac(cluster, kind).values())
+        return list(authorizer.list_cluster_rbac(cluster, kind).values())
     if kind == "ResourceQuota":
         stored = {key_of(each): each for each in cluster.store.list(ResourceQuota)}
-        made = {key_of(each): each for each in quota.list_quotas(cluster)}
+        made = {key_of(each): each for each in lab_quota.list_quotas(cluster)}
         return [(made | stored)[key] for key in sorted(made | stored)]
     if kind == "Lease":
         return sorted(
@@ -218,9 +220,9 @@ _MADE: dict[str, Callable[["ApiCluster"], list[AnyObject]]] = {
     "ComponentStatus": _component_statuses,
     "ConfigMap": _config_maps,
     "Endpoints": _endpoints,
-    "Gateway": gateway_statuses.list_gateways,
-    "GatewayClass": gateway_statuses.list_gateway_classes,
-    "HTTPRoute": gateway_statuses.list_http_routes,
-    "IPAddress": service_ranges.list_ip_addresses,
-    "ServiceCIDR": service_ranges.list_service_cidrs,
+    "Gateway": gateway_status.list_gateways,
+    "GatewayClass": gateway_status.list_gateway_classes,
+    "HTTPRoute": gateway_status.list_http_routes,
+    "IPAddress": service_cidrs.list_ip_addresses,
+    "ServiceCIDR": service_cidrs.list_service_cidrs,
 }

@@ -14,7 +14,7 @@ import msgspec
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.api.servers import Api, ServersCluster
+from simulation.kube.api.server import Api, ServersCluster
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View

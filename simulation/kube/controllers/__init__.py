@@ -5,33 +5,31 @@ Each controller has its own module or package, and controllers don't import each
 """
 
 from simulation.kube.controllers.cronjob import CronJobController
-from simulation.kube.controllers.daemonset import DaemonSetController
-from simulation.kube.controllers.deployment import DeploymentController
+from simulation.kube.controllers.daemonset.controller import DaemonSetController
+from simulation.kube.controllers.deployment.controller import DeploymentController
 from simulation.kube.controllers.disruption import DisruptionController
-from simulation.kube.controllers.endpointslice import EndpointSliceController
+from simulation.kube.controllers.endpointslice.controller import EndpointSliceController
 from simulation.kube.controllers.endpointslice_mirroring import EndpointSliceMirroringController
-from simulation.kube.controllers.ephemeral_volume import EphemeralVolumeController
-from simulation.kube.controllers.garbage import GarbageCollector
-from simulation.kube.controllers.horizontal_pod_autoscaler import (
-    HorizontalPodAutoscalerController,
-)
+from simulation.kube.controllers.garbage_collector import GarbageCollector
 from simulation.kube.controllers.ingress_status import IngressStatusWriter
-from simulation.kube.controllers.job import JobController
+from simulation.kube.controllers.job.controller import JobController
 from simulation.kube.controllers.namespace import NamespaceController
 from simulation.kube.controllers.node_lifecycle import NodeLifecycleController
-from simulation.kube.controllers.persistent_volume import PersistentVolumeController
 from simulation.kube.controllers.pod_gc import PodGarbageCollector
-from simulation.kube.controllers.provisioner import VolumeProvisioner
+from simulation.kube.controllers.podautoscaler import HorizontalPodAutoscalerController
 from simulation.kube.controllers.replicaset import ReplicaSetController
 from simulation.kube.controllers.replication_controller import ReplicationManager
 from simulation.kube.controllers.resource_quota import ResourceQuotaController
-from simulation.kube.controllers.root_certificate import RootCertificatePublisher
-from simulation.kube.controllers.service_account_tokens import TokensController
-from simulation.kube.controllers.serviceaccounts import ServiceAccountsController
-from simulation.kube.controllers.statefulset import StatefulSetController
-from simulation.kube.controllers.storage_protection import StorageProtectionController
-from simulation.kube.controllers.taint_eviction import TaintEvictionController
+from simulation.kube.controllers.root_ca_publisher import RootCertificatePublisher
+from simulation.kube.controllers.serviceaccount.controller import ServiceAccountsController
+from simulation.kube.controllers.serviceaccount.tokens_controller import TokensController
+from simulation.kube.controllers.statefulset.controller import StatefulSetController
+from simulation.kube.controllers.taint_eviction.controller import TaintEvictionController
 from simulation.kube.controllers.ttl_after_finished import TtlAfterFinishedController
+from simulation.kube.controllers.volume.ephemeral import EphemeralVolumeController
+from simulation.kube.controllers.volume.persistent_volume import PersistentVolumeController
+from simulation.kube.controllers.volume.protection import StorageProtectionController
+from simulation.kube.controllers.volume.provisioner import VolumeProvisioner
 
 RECONCILERS = (
     DeploymentController(),

@@ -1,8 +1,8 @@
 """Cluster state that kube-controller-manager uses, including the leader election leases."""
 
-from simulation.kube.controllers import heartbeats
-from simulation.kube.controllers.leader_election import ElectionCluster, LeaderElection
-from simulation.kube.controllers.manager import ControllerManager, ManagerCluster
+from simulation.kube.controllers.framework import heartbeats
+from simulation.kube.controllers.framework.leader_election import ElectionCluster, LeaderElection
+from simulation.kube.controllers.framework.manager import ControllerManager, ManagerCluster
 
 
 class ControllersCluster(ElectionCluster, ManagerCluster):

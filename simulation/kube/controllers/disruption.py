@@ -11,8 +11,8 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, Duration, Instant
-from simulation.kube.api import disruption
-from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.api.registry import disruption_budgets
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.objects.meta import Condition, LabelSelector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
@@ -23,7 +23,7 @@ from simulation.kube.rules.pods import (
     is_terminating,
     set_condition,
 )
-from simulation.kube.rules.selectors import format_go_selector
+from simulation.kube.rules.selector_format import format_go_selector
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE, owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -112,14 +112,14 @@ def _sync(
     waits: list[Duration],
 ) -> None:
     namespace = view.by(PODS_BY_NAMESPACE, budget.metadata.namespace)
-    pods = [pod for pod in namespace if disruption.covers_pod(budget, pod)]
-    wanted = disruption.expected_pod_count(budget, pods, view)
-    status = disruption.calculate_budget_status(budget, pods, wanted, now)
+    pods = [pod for pod in namespace if disruption_budgets.covers_pod(budget, pod)]
+    wanted = disruption_budgets.expected_pod_count(budget, pods, view)
+    status = disruption_budgets.calculate_budget_status(budget, pods, wanted, now)
     if is_asked or status != budget.status:
         # News of pods that a budget does not mean are none for it.
         _tell(budget, pods, wanted, tools)
     for since in status.disrupted_pods.values():
-        waits.append(max(since + disruption.DELETION_TIMEOUT + 1 - now, 1))
+        waits.append(max(since + disruption_budgets.DELETION_TIMEOUT + 1 - now, 1))
     if status == budget.status:
         return
     params: dict[str, str | int] = {
@@ -137,7 +137,7 @@ def _sync(
 def _tell(
     budget: PodDisruptionBudget,
     pods: list[Pod],
-    wanted: disruption.ExpectedPodCount,
+    wanted: disruption_budgets.ExpectedPodCount,
     tools: SyncContext,
 ) -> None:
     """Say what is odd about the pods of a budget."""

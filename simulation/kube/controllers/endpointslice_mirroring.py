@@ -12,7 +12,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.service import (

@@ -11,7 +11,8 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS, is_served
 from simulation.kube.objects.service import (
     Ingress,
     IngressClass,
@@ -20,7 +21,6 @@ from simulation.kube.objects.service import (
     LoadBalancerStatus,
 )
 from simulation.kube.rules.pods import is_ready
-from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS, is_served
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View

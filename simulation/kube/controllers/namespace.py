@@ -11,7 +11,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import Namespace, NamespaceStatus
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import Condition

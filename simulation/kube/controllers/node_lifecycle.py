@@ -12,8 +12,8 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.controllers.hearing import skip_status_updates
-from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.predicates import skip_status_updates
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod

@@ -1,6 +1,6 @@
 """ReplicaSet controller. Keeps each ReplicaSet at its desired number of pods (pkg/controller/replicaset)."""
 
-from simulation.kube.controllers.replicas import ReplicaController
+from simulation.kube.controllers.framework.replicas import ReplicaController
 from simulation.kube.objects.workload import ReplicaSet
 
 

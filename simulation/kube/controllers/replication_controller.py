@@ -3,7 +3,7 @@
 Keeps each one at its desired number of pods (pkg/controller/replication).
 """
 
-from simulation.kube.controllers.replicas import ReplicaController
+from simulation.kube.controllers.framework.replicas import ReplicaController
 from simulation.kube.objects.replication_controller import ReplicationController
 
 

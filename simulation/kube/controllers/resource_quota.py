@@ -8,9 +8,9 @@ from collections.abc import Callable, Iterable
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.api.resource_quotas import KINDS_CHARGED_ON_UPDATE, recalculate_usage
-from simulation.kube.controllers.hearing import skip_status_updates
-from simulation.kube.controllers.manager import SyncContext, SyncResult
+from simulation.kube.api.admission.resource_quotas import KINDS_CHARGED_ON_UPDATE, recalculate_usage
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.predicates import skip_status_updates
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import ResourceQuota

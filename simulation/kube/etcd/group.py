@@ -2,7 +2,7 @@
 
 A member ticks every 100 ms, at an offset specific to its machine. A message takes the latency of its link. It
 is lost if the link is cut or the receiver is off, either when it is sent or when it arrives. A quiescent
-group schedules no events (see `etcd/silence.py`); a proposal, a cut link or a power change wakes it. An
+group schedules no events (see `kube/etcd/quiescence.py`); a proposal, a cut link or a power change wakes it. An
 isolated member ticks alone and doesn't wake the others.
 
 Events within one instant are ordered: deliveries and ticks by member, then the quiescence check, then
@@ -15,8 +15,7 @@ from typing import Any
 from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Event, Phase, Timeline
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd import disks, views, wires
-from simulation.kube.etcd.rest import AFTER_ALL, Ticker
+from simulation.kube.etcd import disks, transport, views
 from simulation.kube.etcd.state import (
     ApplyCallback,
     MemberInstance,
@@ -26,6 +25,7 @@ from simulation.kube.etcd.state import (
     RestoreCallback,
     RoleChangeCallback,
 )
+from simulation.kube.etcd.ticker import AFTER_ALL, Ticker
 from simulation.kube.limits import ENTRIES_KEPT
 from simulation.raft.member import Member
 from simulation.raft.messages import NO_MEMBER, Entry, Membership, MessageType
@@ -142,7 +142,7 @@ class RaftGroup:
         very instant has yet to happen.
         """
         self._rest.wake(now - before_ticks)
-        wires.release_held_messages(self.state, self._wires, self._timeline, now)
+        transport.release_held_messages(self.state, self._wires, self._timeline, now)
         self._rest.consider(now)
 
     def slow_disk(self, name: str, fsync: Duration, now: Instant) -> None:
@@ -232,7 +232,7 @@ class RaftGroup:
         """Take a member's place away for good, with all that is on its way from and to it."""
         self._rest.wake(now)
         del self.state.instances[name]
-        wires.drop_member_messages(self.state, name)
+        transport.drop_member_messages(self.state, name)
         self._rest.consider(now)
 
     # --- questions
@@ -300,7 +300,7 @@ class RaftGroup:
                 self._synced(event.subject, event.due)
 
     def _deliver(self, flight: int, now: Instant) -> None:
-        message = wires.receive_message(self.state, self._wires, flight)
+        message = transport.receive_message(self.state, self._wires, flight)
         if message is not None:
             if message.kind is MessageType.SNAPSHOT:
                 self.state.instances[message.sender].member.report_delivered(message)
@@ -355,7 +355,7 @@ class RaftGroup:
             # As nearly always there is nothing to do but to send.
             waiting, member.outbox = member.outbox, []
             for message in waiting:
-                wires.send(self.state, self._wires, self._timeline, message, now)
+                transport.send(self.state, self._wires, self._timeline, message, now)
             return
         is_idle = False
         while not is_idle and (instance.fsync or member.has_news()):
@@ -368,7 +368,7 @@ class RaftGroup:
                 if member.role is not Role.LEADER:
                     instance.unsent, messages = list(messages), ()
             for message in messages:
-                wires.send(self.state, self._wires, self._timeline, message, now)
+                transport.send(self.state, self._wires, self._timeline, message, now)
             if ready.restored is not None and self._on_restore is not None:
                 self._on_restore(member.id, ready.restored.index, ready.restored.term, now)
             if ready.committed:
@@ -397,7 +397,7 @@ class RaftGroup:
         instance.busy_until = 0
         messages, instance.unsent = instance.unsent, []
         for message in messages:
-            wires.send(self.state, self._wires, self._timeline, message, now)
+            transport.send(self.state, self._wires, self._timeline, message, now)
         is_late, instance.missed_tick = instance.missed_tick, False
         self._let(name, lambda member: member.tick() if is_late else None, now)
         self._rest.consider(now)

@@ -10,7 +10,7 @@ import msgspec
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd.silence import Quiescence
+from simulation.kube.etcd.quiescence import Quiescence
 from simulation.raft.member import Member
 from simulation.raft.messages import Message
 from simulation.raft.roles import Role

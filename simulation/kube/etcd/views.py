@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd.silence import TickTimes, last_heartbeat_received
+from simulation.kube.etcd.quiescence import TickTimes, last_heartbeat_received
 from simulation.kube.etcd.state import MemberInstance, Network, RaftGroupState
 from simulation.kube.limits import LOG_ROWS_MAX
 from simulation.raft.messages import NO_MEMBER

@@ -3,15 +3,15 @@
 from abc import abstractmethod
 from typing import NoReturn
 
-from simulation.kernel.marks import ChangeTracker
+from simulation.kernel.change_tracker import ChangeTracker
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import Instant
-from simulation.kube.faults import aftermath
-from simulation.kube.faults.aftermath import AftermathCluster
+from simulation.kube.faults import impact
+from simulation.kube.faults.impact import AftermathCluster
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.objects.pod import Pod
 from simulation.kube.scheduler.cluster import SchedulerCluster
-from simulation.machines.machines import Machine
+from simulation.machines.machine import Machine
 
 
 class FaultsCluster(AftermathCluster, KubeletCluster, SchedulerCluster):
@@ -46,8 +46,8 @@ class FaultsCluster(AftermathCluster, KubeletCluster, SchedulerCluster):
         pod = self.store.get(Pod, str(params.get("pod", "")))
         self.marks.add(pod.spec.node_name if pod is not None else str(params.get("node", "")))
         # Without a control plane nobody listens, and so nobody falls silent.
-        if self.control_plane() and aftermath.stops_heartbeats(Reason(key, params)):
-            self.aftermath = aftermath.capture_baseline(self, self.last_fault)
+        if self.control_plane() and impact.stops_heartbeats(Reason(key, params)):
+            self.aftermath = impact.capture_baseline(self, self.last_fault)
         return self.last_fault
 
     @abstractmethod

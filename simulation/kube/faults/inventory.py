@@ -1,17 +1,17 @@
 """Machine inventory: adds, provisions and removes machines, and remembers removed ones.
 
-This module changes only the machines and what every node runs. `faults/workers.py` and `faults/members.py`
+This module changes only the machines and what every node runs. `faults/workers.py` and `kube/faults/membership.py`
 decide whether a change is allowed and record it in the story.
 """
 
 from typing import TYPE_CHECKING
 
 from simulation.kernel.reasons import Reason
-from simulation.kube.api.servers import Reply
+from simulation.kube.api.server import Reply
 from simulation.kube.limits import MACHINES_REMEMBERED_MAX
 from simulation.kube.objects.node import Node
 from simulation.kube.store.writes import Write
-from simulation.machines.machines import Machine
+from simulation.machines.machine import Machine
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster

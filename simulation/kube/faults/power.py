@@ -6,13 +6,14 @@ rejected with a reason and changes nothing.
 
 from typing import TYPE_CHECKING
 
+from simulation.containers import server_power, virtual_machines
 from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Event, Phase
 from simulation.kube.faults import control_plane
-from simulation.kube.kubelet import outages, shutdown
+from simulation.kube.kubelet import node_shutdown, outages
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.zones import POOL_LABEL
-from simulation.machines import machines, servers, virtual
+from simulation.machines import machine as machines_machine
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -29,12 +30,14 @@ def power_off(cluster: "FaultsCluster", name: str) -> None:
         _all_off(cluster, name)
         return
     machine = cluster.machine(name)
-    if machine.power == machines.OFF:
+    if machine.power == machines_machine.OFF:
         raise Refused("machine-already-off", node=name, since=machine.since)
     lose_power(cluster, name)
 
 
-def _together(cluster: "FaultsCluster", called: str) -> tuple[str, str, list[machines.Machine]]:
+def _together(
+    cluster: "FaultsCluster", called: str
+) -> tuple[str, str, list[machines_machine.Machine]]:
     """Return what machines have in common, its name, and the machines; refuse what there is none of.
 
     A pool is what the labels of nodes say, as in clouds.
@@ -50,14 +53,14 @@ def _together(cluster: "FaultsCluster", called: str) -> tuple[str, str, list[mac
     return kind, name, found
 
 
-def _pool_of(cluster: "FaultsCluster", machine: machines.Machine) -> str:
+def _pool_of(cluster: "FaultsCluster", machine: machines_machine.Machine) -> str:
     node = cluster.store.get(Node, machine.name)
     return node.metadata.labels.get(POOL_LABEL, "") if node is not None else ""
 
 
 def _all_off(cluster: "FaultsCluster", called: str) -> None:
     kind, name, found = _together(cluster, called)
-    running = [each for each in found if each.power != machines.OFF]
+    running = [each for each in found if each.power != machines_machine.OFF]
     if not running:
         raise Refused(f"{kind}-already-off", **{kind: name})
     cause = cluster.fault(f"{kind}-off", f"{kind.title()}/{name}", **{kind: name})
@@ -68,7 +71,7 @@ def _all_off(cluster: "FaultsCluster", called: str) -> None:
 
 def _all_on(cluster: "FaultsCluster", called: str) -> None:
     kind, name, found = _together(cluster, called)
-    dark = [each for each in found if each.power == machines.OFF]
+    dark = [each for each in found if each.power == machines_machine.OFF]
     if not dark:
         raise Refused(f"{kind}-already-on", **{kind: name})
     cluster.fault(f"{kind}-booting", f"{kind.title()}/{name}", **{kind: name})
@@ -83,22 +86,22 @@ def lose_power(cluster: "FaultsCluster", name: str, reason: str = "machine-off")
     cluster.reality_changed(cause)
 
 
-def _end_all(cluster: "FaultsCluster", machine: machines.Machine) -> None:
+def _end_all(cluster: "FaultsCluster", machine: machines_machine.Machine) -> None:
     """End all that runs on a machine; `reality_changed` is called once, for all that lose power together."""
     name = machine.name
     cluster.marks.add(name)
     was_on = machine.is_on
     outages.on_power_off(cluster, name)
-    machines.switch_off(machine, cluster.now)
-    servers.handle_power_off(cluster, machine)
-    if machine.role == machines.CONTROL_PLANE and was_on:
+    machines_machine.switch_off(machine, cluster.now)
+    server_power.handle_power_off(cluster, machine)
+    if machine.role == machines_machine.CONTROL_PLANE and was_on:
         control_plane.on_power_lost(cluster, name)
 
 
 def shut_down(cluster: "FaultsCluster", name: str) -> None:
     """Shut a machine down in order: its kubelet stops the pods first, if it is set up to do so."""
     machine = cluster.machine(name)
-    if machine.power == machines.OFF:
+    if machine.power == machines_machine.OFF:
         raise Refused("machine-already-off", node=name, since=machine.since)
     kubelet = cluster.kubelets.state.kubelets.get(name)
     if kubelet is not None and kubelet.is_shutting_down:
@@ -108,7 +111,7 @@ def shut_down(cluster: "FaultsCluster", name: str) -> None:
     if kubelet is None or not settled:
         lose_power(cluster, name)
     else:
-        shutdown.start_shutdown(cluster, kubelet)
+        node_shutdown.start_shutdown(cluster, kubelet)
 
 
 def power_on(cluster: "FaultsCluster", name: str) -> None:
@@ -117,34 +120,40 @@ def power_on(cluster: "FaultsCluster", name: str) -> None:
         _all_on(cluster, name)
         return
     machine = cluster.machine(name)
-    if machine.power != machines.OFF:
+    if machine.power != machines_machine.OFF:
         raise Refused("machine-already-on", node=name)
-    if machine.role == machines.VIRTUAL:
-        virtual.require_host_capacity(cluster, machine)
+    if machine.role == machines_machine.VIRTUAL:
+        virtual_machines.require_host_capacity(cluster, machine)
     cluster.fault("machine-booting", f"Machine/{name}", node=name)
-    if machine.role == machines.VIRTUAL:
-        virtual.switch_on(cluster, machine)
+    if machine.role == machines_machine.VIRTUAL:
+        virtual_machines.switch_on(cluster, machine)
         return
     _boot(cluster, machine)
 
 
-def _boot(cluster: "FaultsCluster", machine: machines.Machine) -> None:
+def _boot(cluster: "FaultsCluster", machine: machines_machine.Machine) -> None:
     cluster.marks.add(machine.name)
-    due = machines.switch_on(machine, cluster.now, cluster.settings.boot_duration, cluster.dice)
+    due = machines_machine.switch_on(
+        machine, cluster.now, cluster.settings.boot_duration, cluster.dice
+    )
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
 def booted(cluster: "FaultsCluster", event: Event) -> None:
     """A machine has booted: its services start."""
     machine = cluster.machines.get(event.subject)
-    if machine is None or machine.power != machines.BOOTING or event.data != (machine.boots,):
+    if (
+        machine is None
+        or machine.power != machines_machine.BOOTING
+        or event.data != (machine.boots,)
+    ):
         return
     told = "machine-back" if machine.boots else "machine-started"
-    machines.finish_boot(machine, cluster.now)
+    machines_machine.finish_boot(machine, cluster.now)
     cause = cluster.fault(told, f"Machine/{machine.name}", node=machine.name)
     control_plane.on_booted(cluster, machine.name)
     outages.on_boot(cluster, machine.name)
-    servers.handle_boot(cluster, machine)
+    server_power.handle_boot(cluster, machine)
     cluster.reality_changed(cause, before_ticks=True)
 
 

@@ -6,14 +6,14 @@ processes, see `faults/control_plane.py`.
 
 from typing import TYPE_CHECKING
 
+from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import control_plane
 from simulation.kube.kubelet import kubelet, outages
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
-from simulation.kube.network import solving
+from simulation.kube.network.traffic import solver
 from simulation.kube.objects.pod import Pod
-from simulation.machines import machines
-from simulation.machines.runtime import SIGKILL_EXIT_CODE
+from simulation.machines import machine as machines_machine
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -29,7 +29,7 @@ def leak_memory(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
     if pod is None:
         cluster.refuse_missing("Pod", pod_key)
     machine = cluster.machines.get(pod.spec.node_name)
-    running = machines.processes_of(machine, pod.metadata.uid) if machine else []
+    running = machines_machine.processes_of(machine, pod.metadata.uid) if machine else []
     if machine is None or not running:
         raise Refused("container-not-running", pod=pod_key)
     if not 0 < memory <= machine.memory:
@@ -47,7 +47,7 @@ def kill_container(
     if pod is None:
         cluster.refuse_missing("Pod", pod_key)
     machine = cluster.machines.get(pod.spec.node_name)
-    running = machines.processes_of(machine, pod.metadata.uid) if machine else []
+    running = machines_machine.processes_of(machine, pod.metadata.uid) if machine else []
     named = [each for each in running if not container or each.container == container]
     if machine is None or not named:
         raise Refused("container-not-running", pod=pod_key)
@@ -92,9 +92,9 @@ def start_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     cluster.reality_changed(cause)
 
 
-def _running(cluster: "FaultsCluster", name: str, process: str) -> machines.Machine:
+def _running(cluster: "FaultsCluster", name: str, process: str) -> machines_machine.Machine:
     machine = cluster.machine(name)
-    is_control_plane = machine.role == machines.CONTROL_PLANE
+    is_control_plane = machine.role == machines_machine.CONTROL_PLANE
     if process not in (*SERVICES, *(control_plane.PROCESSES if is_control_plane else ())):
         raise Refused("process-unknown", process=process, node=name)
     if not machine.is_on:
@@ -102,9 +102,9 @@ def _running(cluster: "FaultsCluster", name: str, process: str) -> machines.Mach
     return machine
 
 
-def _kill_proxy(cluster: "FaultsCluster", machine: machines.Machine, cause: int) -> None:
+def _kill_proxy(cluster: "FaultsCluster", machine: machines_machine.Machine, cause: int) -> None:
     """The rules in the kernel stay as they are. The kubelet starts the container again."""
-    solving.freeze_proxy_cache(cluster, machine.name)
+    solver.freeze_proxy_cache(cluster, machine.name)
     for key in sorted(machine.processes):
         process = machine.processes[key]
         if process.container == KUBE_PROXY:
@@ -113,14 +113,14 @@ def _kill_proxy(cluster: "FaultsCluster", machine: machines.Machine, cause: int)
 
 def _thaw_proxy(cluster: "FaultsCluster", name: str) -> None:
     if cluster.watches.connected(name):
-        solving.unfreeze_proxy_cache(cluster, name)
+        solver.unfreeze_proxy_cache(cluster, name)
 
 
 def on_watch_connected(cluster: "FaultsCluster", name: str) -> None:
     """Resume updates for a machine whose watch has reconnected, including its kube-proxy if that is running."""
     running = cluster.machines[name].processes.values()
     if any(each.container == KUBE_PROXY for each in running):
-        solving.unfreeze_proxy_cache(cluster, name)
+        solver.unfreeze_proxy_cache(cluster, name)
 
 
 def on_container_started(cluster: "FaultsCluster", name: str, container: str) -> None:
@@ -135,4 +135,4 @@ def on_container_started(cluster: "FaultsCluster", name: str, container: str) ->
 def on_container_exited(cluster: "FaultsCluster", name: str, container: str) -> None:
     """Freeze a machine's proxy rules if it no longer has a running kube-proxy."""
     if container == KUBE_PROXY and name not in cluster.traffic.state.frozen:
-        solving.freeze_proxy_cache(cluster, name)
+        solver.freeze_proxy_cache(cluster, name)

@@ -6,12 +6,13 @@ doesn't check sysctls. Follows pkg/kubelet/lifecycle/predicate.go and pkg/kubele
 
 from decimal import Decimal
 
+from simulation.kube.kubelet import eviction_ranking
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.stages import KubeletState, PodFailure
+from simulation.kube.kubelet.pod_state import KubeletState, PodFailure
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodTemplateSpec
-from simulation.kube.rules import amounts, node_pressure
-from simulation.kube.rules.daemons import check_node_eligibility
+from simulation.kube.rules import resource_list
+from simulation.kube.rules.daemonset import check_node_eligibility
 from simulation.kube.rules.pod_security import SAFE_SYSCTLS
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.taints import NO_EXECUTE, is_tolerated
@@ -32,7 +33,7 @@ def check_admission(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) ->
         # The scheduler ran these checks before it bound the pod.
         return None
     node = cluster.watches.view(cluster, kubelet.node).get(Node, kubelet.node)
-    if node is None or (pod.spec.priority or 0) >= node_pressure.CRITICAL_PRIORITY:
+    if node is None or (pod.spec.priority or 0) >= eviction_ranking.CRITICAL_PRIORITY:
         return None
     others = [run.pod for run in kubelet.pods.values() if run.stage in TAKES_ROOM]
     return _without_room(pod, node, others) or _misplaced(pod, node, others)
@@ -51,13 +52,15 @@ def _sysctl(pod: Pod) -> str:
 
 
 def _without_room(pod: Pod, node: Node, others: list[Pod]) -> PodFailure | None:
-    has = amounts.to_amounts(node.status.allocatable)
-    asked = amounts.effective_pod_amounts(pod, "requests")
-    taken = amounts.sum_amounts(amounts.effective_pod_amounts(each, "requests") for each in others)
+    has = resource_list.to_amounts(node.status.allocatable)
+    asked = resource_list.effective_pod_amounts(pod, "requests")
+    taken = resource_list.sum_amounts(
+        resource_list.effective_pod_amounts(each, "requests") for each in others
+    )
     for name in (*COUNTED, *(each for each in asked if each not in COUNTED and each in has)):
         wanted, used, room = (each.get(name, Decimal(0)) for each in (asked, taken, has))
         if wanted and used + wanted > room:
-            unit = amounts.MILLI if name == "cpu" else 1
+            unit = resource_list.MILLI if name == "cpu" else 1
             numbers = (int(each * unit) for each in (wanted, used, room))
             text = "requested: {}, used: {}, capacity: {}".format(*numbers)
             text = f"Node didn't have enough resource: {name}, {text}"

@@ -2,12 +2,12 @@
 
 from abc import abstractmethod
 
+from simulation.containers.script_analysis import Asking
 from simulation.kernel.units import Instant
 from simulation.kube.api.cluster import ApiCluster
-from simulation.kube.kubelet.stages import ProgramResult, ScriptResult
+from simulation.kube.kubelet.pod_state import ProgramResult, ScriptResult
 from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.objects.pod import Pod
-from simulation.machines.shell import Asking
 
 
 class KubeletCluster(ApiCluster):

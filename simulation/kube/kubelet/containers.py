@@ -1,37 +1,30 @@
 """Container startup: creates and starts containers and sets up their probes.
 
-See `kubelet/stopping.py` for termination and `kubelet/restarting.py` for what follows an exit. Every step
+See `kube/kubelet/termination.py` for termination and `kube/kubelet/restarts.py` for what follows an exit. Every step
 ends by setting a timer tagged with the container's attempt number. Any intervening change increments that
 number, so a stale timer does nothing.
 """
 
 import msgspec
 
+from simulation.containers import runtime
+from simulation.containers.images.profiles import START_ERROR_EXIT_CODE, Behavior
 from simulation.kernel.units import SECOND
 from simulation.kube.kubelet import (
+    entrypoint,
     environment,
-    filling,
-    held,
-    hooks,
-    mountpoints,
-    probing,
-    pulls,
-    references,
-    resizing,
-    scripts,
-    stopping,
-    waiting,
+    image_pulls,
+    pod_resize,
+    post_start,
+    termination,
 )
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.outcomes import apply_program_result
-from simulation.kube.kubelet.pages import configured_ports
-from simulation.kube.kubelet.reports import (
-    record_event,
-    start_event_series,
-    stop_event_series,
-    sync_pod_status,
+from simulation.kube.kubelet.container_timers import (
+    random_duration,
+    schedule_exit_detection,
+    set_container_timer,
 )
-from simulation.kube.kubelet.stages import (
+from simulation.kube.kubelet.pod_state import (
     CONTAINER_STAGES,
     START_TIME,
     ContainerRun,
@@ -44,18 +37,22 @@ from simulation.kube.kubelet.stages import (
     phase_of,
     spec_of,
 )
-from simulation.kube.kubelet.steps import (
-    random_duration,
-    schedule_exit_detection,
-    set_container_timer,
+from simulation.kube.kubelet.prober import worker
+from simulation.kube.kubelet.programs import file_growth, wait_loops
+from simulation.kube.kubelet.programs.exits import apply_program_result
+from simulation.kube.kubelet.programs.web_server import configured_ports
+from simulation.kube.kubelet.status.status_manager import (
+    record_event,
+    start_event_series,
+    stop_event_series,
+    sync_pod_status,
 )
+from simulation.kube.kubelet.volumes import mount_errors, references, setup_retry
 from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pods import TERMINAL_PHASES
-from simulation.kube.rules.programs import infer_process
 from simulation.kube.store.events import Recurrence
-from simulation.machines import runtime
-from simulation.machines.images import START_ERROR_EXIT_CODE, Behavior
-from simulation.machines.machines import process_key
+from simulation.machines.machine import process_key
 
 replace = msgspec.structs.replace
 
@@ -99,7 +96,7 @@ def _added_are_begun(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun
 
 
 def _begin(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
-    if pulls.ensure_image(cluster, kubelet, run, each):
+    if image_pulls.ensure_image(cluster, kubelet, run, each):
         start_container(cluster, kubelet, run, each)
     sync_pod_status(cluster, kubelet, run)
 
@@ -108,12 +105,12 @@ def start_container(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
     """Create and start a container whose image is present."""
-    if held.block_on_config_error(cluster, kubelet, run, each):
+    if setup_retry.block_on_config_error(cluster, kubelet, run, each):
         return
     each.attempt += 1
     each.stage = "starting"
     wait = random_duration(cluster, START_TIME, "container start", run, each.name)
-    wait += hooks.post_start_time(spec_of(run, each.name))
+    wait += post_start.post_start_time(spec_of(run, each.name))
     set_container_timer(cluster, kubelet, run, each, "kubelet/started", wait)
 
 
@@ -145,18 +142,18 @@ def on_container_started(
     each.stage, each.started, each.ready = "running", cluster.now, False
     each.image = container.image
     record_event(cluster, run, "Normal", "Created", "Container created")
-    trouble = behaviour.trouble or mountpoints.check_mounts(cluster, kubelet, run, each, container)
+    trouble = behaviour.trouble or mount_errors.check_mounts(cluster, kubelet, run, each, container)
     if trouble:
         _never_ran(cluster, kubelet, run, each, trouble)
         return
     record_event(cluster, run, "Normal", "Started", "Container started")
     wanted = runtime.ContainerConfig(run.uid, run.key, each.name, container.image, run.ip)
-    cpu = resizing.base_cpu_usage(container, behaviour)
+    cpu = pod_resize.base_cpu_usage(container, behaviour)
     runtime.start(cluster.machines[kubelet.node], wanted, behaviour, cluster.now, cluster.dice, cpu)
     words = behaviour.looks_up
     each.answer = cluster.looked_up(run.pod, words) if words else None
-    scripts.run_entrypoint(cluster, kubelet, run, each, container, behaviour)
-    scripts.store_post_start_files(cluster, kubelet, run, each)
+    entrypoint.run_entrypoint(cluster, kubelet, run, each, container, behaviour)
+    entrypoint.store_post_start_files(cluster, kubelet, run, each)
     if each.is_server:
         container = effective_spec(run, each)
         behaviour = infer_process(container, cluster.dice)
@@ -166,10 +163,10 @@ def on_container_started(
         process.ports, process.serves_from = behaviour.ports, cluster.now + behaviour.ready_after
     schedule_program_timers(cluster, kubelet, run, each, apply_program_result(each, behaviour))
     if behaviour.waits is not None:
-        waiting.start_wait_loop(cluster, kubelet, run, each, behaviour.waits)
+        wait_loops.start_wait_loop(cluster, kubelet, run, each, behaviour.waits)
     each.is_starting = container.startup_probe is not None
-    probing.start_probes(cluster, kubelet, run, each, container, behaviour)
-    resizing.apply_allocation_on_start(cluster, run, each)
+    worker.start_probes(cluster, kubelet, run, each, container, behaviour)
+    pod_resize.apply_allocation_on_start(cluster, run, each)
     cluster.memory_taken(kubelet.node, run.uid)
     cluster.container_started(kubelet.node, each.name)
     pod = cluster.store.get(Pod, run.key) if behaviour.asks else None
@@ -177,8 +174,8 @@ def on_container_started(
         cluster.client_started(pod, each.name, behaviour.asks)
     cluster.serves_otherwise(run.key)
     replace_if_outdated(cluster, kubelet, run, each)
-    if each.stage == "running" and hooks.post_start_fails(container, behaviour):
-        hooks.on_post_start_failed(cluster, kubelet, run, each)
+    if each.stage == "running" and post_start.post_start_fails(container, behaviour):
+        post_start.on_post_start_failed(cluster, kubelet, run, each)
     start_next_containers(cluster, kubelet, run)
     sync_pod_status(cluster, kubelet, run)
 
@@ -226,7 +223,7 @@ def schedule_program_timers(
     behaviour: Behavior,
 ) -> None:
     """Set timers for the actions that a container's program takes on its own."""
-    filling.grow_files(cluster, kubelet, run, each)
+    file_growth.grow_files(cluster, kubelet, run, each)
     for what, wait in runtime.upcoming_events(behaviour, each.started, cluster.now):
         set_container_timer(cluster, kubelet, run, each, f"kubelet/{what}", wait)
 
@@ -262,11 +259,11 @@ def on_probe_failed(
     record_event(cluster, run, "Normal", "Killing", text)
     own = probe.rest.get("terminationGracePeriodSeconds")
     grace = (
-        stopping.grace_period_of(run)
+        termination.grace_period_of(run)
         if own is None
-        else stopping.grace_period_from_seconds(int(own))
+        else termination.grace_period_from_seconds(int(own))
     )
-    stopping.terminate_container(cluster, kubelet, run, each, grace)
+    termination.terminate_container(cluster, kubelet, run, each, grace)
 
 
 def end_process(
@@ -309,7 +306,9 @@ def replace_if_outdated(
         text = f"Container {each.name} definition changed, will be restarted"
         record_event(cluster, run, "Normal", "Killing", text)
         each.is_redefined = True
-        stopping.terminate_container(cluster, kubelet, run, each, stopping.grace_period_of(run))
+        termination.terminate_container(
+            cluster, kubelet, run, each, termination.grace_period_of(run)
+        )
     elif each.stage in FAILING_STAGES:
         each.attempt += 1
         each.stage, each.pull_failures = "waiting", 0

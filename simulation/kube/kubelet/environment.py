@@ -11,14 +11,14 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from simulation.containers.substitution import substitute
+from simulation.formats.quantities import int_value, milli_value
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.store.view import View
 from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
-from simulation.machines.machines import Machine
-from simulation.machines.quantities import int_value, milli_value
-from simulation.machines.substitution import substitute
+from simulation.machines.machine import Machine
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 EXPANDED = re.compile(r"\$\$|\$\(([^()]+)\)")

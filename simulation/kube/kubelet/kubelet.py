@@ -10,42 +10,41 @@ from collections.abc import Sequence
 
 from msgspec import UNSET
 
+from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.kernel.timeline import Datum
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.kubelet import (
     admission,
     containers,
-    held,
-    mirrors,
-    node_status,
-    pressure,
-    references,
-    refreshing,
-    resizing,
-    stopping,
+    eviction,
+    mirror_pods,
+    pod_resize,
+    termination,
 )
+from simulation.kube.kubelet.active_deadline import schedule_deadline
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.deadlines import schedule_deadline
-from simulation.kube.kubelet.mirrors import (
+from simulation.kube.kubelet.mirror_pods import (
     is_orphaned_mirror,
     link_mirror_pod,
     manifest_pod,
     write_mirror_pod,
 )
-from simulation.kube.kubelet.reports import (
-    forget_pod,
-    on_status_observed,
-    stop_event_series,
-    sync_pod_status,
-)
-from simulation.kube.kubelet.stages import (
+from simulation.kube.kubelet.pod_state import (
     SANDBOX_TIME,
     STATUS_RETRY,
     ContainerRun,
     KubeletState,
     PodRun,
 )
-from simulation.kube.kubelet.status import generate_pod_status
+from simulation.kube.kubelet.status import node_status
+from simulation.kube.kubelet.status.pod_status import generate_pod_status
+from simulation.kube.kubelet.status.status_manager import (
+    forget_pod,
+    on_status_observed,
+    stop_event_series,
+    sync_pod_status,
+)
+from simulation.kube.kubelet.volumes import references, refresh, setup_retry
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -53,7 +52,6 @@ from simulation.kube.rules.pods import MIRROR_ANNOTATION, is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.writes import Committed, Refused, Result
-from simulation.machines.runtime import SIGKILL_EXIT_CODE
 
 LIST_TIME: Duration = SECOND
 """From the start of a kubelet until it has listed its pods."""
@@ -75,11 +73,11 @@ def on_watch_events(cluster: KubeletCluster, node: str, changes: Sequence[Change
             has_room = has_room or change.new is None
         elif change.kind in references.KINDS:
             may_go_on = True
-            refreshing.on_config_changed(cluster, kubelet, change)
+            refresh.on_config_changed(cluster, kubelet, change)
     if may_go_on:
-        held.schedule_setup_retries(cluster, kubelet)
+        setup_retry.schedule_setup_retries(cluster, kubelet)
     if has_room:
-        resizing.retry_pending_resizes(cluster, kubelet)
+        pod_resize.retry_pending_resizes(cluster, kubelet)
 
 
 def _heard_pod(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -> None:
@@ -121,7 +119,7 @@ def on_relist(cluster: KubeletCluster, node: str) -> None:
         vanished(cluster, kubelet, kubelet.pods[uid])
     for pod in pods:
         _sync(cluster, kubelet, pod, ())
-    held.schedule_setup_retries(cluster, kubelet)
+    setup_retry.schedule_setup_retries(cluster, kubelet)
     found = view.get(Node, node)
     node_status.on_node_updated(cluster, kubelet, found if isinstance(found, Node) else None)
 
@@ -165,20 +163,20 @@ def _sync(
         admit_pod(cluster, kubelet, pod, causes)
         return
     was_deleted = run.pod.metadata.deletion_timestamp is not None
-    before, old_grace = run.pod, stopping.grace_period_of(run)
+    before, old_grace = run.pod, termination.grace_period_of(run)
     on_status_observed(run, pod)
-    if run.shown is not UNSET and not refreshing.is_semantically_equal(before, pod):
-        refreshing.refresh_volumes(run.shown, cluster.now)
+    if run.shown is not UNSET and not refresh.is_semantically_equal(before, pod):
+        refresh.refresh_volumes(run.shown, cluster.now)
     if pod.spec != before.spec:
-        resizing.on_resources_changed(cluster, kubelet, run, before)
+        pod_resize.on_resources_changed(cluster, kubelet, run, before)
     if pod.metadata.deletion_timestamp is not None:
         if not was_deleted:
             run.causes = causes or run.causes
             _delete(cluster, kubelet, run)
         elif not cluster.kubelets.works(cluster, kubelet.node):
             run.neglected = True
-        elif run.stage == "stopping" and stopping.grace_period_of(run) < old_grace:
-            stopping.stop_pod(cluster, kubelet, run)
+        elif run.stage == "stopping" and termination.grace_period_of(run) < old_grace:
+            termination.stop_pod(cluster, kubelet, run)
     elif pod.spec != before.spec and cluster.kubelets.works(cluster, kubelet.node):
         containers.on_images_changed(cluster, kubelet, run, before)
         schedule_deadline(cluster, kubelet, run)
@@ -204,13 +202,13 @@ def admit_pod(
     )
     run.take(pod)
     verdict = (
-        pressure.check_pressure_admission(kubelet, pod)
-        or pressure.check_pod_capacity(cluster, kubelet)
+        eviction.check_pressure_admission(kubelet, pod)
+        or eviction.check_pod_capacity(cluster, kubelet)
         or admission.check_admission(cluster, kubelet, pod)
     )
     kubelet.pods[run.uid] = run
     if verdict is not None and not run.is_static and pod.metadata.deletion_timestamp is None:
-        pressure.reject_pod(cluster, kubelet, run, verdict)
+        eviction.reject_pod(cluster, kubelet, run, verdict)
         return
     if not cluster.kubelets.works(cluster, kubelet.node):
         # "Skipping pod synchronization": it begins when the container runtime answers.
@@ -233,7 +231,7 @@ def create_sandbox(
     """Set up a pod's sandbox, or wait for what the pod needs on the node."""
     stop_event_series(cluster, run)
     run.attempt += 1
-    if held.block_on_volume_error(cluster, kubelet, run):
+    if setup_retry.block_on_volume_error(cluster, kubelet, run):
         run.stage = "admitted"
         return
     run.stage = "sandbox"
@@ -258,7 +256,7 @@ def _delete(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None
     elif run.verdict is not None and run.stage == "stopped":
         clean_up_pod(cluster, kubelet, run)
     elif run.stage in ("admitted", "sandbox", "started"):
-        stopping.stop_pod(cluster, kubelet, run)
+        termination.stop_pod(cluster, kubelet, run)
 
 
 def vanished(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
@@ -272,7 +270,7 @@ def vanished(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
     elif not cluster.kubelets.works(cluster, kubelet.node):
         run.neglected = True
     elif run.stage != "stopping":
-        stopping.stop_pod(cluster, kubelet, run)
+        termination.stop_pod(cluster, kubelet, run)
 
 
 def answered(
@@ -335,6 +333,6 @@ def kill_container_process(
 
 REPLIES = {
     "kubelet/answered": answered,
-    **mirrors.REPLIES,
+    **mirror_pods.REPLIES,
     **node_status.REPLIES,
 }

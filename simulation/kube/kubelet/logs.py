@@ -6,10 +6,12 @@ when it began serving, how many requests it receives now and how it exited.
 
 from collections.abc import Iterator
 
+from simulation.containers.images.profiles import Behavior
+from simulation.containers.logs import LogLine, generate_log
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.reaching import logs_error
-from simulation.kube.kubelet.stages import (
+from simulation.kube.kubelet.connectivity import logs_error
+from simulation.kube.kubelet.pod_state import (
     ContainerRun,
     ProgramResult,
     WaitLoopState,
@@ -17,12 +19,10 @@ from simulation.kube.kubelet.stages import (
 )
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod
-from simulation.kube.rules.programs import infer_process
+from simulation.kube.rules.container_process import infer_process
 from simulation.kube.store.writes import Refused
-from simulation.machines.images import Behavior
 from simulation.machines.limits import LOG_LINES_MAX
-from simulation.machines.logs import LogLine, generate_log
-from simulation.machines.machines import process_key
+from simulation.machines.machine import process_key
 
 WAITING = {
     "ErrImagePull": "image can't be pulled",

@@ -6,21 +6,25 @@ power. `kubelet/containers.py` and `kubelet/kubelet.py` decide what a pod needs 
 """
 
 from simulation.kernel.timeline import Event
-from simulation.kube.kubelet import (
-    manifest_folder,
-    node_status,
-    pressure,
-    resizing,
-    resuming,
-    stopping,
-)
+from simulation.kube.kubelet import eviction, pod_resize, recovery, termination
+from simulation.kube.kubelet.active_deadline import schedule_deadline
 from simulation.kube.kubelet.cluster import KubeletCluster
-from simulation.kube.kubelet.deadlines import schedule_deadline
 from simulation.kube.kubelet.kubelet import create_sandbox, on_connected, on_relist
-from simulation.kube.kubelet.reports import record_event, stop_event_series, sync_pod_status
-from simulation.kube.kubelet.stages import ContainerExit, KubeletState, PodRun, clear_start_failure
+from simulation.kube.kubelet.pod_state import (
+    ContainerExit,
+    KubeletState,
+    PodRun,
+    clear_start_failure,
+)
 from simulation.kube.kubelet.state import KUBELET
-from simulation.kube.kubelet.status import container_id
+from simulation.kube.kubelet.static_pods import file_source
+from simulation.kube.kubelet.status import node_status
+from simulation.kube.kubelet.status.pod_status import container_id
+from simulation.kube.kubelet.status.status_manager import (
+    record_event,
+    stop_event_series,
+    sync_pod_status,
+)
 from simulation.kube.rules.pods import TERMINAL_PHASES
 
 UNKNOWN_EXIT = 255
@@ -63,7 +67,7 @@ def on_boot(cluster: KubeletCluster, node: str) -> None:
     for run in list(kubelet.pods.values()):
         if run.is_static and run.interrupted:
             _take_up(cluster, kubelet, run)
-    manifest_folder.load_manifests(cluster, node)
+    file_source.load_manifests(cluster, node)
     if cluster.watches.connected(node):
         on_connected(cluster, node)
 
@@ -114,12 +118,12 @@ def on_service_started(cluster: KubeletCluster, node: str, process: str) -> None
                 # The back-off and its reason were the old process's memory.
                 each.crash_delay = 0
                 clear_start_failure(each)
-        pressure.on_usage_increased(cluster, node)
+        eviction.on_usage_increased(cluster, node)
         for run in list(kubelet.pods.values()):
             if run.is_static and cluster.kubelets.works(cluster, node):
                 run.neglected = False
                 _pick_up(cluster, kubelet, run)
-        manifest_folder.load_manifests(cluster, node)
+        file_source.load_manifests(cluster, node)
         if cluster.watches.connected(node):
             on_connected(cluster, node)
         return
@@ -144,16 +148,16 @@ def _pick_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
     """Resume managing a pod whose processes may have kept running without a kubelet."""
     if _is_to_go(run):
         if run.stage in ("stopped", "removing"):
-            stopping.finish_termination(cluster, kubelet, run)
+            termination.finish_termination(cluster, kubelet, run)
         else:
-            stopping.stop_pod(cluster, kubelet, run)
+            termination.stop_pod(cluster, kubelet, run)
     elif run.stage in ("admitted", "sandbox"):
         create_sandbox(cluster, kubelet, run, 0)
         schedule_deadline(cluster, kubelet, run)
         sync_pod_status(cluster, kubelet, run)
     elif run.stage == "started":
-        resuming.resume_containers(cluster, kubelet, run)
-        resizing.sync_resize(cluster, kubelet, run)
+        recovery.resume_containers(cluster, kubelet, run)
+        pod_resize.sync_resize(cluster, kubelet, run)
         schedule_deadline(cluster, kubelet, run)
 
 
@@ -161,7 +165,7 @@ def _take_up(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> Non
     """Resume managing a pod whose processes died in a power loss."""
     run.interrupted = False
     if _is_to_go(run):
-        stopping.finish_termination(cluster, kubelet, run)
+        termination.finish_termination(cluster, kubelet, run)
     else:
         _recreate(cluster, kubelet, run)
 

@@ -7,7 +7,7 @@ from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import State
 from simulation.kube.cluster import Cluster
-from simulation.kube.kubelet.stages import KubeletState, actual_state_label
+from simulation.kube.kubelet.pod_state import KubeletState, actual_state_label
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodStatus
 

@@ -2,10 +2,10 @@
 
 from abc import abstractmethod
 
+from simulation.containers.images.web_servers import WebResponse
 from simulation.kube.api.cluster import ApiCluster
-from simulation.kube.network.traffic import Traffic
+from simulation.kube.network.routes import Traffic
 from simulation.kube.objects.pod import Pod
-from simulation.machines.web_servers import WebResponse
 
 
 class NetworkCluster(ApiCluster):

@@ -1,5 +1,6 @@
 """Actual state of Service endpoints, as a request from inside the cluster finds them."""
 
+from simulation.containers.images.profiles import parse_reference, profile_of
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.flows import (
     CONNECT_TIMEOUT,
@@ -10,13 +11,12 @@ from simulation.kube.network.flows import (
     Target,
 )
 from simulation.kube.network.policies import PacketFilter
-from simulation.kube.network.traffic import INGRESS_NAMESPACE
+from simulation.kube.network.policy_rules import TCP
+from simulation.kube.network.routes import INGRESS_NAMESPACE
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.isolation import TCP
 from simulation.kube.rules.pod_resources import pod_level_resources, with_actual_resources
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
-from simulation.machines import machines
-from simulation.machines.images import parse_reference, profile_of
+from simulation.machines import machine as machines_machine
 
 INGRESS_LABELS = {"app.kubernetes.io/name": "ingress-nginx"}
 BURST_PERCENT = 130
@@ -95,7 +95,9 @@ def _capacity(cluster: NetworkCluster, pod: Pod) -> int:
 def is_serving(cluster: NetworkCluster, pod: Pod, port: int | None = None) -> bool:
     """Tell whether a pod's programs listen now, on a port if one is named."""
     machine = cluster.machines.get(pod.spec.node_name)
-    return machine is not None and machines.is_serving(machine, pod.metadata.uid, cluster.now, port)
+    return machine is not None and machines_machine.is_serving(
+        machine, pod.metadata.uid, cluster.now, port
+    )
 
 
 def rps_per_core(cluster: NetworkCluster, pod: Pod) -> int:

@@ -2,7 +2,7 @@
 
 from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.records import Record
-from simulation.kube.rules.ingress.certificates import Certificate
+from simulation.kube.network.ingress.certificates import Certificate
 
 UNRESOLVED_HOST = "no-name"
 NO_RESPONSE = "no-answer"

@@ -5,10 +5,8 @@ All agents use the latest policies, even on a node that is cut off from the API 
 
 from simulation.kernel.messages import Text
 from simulation.kube.network.cluster import NetworkCluster
-from simulation.kube.objects.config import Namespace, Unsimulated
-from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.ingress.requests import USER_ADDRESS
-from simulation.kube.rules.isolation import (
+from simulation.kube.network.ingress.handler import USER_ADDRESS
+from simulation.kube.network.policy_rules import (
     EGRESS,
     INGRESS,
     TCP,
@@ -18,9 +16,11 @@ from simulation.kube.rules.isolation import (
     check_connection,
     isolates,
 )
+from simulation.kube.objects.config import Namespace, Unsimulated
+from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Change
 from simulation.machines.cables import INTERNET
-from simulation.machines.machines import process_pod_ip
+from simulation.machines.machine import process_pod_ip
 
 KIND = "NetworkPolicy"
 

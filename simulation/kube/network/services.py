@@ -9,14 +9,14 @@ from typing import Any
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import HOUR, SECOND, Duration
-from simulation.kube.objects.node import Node
-from simulation.kube.objects.service import Endpoint, EndpointSlice, Service, ServicePort
-from simulation.kube.rules.proxying import (
+from simulation.kube.network.proxy_topology import (
     ProxyEndpoint,
     ProxyLocation,
     TrafficPolicies,
     categorize_endpoints,
 )
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.service import Endpoint, EndpointSlice, Service, ServicePort
 from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
 from simulation.kube.store.view import View

@@ -2,15 +2,15 @@
 
 import msgspec
 
+from simulation.containers.script_analysis import Asking
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant, MilliCpu
+from simulation.kube.network.cpu_counters import CpuCounter
 from simulation.kube.network.flows import Rates
-from simulation.kube.network.load import LoadPattern
-from simulation.kube.network.meters import CpuCounter
+from simulation.kube.network.ingress.annotations.rate_limit import Bucket
+from simulation.kube.network.ingress.tables import IngressTables
+from simulation.kube.network.load_patterns import LoadPattern
 from simulation.kube.network.services import ServiceInfo, ServiceMap
-from simulation.kube.network.tables import IngressTables
-from simulation.kube.rules.ingress.throttling import Bucket
-from simulation.machines.shell import Asking
 
 
 class Route(State):

@@ -12,10 +12,11 @@ import msgspec
 from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
-from simulation.kube.network import dns, proxy_pages, sites
+from simulation.kube.network import proxy_health
 from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.dns import external_sites, resolver
+from simulation.kube.network.dns.pod_config import lookup_host_alias
 from simulation.kube.network.endpoints import find_pod_by_ip, resolve_target
-from simulation.kube.network.entrance import trace_ingress_request
 from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, ROUND_TRIPS, SILENT
 from simulation.kube.network.hops import (
     EMPTY_REPLY,
@@ -27,18 +28,18 @@ from simulation.kube.network.hops import (
     Request,
     Trace,
 )
-from simulation.kube.network.knowledge import get_service_map
-from simulation.kube.network.pages import attach_response
+from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS
+from simulation.kube.network.nginx.frontend import trace_ingress_request
+from simulation.kube.network.nginx.upstreams import RESPONSE_TIME
 from simulation.kube.network.policies import PacketFilter
-from simulation.kube.network.resolver import lookup_host_alias
+from simulation.kube.network.proxy_cache import get_service_map
+from simulation.kube.network.responses import attach_response
 from simulation.kube.network.services import TCP, Backend
-from simulation.kube.network.upstreams import RESPONSE_TIME
 from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_hostname
-from simulation.kube.rules.programs import infer_process
-from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS
 from simulation.machines.cables import INTERNET
-from simulation.machines.machines import (
+from simulation.machines.machine import (
     Machine,
     find_listener,
     is_serving,
@@ -88,10 +89,10 @@ def trace_from_outside(cluster: NetworkCluster, request: Request) -> Trace:
     found = (
         (request.host,)
         if _is_address(request.host)
-        else dns.lookup_external(cluster, request.host)[0]
+        else resolver.lookup_external(cluster, request.host)[0]
     )
-    if found and sites.is_external_site(found[0]):
-        return sites.serve_site(request.host, found[0], request.port, (), LOOPED_TIME)
+    if found and external_sites.is_external_site(found[0]):
+        return external_sites.serve_site(request.host, found[0], request.port, (), LOOPED_TIME)
     if not machine and _is_address(request.host) and request.host != LOAD_BALANCER_ADDRESS:
         return _no_answer([], OUTSIDE, phrase("hop-no-route", host=request.host), 0)
     if request.port not in INGRESS_PORTS:
@@ -138,7 +139,7 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
     address, spent = request.host, 0
     address = lookup_host_alias(pod, address) or address
     if not _is_address(address):
-        found = dns.lookup(cluster, pod, request.host)
+        found = resolver.lookup(cluster, pod, request.host)
         spent = found.took_ms
         server = found.server.rpartition("/")[2] or "dns"
         if not found.addresses:
@@ -221,7 +222,7 @@ def _connected(
         machine = _machine_at(cluster, address)
         if machine:
             return _at_machine(cluster, sender, machine, request, hops, spent)
-        if sites.is_external_site(address):
+        if external_sites.is_external_site(address):
             return _elsewhere(cluster, sender, request, hops, spent)
         return _answered(cluster, node, sender, Backend(address, request.port), hops, spent)
     service, front = at
@@ -247,7 +248,9 @@ def _elsewhere(
     why = sender.guard.to_address(request.host, INTERNET, request.port)
     if why or not cluster.links.both_ways(sender.place, INTERNET):
         return _no_answer(hops, name, why or phrase("hop-no-response"), spent)
-    return sites.serve_site(name, request.host, request.port, tuple(hops), spent + RESPONSE_TIME)
+    return external_sites.serve_site(
+        name, request.host, request.port, tuple(hops), spent + RESPONSE_TIME
+    )
 
 
 def _at_machine(
@@ -438,7 +441,7 @@ def _on_machine(
     there = cluster.machines[machine]
     key = find_listener(
         there, there.address, port, cluster.now
-    ) or proxy_pages.find_listening_proxy(cluster, machine, port, is_loopback)
+    ) or proxy_health.find_listening_proxy(cluster, machine, port, is_loopback)
     if not key:
         hops.append(Hop(spent + 1, machine, phrase("hop-refused")))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)

@@ -16,7 +16,7 @@ from simulation.kube.objects.config import (
     ServiceAccount,
     Unsimulated,
 )
-from simulation.kube.objects.kind import KindInfo, define_kind
+from simulation.kube.objects.kind_info import KindInfo, define_kind
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget, ResourceQuota

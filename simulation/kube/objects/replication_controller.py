@@ -9,10 +9,10 @@ from typing import Any, ClassVar
 import msgspec
 
 from simulation.kernel.records import Record
-from simulation.kube.objects.kind import define_kind
+from simulation.kube.objects.field_errors import ErrorList, invalid_value, required
+from simulation.kube.objects.kind_info import define_kind
 from simulation.kube.objects.meta import Condition, KubeObject, Labels
 from simulation.kube.objects.pod import PodTemplateSpec
-from simulation.kube.objects.wording import ErrorList, invalid_value, required
 
 replace = msgspec.structs.replace
 

@@ -1,15 +1,13 @@
 """RuntimeClass: selects a pod's container runtime and declares its overhead.
 
-Follows pkg/apis/node/validation. Its admission plugin is in `api/runtime_classes.py`.
+Follows pkg/apis/node/validation. Its admission plugin is in `kube/api/admission/runtime_classes.py`.
 """
 
 from typing import Any
 
+from simulation.formats import quantities
 from simulation.kernel.records import Record
-from simulation.kube.objects.kind import define_kind
-from simulation.kube.objects.meta import KubeObject, Labels, Resources
-from simulation.kube.objects.pod import Toleration
-from simulation.kube.objects.wording import (
+from simulation.kube.objects.field_errors import (
     NON_NEGATIVE_MESSAGE,
     ErrorList,
     invalid_value,
@@ -18,7 +16,9 @@ from simulation.kube.objects.wording import (
     validate_labels,
     validate_toleration,
 )
-from simulation.machines import quantities
+from simulation.kube.objects.kind_info import define_kind
+from simulation.kube.objects.meta import KubeObject, Labels, Resources
+from simulation.kube.objects.pod import Toleration
 
 
 class Overhead(Record):

@@ -8,8 +8,8 @@ import re
 import shlex
 from collections.abc import Iterator
 
-from simulation.kernel.captures import search
-from simulation.kernel.patterns import InvalidPattern, UnsupportedPattern
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern
+from simulation.formats.regex_captures import search
 from simulation.kernel.records import Record
 
 ZONE = "cluster.local"

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.rules.loose import get_map, get_maps, get_string
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string
 
 Json = dict[str, Any]
 

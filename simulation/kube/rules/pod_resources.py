@@ -10,9 +10,9 @@ from typing import Any
 import msgspec
 from msgspec import UNSET
 
+from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, ResourceRequirements
-from simulation.machines import quantities
 
 Amounts = dict[str, int]
 RESIZABLE = ("cpu", "memory")

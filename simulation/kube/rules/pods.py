@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from simulation.kernel.recall import memoize_by_identity
+from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.objects.meta import Condition, LabelSelector, Resources
 from simulation.kube.objects.pod import Container, Pod

@@ -9,9 +9,9 @@ import re
 from collections.abc import Iterable
 from functools import lru_cache
 
+from simulation.formats import keys, x509
+from simulation.formats.x509 import Certificate, Name
 from simulation.kube.limits import CERTIFICATE_CHARACTERS_MAX
-from simulation.machines import keys, x509
-from simulation.machines.x509 import Certificate, Name
 
 AUTHORITY: Name = (("CN", "kubernetes"),)
 KEY_SIZE = 2048

@@ -7,11 +7,12 @@ PersistentVolumes and StorageClasses are stored as written. Follows component-he
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from simulation.formats import quantities
 from simulation.kernel.records import Record
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.terms import (
+from simulation.kube.rules.label_selectors import (
     NodeTerm,
     Requirement,
     Selector,
@@ -19,7 +20,6 @@ from simulation.kube.rules.terms import (
     parse_requirements,
     selector_from_labels,
 )
-from simulation.machines import quantities
 
 Json = dict[str, Any]
 

@@ -12,8 +12,8 @@ from typing import Protocol
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.filtering import FilterResult, find_nodes_that_fit, format_fit_error
-from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Snapshot
+from simulation.kube.scheduler.filters import FilterResult, find_nodes_that_fit, format_fit_error
+from simulation.kube.scheduler.framework import NodeInfo, PodInfo, Snapshot
 from simulation.kube.scheduler.plugins.image_locality import ImageLocality
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity

@@ -12,8 +12,8 @@ and framework/preemption (pickOneNodeForPreemption).
 """
 
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.filtering import find_nodes_that_fit, format_fit_error
-from simulation.kube.scheduler.infos import BudgetInfo, NodeInfo, PodInfo, Snapshot
+from simulation.kube.scheduler.filters import find_nodes_that_fit, format_fit_error
+from simulation.kube.scheduler.framework import BudgetInfo, NodeInfo, PodInfo, Snapshot
 
 ROOM_IS_BEING_MADE = "not eligible due to a terminating pod on the nominated node."
 NOT_HELPFUL = "Preemption is not helpful for scheduling"

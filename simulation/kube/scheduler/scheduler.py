@@ -12,28 +12,28 @@ import msgspec
 
 from simulation.kernel.timeline import Datum, Event
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.api.servers import Reply
+from simulation.kube.api.server import Reply
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.volumes import NodeTopology
-from simulation.kube.scheduler.alike import EquivalenceCache
-from simulation.kube.scheduler.cycle import ScheduleResult, Unschedulable, schedule_pod
-from simulation.kube.scheduler.explain import Explanation, explain
-from simulation.kube.scheduler.hints import ClusterEvent, is_worth_requeuing
-from simulation.kube.scheduler.infos import PodInfo
-from simulation.kube.scheduler.node_table import SchedulerCache
-from simulation.kube.scheduler.pod_infos import PodInfoCache, build_pod_info, default_selector
-from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue, flush_time
-from simulation.kube.scheduler.state import AssumedPod, SchedulerState
-from simulation.kube.scheduler.turns import ActiveQueue
-from simulation.kube.scheduler.volumes import are_bound, bind_pod_volumes, with_claims
-from simulation.kube.scheduler.writing import (
+from simulation.kube.scheduler.active_queue import ActiveQueue
+from simulation.kube.scheduler.binding import (
     PROCESS,
     SCHEDULER_NAME,
     build_binding,
     handle_scheduling_failure,
     record_event,
 )
+from simulation.kube.scheduler.cache import SchedulerCache
+from simulation.kube.scheduler.conversion import PodInfoCache, build_pod_info, default_selector
+from simulation.kube.scheduler.cycle import ScheduleResult, Unschedulable, schedule_pod
+from simulation.kube.scheduler.equivalence import EquivalenceCache
+from simulation.kube.scheduler.explanation import Explanation, explain
+from simulation.kube.scheduler.framework import PodInfo
+from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue, flush_time
+from simulation.kube.scheduler.queueing_hints import ClusterEvent, is_worth_requeuing
+from simulation.kube.scheduler.state import AssumedPod, SchedulerState
+from simulation.kube.scheduler.volume_binder import are_bound, bind_pod_volumes, with_claims
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Refused, Result

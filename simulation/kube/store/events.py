@@ -13,7 +13,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import HOUR, Duration, Instant
 from simulation.kube.limits import EVENTS_KEPT_MAX
 from simulation.kube.objects.kinds import AnyObject, kind_of
-from simulation.kube.store.correlation import (
+from simulation.kube.store.event_correlator import (
     COMBINED_PREFIX,
     UNFILTERED_SOURCES,
     CorrelationEntry,

@@ -17,9 +17,9 @@ from simulation.kernel.units import Instant
 from simulation.kube.limits import CHANGES_KEPT_MAX, TOMBSTONES_MAX
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.census import PodCounts
 from simulation.kube.store.indexes import INDEXES, Index, Indexes, K
-from simulation.kube.store.siblings import PodInterner
+from simulation.kube.store.pod_counts import PodCounts
+from simulation.kube.store.pod_interner import PodInterner
 
 Objects = list[AnyObject]
 Keys = list[str]

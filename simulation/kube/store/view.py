@@ -9,8 +9,8 @@ from typing import Any, overload
 
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
-from simulation.kube.store.census import PodCategory
 from simulation.kube.store.indexes import INDEXES, Index, K
+from simulation.kube.store.pod_counts import PodCategory
 from simulation.kube.store.store import Changes, Items, Listed, Objects, Pairs, Store, kind_name
 
 

@@ -3,7 +3,13 @@
 from typing import TYPE_CHECKING
 
 from simulation.kubectl.describe.pods import format_timestamp
-from simulation.kubectl.describe.text import UNSET, Json, Lines, format_annotations, format_labels
+from simulation.kubectl.describe.tabwriter import (
+    UNSET,
+    Json,
+    Lines,
+    format_annotations,
+    format_labels,
+)
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Secret
 from simulation.kubectl.describe.pods import format_timestamp
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
     Json,

@@ -8,29 +8,29 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import charge_each
-from simulation.kube.api.manifests.codec import to_json
 from simulation.kube.api.reads import build_event, list_kind, lookup_object
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import Event
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.rules.ages import format_age_since
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import Target, parse_targets
+from simulation.kubectl.client import deprecation_warnings, fetch_targets, namespace_of
 from simulation.kubectl.describe import (
     autoscaling,
     config,
     network,
     nodes,
     pods,
-    roles,
+    rbac,
     services,
     storage,
     workloads,
 )
-from simulation.kubectl.describe.text import Json, Lines, align_columns
-from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.grammar.parse import Call
-from simulation.kubectl.grammar.resources import Target, parse_targets
-from simulation.kubectl.output.forms import Output, ResourceInfos, join_up_to_limit
-from simulation.kubectl.output.notes import object_note, object_notes
-from simulation.kubectl.reading import deprecation_warnings, fetch_targets, namespace_of
+from simulation.kubectl.describe.tabwriter import Json, Lines, align_columns
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.notes import object_note, object_notes
+from simulation.kubectl.printers.output import Output, ResourceInfos, join_up_to_limit
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -123,8 +123,8 @@ def _seen(event: Event, now: int) -> str:
 
 
 _DESCRIBERS: dict[str, Callable[["World", Json], Lines]] = {
-    "ClusterRole": roles.describe_role,
-    "ClusterRoleBinding": roles.describe_role_binding,
+    "ClusterRole": rbac.describe_role,
+    "ClusterRoleBinding": rbac.describe_role_binding,
     "ConfigMap": config.describe_configmap,
     "CronJob": workloads.describe_cronjob,
     "DaemonSet": workloads.describe_daemonset,
@@ -146,8 +146,8 @@ _DESCRIBERS: dict[str, Callable[["World", Json], Lines]] = {
     "PriorityClass": config.describe_priority_class,
     "ReplicaSet": workloads.describe_replicaset,
     "ResourceQuota": config.describe_resource_quota,
-    "Role": roles.describe_role,
-    "RoleBinding": roles.describe_role_binding,
+    "Role": rbac.describe_role,
+    "RoleBinding": rbac.describe_role_binding,
     "Secret": config.describe_secret,
     "Service": services.describe_service,
     "ServiceAccount": config.describe_service_account,

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Any
 
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     UNSET,
     Json,
     Lines,

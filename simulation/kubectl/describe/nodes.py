@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING, Any
 
+from simulation.formats import quantities
 from simulation.kernel.units import MINUTE
 from simulation.kube.api.printing.tables import node_roles
 from simulation.kube.objects.node import Node
@@ -10,7 +11,7 @@ from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kubectl.describe.pods import format_timestamp
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
     Json,
@@ -19,7 +20,6 @@ from simulation.kubectl.describe.text import (
     format_bool,
     format_labels,
 )
-from simulation.machines import quantities
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -2,10 +2,11 @@
 
 from typing import TYPE_CHECKING, Any
 
+from simulation.formats.quantities import parse_quantity, round_up
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.pods import MIRROR_ANNOTATION, qos_class
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
     Json,
@@ -16,7 +17,6 @@ from simulation.kubectl.describe.text import (
     format_selector,
 )
 from simulation.kubectl.describe.volumes import describe_volumes
-from simulation.machines.quantities import parse_quantity, round_up
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.kube.api.reads import lookup_object
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
     Json,

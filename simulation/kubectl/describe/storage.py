@@ -6,7 +6,7 @@ from simulation.kube.api.printing.config import format_access_modes
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.rules.ages import format_age_since
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
     Json,

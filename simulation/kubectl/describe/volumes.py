@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.kube.api.printing.config import format_access_modes
-from simulation.kubectl.describe.text import NONE, UNSET, Json, Lines, format_bool
+from simulation.kubectl.describe.tabwriter import NONE, UNSET, Json, Lines, format_bool
 
 Told = list[tuple[str, Any]]
 

@@ -4,18 +4,18 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.units import SECOND
 from simulation.kube.api.printing.tables import format_label_map
+from simulation.kube.controllers.deployment.revisions import has_template, revision_of
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.rules.ages import human_duration
-from simulation.kube.rules.revisions import has_template, revision_of
 from simulation.kube.store.indexes import PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
 from simulation.kubectl.describe.pods import (
     describe_controller,
     describe_pod_template,
     format_timestamp,
 )
-from simulation.kubectl.describe.text import (
+from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
     Json,

@@ -28,7 +28,7 @@ from simulation.lab.commands.machines import (
 from simulation.lab.commands.processes import KillProcess, StartProcess
 from simulation.lab.commands.servers import AddVirtual, Fill, RemoveVirtual
 from simulation.lab.commands.terminal import Cancel, Kubectl, from_button
-from simulation.lab.edge import require_serializable
+from simulation.lab.input_validation import require_serializable
 
 Command = (
     AddControlPlane

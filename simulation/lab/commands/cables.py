@@ -7,7 +7,7 @@ If `b` is omitted, a command applies to all links of `a`. With `one_way`, it app
 from typing import TYPE_CHECKING
 
 from simulation.kernel.units import Duration
-from simulation.kube.faults import cables
+from simulation.kube.faults import links
 from simulation.lab.commands.base import CommandRecord
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ class Cut(CommandRecord, frozen=True, tag="cut"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Cut."""
-        cables.cut_link(world, self.a, self.b, self.one_way)
+        links.cut_link(world, self.a, self.b, self.one_way)
 
 
 class Delay(CommandRecord, frozen=True, tag="delay"):
@@ -36,7 +36,7 @@ class Delay(CommandRecord, frozen=True, tag="delay"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Slow down."""
-        cables.delay_link(world, self.a, self.b, self.ms, self.one_way)
+        links.delay_link(world, self.a, self.b, self.ms, self.one_way)
 
 
 class Loss(CommandRecord, frozen=True, tag="loss"):
@@ -49,7 +49,7 @@ class Loss(CommandRecord, frozen=True, tag="loss"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Lose them."""
-        cables.set_packet_loss(world, self.a, self.b, self.percent, self.one_way)
+        links.set_packet_loss(world, self.a, self.b, self.percent, self.one_way)
 
 
 class Hold(CommandRecord, frozen=True, tag="hold"):
@@ -61,7 +61,7 @@ class Hold(CommandRecord, frozen=True, tag="hold"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Hold."""
-        cables.hold_link(world, self.a, self.b, self.one_way)
+        links.hold_link(world, self.a, self.b, self.one_way)
 
 
 class Release(CommandRecord, frozen=True, tag="release"):
@@ -72,7 +72,7 @@ class Release(CommandRecord, frozen=True, tag="release"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Release."""
-        cables.release_link(world, self.a, self.b)
+        links.release_link(world, self.a, self.b)
 
 
 class Heal(CommandRecord, frozen=True, tag="heal"):
@@ -83,4 +83,4 @@ class Heal(CommandRecord, frozen=True, tag="heal"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Remove the faults."""
-        cables.heal(world, self.a, self.b)
+        links.heal(world, self.a, self.b)

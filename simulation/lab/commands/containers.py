@@ -2,11 +2,11 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.docker.finding import find_container
+from simulation.containers import engine
+from simulation.docker.lookup import find_container
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import processes
 from simulation.lab.commands.base import CommandRecord
-from simulation.machines import engine
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

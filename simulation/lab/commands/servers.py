@@ -2,10 +2,10 @@
 
 from typing import TYPE_CHECKING
 
+from simulation.containers import server_fill, virtual_machines
 from simulation.kernel.reasons import Refused
 from simulation.lab.commands.base import CommandRecord
-from simulation.machines import filling, virtual
-from simulation.machines.machines import SERVER, VIRTUAL
+from simulation.machines.machine import SERVER, VIRTUAL
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -22,9 +22,9 @@ class AddVirtual(CommandRecord, frozen=True, tag="add-vm"):
         host = world.machine(self.host)
         if host.role != SERVER:
             raise Refused("not-a-server", node=self.host)
-        made = virtual.create(world, host, self.program)
+        made = virtual_machines.create(world, host, self.program)
         world.fault("machine-booting", f"Machine/{made.name}", node=made.name)
-        virtual.switch_on(world, made)
+        virtual_machines.switch_on(world, made)
 
 
 class RemoveVirtual(CommandRecord, frozen=True, tag="remove-vm"):
@@ -38,7 +38,7 @@ class RemoveVirtual(CommandRecord, frozen=True, tag="remove-vm"):
         if machine.role != VIRTUAL:
             raise Refused("not-virtual", node=self.node)
         world.fault("virtual-removed", f"Machine/{self.node}", node=self.node)
-        virtual.remove(world, machine)
+        virtual_machines.remove(world, machine)
 
 
 class Fill(CommandRecord, frozen=True, tag="fill"):
@@ -49,4 +49,4 @@ class Fill(CommandRecord, frozen=True, tag="fill"):
 
     def run(self, world: "World", id: str, actor: str) -> None:
         """Begin."""
-        filling.start_fill(world, world.machine(self.node), self.image)
+        server_fill.start_fill(world, world.machine(self.node), self.image)

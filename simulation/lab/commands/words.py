@@ -8,13 +8,12 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from simulation.formats.quantities import int_value, milli_value
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND
-from simulation.kubectl.grammar.durations import parse_duration
-from simulation.kubectl.grammar.errors import CommandError
-from simulation.kubectl.shell.request import resolve_pod_key
-from simulation.kubectl.shell.urls import parse_url
+from simulation.kubectl.cli.durations import parse_duration
+from simulation.kubectl.errors import CommandError
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.cables import Cut, Delay, Heal, Hold, Loss, Release
 from simulation.lab.commands.clients import Load, Metric
@@ -35,7 +34,8 @@ from simulation.lab.commands.processes import KillProcess, StartProcess
 from simulation.lab.commands.servers import AddVirtual, Fill, RemoveVirtual
 from simulation.lab.limits import NUMBER_DIGITS_MAX
 from simulation.machines.cables import EVERYTHING, INTERNET
-from simulation.machines.quantities import int_value, milli_value
+from simulation.terminal.programs.request import resolve_pod_key
+from simulation.terminal.programs.urls import parse_url
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

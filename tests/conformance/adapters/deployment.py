@@ -5,8 +5,10 @@ from typing import Any
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
-from simulation.kube.controllers.deployment import Rollout
-from simulation.kube.controllers.manager import SyncContext
+from simulation.kube.controllers.deployment import scaling as rules
+from simulation.kube.controllers.deployment.controller import Rollout
+from simulation.kube.controllers.deployment.revisions import REVISION
+from simulation.kube.controllers.framework.manager import SyncContext
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Container, PodSpec, PodTemplateSpec
 from simulation.kube.objects.workload import (
@@ -17,8 +19,6 @@ from simulation.kube.objects.workload import (
     ReplicaSetSpec,
     ReplicaSetStatus,
 )
-from simulation.kube.rules import deployments as rules
-from simulation.kube.rules.revisions import REVISION
 from simulation.kube.settings import Settings
 
 Given = dict[str, Any]

@@ -17,32 +17,33 @@ from simulation.kube.objects.pod import (
     PodStatus,
     ResourceRequirements,
 )
-from simulation.kube.rules.autoscaling import behaviors, pods
-from simulation.kube.rules.autoscaling.behaviors import (
+from simulation.kube.rules.autoscaling import behavior as autoscaling_behavior
+from simulation.kube.rules.autoscaling import pods
+from simulation.kube.rules.autoscaling.behavior import (
     Behavior,
     ScalingPolicy,
     ScalingRules,
     TimestampedReplicas,
 )
-from simulation.kube.rules.autoscaling.decisions import (
+from simulation.kube.rules.autoscaling.decision import (
     AutoscalerFlags,
     Scale,
     ScalingHistory,
     build_status,
     decide,
 )
-from simulation.kube.rules.autoscaling.recommendations import (
+from simulation.kube.rules.autoscaling.metric_sources import (
+    MetricContext,
+    MetricUnavailableError,
+    compute_replicas_for_metric,
+)
+from simulation.kube.rules.autoscaling.replica_calculator import (
     MetricsError,
     PodMetric,
     StartupPeriods,
     Tolerance,
 )
-from simulation.kube.rules.autoscaling.recommendations import group_pods as grouped
-from simulation.kube.rules.autoscaling.sources import (
-    MetricContext,
-    MetricUnavailableError,
-    compute_replicas_for_metric,
-)
+from simulation.kube.rules.autoscaling.replica_calculator import group_pods as grouped
 
 Given = dict[str, Any]
 
@@ -220,7 +221,7 @@ def pod_requests(given: Given) -> Given:
 
 
 def clamp_default(given: Given) -> Given:
-    found = behaviors.apply_default_limits(
+    found = autoscaling_behavior.apply_default_limits(
         given["desired"],
         given["current"],
         given["min"],
@@ -255,7 +256,7 @@ def _dated(rows: list[Given], name: str) -> tuple[TimestampedReplicas, ...]:
 
 def behavior_rate(given: Given) -> Given:
     usual = Behavior()
-    found = behaviors.apply_behavior_limits(
+    found = autoscaling_behavior.apply_behavior_limits(
         given["desired"],
         given["current"],
         given["min"],
@@ -274,7 +275,7 @@ def behavior_limit(given: Given) -> Given:
     added, removed = (changes, ()) if upwards else ((), changes)
     rules = _rules(given["rules"], ScalingRules())
     return {
-        "limit": behaviors.calculate_scale_limit(
+        "limit": autoscaling_behavior.calculate_scale_limit(
             given["current"], added, removed, NOW, rules, upwards
         )
     }
@@ -282,8 +283,8 @@ def behavior_limit(given: Given) -> Given:
 
 def stabilize_default(given: Given) -> Given:
     earlier = _dated(given["recommendations"], "replicas")
-    kept = behaviors.store_recommendation(earlier, given["desired"], NOW, None)
-    found = behaviors.stabilize_recommendation(
+    kept = autoscaling_behavior.store_recommendation(earlier, given["desired"], NOW, None)
+    found = autoscaling_behavior.stabilize_recommendation(
         given["desired"], given["desired"], earlier, NOW, None
     )
     return {"replicas": found.replicas, "log_length": len(kept)}
@@ -295,8 +296,8 @@ def stabilize_behavior(given: Given) -> Given:
         ScalingRules(window=given["up_window_s"] * SECOND),
         ScalingRules(window=given["down_window_s"] * SECOND),
     )
-    kept = behaviors.store_recommendation(earlier, given["desired"], NOW, behavior)
-    found = behaviors.stabilize_recommendation(
+    kept = autoscaling_behavior.store_recommendation(earlier, given["desired"], NOW, behavior)
+    found = autoscaling_behavior.stabilize_recommendation(
         given["desired"], given["current"], earlier, NOW, behavior
     )
     return {"replicas": found.replicas, "log_values": [each.replicas for each in kept]}
@@ -304,11 +305,13 @@ def stabilize_behavior(given: Given) -> Given:
 
 def store_events(given: Given) -> Given:
     earlier = _dated(given["events"], "change")
-    before = behaviors.replicas_changed_in_period(earlier, NOW, given["window_s"] * SECOND)
+    before = autoscaling_behavior.replicas_changed_in_period(
+        earlier, NOW, given["window_s"] * SECOND
+    )
     if given["rules"] is None:
         return {"change_in_window_before": before, "events_after": []}
     rules = _rules(given["rules"], ScalingRules())
-    after = behaviors.store_scale_event(earlier, given["new_change"], NOW, rules)
+    after = autoscaling_behavior.store_scale_event(earlier, given["new_change"], NOW, rules)
     return {
         "change_in_window_before": before,
         "events_after": [

@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.kube.network.flows import RESPONDS, Target, solve_flow
-from simulation.kube.rules.routing import PREFIX, RouteRule, match_rule
+from simulation.kube.network.ingress.routing import PREFIX, RouteRule, match_rule
 
 Given = dict[str, Any]
 

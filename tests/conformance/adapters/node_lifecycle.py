@@ -6,10 +6,10 @@ import msgspec
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
-from simulation.kube.api.mutating import mutate_object
-from simulation.kube.controllers.heartbeats import SEEN_AFTER, NodeLease
+from simulation.kube.api.admission.mutation import mutate_object
+from simulation.kube.controllers.framework.heartbeats import SEEN_AFTER, NodeLease
 from simulation.kube.controllers.node_lifecycle import POD_KEY_PREFIX, sync_no_schedule_taints
-from simulation.kube.kubelet.stages import ContainerRun, crash_delay, increase_crash_backoff
+from simulation.kube.kubelet.pod_state import ContainerRun, crash_delay, increase_crash_backoff
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Pod, PodSpec, PodStatus, Toleration
 from simulation.kube.rules import backoff, zones

@@ -13,11 +13,11 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.timeline import Timeline
 from simulation.kernel.units import SECOND
-from simulation.kube.controllers import heartbeats
-from simulation.kube.controllers.heartbeats import Heartbeats, NodeLease
-from simulation.kube.controllers.manager import Reconciler, SyncContext, SyncResult
+from simulation.kube.controllers.framework import heartbeats
+from simulation.kube.controllers.framework.heartbeats import Heartbeats, NodeLease
+from simulation.kube.controllers.framework.manager import Reconciler, SyncContext, SyncResult
 from simulation.kube.controllers.node_lifecycle import NodeLifecycleController
-from simulation.kube.controllers.taint_eviction import TaintEvictionController
+from simulation.kube.controllers.taint_eviction.controller import TaintEvictionController
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.node import Node, NodeSpec, NodeStatus, Taint

@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.kernel.units import SECOND
-from simulation.kube.rules import ranking
+from simulation.kube.controllers.framework import pod_ranking
 
 Given = dict[str, Any]
 
@@ -12,8 +12,8 @@ def _age(seconds: float | None) -> int | None:
     return None if seconds is None else round(seconds * SECOND)
 
 
-def _pod(given: Given) -> ranking.RankedPod:
-    return ranking.RankedPod(
+def _pod(given: Given) -> pod_ranking.RankedPod:
+    return pod_ranking.RankedPod(
         given["name"],
         given.get("node") or "",
         given.get("phase") or "",
@@ -32,12 +32,12 @@ def _order(difference: int) -> Given:
 
 
 def sort_active_pods(given: Given) -> Given:
-    pods = ranking.sort_for_deletion(list(map(_pod, given["pods"])), ranked=False)
+    pods = pod_ranking.sort_for_deletion(list(map(_pod, given["pods"])), ranked=False)
     return {"delete_first_order": [pod.name for pod in pods]}
 
 
 def compare_no_rank(given: Given) -> Given:
-    return _order(ranking.compare(_pod(given["a"]), _pod(given["b"]), ranked=False))
+    return _order(pod_ranking.compare(_pod(given["a"]), _pod(given["b"]), ranked=False))
 
 
 def compare_ranked(given: Given) -> Given:
@@ -46,12 +46,12 @@ def compare_ranked(given: Given) -> Given:
     if not given.get("deletion_cost_enabled", True):
         pods = [{**pod, "deletion_cost": 0} for pod in pods]
     a, b = map(_pod, pods)
-    return _order(ranking.compare(a, b, by_logarithm=by_logarithm))
+    return _order(pod_ranking.compare(a, b, by_logarithm=by_logarithm))
 
 
 def pods_to_delete(given: Given) -> Given:
     pods, related = list(map(_pod, given["pods"])), list(map(_pod, given["related"]))
-    doomed = ranking.select_pods_to_delete(pods, related, given["count"])
+    doomed = pod_ranking.select_pods_to_delete(pods, related, given["count"])
     return {"deleted_names_in_order": [pod.name for pod in doomed]}
 
 
@@ -66,7 +66,7 @@ def filter_active(given: Given) -> Given:
 
 def slow_start_batch(given: Given) -> Given:
     left, calls, successes = given["calls_that_succeed_before_failing"], 0, 0
-    for size in ranking.slow_start_batches(given["count"], given["initial_batch"]):
+    for size in pod_ranking.slow_start_batches(given["count"], given["initial_batch"]):
         calls += size
         good = min(size, left - successes)
         successes += good

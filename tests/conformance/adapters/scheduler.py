@@ -5,7 +5,7 @@ from typing import Any
 
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.terms import (
+from simulation.kube.rules.label_selectors import (
     AffinityTerm,
     NodeTerm,
     Requirement,
@@ -13,8 +13,14 @@ from simulation.kube.rules.terms import (
     SpreadConstraint,
     selector_from_labels,
 )
+from simulation.kube.scheduler.conversion import (
+    ContainerRequests,
+    effective_requests,
+    incoming_pod_requests,
+    non_zero_requests,
+)
 from simulation.kube.scheduler.cycle import format_fit_error
-from simulation.kube.scheduler.infos import (
+from simulation.kube.scheduler.framework import (
     FilterStatus,
     NodeInfo,
     PodInfo,
@@ -36,12 +42,6 @@ from simulation.kube.scheduler.plugins.node_resources import (
 )
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
 from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
-from simulation.kube.scheduler.pod_infos import (
-    ContainerRequests,
-    effective_requests,
-    incoming_pod_requests,
-    non_zero_requests,
-)
 from simulation.kube.scheduler.preemption import preempt
 
 Given = dict[str, Any]

@@ -3,19 +3,19 @@
 from typing import Any
 
 from simulation.kernel.reasons import Reason
-from simulation.kube.api.manifests.defaults import with_defaults
-from simulation.kube.api.manifests.network_checks import validate_session_affinity
-from simulation.kube.controllers.endpointslice import (
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.api.validation.networking import validate_session_affinity
+from simulation.kube.controllers.endpointslice.controller import (
     build_endpoints,
     find_target_port,
     should_be_in_endpoints,
 )
+from simulation.kube.controllers.endpointslice.reconciler import pack_endpoints
+from simulation.kube.network import proxy_topology
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Container, ContainerPort, Pod, PodIP, PodSpec, PodStatus
 from simulation.kube.objects.service import Endpoint, Service, ServicePort, ServiceSpec
-from simulation.kube.rules import proxying
-from simulation.kube.rules.slicing import pack_endpoints
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
 
@@ -106,7 +106,7 @@ def slice_sizes(given: Given) -> Given:
 
 def proxy_endpoints(given: Given) -> Given:
     candidates = [
-        proxying.ProxyEndpoint(
+        proxy_topology.ProxyEndpoint(
             each["address"],
             each["ready"],
             each["serving"],
@@ -117,13 +117,13 @@ def proxy_endpoints(given: Given) -> Given:
         )
         for each in given["endpoints"]
     ]
-    policies = proxying.TrafficPolicies(
+    policies = proxy_topology.TrafficPolicies(
         given["internal_policy"], given["external_policy"], given["externally_reachable"]
     )
-    place = proxying.ProxyLocation(
+    place = proxy_topology.ProxyLocation(
         given["node_name"], given["node_zone"], given["prefer_same_enabled"]
     )
-    choice = proxying.categorize_endpoints(candidates, policies, place)
+    choice = proxy_topology.categorize_endpoints(candidates, policies, place)
     return {
         "cluster": list(choice.cluster),
         "local": list(choice.local),

@@ -5,10 +5,10 @@ from typing import Any
 
 from simulation.kernel.units import SECOND, Duration
 from simulation.lab import commands
-from simulation.lab.expressions import Evaluator
+from simulation.lab.conditions.expressions import Evaluator
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
-from simulation.lab.lines import handle_line
+from simulation.lab.terminal_input import handle_line
 from simulation.scenarios.catalogue import content_of
 
 PATIENCE: Duration = 60 * SECOND

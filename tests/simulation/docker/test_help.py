@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.docker.grammar import VERBS
+from simulation.docker.parser import VERBS
 from tests.simulation.docker.person import Person
 
 PAGES = {*VERBS} - {"prune"} | {"container prune", "image prune", "system prune"}

@@ -3,9 +3,8 @@
 from functools import cache
 
 from simulation.kernel.units import MINUTE
-from simulation.kubectl import pipes
-from simulation.kubectl.commands.session import DONE
-from simulation.kubectl.grammar.errors import CommandError
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.session import DONE
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
@@ -13,6 +12,7 @@ from simulation.scenarios.catalogue import DEFAULT, content_of
 from simulation.scenarios.examples import with_examples
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
+from simulation.terminal import pipelines
 
 PATIENCE = 10 * MINUTE
 
@@ -45,7 +45,7 @@ def typed(
 ) -> Typed:
     """Type a line as the page does: ask first, and begin a session if the answer waits."""
     try:
-        argv = pipes.split_line(line)
+        argv = pipelines.split_line(line)
     except CommandError as problem:
         return Typed("", f"{problem.text}\n", problem.exit_code)
     body = queries.answer(lab, {"ask": "kubectl", "argv": argv})

@@ -6,10 +6,10 @@ from simulation.kernel.budget import Budget, time_slices, use_budget
 from simulation.kernel.limits import WORK_MAX
 from simulation.kernel.message_catalog import CATALOG
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl import terminal
-from simulation.kubectl.commands.session import DONE
+from simulation.kubectl.session import DONE
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
+from simulation.terminal import terminal
 from tests.fuzz.costly import DOCKER_GROWTH, LINES, PODS, doubling_environment, enter, servers_lab
 from tests.simulation.kubectl.terminals import a_lab
 

@@ -6,12 +6,12 @@ import pytest
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE
-from simulation.kube.api.admission import commit
-from simulation.kube.api.changing import dry_run_update
-from simulation.kube.api.manifests.codec import to_json
-from simulation.kube.api.patches.strategic import apply_strategic_patch
+from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
 from simulation.kube.api.reads import list_kind
-from simulation.kube.api.scaling import scale_write
+from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.api.registry.scale import scale_write
+from simulation.kube.api.registry.update import dry_run_update
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.kinds import KINDS, key_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.lab import commands, queries

@@ -4,18 +4,18 @@ import random
 
 import pytest
 
+from simulation.formats import jsonpath
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kernel.limits import WORK_MAX
-from simulation.kubectl.grammar.errors import CommandError
+from simulation.kubectl.errors import CommandError
 from simulation.kubectl.limits import (
     ARGV_WORDS_MAX,
     COLUMNS_MAX,
     LINE_CHARACTERS_MAX,
 )
-from simulation.kubectl.output import jsonpath
-from simulation.kubectl.shell import filters
-from simulation.kubectl.shell.patterns import Pattern
 from simulation.lab import queries
+from simulation.shell import filters
+from simulation.shell.regex_matcher import Pattern
 from tests.simulation.kubectl.terminals import a_lab
 
 WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from simulation.kubectl.shell.syntax import find_incomplete
 from simulation.lab import queries
+from simulation.shell.parser import find_incomplete
 from tests.simulation.kubectl.terminals import Typed, a_lab, typed
 
 NOT_HERE = ("not simulated in ClusterLab", "not available in this terminal", "command not found")

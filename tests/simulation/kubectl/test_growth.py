@@ -5,15 +5,13 @@ from typing import Any
 
 import pytest
 
-from simulation.kube.api import quota
+from simulation.kube.api.admission import lab_quota
 from simulation.kube.limits import (
     AFFINITY_TERMS_MAX,
     ANNOTATIONS_BYTES_MAX,
     OBJECT_BYTES_MAX,
     POD_BYTES_MAX,
 )
-from simulation.kubectl import terminal
-from simulation.kubectl.commands.session import Session
 from simulation.kubectl.limits import (
     LINE_BYTES_MAX,
     OUTPUT_BYTES_MAX,
@@ -22,11 +20,13 @@ from simulation.kubectl.limits import (
     SESSIONS_KEPT_MAX,
     STORY_COMMAND_MAX,
 )
-from simulation.kubectl.output import forms
-from simulation.kubectl.output.sizes import encoded_size, truncate_to_bytes
+from simulation.kubectl.printers import output
+from simulation.kubectl.printers.message_size import encoded_size, truncate_to_bytes
+from simulation.kubectl.session import Session
 from simulation.lab import commands, queries
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.lab.limits import COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
+from simulation.terminal import terminal
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 
@@ -212,7 +212,7 @@ def test_a_pod_compares_itself_with_others_in_so_many_ways():
 def test_no_more_is_printed_than_anybody_is_shown(form: str, monkeypatch: pytest.MonkeyPatch):
     lab = a_lab()
     whole = typed(lab, f"kubectl get pods -A -o {form} | grep -c uid:").stdout
-    monkeypatch.setattr(forms, "PRINTED_CHARACTERS_MAX", 20_000)
+    monkeypatch.setattr(output, "PRINTED_CHARACTERS_MAX", 20_000)
     monkeypatch.setattr(terminal, "PRINTED_CHARACTERS_MAX", 20_000)
 
     printed = typed(lab, f"kubectl get pods -A -o {form}")
@@ -237,7 +237,7 @@ def test_kinds_whose_number_makes_a_lab_slow_have_a_quota(
 ):
     lab = a_lab()
     held = len(lab.world.store.state.objects.get(kind, {}))
-    monkeypatch.setitem(quota.MAX_OBJECTS_BY_KIND, kind, held + 7)
+    monkeypatch.setitem(lab_quota.MAX_OBJECTS_BY_KIND, kind, held + 7)
     text = "---\n".join(f"kind: {kind}\nmetadata: {{name: x{n}}}\n{spec}\n" for n in range(8))
 
     said = typed(lab, "kubectl create -f a.yaml", {"a.yaml": text})

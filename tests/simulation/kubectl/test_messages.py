@@ -11,9 +11,9 @@ from simulation.kernel.limits import MESSAGE_CHARACTERS_MAX
 from simulation.kernel.message_catalog import CATALOG
 from simulation.kernel.messages import collect_messages, message
 from simulation.kernel.units import SECOND
-from simulation.kubectl import pipes
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
+from simulation.terminal import pipelines
 from tests.simulation.kubectl.terminals import a_lab
 
 
@@ -27,7 +27,7 @@ def keys(answer: dict[str, Any]) -> list[str]:
 
 def start(line: str) -> Lab:
     lab = a_lab()
-    lab.submit(commands.parse({"do": "kubectl", "argv": pipes.split_line(line)}), "s", "tester")
+    lab.submit(commands.parse({"do": "kubectl", "argv": pipelines.split_line(line)}), "s", "tester")
     return lab
 
 

@@ -10,7 +10,7 @@ import pytest
 
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.commands import plans
+from simulation.kubectl.cmd import session_verbs
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -192,7 +192,7 @@ def test_a_bug_of_ours_ends_its_session_and_is_remembered(monkeypatch: pytest.Mo
     def broken(*_: object) -> None:
         raise KeyError("nobody thought of this")
 
-    monkeypatch.setitem(plans.PLANNERS, "scale", broken)
+    monkeypatch.setitem(session_verbs.PLANNERS, "scale", broken)
     lab = a_lab()
     before = lab.world.store.digest()
 
@@ -212,7 +212,7 @@ def test_a_broken_promise_of_the_engine_is_never_passed_over(monkeypatch: pytest
     def broken(*_: object) -> None:
         raise AssertionError("worker-1 holds 5000m of 4000m CPU")
 
-    monkeypatch.setitem(plans.PLANNERS, "scale", broken)
+    monkeypatch.setitem(session_verbs.PLANNERS, "scale", broken)
 
     with pytest.raises(AssertionError, match="5000m"):
         typed(a_lab(), "kubectl scale deploy/web --replicas=2")

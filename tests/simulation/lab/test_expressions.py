@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.lab.expressions import (
+from simulation.lab.conditions.expressions import (
     TOO_COSTLY,
     Evaluator,
     ExpressionError,

@@ -5,12 +5,12 @@ from functools import cache
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.terminal import run_read_only as run
 from simulation.lab import commands
-from simulation.lab.conditions import Observer, Watch
+from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of
+from simulation.terminal.terminal import run_read_only as run
 
 
 @cache

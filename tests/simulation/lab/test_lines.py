@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from simulation.kubectl.grammar.helping import docker_help
+from simulation.kubectl.cli.help_pages import docker_help
 from simulation.lab import commands, queries
 from simulation.lab.commands.words import VERBS, parse_action
 from simulation.lab.lab import Applied

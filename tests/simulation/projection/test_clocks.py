@@ -5,9 +5,9 @@ import pytest
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from simulation.projection.clocks import clocks_row
+from simulation.projection.fault_clocks import clocks_row
 from simulation.projection.rows import node_rows
-from tests.simulation.kube.api.test_quota import lab
+from tests.simulation.kube.api.test_lab_quota import lab
 
 
 def do(small: Lab, act: dict) -> None:

@@ -6,14 +6,14 @@ from typing import Any
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kubectl import pipes
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from simulation.projection.changes import compute_delta
+from simulation.projection.deltas import compute_delta
 from simulation.projection.frame import FrameFolder
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.tiles import FREE_SLOT
-from tests.simulation.kube.api.test_quota import lab
+from simulation.terminal import pipelines
+from tests.simulation.kube.api.test_lab_quota import lab
 
 WORKERS = ("worker-1", "worker-2", "worker-3", "worker-4")
 MACHINES = ("cp-1", "cp-2", *WORKERS)
@@ -53,7 +53,7 @@ def an_act(dice: random.Random, small: Lab) -> dict[str, Any]:
     """Return something that people do to a lab."""
     if dice.random() < 0.5:
         line = dice.choice(LINES).format(n=dice.randrange(9), worker=dice.choice(WORKERS))
-        return {"do": "kubectl", "argv": pipes.split_line(line)}
+        return {"do": "kubectl", "argv": pipelines.split_line(line)}
     verb, node = dice.choice(ACTS), dice.choice(MACHINES)
     pod = dice.choice(small.world.store.keys("Pod"))
     return {

@@ -4,7 +4,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
 from simulation.projection.rows import pod_row, service_rows
-from tests.simulation.kube.api.test_quota import lab
+from tests.simulation.kube.api.test_lab_quota import lab
 from tests.simulation.kube.network.test_loopback import TWO
 from tests.simulation.kubectl.terminals import a_lab, typed
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from simulation.kernel.budget import charge
-from simulation.kube.api.patches.strategy import field_type
+from simulation.kube.api.patches.merge_keys import field_type
 
 Json = dict[str, Any]
 FieldPath = tuple[str, ...]

@@ -23,7 +23,7 @@ from simulation.kube.objects.service import (
     LoadBalancerIngress,
     Service,
 )
-from simulation.kube.rules.loose import get_map, get_maps, get_string, get_strings
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
 
 LOAD_BALANCER_WIDTH = 16
 

@@ -10,7 +10,7 @@ from typing import Any
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
-from simulation.kube.api.printing import config, custom, services, workloads
+from simulation.kube.api.printing import config, custom_resources, services, workloads
 from simulation.kube.api.printing.common import (
     NONE,
     UNKNOWN,
@@ -24,7 +24,7 @@ from simulation.kube.api.printing.common import (
 from simulation.kube.api.printing.pods import node_roles, node_row, node_status, pod_row, pod_status
 from simulation.kube.api.printing.services import service_row
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.objects.kind import KindInfo
+from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import as_selector
 from simulation.kube.objects.service import Service
@@ -153,8 +153,10 @@ def table_columns(kind: str) -> tuple[Column, ...]:
     """Return a kind's columns. An unknown kind has a name and a creation time."""
     info = KINDS.get(kind)
     if info is not None and info.definition:
-        shown = [Column(str(one["name"])) for one in custom.custom_columns(info, False)]
-        wide = [Column(str(one["name"]), True) for one in custom.custom_columns(info, True)]
+        shown = [Column(str(one["name"])) for one in custom_resources.custom_columns(info, False)]
+        wide = [
+            Column(str(one["name"]), True) for one in custom_resources.custom_columns(info, True)
+        ]
         return (Column("Name"), *shown, *wide)
     if info is None or info.cells is None:
         return COLUMNS.get(kind, GENERIC)
@@ -173,7 +175,7 @@ def table_row(
         return service_row(obj, now, wide)
     info = KINDS.get(kind_of(obj))
     if info is not None and info.definition and isinstance(obj, Unsimulated):
-        return custom.custom_row(info, obj, now)
+        return custom_resources.custom_row(info, obj, now)
     if info is not None and info.cells is not None:
         return _own_row(info, obj, now)
     printer = PRINTERS.get(kind_of(obj))

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
+from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.autoscaling.recommendations import CPU, MetricsError, Milli, PodState
+from simulation.kube.rules.autoscaling.replica_calculator import CPU, MetricsError, Milli, PodState
 from simulation.kube.rules.pods import get_condition, is_terminating
-from simulation.machines import quantities
 
 SIDECAR = "Always"
 """The restart policy of an init container that keeps running."""

@@ -1,7 +1,7 @@
 """ImageLocality plugin: prefers nodes that already have the pod's images."""
 
 from simulation.kernel.units import MIB, Bytes
-from simulation.kube.scheduler.infos import NodeInfo, PodInfo, Snapshot
+from simulation.kube.scheduler.framework import NodeInfo, PodInfo, Snapshot
 
 SMALLEST = 23 * MIB
 LARGEST_PER_CONTAINER = 1000 * MIB

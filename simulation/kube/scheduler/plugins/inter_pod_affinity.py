@@ -1,8 +1,8 @@
 """InterPodAffinity plugin: places pods near or away from other pods, by the affinity terms of either."""
 
 from simulation.kernel.records import Record
-from simulation.kube.rules.terms import AffinityTerm
-from simulation.kube.scheduler.infos import (
+from simulation.kube.rules.label_selectors import AffinityTerm
+from simulation.kube.scheduler.framework import (
     FITS,
     SKIP,
     FilterStatus,

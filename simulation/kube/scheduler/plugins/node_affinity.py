@@ -1,7 +1,7 @@
 """NodeAffinity plugin: restricts pods to the nodes that match their nodeSelector and node affinity."""
 
-from simulation.kube.rules.terms import NodeTerm
-from simulation.kube.scheduler.infos import (
+from simulation.kube.rules.label_selectors import NodeTerm
+from simulation.kube.scheduler.framework import (
     FITS,
     SKIP,
     FilterStatus,

@@ -1,7 +1,7 @@
 """Simple filter plugins: NodeUnschedulable, NodeName, NodePorts and DynamicResources."""
 
 from simulation.kube.objects.node import Taint
-from simulation.kube.scheduler.infos import (
+from simulation.kube.scheduler.framework import (
     ANY_ADDRESS,
     FITS,
     SKIP,

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from math import sqrt
 
 from simulation.kernel.records import Record
-from simulation.kube.scheduler.infos import FITS, FilterStatus, NodeInfo, PodInfo, Snapshot
+from simulation.kube.scheduler.framework import FITS, FilterStatus, NodeInfo, PodInfo, Snapshot
 
 PODS = "pods"
 CORE = ("cpu", "memory", "ephemeral-storage")

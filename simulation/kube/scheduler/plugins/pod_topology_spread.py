@@ -8,8 +8,8 @@ from decimal import Context, Decimal
 from functools import lru_cache
 
 from simulation.kernel.records import Record
-from simulation.kube.rules.terms import Selector, SpreadConstraint
-from simulation.kube.scheduler.infos import (
+from simulation.kube.rules.label_selectors import Selector, SpreadConstraint
+from simulation.kube.scheduler.framework import (
     FITS,
     HOSTNAME,
     SKIP,

@@ -4,8 +4,8 @@ import re
 
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.terms import parse_int64
-from simulation.kube.scheduler.infos import (
+from simulation.kube.rules.label_selectors import parse_int64
+from simulation.kube.scheduler.framework import (
     FITS,
     FilterStatus,
     NodeInfo,

@@ -1,12 +1,12 @@
 """VolumeBinding and VolumeRestrictions plugins.
 
-They restrict a pod to nodes where its volumes can be used or provisioned. scheduler/volumes.py computes
+They restrict a pod to nodes where its volumes can be used or provisioned. kube/scheduler/volume_binder.py computes
 each claim's node requirements beforehand. Follows pkg/scheduler/framework/plugins/volumebinding (PreFilter
 and FindPodVolumes).
 """
 
 from simulation.kube.rules.volumes import NodeTopology, is_reachable
-from simulation.kube.scheduler.infos import (
+from simulation.kube.scheduler.framework import (
     FITS,
     SKIP,
     FilterStatus,

@@ -7,15 +7,15 @@ import pytest
 
 from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kernel.reasons import Reason
-from simulation.kube.api.admission import commit
-from simulation.kube.api.manifests import rules, schemas
 from simulation.kube.api.patches import field_sets
-from simulation.kube.api.patches.json_patches import apply_json_patch
-from simulation.kube.api.patches.strategic import apply_strategic_patch
-from simulation.kube.api.write_budget import TOO_COSTLY
+from simulation.kube.api.patches.json_patch import apply_json_patch
+from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
+from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.api.registry.write_budget import TOO_COSTLY
+from simulation.kube.api.schema import cel_rules, structural
 from simulation.kube.store.writes import Patch, Write
 from simulation.lab.lab import Lab
-from tests.simulation.kube.api.test_definitions import CRD, applied, cron_tab
+from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 OVER_LIMIT = "no further validation rules will be run due to call cost exceeds limit for"
@@ -23,7 +23,7 @@ VALUE = {"s": "a" * 1_000, "l": list(range(500)), "p": "(a{999}){999}"}
 
 
 def errors(rule: str, value: Any, **schema: Any) -> str:
-    found = rules.validate_rules({rules.VALIDATIONS_KEY: [{"rule": rule}], **schema}, value)
+    found = cel_rules.validate_rules({cel_rules.VALIDATIONS_KEY: [{"rule": rule}], **schema}, value)
     return "\n".join(text for _, text in found)
 
 
@@ -82,16 +82,16 @@ def test_a_gateway_with_the_most_listeners_allowed_is_validated():
 def test_a_costly_message_expression_is_reported():
     rule = {"rule": "false", "messageExpression": grown("x + x + x + x", 8)}
 
-    [(_, text)] = rules.validate_rules({rules.VALIDATIONS_KEY: [rule]}, VALUE)
+    [(_, text)] = cel_rules.validate_rules({cel_rules.VALIDATIONS_KEY: [rule]}, VALUE)
 
     assert f"{OVER_LIMIT} messageExpression" in text
 
 
 def test_the_rules_of_one_object_share_a_budget_and_report_it_once():
     cheap_at_run_time = "self.exists(a, self.exists(b, true))"
-    schema = {"items": {rules.VALIDATIONS_KEY: [{"rule": cheap_at_run_time}]}}
+    schema = {"items": {cel_rules.VALIDATIONS_KEY: [{"rule": cheap_at_run_time}]}}
 
-    [(_, text)] = rules.validate_rules(schema, [list(range(200))] * 100)
+    [(_, text)] = cel_rules.validate_rules(schema, [list(range(200))] * 100)
 
     assert "validation failed due to running out of cost budget" in text
 
@@ -109,7 +109,7 @@ def test_a_cached_rule_is_charged_like_a_new_one():
     "rule", ["(" * 40 + "true" + ")" * 40, "self" + ".a" * 1_900, "1+" * 1_900, "1||" * 2_000 + "1"]
 )
 def test_a_rule_that_is_too_deep_or_long_is_refused(rule: str):
-    assert "limit" in rules.syntax_error(rule)
+    assert "limit" in cel_rules.syntax_error(rule)
     assert "rule compile error" in errors(rule, {})
 
 
@@ -144,7 +144,7 @@ def test_rules_follow_the_language_definition(rule: str, value: Any, sort: str, 
     ids=range(5),
 )
 def test_a_large_pattern_or_value_never_passes_unchecked(pattern: str, text: str, expected: str):
-    [(_, error)] = schemas.validate_value({"pattern": pattern}, text, "spec")
+    [(_, error)] = structural.validate_value({"pattern": pattern}, text, "spec")
 
     assert expected in error
 
@@ -158,10 +158,10 @@ WIDE = {f"k{n}": n for n in range(2_000)}
 PREPEND = {"op": "add", "path": "/0", "value": 1}
 SAME_CONTAINER = [{"name": "a", "env": [{"name": name}]} for name in list(WIDE)[:500]]
 EXPLOSIONS = {
-    "oneOf": lambda: schemas.validate_value({"items": {"oneOf": [{}] * 300}}, [1] * 300),
-    "messages": lambda: schemas.validate_value({"items": {"enum": ["a" * 9_000]}}, ["b"] * 300),
-    "nested defaults": lambda: schemas.prune_and_default(nested_defaults(5), {}),
-    "long defaults": lambda: schemas.prune_and_default(
+    "oneOf": lambda: structural.validate_value({"items": {"oneOf": [{}] * 300}}, [1] * 300),
+    "messages": lambda: structural.validate_value({"items": {"enum": ["a" * 9_000]}}, ["b"] * 300),
+    "nested defaults": lambda: structural.prune_and_default(nested_defaults(5), {}),
+    "long defaults": lambda: structural.prune_and_default(
         {"items": {"properties": {"a": {"default": "a" * 9_000}}}}, [{}] * 300
     ),
     "JSON patch": lambda: apply_json_patch([1] * 20_000, [PREPEND] * 300),
@@ -193,7 +193,7 @@ def lab_with_field(schema: dict[str, Any]) -> Lab:
 
 
 def test_kubectl_prints_one_error_for_a_doubling_rule():
-    lab = lab_with_field({rules.VALIDATIONS_KEY: [{"rule": grown("x+x+x+x", 13, "self")}] * 2})
+    lab = lab_with_field({cel_rules.VALIDATIONS_KEY: [{"rule": grown("x+x+x+x", 13, "self")}] * 2})
 
     assert applied(lab, cron_tab(extra="a")).stderr.count(OVER_LIMIT) == 1
     assert typed(lab, "kubectl get ct nightly").status == 1

@@ -2,9 +2,9 @@
 
 import pytest
 
-from simulation.kube.api.patches.json_patches import apply_json_patch, apply_merge_patch
-from simulation.kube.api.patches.merging import apply_patch
-from simulation.kube.api.patches.strategic import apply_strategic_patch
+from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.patcher import apply_patch
+from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
 from simulation.kube.store.writes import Patch, Refused
 
 LIVE = {

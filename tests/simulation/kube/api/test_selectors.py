@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api.selectors import SelectorError, select_objects
+from simulation.kube.api.rest.selectors import SelectorError, select_objects
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node, NodeSpec
 from simulation.kube.objects.pod import Pod, PodSpec, PodStatus

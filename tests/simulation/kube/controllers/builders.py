@@ -7,7 +7,7 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.manager import Reconciler, SyncContext, SyncResult
+from simulation.kube.controllers.framework.manager import Reconciler, SyncContext, SyncResult
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, LabelSelector, ObjectMeta, OwnerReference
 from simulation.kube.objects.node import Node, NodeSpec, NodeStatus, Taint

@@ -5,16 +5,16 @@ import pytest
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
-from simulation.kube.controllers.deployment import DeploymentController
-from simulation.kube.controllers.endpointslice import EndpointSliceController
+from simulation.kube.controllers.deployment.controller import DeploymentController
+from simulation.kube.controllers.deployment.revisions import DESIRED_REPLICAS, REVISION
+from simulation.kube.controllers.endpointslice.controller import EndpointSliceController
 from simulation.kube.controllers.node_lifecycle import NodeLifecycleController
 from simulation.kube.controllers.replicaset import ReplicaSetController
-from simulation.kube.controllers.taint_eviction import TaintEvictionController
+from simulation.kube.controllers.taint_eviction.controller import TaintEvictionController
+from simulation.kube.controllers.taint_eviction.timers import update_timer
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, Toleration
 from simulation.kube.objects.service import EndpointSlice
-from simulation.kube.rules.eviction import update_timer
-from simulation.kube.rules.revisions import DESIRED_REPLICAS, REVISION
 from simulation.kube.store.store import Change
 from tests.simulation.kube.controllers.builders import (
     a_deployment,

@@ -6,8 +6,8 @@ import msgspec
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kube.controllers.daemonset import HASH_LABEL, DaemonSetController
-from simulation.kube.controllers.manager import SyncResult
+from simulation.kube.controllers.daemonset.controller import HASH_LABEL, DaemonSetController
+from simulation.kube.controllers.framework.manager import SyncResult
 from simulation.kube.objects.meta import LabelSelector, ObjectMeta
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Pod
@@ -21,7 +21,7 @@ from simulation.kube.objects.workload import (
 from simulation.kube.rules.names import pod_template_hash
 from simulation.lab import commands
 from simulation.lab.lab import Lab
-from tests.simulation.kube.api.test_quota import lab
+from tests.simulation.kube.api.test_lab_quota import lab
 from tests.simulation.kube.controllers.builders import (
     LABELS,
     a_node,

@@ -3,12 +3,12 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.controllers.taint_eviction import TaintEvictionController
+from simulation.kube.controllers.deployment.status import time_until_deadline
+from simulation.kube.controllers.taint_eviction.controller import TaintEvictionController
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
 from simulation.kube.objects.workload import Deployment, DeploymentSpec, DeploymentStatus
-from simulation.kube.rules.rollout_status import time_until_deadline
 from simulation.kube.rules.taints import NO_EXECUTE, UNREACHABLE, min_toleration_time
 from tests.simulation.kube.controllers.builders import a_node, a_pod, summary, visit
 from tests.simulation.kubectl.terminals import a_lab, typed

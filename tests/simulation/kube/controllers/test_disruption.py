@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.api import disruption
+from simulation.kube.api.registry import disruption_budgets
 from simulation.kube.controllers.disruption import DisruptionController
 from simulation.kube.objects.meta import LabelSelector, ObjectMeta
 from simulation.kube.objects.policy import (
@@ -82,10 +82,10 @@ def test_a_pod_whose_eviction_was_granted_is_counted_out_for_two_minutes() -> No
     spent = msgspec.structs.replace(
         budget, status=PodDisruptionBudgetStatus(disrupted_pods={"web-a": 0})
     )
-    wanted = disruption.expected_pod_count(spent, pods, a_view())
+    wanted = disruption_budgets.expected_pod_count(spent, pods, a_view())
 
-    early = disruption.calculate_budget_status(spent, pods, wanted, 119 * SECOND)
-    late = disruption.calculate_budget_status(spent, pods, wanted, 121 * SECOND)
+    early = disruption_budgets.calculate_budget_status(spent, pods, wanted, 119 * SECOND)
+    late = disruption_budgets.calculate_budget_status(spent, pods, wanted, 121 * SECOND)
 
     assert (early.current_healthy, early.disruptions_allowed) == (1, 0)
     assert (late.current_healthy, late.disrupted_pods) == (2, {})
@@ -129,20 +129,20 @@ NEEDS = "The disruption budget web needs 2 healthy pods and has 2 currently"
 def test_the_eviction_api_decides_by_the_budgets_status(
     budgets: list, pod: Any, code: int | None, words: str
 ) -> None:
-    verdict = disruption.check_eviction(budgets, pod, 0)
+    verdict = disruption_budgets.check_eviction(budgets, pod, 0)
 
     assert (verdict.code if isinstance(verdict, Refused) else None) == code
     if isinstance(verdict, Refused):
         assert words in verdict.message
-        assert code != 429 or verdict.message.startswith(disruption.BUDGET_VIOLATED_MESSAGE)
+        assert code != 429 or verdict.message.startswith(disruption_budgets.BUDGET_VIOLATED_MESSAGE)
 
 
 def test_two_evictions_at_one_instant_cannot_both_take_the_last_disruption() -> None:
     budget = with_status(disruptions_allowed=1, current_healthy=3, desired_healthy=2)
 
-    first = disruption.check_eviction([budget], a_pod("web-a", on="w"), 5)
+    first = disruption_budgets.check_eviction([budget], a_pod("web-a", on="w"), 5)
     assert isinstance(first, PodDisruptionBudget)
-    second = disruption.check_eviction([first], a_pod("web-b", on="w"), 5)
+    second = disruption_budgets.check_eviction([first], a_pod("web-b", on="w"), 5)
 
     assert first.status.disrupted_pods == {"web-a": 5}
     assert isinstance(second, Refused)
@@ -167,7 +167,7 @@ def test_a_drain_is_held_up_by_a_budget_and_tries_again_every_five_seconds() -> 
     session = next(s for s in lab.sessions.state.sessions.values() if "drain" in s.argv)
     refusals = [line for line in session.lines if "will retry after 5s" in line.text]
     assert len(refusals) == 7
-    assert refusals[0].text.endswith(disruption.BUDGET_VIOLATED_MESSAGE)
+    assert refusals[0].text.endswith(disruption_budgets.BUDGET_VIOLATED_MESSAGE)
     left = [key for key, _ in lab.world.store.by("pod/node", "worker-3")]
     assert next(key for key in left if key.startswith("default/")).startswith("default/pay")
 

@@ -1,7 +1,7 @@
 """What an endpoint says of its pod."""
 
 from simulation.kernel.units import SECOND
-from simulation.kube.controllers.endpointslice import pod_to_endpoint
+from simulation.kube.controllers.endpointslice.controller import pod_to_endpoint
 from simulation.kube.objects.pod import Pod, PodIP, PodStatus
 from simulation.kube.objects.service import Service
 from tests.simulation.kubectl.terminals import a_lab, typed

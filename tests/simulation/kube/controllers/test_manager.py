@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kube.controllers import manager
+from simulation.kube.controllers.framework import manager
 from simulation.kube.objects.node import Node
 from tests.simulation.kubectl.terminals import a_lab, typed
 

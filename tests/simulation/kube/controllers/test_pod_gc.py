@@ -11,7 +11,7 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import PodStatus
 from simulation.kube.settings import Settings
-from simulation.lab.notable import severity_of
+from simulation.lab.notable_events import severity_of
 from tests.simulation.kube.controllers.builders import a_node, a_pod, summary, visit
 
 BEGAN = {"began": (0,)}

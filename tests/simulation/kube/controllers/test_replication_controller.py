@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
-from simulation.kube.api.admission import commit
+from simulation.kube.api.registry.dispatch import commit
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.replication_controller import ReplicationController

@@ -3,16 +3,16 @@
 import msgspec
 
 from simulation.kernel.dice import Dice
-from simulation.kube.controllers.deployment import Rollout
-from simulation.kube.controllers.manager import SyncContext, SyncResult
-from simulation.kube.limits import REVISION_HISTORY_CHARS_MAX
-from simulation.kube.objects.workload import Deployment, ReplicaSet
-from simulation.kube.rules.revisions import (
+from simulation.kube.controllers.deployment.controller import Rollout
+from simulation.kube.controllers.deployment.revisions import (
     LAST_APPLIED,
     REVISION,
     REVISION_HISTORY,
     new_replica_set_annotations,
 )
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.limits import REVISION_HISTORY_CHARS_MAX
+from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.settings import Settings
 from tests.scenarios.playing import played
 from tests.simulation.kube.controllers.builders import a_deployment, a_replicaset, a_view

@@ -1,6 +1,6 @@
 """The arithmetic of a rollout, where the tables of the real system have no row."""
 
-from simulation.kube.rules.deployments import ReplicaSetSize, scale_proportionally
+from simulation.kube.controllers.deployment.scaling import ReplicaSetSize, scale_proportionally
 
 
 def test_who_comes_after_the_last_pod_was_given_keeps_its_size():

@@ -5,8 +5,13 @@ from hypothesis import strategies as st
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
-from simulation.kube.controllers.endpointslice import EndpointSliceController
-from simulation.kube.controllers.manager import SyncContext
+from simulation.kube.controllers.endpointslice.controller import EndpointSliceController
+from simulation.kube.controllers.endpointslice.reconciler import (
+    DesiredEndpoint,
+    endpoint_pod_name,
+    reconcile_slices,
+)
+from simulation.kube.controllers.framework.manager import SyncContext
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.service import (
@@ -16,7 +21,6 @@ from simulation.kube.objects.service import (
     EndpointSlice,
     ObjectReference,
 )
-from simulation.kube.rules.slicing import DesiredEndpoint, endpoint_pod_name, reconcile_slices
 from simulation.kube.settings import Settings
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.controllers.workqueue import InFlightWrites, QueueState
+from simulation.kube.controllers.framework.workqueue import InFlightWrites, QueueState
 from simulation.kube.limits import REQUEUE_BACKOFF_MAX
 
 

@@ -7,7 +7,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.limits import MACHINES_REMEMBERED_MAX
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
-from simulation.projection.clocks import clocks_row
+from simulation.projection.fault_clocks import clocks_row
 from tests.laws.test_lab_laws import opened
 
 

@@ -14,10 +14,10 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
 from simulation.kernel.timeline import Timeline
 from simulation.kernel.units import SECOND
-from simulation.kube.api.admission import commit
-from simulation.kube.kubelet import kubelet, outages, timers
-from simulation.kube.kubelet.node_status import make_initial_node
+from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.kubelet import kubelet, outages, timer_handlers
 from simulation.kube.kubelet.state import Kubelets
+from simulation.kube.kubelet.status.node_status import make_initial_node
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.meta import ObjectMeta, Resources
 from simulation.kube.objects.pod import Container, Pod, PodSpec, ResourceRequirements
@@ -28,7 +28,7 @@ from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import Change, Store
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Unreachable, Write
-from simulation.machines import machines
+from simulation.machines import machine as machines_machine
 
 BECAUSE = Reason("asked", {"command": "a test"})
 
@@ -66,7 +66,7 @@ class SmallWorld:
         self.quota: dict[str, int] = {}
         self.told: list[tuple[str, str, str]] = []
         self.events = Told(self.told)
-        self.machines: dict[str, machines.Machine] = {}
+        self.machines: dict[str, machines_machine.Machine] = {}
         self.cut: list[str] = []
         self.is_reachable = True
         self.links = SimpleNamespace(reachable=lambda a, b: a not in self.cut)
@@ -80,7 +80,7 @@ class SmallWorld:
         self.kubelets = Kubelets()
         self.scheduler = scheduler.Scheduler()
         self.replies = {**kubelet.REPLIES, **scheduler.REPLIES}
-        self.handlers = {**timers.HANDLERS, **scheduler.HANDLERS}
+        self.handlers = {**timer_handlers.HANDLERS, **scheduler.HANDLERS}
         self.answers: list[Any] = []
         self.pending: list[Change] = []
         self._put(Namespace(metadata=ObjectMeta(name="default")))
@@ -93,7 +93,7 @@ class SmallWorld:
 
     def add_worker(self, name: str, address: str, pods: str) -> None:
         zone = "a" if len(self.machines) % 2 == 0 else "b"
-        machine = machines.Machine(name=name, zone=zone, address=address, pod_cidr=pods)
+        machine = machines_machine.Machine(name=name, zone=zone, address=address, pod_cidr=pods)
         self.machines[name] = machine
         self.kubelets.add(self, name, connected=True)
         self.kubelets.get(name).listed = True
@@ -193,10 +193,10 @@ class SmallWorld:
 
     def power_off(self, name: str) -> None:
         outages.on_power_off(self, name)
-        machines.switch_off(self.machines[name], self.now)
+        machines_machine.switch_off(self.machines[name], self.now)
 
     def power_on(self, name: str) -> None:
-        machines.finish_boot(self.machines[name], self.now)
+        machines_machine.finish_boot(self.machines[name], self.now)
         outages.on_boot(self, name)
 
     def said(self, reason: str) -> list[str]:

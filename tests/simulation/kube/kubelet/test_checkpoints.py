@@ -4,11 +4,11 @@ import msgspec
 import pytest
 
 from simulation.kube.kubelet import kubelet
-from simulation.kube.kubelet.adoption import add_running_pod
+from simulation.kube.kubelet.bootstrap import add_running_pod
 from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.scheduler.state import SchedulerState
 from simulation.kube.settings import Settings
-from simulation.machines.machines import Machine, is_serving, resource_usage, switch_off, switch_on
+from simulation.machines.machine import Machine, is_serving, resource_usage, switch_off, switch_on
 from tests.simulation.kube.kubelet.small_world import SmallWorld, a_pod
 
 

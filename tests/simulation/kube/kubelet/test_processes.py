@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.kubelet.reaching import exec_error, logs_error
+from simulation.kube.kubelet.connectivity import exec_error, logs_error
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from tests.laws.test_lab_laws import opened

@@ -2,11 +2,11 @@
 
 import pytest
 
+from simulation.containers.images.profiles import behavior_of
+from simulation.containers.script_analysis import Asking
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
-from simulation.machines.images import behavior_of
-from simulation.machines.shell import Asking
 from simulation.projection.frame import FrameFolder
 from tests.simulation.kubectl.terminals import a_lab, typed
 

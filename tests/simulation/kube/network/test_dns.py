@@ -3,9 +3,9 @@
 import pytest
 
 from simulation.kernel.units import SECOND
-from simulation.kube.network import dns
+from simulation.kube.network.dns import resolver
+from simulation.kube.network.dns.pod_config import ResolvConf, search_list
 from simulation.kube.network.hops import NO_RESPONSE, REFUSED, UNRESOLVED_HOST, Request, Trace
-from simulation.kube.network.resolver import ResolvConf, search_list
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.lab.lab import Lab
@@ -68,21 +68,21 @@ def test_a_resolver_goes_through_its_search_list(name, first, count):
 @pytest.mark.parametrize(
     ("name", "status", "full"),
     [
-        ("web", dns.NOERROR, "web.default.svc.cluster.local"),
-        ("WEB.default", dns.NOERROR, "web.default.svc.cluster.local"),
-        ("kube-dns.kube-system", dns.NOERROR, "kube-dns.kube-system.svc.cluster.local"),
-        ("kube-dns", dns.NXDOMAIN, "kube-dns"),
-        ("10-244-11-5.default.pod", dns.NOERROR, "10-244-11-5.default.pod.cluster.local"),
-        ("shop.local", dns.NOERROR, "shop.local"),
-        ("example.org", dns.NOERROR, "example.org"),
-        ("shop.example.org", dns.NXDOMAIN, "shop.example.org"),
-        ("nobody", dns.NOERROR, "nobody.default.svc.cluster.local"),
+        ("web", resolver.NOERROR, "web.default.svc.cluster.local"),
+        ("WEB.default", resolver.NOERROR, "web.default.svc.cluster.local"),
+        ("kube-dns.kube-system", resolver.NOERROR, "kube-dns.kube-system.svc.cluster.local"),
+        ("kube-dns", resolver.NXDOMAIN, "kube-dns"),
+        ("10-244-11-5.default.pod", resolver.NOERROR, "10-244-11-5.default.pod.cluster.local"),
+        ("shop.local", resolver.NOERROR, "shop.local"),
+        ("example.org", resolver.NOERROR, "example.org"),
+        ("shop.example.org", resolver.NXDOMAIN, "shop.example.org"),
+        ("nobody", resolver.NOERROR, "nobody.default.svc.cluster.local"),
     ],
 )
 def test_names_are_found_as_in_a_cluster(name, status, full):
     lab = with_services()
 
-    found = dns.lookup(lab.world, pod_of(lab), name)
+    found = resolver.lookup(lab.world, pod_of(lab), name)
 
     assert (found.status, found.name) == (status, full)
 
@@ -93,8 +93,8 @@ def test_a_headless_service_is_the_addresses_of_its_ready_pods():
         each for each in lab.world.store.list(Pod) if each.metadata.labels.get("app") == "cart"
     ]
 
-    found = dns.lookup(lab.world, pod_of(lab), "all")
-    one = dns.lookup(lab.world, pod_of(lab), f"{carts[0].status.pod_ip.replace('.', '-')}.all")
+    found = resolver.lookup(lab.world, pod_of(lab), "all")
+    one = resolver.lookup(lab.world, pod_of(lab), f"{carts[0].status.pod_ip.replace('.', '-')}.all")
 
     assert sorted(found.addresses) == sorted(each.status.pod_ip for each in carts)
     assert one.addresses == (carts[0].status.pod_ip,)
@@ -103,7 +103,7 @@ def test_a_headless_service_is_the_addresses_of_its_ready_pods():
 def test_an_external_name_is_an_alias():
     lab = with_services()
 
-    found = dns.lookup(lab.world, pod_of(lab), "elsewhere")
+    found = resolver.lookup(lab.world, pod_of(lab), "elsewhere")
 
     assert (found.aliases, found.addresses) == (("db.example.com",), ())
 
@@ -208,13 +208,13 @@ def test_a_coredns_that_is_cut_off_goes_on_with_what_it_knew():
     answers: dict[str, str] = {}
 
     for _ in range(20):
-        found = dns.lookup(lab.world, pod_of(lab), "late")
+        found = resolver.lookup(lab.world, pod_of(lab), "late")
         node = pod_of(lab, found.server).spec.node_name
         answers[node] = found.status
-        assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.NOERROR
+        assert resolver.lookup(lab.world, pod_of(lab), "web").status == resolver.NOERROR
         lab.advance(lab.now + SECOND)
 
-    assert answers == {"worker-2": dns.NXDOMAIN, "worker-4": dns.NOERROR}
+    assert answers == {"worker-2": resolver.NXDOMAIN, "worker-4": resolver.NOERROR}
 
 
 def test_a_coredns_that_starts_without_the_api_knows_nothing():
@@ -222,13 +222,13 @@ def test_a_coredns_that_starts_without_the_api_knows_nothing():
     for name in ("cp-1", "cp-2", "cp-3"):
         do(lab, **{"do": "power-off", "node": name})
     lab.advance(lab.now + 5 * SECOND)
-    assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.NOERROR
+    assert resolver.lookup(lab.world, pod_of(lab), "web").status == resolver.NOERROR
 
     for key in [key for key in lab.world.store.keys(Pod) if key.startswith("kube-system/coredns")]:
         do(lab, **{"do": "kill-container", "pod": key, "container": "coredns"})
     lab.advance(lab.now + 20 * SECOND)
 
-    assert dns.lookup(lab.world, pod_of(lab), "web").status == dns.SERVFAIL
+    assert resolver.lookup(lab.world, pod_of(lab), "web").status == resolver.SERVFAIL
 
 
 def test_without_a_coredns_that_answers_a_lookup_times_out():
@@ -236,9 +236,9 @@ def test_without_a_coredns_that_answers_a_lookup_times_out():
     for name in ("worker-2", "worker-4"):
         do(lab, **{"do": "power-off", "node": name})
 
-    found = dns.lookup(lab.world, pod_of(lab), "web")
+    found = resolver.lookup(lab.world, pod_of(lab), "web")
 
-    assert (found.status, found.took_ms) == (dns.TIMED_OUT, 10 * SECOND)
+    assert (found.status, found.took_ms) == (resolver.TIMED_OUT, 10 * SECOND)
 
 
 def test_looking_up_and_asking_change_nothing():

@@ -3,10 +3,10 @@
 import pytest
 
 from simulation.kube.network.hops import Request
+from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS
 from simulation.kube.network.trace import trace_from_outside
-from simulation.kube.rules.routing import LOAD_BALANCER_ADDRESS
-from simulation.kubectl.shell.urls import parse_url
 from simulation.lab.lab import Lab
+from simulation.terminal.programs.urls import parse_url
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 KEY = """\

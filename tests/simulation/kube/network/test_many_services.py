@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.network import tables as ingress_tables
+from simulation.kube.network.ingress import tables as ingress_tables
 from simulation.kube.objects.service import EndpointSlice, Service
 from simulation.kube.store.indexes import SLICES_BY_SERVICE, service_of_slice
 from simulation.kube.store.view import View

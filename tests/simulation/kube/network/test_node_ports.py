@@ -4,10 +4,10 @@ import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.network.hops import NO_RESPONSE, REFUSED, Request, Trace
+from simulation.kube.network.ingress.handler import USER_ADDRESS
 from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
-from simulation.kube.rules.ingress.requests import USER_ADDRESS
 from simulation.lab.lab import Lab
 from tests.simulation.kube.faults.test_power import do
 from tests.simulation.kubectl.terminals import a_lab, typed

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.rules.isolation import DestinationPort, Peer, Policy, check_connection
+from simulation.kube.network.policy_rules import DestinationPort, Peer, Policy, check_connection
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from simulation.kernel.units import MINUTE
-from simulation.kubectl.describe.text import align_columns
+from simulation.kubectl.describe.tabwriter import align_columns
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 MANIFEST = """

@@ -5,9 +5,9 @@ import yaml
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import SECOND
-from simulation.kube.api.manifests.codec import from_json
-from simulation.kube.api.manifests.defaults import with_defaults
+from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.printing.tables import PRINTERS, table_columns, table_row
+from simulation.kube.api.serialization.codec import from_json
 from simulation.kube.objects.kinds import KINDS
 
 CALENDAR = Calendar(1_750_000_000)

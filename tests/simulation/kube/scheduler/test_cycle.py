@@ -5,10 +5,15 @@ import pytest
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import GIB, MIB
 from simulation.kube.objects.node import Taint
-from simulation.kube.rules.terms import AffinityTerm, selector_from_labels
+from simulation.kube.rules.label_selectors import AffinityTerm, selector_from_labels
+from simulation.kube.scheduler.conversion import (
+    ContainerRequests,
+    incoming_pod_requests,
+    non_zero_requests,
+)
 from simulation.kube.scheduler.cycle import ScheduleResult, Unschedulable, schedule_pod
-from simulation.kube.scheduler.filtering import num_feasible_nodes_to_find
-from simulation.kube.scheduler.infos import (
+from simulation.kube.scheduler.filters import num_feasible_nodes_to_find
+from simulation.kube.scheduler.framework import (
     HOSTNAME,
     NOT_STARTED,
     BudgetInfo,
@@ -22,11 +27,6 @@ from simulation.kube.scheduler.plugins.node_resources import (
     least_allocated_score,
 )
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
-from simulation.kube.scheduler.pod_infos import (
-    ContainerRequests,
-    incoming_pod_requests,
-    non_zero_requests,
-)
 
 ZONE = "topology.kubernetes.io/zone"
 

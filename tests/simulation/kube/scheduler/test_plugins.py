@@ -4,14 +4,14 @@ import pytest
 
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.terms import (
+from simulation.kube.rules.label_selectors import (
     AffinityTerm,
     Requirement,
     Selector,
     SpreadConstraint,
     selector_from_labels,
 )
-from simulation.kube.scheduler.infos import NodeInfo, PodInfo, PreFilterRejection, Snapshot
+from simulation.kube.scheduler.framework import NodeInfo, PodInfo, PreFilterRejection, Snapshot
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 from simulation.kube.scheduler.plugins.node_resources import (
     find_insufficient_resources,

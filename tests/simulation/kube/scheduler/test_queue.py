@@ -4,13 +4,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from simulation.kube.scheduler.active_queue import ActiveQueue
 from simulation.kube.scheduler.queue import (
     QueuedPodInfo,
     SchedulingQueue,
     backoff_expires_at,
     flush_time,
 )
-from simulation.kube.scheduler.turns import ActiveQueue
 
 
 def a_waiting(key: str, priority: int = 0) -> QueuedPodInfo:

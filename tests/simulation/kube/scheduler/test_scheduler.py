@@ -4,10 +4,10 @@ import msgspec
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import GIB, SECOND
-from simulation.kube.api.manifests.codec import from_json
+from simulation.kube.api.serialization.codec import from_json
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Taint
-from simulation.kube.scheduler.node_table import SchedulerCache
+from simulation.kube.scheduler.cache import SchedulerCache
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
 from tests.simulation.kube.kubelet.small_world import BECAUSE, SmallWorld, a_pod

@@ -6,8 +6,8 @@ from hypothesis import strategies as st
 from simulation.kernel.reasons import Reason
 from simulation.kube.objects.meta import Condition, ObjectMeta, OwnerReference
 from simulation.kube.objects.pod import Pod, PodStatus
-from simulation.kube.store.census import pod_category
 from simulation.kube.store.indexes import PODS_BY_OWNER, orphans_key
+from simulation.kube.store.pod_counts import pod_category
 from simulation.kube.store.store import Store
 from simulation.kube.store.view import View
 

@@ -5,8 +5,8 @@ from typing import Any
 import yaml
 
 from simulation.kernel.calendar import Calendar
-from simulation.kube.api.manifests.codec import from_json, to_json
-from simulation.kube.api.manifests.defaults import with_defaults
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.api.serialization.codec import from_json, to_json
 
 CALENDAR = Calendar(1_750_000_000)
 

@@ -4,8 +4,8 @@ import pytest
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Reason
-from simulation.kube.api.manifests.codec import from_json
-from simulation.kube.api.mutating import mutate_object
+from simulation.kube.api.admission.mutation import mutate_object
+from simulation.kube.api.serialization.codec import from_json
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Container, Pod, PodSpec

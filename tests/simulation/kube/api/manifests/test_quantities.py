@@ -2,9 +2,9 @@
 
 import pytest
 
+from simulation.formats.quantities import canonicalize
 from simulation.kernel.calendar import Calendar
-from simulation.kube.api.manifests.codec import from_json, to_json
-from simulation.machines.quantities import canonicalize
+from simulation.kube.api.serialization.codec import from_json, to_json
 
 CALENDAR = Calendar(1_750_000_000)
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from simulation.kube.api.manifests.validation import strict_errors, validate_object
+from simulation.kube.api.validation.objects import strict_errors, validate_object
 
 TABLE = Path(__file__).with_name("refusals.txt")
 

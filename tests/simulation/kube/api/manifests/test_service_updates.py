@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.api import service_addresses
+from simulation.kube.api.admission import service_allocator
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 NODE_PORT = """
@@ -152,9 +152,9 @@ def test_more_ports_of_the_nodes_than_there_are_are_refused():
 )
 def test_only_who_wants_a_port_of_the_nodes_is_told_which_are_held(monkeypatch, spec, looks):
     lab, seen = a_lab(), []
-    held = service_addresses._ports_held
+    held = service_allocator._ports_held
     monkeypatch.setattr(
-        service_addresses, "_ports_held", lambda *asked: seen.append(asked) or held(*asked)
+        service_allocator, "_ports_held", lambda *asked: seen.append(asked) or held(*asked)
     )
 
     assert an_applied(lab, spec, "one").stdout == "service/one created\n"

@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from simulation.kube.api.manifests.updates import validate_update
+from simulation.kube.api.validation.updates import validate_update
 from tests.simulation.kube.api.manifests.reading_back import given_back
 
 POD = """

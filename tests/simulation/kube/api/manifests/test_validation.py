@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
-from simulation.kube.api.manifests.job_checks import schedule_error
-from simulation.kube.api.manifests.reading import load_documents
-from simulation.kube.api.manifests.validation import strict_errors, validate_object
+from simulation.kube.api.serialization.loader import load_documents
+from simulation.kube.api.validation.batch import schedule_error
+from simulation.kube.api.validation.objects import strict_errors, validate_object
 
 DEPLOYMENT = """
 apiVersion: apps/v1

@@ -1,0 +1,1 @@
+"""Containers: the runtime, the Docker engine, registries, image builds and the process model."""

@@ -1,0 +1,1 @@
+"""Image catalog: which images exist and how their programs behave."""

@@ -1,0 +1,30 @@
+"""Container logs.
+
+Nothing is stored while a program runs. The log is computed from its start time and its output schedule
+(`Said` in `containers/script_analysis.py`).
+"""
+
+from simulation.containers.script_analysis import Said
+from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
+from simulation.machines.limits import LOG_LINES_MAX
+
+
+class LogLine(Record):
+    """A line of a container's log."""
+
+    at: Instant
+    text: str
+
+
+def generate_log(says: tuple[Said, ...], started: Instant, until: Instant) -> list[LogLine]:
+    """Return the most recent lines that a program printed between its start and an instant."""
+    lines: list[LogLine] = []
+    for each in says:
+        first = started + each.after
+        if first > until:
+            continue
+        times = (until - first) // each.every if each.every else 0
+        for number in range(max(0, times - LOG_LINES_MAX), times + 1):
+            lines.append(LogLine(first + number * each.every, each.text))
+    return sorted(lines, key=lambda line: line.at)[-LOG_LINES_MAX:]

@@ -1,0 +1,75 @@
+"""Published container ports.
+
+An external load balancer knows only servers and ports, not containers. Whatever responds on the port gets
+the traffic.
+"""
+
+from simulation.containers import engine
+from simulation.kernel.records import Record
+from simulation.machines.cables import INTERNET
+from simulation.machines.engine_state import Container
+from simulation.machines.machine import Machine
+from simulation.machines.room import Room
+
+ANSWERS, REFUSES, SILENT = "answers", "refuses", "silent"
+
+
+class ConnectResult(Record):
+    """The result of connecting to a port on a server."""
+
+    state: str
+    container: str = ""
+    """The name of the container behind it, if one has the port."""
+
+
+def connect(room: Room, server: str, port: int) -> ConnectResult:
+    """Return the result of an external request to a port on a server."""
+    machine = room.machines.get(server)
+    if machine is None or not machine.is_on or not room.links.both_ways(INTERNET, server):
+        return ConnectResult(SILENT)
+    owner = behind(machine, port)
+    if owner is None:
+        return ConnectResult(REFUSES)
+    inner = next(inner for outer, inner in owner.spec.ports if outer == port)
+    name = owner.spec.name
+    return ConnectResult(
+        ANSWERS if is_container_serving(room, machine, owner, inner) else REFUSES, name
+    )
+
+
+def behind(machine: Machine, port: int) -> Container | None:
+    """Return the running container that publishes a port."""
+    if machine.docker is None:
+        return None
+    running = (each for each in machine.docker.containers.values() if each.runs)
+    return next((e for e in running if any(port == outer for outer, _ in e.spec.ports)), None)
+
+
+def is_container_serving(
+    room: Room, machine: Machine, container: Container, port: int | None = None
+) -> bool:
+    """Return whether a container responds to requests, on a specific port if one is given."""
+    process = engine.process_of(machine, container)
+    if process is None or process.serves_from > room.now:
+        return False
+    if port is None:
+        return bool(process.ports is None or process.ports)
+    return process.ports is None or port in process.ports
+
+
+def response_body(room: Room, server: str, name: str) -> str:
+    """Return a container's response to a request."""
+    machine = room.machines[server]
+    found = next(e for e in engine.engine_of(machine).containers.values() if e.spec.name == name)
+    answer = engine.process_model_of(room, machine, found).answer
+    return answer or f"{name} on {server} answered"
+
+
+def backend_health(room: Room) -> dict[str, bool]:
+    """Return whether each of the load balancer's backends responds, keyed by "server:port"."""
+    ports = sorted(set(room.outside.balancer.values()))
+    return {
+        f"{server}:{port}": connect(room, server, port).state == ANSWERS
+        for server in sorted(room.servers())
+        for port in ports
+    }

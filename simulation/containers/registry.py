@@ -1,0 +1,204 @@
+"""Image registry: well-known images with their layers, and the images pushed in this lab.
+
+Sizes are unpacked sizes, as `docker images` shows them. The base images are the real ones, so python and
+nginx share a Debian layer, as they do on a real server.
+"""
+
+from simulation.containers.images.availability import is_available
+from simulation.containers.images.profiles import Reference, profile_of
+from simulation.kernel.dice import Dice
+from simulation.kernel.reasons import Refused
+from simulation.kernel.records import Record
+from simulation.kernel.units import HOUR, Bytes, Duration
+from simulation.machines.engine_state import HistoryEntry, Image, ImageConfig, Layer, digest
+from simulation.machines.limits import PUSHED_MAX
+from simulation.machines.room import Room
+
+KB, MB = 1_000, 1_000_000
+"""docker counts in thousands."""
+UNPACKED_PERCENT = 260
+"""How much larger an image is on a disk than on its way, on average of the official images."""
+DAY: Duration = 24 * HOUR
+DEBUERREOTYPE = "debuerreotype 0.15"
+INSTALLS = (
+    "RUN /bin/sh -c set -eux; apt-get update; apt-get install -y --no-install-recommends # buildkit"
+)
+PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+
+class Origin(Record):
+    """How a well-known image is made."""
+
+    base: str
+    """Its base distribution, or empty if it is a distribution itself."""
+    own: Bytes
+    """What it adds."""
+    cmd: tuple[str, ...] = ()
+    entrypoint: tuple[str, ...] = ()
+    ports: tuple[int, ...] = ()
+    workdir: str = ""
+
+
+DISTRIBUTIONS: dict[str, tuple[Bytes, str, str]] = {
+    "alpine": (8_310 * KB, "ADD alpine-minirootfs-3.22.2-x86_64.tar.gz / # buildkit", ""),
+    "debian": (117 * MB, "# debian.sh --arch 'amd64' out/ 'trixie' '@1762202650'", DEBUERREOTYPE),
+    "debian-slim": (
+        78_600 * KB, "# debian.sh --arch 'amd64' out/ 'trixie' '@1762202650'", DEBUERREOTYPE,
+    ),
+    "ubuntu": (78_100 * KB, "/bin/sh -c #(nop) ADD file:249778a09a4c3f3ca in /", ""),
+}  # fmt: skip
+"""Size, history and comment of the one layer of a distribution."""
+
+SHELL = ("/bin/sh",)
+BASH = ("bash",)
+NGINX = Origin(
+    "debian-slim", 113 * MB, ("nginx", "-g", "daemon off;"), ("/docker-entrypoint.sh",), (80,)
+)
+ORIGINS: dict[str, Origin] = {
+    "alpine": Origin("alpine", 0, SHELL),
+    "busybox": Origin("", 4_430 * KB, ("sh",)),
+    "debian": Origin("debian", 0, BASH),
+    "debian-slim": Origin("debian-slim", 0, BASH),
+    "hello-world": Origin("", 10_070, ("/hello",)),
+    "httpd": Origin("debian-slim", 39 * MB, ("httpd-foreground",), (), (80,), "/usr/local/apache2"),
+    "memcached": Origin("debian-slim", 7 * MB, ("memcached",), ("docker-entrypoint.sh",), (11211,)),
+    "mongo": Origin("ubuntu", 790 * MB, ("mongod",), ("docker-entrypoint.sh",), (27017,)),
+    "mysql": Origin("", 780 * MB, ("mysqld",), ("docker-entrypoint.sh",), (3306, 33060)),
+    "nginx": NGINX,
+    "nginx-alpine": Origin(
+        "alpine", 44 * MB, ("nginx", "-g", "daemon off;"), ("/docker-entrypoint.sh",), (80,)
+    ),
+    "node": Origin("debian", 1_003 * MB, ("node",), ("docker-entrypoint.sh",)),
+    "node-alpine": Origin("alpine", 152 * MB, ("node",), ("docker-entrypoint.sh",)),
+    "node-slim": Origin("debian-slim", 147 * MB, ("node",), ("docker-entrypoint.sh",)),
+    "postgres": Origin("debian-slim", 360 * MB, ("postgres",), ("docker-entrypoint.sh",), (5432,)),
+    "postgres-alpine": Origin(
+        "alpine", 267 * MB, ("postgres",), ("docker-entrypoint.sh",), (5432,)
+    ),
+    "python": Origin("debian", 1_003 * MB, ("python3",)),
+    "python-alpine": Origin("alpine", 37 * MB, ("python3",)),
+    "python-slim": Origin("debian-slim", 42 * MB, ("python3",)),
+    "redis": Origin(
+        "debian-slim", 58 * MB, ("redis-server",), ("docker-entrypoint.sh",), (6379,), "/data"
+    ),
+    "redis-alpine": Origin(
+        "alpine", 62 * MB, ("redis-server",), ("docker-entrypoint.sh",), (6379,), "/data"
+    ),
+    "ubuntu": Origin("ubuntu", 0, ("/bin/bash",)),
+}
+"""Official images by name, and by name and variant where that is another one."""
+
+SHOP = "shop.local"
+"""The lab's own registry. Its apps are written in Python and use that base image."""
+SHOP_LIBRARIES: Bytes = 12 * MB
+SHOP_PROGRAM: Bytes = MB
+SHOP_PORT = 8080
+
+
+def resolve_image(room: Room, reference: Reference) -> Image | None:
+    """Return the image that a registry has for a reference, or None."""
+    pushed = room.outside.pushed.get(reference.name)
+    if pushed is not None:
+        return pushed
+    if reference.digest:
+        by_digest = (
+            each for each in room.outside.pushed.values() if each.digest == reference.digest[7:]
+        )
+        return next(by_digest, None)
+    return _published(room.dice, reference) if is_available(reference) else None
+
+
+def push_image(room: Room, name: str, image: Image) -> None:
+    """Store an image in a registry. It replaces any image with that name, whose containers keep running."""
+    pushed = room.outside.pushed
+    if name not in pushed and len(pushed) >= PUSHED_MAX:
+        raise Refused("too-many-images", limit=PUSHED_MAX)
+    pushed[name] = image
+
+
+def has_layer(room: Room, registry: str, layer: Layer) -> bool:
+    """Tell whether a registry has a layer: it was pushed there, or an image of the registry brought it."""
+    if registry == "docker.io" and layer.base:
+        return True
+    there = [each for name, each in room.outside.pushed.items() if name.startswith(f"{registry}/")]
+    if registry == SHOP:
+        there.append(_of_the_shop(room.dice, Reference(SHOP, "web", "1.4")))
+    return any(layer.id == each.id for image in there for each in image.layers)
+
+
+def _published(dice: Dice, reference: Reference) -> Image:
+    name, official = reference.path.rpartition("/")[2], reference.path.startswith("library/")
+    variant = next((each for each in ("slim", "alpine") if each in reference.tag), "")
+    origin = ORIGINS.get(f"{name}-{variant}" if variant else name) if official else None
+    if reference.registry == SHOP:
+        return _of_the_shop(dice, reference)
+    if origin is None:
+        size = profile_of(reference.name, dice).size * UNPACKED_PERCENT // 100
+        bases = DISTRIBUTIONS["debian-slim"][0]
+        origin = Origin("debian-slim", size - bases) if size > bases else Origin("", size)
+    return _made(dice, reference, origin)
+
+
+def _made(dice: Dice, reference: Reference, origin: Origin) -> Image:
+    """Return a well-known image: its distribution, what it adds, and how it begins."""
+    born = -dice.between(6, 40, "image age", reference.name) * DAY
+    title = familiar_name(reference)
+    steps: list[HistoryEntry] = []
+    if origin.base:
+        size, made_by, comment = DISTRIBUTIONS[origin.base]
+        layer = Layer(digest("distribution", origin.base), size, origin.base, title)
+        steps.append(HistoryEntry(made_by, born - 5 * DAY, layer, comment))
+    if origin.own:
+        made_by = INSTALLS if origin.base else "COPY / / # buildkit"
+        layer = Layer(digest("published", reference.name), origin.own, _word(reference), title)
+        steps.append(HistoryEntry(made_by, born, layer))
+    steps += [HistoryEntry(f"EXPOSE map[{port}/tcp:{{}}]", born) for port in origin.ports]
+    if origin.entrypoint:
+        steps.append(HistoryEntry(f"ENTRYPOINT {format_exec_form(origin.entrypoint)}", born))
+    if origin.cmd:
+        steps.append(HistoryEntry(f"CMD {format_exec_form(origin.cmd)}", born))
+    config = ImageConfig(
+        (PATH,), origin.workdir, origin.entrypoint, origin.cmd, origin.ports, program=reference.name
+    )
+    return Image(digest("image", reference.name), tuple(steps), config, born)
+
+
+def _of_the_shop(dice: Dice, reference: Reference) -> Image:
+    """Return an image of the lab's shop: Python, its libraries and one application layer."""
+    python = _made(
+        dice, Reference("docker.io", "library/python", "3.13-slim"), ORIGINS["python-slim"]
+    )
+    born = -dice.between(1, 5, "image age", reference.name) * DAY
+    word = _word(reference)
+    libraries = Layer(digest("libraries of the shop"), SHOP_LIBRARIES, "flask")
+    program = Layer(digest("published", reference.name), SHOP_PROGRAM, f"{word}.py")
+    steps = (
+        *python.steps,
+        HistoryEntry("WORKDIR /app", born),
+        HistoryEntry("RUN /bin/sh -c pip install flask # buildkit", born, libraries),
+        HistoryEntry(f"COPY {word}.py . # buildkit", born, program),
+        HistoryEntry(f"EXPOSE map[{SHOP_PORT}/tcp:{{}}]", born),
+        HistoryEntry(f'CMD ["python" "{word}.py"]', born),
+    )
+    cmd = ("python", f"{word}.py")
+    config = ImageConfig((PATH,), "/app", (), cmd, (SHOP_PORT,), program=reference.name)
+    return Image(digest("image", reference.name), steps, config, born)
+
+
+def _word(reference: Reference) -> str:
+    return reference.path.rpartition("/")[2]
+
+
+def familiar_name(reference: Reference) -> str:
+    """Return an image's short name, without the default registry and namespace."""
+    path = reference.path.removeprefix("library/")
+    host = "" if reference.registry == "docker.io" else f"{reference.registry}/"
+    return (
+        f"{host}{path}@{reference.digest}" if reference.digest else f"{host}{path}:{reference.tag}"
+    )
+
+
+def format_exec_form(words: tuple[str, ...]) -> str:
+    """Format a command as it appears in an image's history: ["nginx" "-g"]."""
+    quoted = " ".join(f'"{word}"' for word in words)
+    return f"[{quoted}]"

@@ -1,0 +1,155 @@
+"""Container runtime, modeled on containerd: pulls images, and starts and stops containers.
+
+It knows nothing about pods. The client, such as a kubelet, says what to run and keeps track of time. The
+runtime either changes the machine immediately or returns a duration, after which the client calls again.
+Restarting containers is the client's job.
+"""
+
+from simulation.containers.images.availability import is_available, pull_error
+from simulation.containers.images.profiles import Behavior, Reference, parse_reference, profile_of
+from simulation.containers.images.programs import ALLOCATION_DELAY
+from simulation.kernel.dice import Dice
+from simulation.kernel.records import Record
+from simulation.kernel.units import SECOND, Bytes, Duration, Instant, MilliCpu
+from simulation.machines.machine import Machine, Process, process_key
+
+SIGKILL_EXIT_CODE = 137
+"""The exit code of a process that SIGKILL ended: 128 + 9."""
+
+
+class ContainerConfig(Record):
+    """The container that a client wants to run."""
+
+    owner: str
+    """The identity that containers with one address have in common, such as a pod's uid."""
+    owner_name: str
+    """How people call that."""
+    name: str
+    image: str
+    ip: str
+
+
+class Ending(Record):
+    """How a container that is being stopped will end."""
+
+    after: Duration
+    exit_code: int
+    was_running: bool
+    """Whether there was a process to be stopped."""
+
+
+# --- images
+
+
+def has_image(machine: Machine, reference: Reference) -> bool:
+    """Return whether an image is on a machine's disk."""
+    return reference.name in machine.images
+
+
+def pull_time(
+    machine: Machine, image: str, lookup: Duration, bandwidth: int, dice: Dice
+) -> Duration:
+    """Return how long a pull takes: looking up the name, then the bytes, if they are missing."""
+    reference = _reference(image)
+    if has_image(machine, reference) or not is_available(reference):
+        return lookup
+    return lookup + profile_of(image, dice).size * SECOND // bandwidth
+
+
+def pull(machine: Machine, image: str, is_online: bool, dice: Dice) -> str:
+    """Put an image on a machine's disk; return why that is impossible, or an empty text."""
+    reference = _reference(image)
+    if not is_online:
+        return (
+            f'rpc error: code = Unknown desc = failed to pull and unpack image "{reference.name}": '
+            f'failed to resolve reference "{reference.name}": '
+            f"dial tcp: lookup {reference.registry}: i/o timeout"
+        )
+    if not is_available(reference):
+        return pull_error(reference)
+    load_image(machine, image, dice)
+    return ""
+
+
+def load_image(machine: Machine, image: str, dice: Dice) -> Bytes:
+    """Put an image on a machine's disk without using a registry, and return its size."""
+    size = profile_of(image, dice).size
+    machine.images[_reference(image).name] = size
+    return size
+
+
+def _reference(image: str) -> Reference:
+    reference = parse_reference(image)
+    assert reference is not None, f"{image} is no image name"
+    return reference
+
+
+# --- containers
+
+
+def start(
+    machine: Machine,
+    container: ContainerConfig,
+    program: Behavior,
+    now: Instant,
+    dice: Dice,
+    cpu: MilliCpu = 0,
+) -> Process:
+    """Start a container's process; cpu: what it takes by itself, if its image does not say it."""
+    profile = profile_of(container.image, dice)
+    process = Process(
+        owner=container.owner,
+        owner_name=container.owner_name,
+        container=container.name,
+        image=container.image,
+        ip=container.ip,
+        started=now,
+        serves_from=now + program.ready_after,
+        ports=program.ports,
+        idle_cpu=cpu or profile.idle_cpu,
+        memory=profile.memory,
+    )
+    machine.processes[process_key(container.owner, container.name)] = process
+    return process
+
+
+def upcoming_events(
+    program: Behavior, started: Instant, now: Instant
+) -> list[tuple[str, Duration]]:
+    """Return the events that a running program will cause, each with its delay."""
+    found = []
+    serves_in = max(0, started + program.ready_after - now)
+    if serves_in:
+        found.append(("serves", serves_in))
+    if program.exits_after is not None:
+        found.append(("process-ends", max(0, started + program.exits_after - now)))
+    if program.memory:
+        found.append(("takes-memory", ALLOCATION_DELAY))
+    return found
+
+
+def allocate_memory(machine: Machine, owner: str, name: str, program: Behavior) -> bool:
+    """Give a program all the memory that it wants. Return whether it is still running."""
+    process = machine.processes.get(process_key(owner, name))
+    if process is None:
+        return False
+    process.memory = max(process.memory, min(program.memory, machine.memory))
+    return True
+
+
+def stop(
+    machine: Machine, owner: str, name: str, program: Behavior, hook: Duration, grace: Duration
+) -> Ending:
+    """Send SIGTERM, after a hook that takes a while, and SIGKILL when the grace is over."""
+    needs = grace if program.stops_after is None else hook + program.stops_after
+    process = machine.processes.get(process_key(owner, name))
+    if process is not None:
+        process.stopping = True
+    return Ending(
+        min(needs, grace), SIGKILL_EXIT_CODE if needs >= grace else 0, process is not None
+    )
+
+
+def remove_process(machine: Machine, owner: str, name: str) -> None:
+    """Remove a container's process from its machine."""
+    machine.processes.pop(process_key(owner, name), None)

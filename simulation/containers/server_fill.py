@@ -1,0 +1,75 @@
+"""The `fill` action: starts containers on a server one by one while there is memory for another.
+
+An engine would start more, because Linux overcommits memory and then kills a process to reclaim some. This
+action checks the free memory first.
+"""
+
+from simulation.containers import engine
+from simulation.containers.images.profiles import parse_reference, profile_of
+from simulation.kernel.reasons import Refused
+from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import Duration
+from simulation.machines import memory
+from simulation.machines.engine_state import ContainerSpec, FillProgress
+from simulation.machines.limits import CONTAINERS_MAX
+from simulation.machines.machine import Machine
+from simulation.machines.room import Room
+
+EVERY: Duration = 400
+
+
+def start_fill(room: Room, machine: Machine, image: str) -> None:
+    """Start filling a server with containers of an image that it already has."""
+    if machine.docker is None:
+        raise Refused("not-a-server", node=machine.name)
+    if not machine.is_on:
+        raise Refused("host-off", node=machine.name)
+    reference = parse_reference(image)
+    if reference is None or reference.name not in machine.docker.tags:
+        raise Refused("image-not-on-server", image=image, node=machine.name)
+    machine.docker.filling = FillProgress(image)
+    _expect(room, machine)
+
+
+def _expect(room: Room, machine: Machine) -> None:
+    filling = engine.engine_of(machine).filling
+    assert filling is not None, f"nobody fills {machine.name}"
+    data = (filling.image, filling.number)
+    room.timeline.at(room.now + EVERY, "docker/fills", machine.name, data, Phase.REALITY)
+
+
+def fills(room: Room, event: Event) -> None:
+    """Start the next container, or stop where it would have no room."""
+    machine = room.machines.get(event.subject)
+    filling = machine.docker.filling if machine is not None and machine.docker is not None else None
+    if (
+        machine is None
+        or filling is None
+        or filling.is_full
+        or event.data != (filling.image, filling.number)
+    ):
+        return
+    containers = engine.engine_of(machine).containers
+    needed = profile_of(filling.image, room.dice).memory
+    left = memory.free_bytes(machine)
+    if left < needed or len(containers) >= CONTAINERS_MAX:
+        engine.engine_of(machine).filling = FillProgress(filling.image, filling.number, True)
+        room.story(
+            "server-full", f"Machine/{machine.name}", (),
+            node=machine.name, image=filling.image, needed_bytes=needed, free_bytes=max(0, left),
+        )  # fmt: skip
+        return
+    store = engine.engine_of(machine)
+    reference = parse_reference(filling.image)
+    assert reference is not None, f"{filling.image} is no image name"
+    word, taken = reference.path.rpartition("/")[2], {e.spec.name for e in containers.values()}
+    name = next(n for number in range(1, 1_000) if (n := f"{word}-{number}") not in taken)
+    image = store.images[store.tags[reference.name]]
+    engine.start(
+        room, machine, engine.create(room, machine, ContainerSpec(name, filling.image), image)
+    )
+    store.filling = FillProgress(filling.image, filling.number + 1)
+    _expect(room, machine)
+
+
+HANDLERS = {"docker/fills": fills}

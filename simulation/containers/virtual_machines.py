@@ -1,0 +1,152 @@
+"""Virtual machines, which each run one image's program on a separate operating system.
+
+To its host, a virtual machine is one process that takes all of its memory at startup. It exists to show the
+cost compared with a container: memory for each operating system, and half a minute to boot.
+"""
+
+from simulation.containers.images.availability import is_available
+from simulation.containers.images.profiles import behavior_of, parse_reference, profile_of
+from simulation.kernel.reasons import Refused
+from simulation.kernel.timeline import Phase
+from simulation.kernel.units import GIB, SECOND, Bytes, Duration
+from simulation.machines import machine as machines_machine
+from simulation.machines import memory
+from simulation.machines.limits import VIRTUAL_MAX
+from simulation.machines.machine import Machine, Process, process_key
+from simulation.machines.room import Room
+
+SYSTEM: Bytes = GIB
+"""What Ubuntu Server asks for itself before anything runs on it."""
+BOOTS_IN: Duration = 28 * SECOND
+"""Firmware, kernel, services, cloud-init: several tens of seconds (see docs/model.md)."""
+HYPERVISOR = "qemu"
+CPU = 1_000
+
+
+def owner_of(name: str) -> str:
+    """Return whom the process belongs to that a virtual machine is to its server."""
+    return f"vm/{name}"
+
+
+def create(room: Room, host: Machine, program: str) -> Machine:
+    """Make a virtual machine for a program, and switch it on."""
+    reference = parse_reference(program)
+    if reference is None or not is_available(reference):
+        raise Refused("program-unknown", program=program)
+    if (
+        len([each for each in room.machines.values() if each.role == machines_machine.VIRTUAL])
+        >= VIRTUAL_MAX
+    ):
+        raise Refused("too-many-virtual", limit=VIRTUAL_MAX)
+    size = SYSTEM + profile_of(program, room.dice).memory
+    _refuse(host, size)
+    room.outside.virtual_made += 1
+    number = room.outside.virtual_made
+    made = Machine(
+        name=f"vm-{number}",
+        role=machines_machine.VIRTUAL,
+        host=host.name,
+        program=program,
+        cpu=CPU,
+        memory=size,
+        power=machines_machine.OFF,
+        boots=0,
+        since=room.now,
+        address=f"10.0.1.{number % 250 + 2}",
+    )
+    room.machines[made.name] = made
+    return made
+
+
+def require_host_capacity(room: Room, machine: Machine) -> None:
+    """Raise Refused if a virtual machine's host is off or lacks the memory to start it."""
+    _refuse(room.machines[machine.host], machine.memory)
+
+
+def _refuse(host: Machine, size: Bytes) -> None:
+    if not host.is_on:
+        raise Refused("host-off", node=host.name)
+    if memory.free_bytes(host) < size:
+        raise Refused(
+            "no-memory-for-virtual",
+            node=host.name,
+            needed_bytes=size,
+            free_bytes=max(0, memory.free_bytes(host)),
+        )
+
+
+def switch_on(room: Room, machine: Machine) -> None:
+    """Give a virtual machine its memory, and let it boot."""
+    host = room.machines[machine.host]
+    key = process_key(owner_of(machine.name), HYPERVISOR)
+    host.processes[key] = Process(
+        owner=owner_of(machine.name),
+        owner_name=machine.name,
+        container=HYPERVISOR,
+        image="",
+        ip=machine.address,
+        started=room.now,
+        serves_from=room.now,
+        ports=(),
+        memory=machine.memory,
+    )
+    due = machines_machine.switch_on(machine, room.now, BOOTS_IN, room.dice)
+    room.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
+
+
+def handle_boot(room: Room, machine: Machine) -> None:
+    """Start a virtual machine's program once it has booted."""
+    program = behavior_of(machine.program, (), (), room.dice)
+    profile = profile_of(machine.program, room.dice)
+    key = process_key("system", "main")
+    machine.processes[key] = Process(
+        owner="system",
+        owner_name=machine.name,
+        container="main",
+        image=machine.program,
+        ip=machine.address,
+        started=room.now,
+        serves_from=room.now + program.ready_after,
+        ports=program.ports,
+        idle_cpu=profile.idle_cpu,
+        memory=profile.memory,
+    )
+    room.timeline.at(
+        room.now + program.ready_after, "virtual/serves", machine.name, (), Phase.REALITY
+    )
+    room.traffic_changed()
+
+
+def is_serving(room: Room, machine: Machine) -> bool:
+    """Return whether a virtual machine's program responds to requests."""
+    process = machines_machine.process_of(machine, "main")
+    return process is not None and process.serves_from <= room.now
+
+
+def handle_power_off(room: Room, machine: Machine) -> None:
+    """Return a stopped virtual machine's memory to its host."""
+    host = room.machines.get(machine.host)
+    if host is not None:
+        host.processes.pop(process_key(owner_of(machine.name), HYPERVISOR), None)
+
+
+def remove(room: Room, machine: Machine) -> None:
+    """Take a virtual machine away: its memory and its disk are free."""
+    machines_machine.switch_off(machine, room.now)
+    handle_power_off(room, machine)
+    del room.machines[machine.name]
+    room.traffic_changed()
+
+
+def handle_oom_kill(room: Room, process: Process) -> None:
+    """Turn off a virtual machine whose process was killed by the host's kernel."""
+    machine = room.machines[process.owner_name]
+    room.story(
+        "virtual-out-of-memory", f"Machine/{machine.name}", (), node=machine.name, host=machine.host
+    )
+    machines_machine.switch_off(machine, room.now)
+    handle_power_off(room, machine)
+    room.traffic_changed()
+
+
+HANDLERS = {"virtual/serves": lambda room, event: room.traffic_changed()}

@@ -1,0 +1,121 @@
+"""Read-only image commands: images and history."""
+
+from simulation.containers import engine
+from simulation.docker import formatter
+from simulation.docker.lookup import get_image, get_server, repo_tags, truncate_id
+from simulation.docker.parser import ParsedCommand
+from simulation.kernel.globs import fnmatchcase
+from simulation.machines.engine_state import HistoryEntry, Image
+from simulation.machines.machine import Machine
+from simulation.machines.room import Room
+
+
+def list_images(room: Room, call: ParsedCommand) -> str:
+    """List images, one line for each name."""
+    machine = get_server(room, call)
+    found = sorted(
+        engine.engine_of(machine).images.values(), key=lambda each: each.created, reverse=True
+    )
+    rows = [row for each in found for row in _image_rows(room, machine, call, each)]
+    rows = [row for row in rows if _named(call, row)]
+    if call.on("quiet"):
+        return "".join(f"{row['ID']}\n" for row in rows)
+    if call.flag("format") not in ("", "table"):
+        return formatter.format_list(
+            call.flag("format"), rows, IMAGE_HEADERS, "formatter.imageContext"
+        )
+    columns = [
+        "Repository",
+        "Tag",
+        *(["Digest"] if call.on("digests") else []),
+        "ID",
+        "CreatedSince",
+        "Size",
+    ]
+    return formatter.render_table(
+        [[row[name] for name in columns] for row in (IMAGE_HEADERS, *rows)]
+    )
+
+
+IMAGE_HEADERS = {
+    "Repository": "REPOSITORY", "Tag": "TAG", "Digest": "DIGEST", "ID": "IMAGE ID",
+    "CreatedSince": "CREATED", "CreatedAt": "CREATED AT", "Size": "SIZE", "Containers": "CONTAINERS",
+    "SharedSize": "SHARED SIZE", "UniqueSize": "UNIQUE SIZE", "VirtualSize": "VIRTUAL SIZE",
+}  # fmt: skip
+
+
+def _image_rows(
+    room: Room, machine: Machine, call: ParsedCommand, each: Image
+) -> list[dict[str, str]]:
+    names = repo_tags(machine, each) or ["<none>:<none>"]
+    return [
+        {
+            "Repository": name.rpartition(":")[0],
+            "Tag": name.rpartition(":")[2],
+            "Digest": f"sha256:{each.digest}" if call.on("digests") else "<none>",
+            "ID": f"sha256:{each.id}" if call.on("no-trunc") else truncate_id(each.id),
+            "CreatedSince": f"{formatter.human_duration(room.now - each.created)} ago",
+            "CreatedAt": formatter.format_date(room.calendar, each.created),
+            "Size": formatter.human_size(each.size),
+            "VirtualSize": formatter.human_size(each.size, 4),
+            **dict.fromkeys(("Containers", "SharedSize", "UniqueSize"), "N/A"),
+        }
+        for name in names
+    ]
+
+
+def _named(call: ParsedCommand, row: dict[str, str]) -> bool:
+    wanted = call.args[0] if call.args else ""
+    repository, _, tag = (
+        wanted.partition(":") if "/" not in wanted.rpartition(":")[2] else (wanted, "", "")
+    )
+    if wanted and not (fnmatchcase(row["Repository"], repository) and tag in ("", row["Tag"])):
+        return False
+    for text in call.every("filter"):
+        name, _, value = text.partition("=")
+        is_dangling = row["Repository"] == "<none>"
+        if name == "dangling" and is_dangling != (value in ("true", "1")):
+            return False
+        if name == "reference" and not fnmatchcase(
+            f"{row['Repository']}:{row['Tag']}", value if ":" in value else f"{value}:*"
+        ):
+            return False
+    return True
+
+
+def image_history(room: Room, call: ParsedCommand) -> str:
+    """Print the steps that made an image, the latest first."""
+    machine = get_server(room, call)
+    found = get_image(machine, call.args[0])
+    rows = [_step_row(room, call, step) for step in reversed(found.steps)]
+    rows[0]["ID"] = f"sha256:{found.id}" if call.on("no-trunc") else truncate_id(found.id)
+    if call.on("quiet"):
+        return "".join(f"{row['ID']}\n" for row in rows)
+    if call.flag("format") not in ("", "table"):
+        return formatter.format_list(
+            call.flag("format"), rows, STEP_HEADERS, "formatter.historyContext"
+        )
+    is_plain = "human" in call.flags and not call.on("human")
+    columns = ["ID", "CreatedAt" if is_plain else "CreatedSince", "CreatedBy", "Size", "Comment"]
+    return formatter.render_table(
+        [[row[name] for name in columns] for row in (STEP_HEADERS, *rows)]
+    )
+
+
+STEP_HEADERS = {
+    "ID": "IMAGE", "CreatedSince": "CREATED", "CreatedAt": "CREATED AT", "CreatedBy": "CREATED BY",
+    "Size": "SIZE", "Comment": "COMMENT",
+}  # fmt: skip
+
+
+def _step_row(room: Room, call: ParsedCommand, step: HistoryEntry) -> dict[str, str]:
+    size = step.layer.size if step.layer else 0
+    is_plain = "human" in call.flags and not call.on("human")
+    return {
+        "ID": "<missing>",
+        "CreatedSince": f"{formatter.human_duration(room.now - step.at)} ago",
+        "CreatedAt": room.calendar.rfc3339(step.at),
+        "CreatedBy": step.made_by if call.on("no-trunc") else formatter.ellipsize(step.made_by, 45),
+        "Size": str(size) if is_plain else formatter.human_size(size),
+        "Comment": step.comment,
+    }

@@ -1,0 +1,315 @@
+"""Container lifecycle commands: run, create, start, stop, kill, rm, pause, exec and others."""
+
+import msgspec
+
+from simulation.containers import engine, exec_commands
+from simulation.containers.engine import START_ERROR_EXIT_CODE
+from simulation.containers.images.profiles import invalid_reference_message, parse_reference
+from simulation.containers.registry import familiar_name
+from simulation.containers.runtime import SIGKILL_EXIT_CODE
+from simulation.docker.commands.container_info import format_logs
+from simulation.docker.commands.run_options import build_spec, run_error, validate_options
+from simulation.docker.invocation import PROGRESS, STDERR, Step, Task
+from simulation.docker.lookup import find_container, find_image, get_container, require_reference
+from simulation.docker.parser import DockerError, ParsedCommand, not_simulated_error
+from simulation.kernel.messages import phrase
+from simulation.kernel.units import SECOND, Duration
+from simulation.machines.engine_state import CREATED, EXITED, PAUSED, RUNNING, Container, digest
+from simulation.machines.machine import Machine
+
+LOOK: Duration = 200
+"""Between two looks of a command that waits for a container."""
+STOP_TIMEOUT: Duration = 10 * SECOND
+"""docker stop --timeout."""
+SHELLS = ("ash", "bash", "sh", "zsh")
+SIGNALS = {"KILL": 137, "SIGKILL": 137, "9": 137}
+
+
+# --- run, create, start
+
+
+def run(task: Task) -> Duration:
+    """Find the image, or have it pulled first; then make the container and start it."""
+    _refuse_shell(task)
+    validate_options(task.call)
+    if parse_reference(task.call.args[0]) is None:
+        raise run_error(task.call, invalid_reference_message(task.call.args[0]))
+    if find_image(task.machine, task.call.args[0]) is None:
+        task.say(
+            f"Unable to find image '{familiar_name(require_reference(task.call.args[0]))}' locally",
+            PROGRESS,
+        )
+        task.then(Step("pull", (task.call.args[0],)))
+    elif task.call.flag("pull") == "always":
+        task.then(Step("pull", (task.call.args[0],)))
+    return 0
+
+
+def _refuse_shell(task: Task) -> None:
+    """A shell that waits for a person's next line is no command that a terminal of lines can hold."""
+    call = task.call
+    asks = call.on("interactive") and call.on("tty") and not call.on("detach")
+    last = call.args[1:] or (call.args[0].partition(":")[0],)
+    name = last[0].rpartition("/")[2]
+    if asks and len(last) == 1 and name in (*SHELLS, "alpine", "busybox", "debian", "ubuntu"):
+        raise not_simulated_error(
+            phrase("interactive-shell", shell=name), f"docker run {call.args[0]} ls /"
+        )
+
+
+def create(task: Task) -> Duration:
+    """Make a container."""
+    image = find_image(task.machine, task.call.args[0])
+    assert image is not None, f"{task.call.args[0]} was pulled and is not there"
+    made = engine.create(task.room, task.machine, build_spec(task, image), image)
+    task.invocation.container = made.id
+    if task.call.verb == "create" or task.call.on("detach"):
+        task.say(made.id)
+    return 0
+
+
+def start(task: Task, ref: str = "") -> Duration:
+    """Start a container. Raise DockerError if its port is taken or its executable is missing."""
+    made = task.container(ref or task.invocation.container)
+    if made.runs:
+        return 0
+    port = _port_taken(task, made)
+    if port:
+        endpoint = digest("endpoint", made.id)
+        raise run_error(
+            task.call,
+            "Error response from daemon: failed to set up container networking: driver failed programming "
+            f"external connectivity on endpoint {made.spec.name} ({endpoint}): Bind for "
+            f"0.0.0.0:{port} failed: port is already allocated",
+        )
+    trouble = engine.start(task.room, task.machine, made)
+    if trouble:
+        # runc's words, from the outermost to the one that matters.
+        text = (
+            "Error response from daemon: failed to create task for container: failed to create shim task: "
+            "OCI runtime create failed: runc create failed: unable to start container process: "
+            f"error during container init: {trouble}: unknown"
+        )
+        if made.spec.removed_at_end:
+            engine.remove(task.machine, made)
+        raise run_error(task.call, text, START_ERROR_EXIT_CODE)
+    return 0
+
+
+def _port_taken(task: Task, made: Container) -> int:
+    """Return the first of a container's ports that another one has on its server, else 0."""
+    taken = {
+        outer
+        for each in task.engine.containers.values()
+        if each.runs and each.id != made.id
+        for outer, _ in each.spec.ports
+    }
+    return next((outer for outer, _ in made.spec.ports if outer in taken), 0)
+
+
+def report_start_failures(task: Task, *refs: str) -> Duration:
+    """List the containers that failed to start."""
+    task.complain(f"Error: failed to start containers: {', '.join(refs)}")
+    return 0
+
+
+def report_started(task: Task, ref: str) -> Duration:
+    """Print the name of a container that has started."""
+    task.say(ref)
+    return 0
+
+
+# --- what it prints, until it ends
+
+
+def attach(task: Task, ref: str = "") -> Duration:
+    """Stream a container's output until it exits, then exit with its exit code."""
+    made = task.container(ref or task.invocation.container)
+    _print_new(task, made)
+    if made.runs:
+        return task.again(LOOK)
+    task.invocation.exit_code = made.exit_code
+    return 0
+
+
+def _print_new(task: Task, made: Container) -> None:
+    """Print what was said since the last look."""
+    heard, task.invocation.heard = task.invocation.heard, task.room.now
+    said = [each for each in engine.read_logs(task.room, task.machine, made) if each.at > heard]
+    text = format_logs(task.room, task.call, said)
+    if text:
+        task.say(text.removesuffix("\n"))
+
+
+def follow_logs(task: Task, ref: str) -> Duration:
+    """Print what a container has printed and prints from now on."""
+    made = task.container(ref)
+    _print_new(task, made)
+    return task.again(LOOK) if made.runs else 0
+
+
+def wait(task: Task, ref: str) -> Duration:
+    """Wait for a container's end, and print its exit code."""
+    made = task.container(ref)
+    if made.runs:
+        return task.again(LOOK)
+    task.say(str(made.exit_code))
+    return 0
+
+
+# --- ending
+
+
+def stop(task: Task, *refs: str) -> Duration:
+    """Ask containers to end, and wait until they have."""
+    grace = task.call.given_number(
+        "timeout", task.call.given_number("time", STOP_TIMEOUT // SECOND)
+    )
+    asked = []
+    for ref in refs:
+        try:
+            made = task.container(ref)
+        except DockerError as problem:
+            task.complain(problem.text)
+            steps = task.invocation.steps
+            steps[:] = [each for each in steps if each.of != (ref,)]
+            continue
+        asked.append(ref)
+        if made.state != EXITED and made.state != CREATED:
+            engine.stop(task.room, task.machine, made, max(0, grace) * SECOND)
+    task.then(*(Step("gone", (ref,)) for ref in asked))
+    return 0
+
+
+def wait_until_stopped(task: Task, ref: str) -> Duration:
+    """Wait until a container has exited."""
+    made = find_container(task.machine, ref)
+    if made is not None and made.runs:
+        return task.again(50)
+    if task.call.verb != "restart":
+        task.say(ref)
+    return 0
+
+
+def kill(task: Task, ref: str) -> Duration:
+    """Kill a container immediately, or send it another signal."""
+    made = task.container(ref)
+    if not made.runs:
+        raise DockerError(
+            f"Error response from daemon: cannot kill container: {ref}: container {made.id} is not running"
+        )
+    signal = task.call.flag("signal", "KILL").upper()
+    if signal not in SIGNALS:
+        engine.stop(task.room, task.machine, made, 3_600 * SECOND)
+    else:
+        made.stopped = True
+        engine.handle_exit(task.room, task.machine, made, SIGKILL_EXIT_CODE)
+    task.say(ref)
+    return 0
+
+
+def remove(task: Task, ref: str) -> Duration:
+    """Remove a container, and all that was written in it."""
+    made = task.container(ref)
+    if made.runs and not task.call.on("force"):
+        state = "paused" if made.state == PAUSED else "running"
+        hint = "stop the container before removing or force remove"
+        if state == "paused":
+            hint = "unpause and then stop the container before removing or force remove"
+        raise DockerError(
+            f'Error response from daemon: cannot remove container "/{made.spec.name}": container is {state}: {hint}'
+        )
+    made.stopped = True
+    engine.handle_exit(task.room, task.machine, made, SIGKILL_EXIT_CODE)
+    if made.id in task.engine.containers:
+        engine.remove(task.machine, made)
+    task.say(ref)
+    return 0
+
+
+def pause(task: Task, ref: str) -> Duration:
+    """Pause a container's processes."""
+    made = task.container(ref)
+    if made.state != RUNNING:
+        state = "is already paused" if made.state == PAUSED else "is not running"
+        raise DockerError(f"Error response from daemon: container {made.id} {state}")
+    engine.set_paused(task.room, task.machine, made, True)
+    task.say(ref)
+    return 0
+
+
+def unpause(task: Task, ref: str) -> Duration:
+    """Resume a paused container."""
+    made = task.container(ref)
+    if made.state != PAUSED:
+        raise DockerError(f"Error response from daemon: container {made.id} is not paused")
+    engine.set_paused(task.room, task.machine, made, False)
+    task.say(ref)
+    return 0
+
+
+def rename(task: Task, ref: str, name: str) -> Duration:
+    """Give a container another name."""
+    made = find_container(task.machine, ref)
+    other = next((e for e in task.engine.containers.values() if e.spec.name == name), None)
+    why = f"No such container: {ref}" if made is None else ""
+    if made is not None and other is not None:
+        why = (
+            f'Error when allocating new name: Conflict. The container name "/{name}" is already in use by '
+            f'container "{other.id}". You have to remove (or rename) that container to be able to reuse that name.'
+        )
+    if made is None or why:
+        failed = f"Error: failed to rename container named {ref}"
+        raise DockerError(f"Error response from daemon: {why}\n{failed}")
+    made.spec = msgspec.structs.replace(made.spec, name=name)
+    return 0
+
+
+# --- inside
+
+
+def execute(task: Task, ref: str) -> Duration:
+    """Run a program in a container beside its own."""
+    said = exec_result(task.machine, task.call)
+    engine.write_files(task.machine, task.container(ref), said.written)
+    if said.stdout and not task.call.on("detach"):
+        task.say(said.stdout.removesuffix("\n"))
+    if said.stderr and not task.call.on("detach"):
+        task.say(said.stderr.removesuffix("\n"), STDERR)
+    task.invocation.exit_code = said.exit_code
+    return 0
+
+
+def exec_result(machine: Machine, call: ParsedCommand) -> exec_commands.ExecResult:
+    """Return the output and file writes of a command in a container. Raise DockerError if it can't run."""
+    ref, words = call.args[0], call.args[1:]
+    made = get_container(machine, ref)
+    if not made.runs:
+        raise DockerError(f"Error response from daemon: container {made.id} is not running")
+    if made.state == PAUSED:
+        text = f"Container {ref} is paused, unpause the container before exec"
+        raise DockerError(f"Error response from daemon: {text}")
+    name = words[0].rpartition("/")[2]
+    place = engine.exec_context_of(machine, made, call.every("env"), call.flag("workdir"))
+    if name in SHELLS and len(words) == 1 and place.has(name):
+        raise not_simulated_error(
+            phrase("interactive-shell", shell=name), f"docker exec {ref} {name} -c 'ls /'"
+        )
+    said = exec_commands.run(place, words)
+    if said is None:
+        raise _no_program(place, name, words, ref)
+    return said
+
+
+def _no_program(
+    place: exec_commands.ExecContext, name: str, words: tuple[str, ...], ref: str
+) -> DockerError:
+    if name in exec_commands.UNKNOWN and place.system:
+        return not_simulated_error(
+            phrase("in-container", command=name), f"docker exec {ref} ls|cat|env|ps|free|curl"
+        )
+    return DockerError(
+        "OCI runtime exec failed: exec failed: unable to start container process: "
+        f'exec: "{words[0]}": executable file not found in $PATH: unknown',
+        START_ERROR_EXIT_CODE,
+    )

@@ -1,0 +1,154 @@
+"""Table of read-only docker commands, and the commands that describe the engine itself.
+
+The container and image commands are implemented in separate modules.
+"""
+
+from collections.abc import Callable
+
+from simulation.containers import engine
+from simulation.docker import formatter, usage
+from simulation.docker.commands import inspect
+from simulation.docker.commands.container_info import diff, logs, port, ps, stats, top
+from simulation.docker.commands.image_info import image_history, list_images
+from simulation.docker.lookup import get_server
+from simulation.docker.parser import BUILD, VERSION, DockerError, ParsedCommand
+from simulation.machines.engine_state import PAUSED
+from simulation.machines.room import Room
+
+Print = Callable[[Room, ParsedCommand], str]
+
+
+def contexts(room: Room, call: ParsedCommand) -> str:
+    """List the servers whose engines can be asked."""
+    names = sorted(room.servers())
+    if call.on("quiet"):
+        return "".join(f"{name}\n" for name in names)
+    rows = [["NAME", "DESCRIPTION", "DOCKER ENDPOINT", "ERROR"]]
+    for name in names:
+        mark = " *" if name == room.outside.context else ""
+        rows.append([f"{name}{mark}", "", f"ssh://{name}", ""])
+    return formatter.render_table(rows)
+
+
+CLIENT_VERSION = f"""Client: Docker Engine - Community
+ Version:           {VERSION}
+ API version:       1.50
+ Go version:        go1.24.3
+ Git commit:        {BUILD}
+ Built:             Fri May 30 12:07:27 2025
+ OS/Arch:           linux/amd64
+ Context:           """
+
+ENGINE_VERSION = f"""
+Server: Docker Engine - Community
+ Engine:
+  Version:          {VERSION}
+  API version:      1.50 (minimum version 1.24)
+  Go version:       go1.24.3
+  Git commit:       45873be
+  Built:            Fri May 30 12:07:27 2025
+  OS/Arch:          linux/amd64
+  Experimental:     false
+ containerd:
+  Version:          1.7.27
+  GitCommit:        05044ec0a9a75232cad458027ca83437aae3f4da
+ runc:
+  Version:          1.2.5
+  GitCommit:        v1.2.5-0-g59923ef
+ docker-init:
+  Version:          0.19.0
+  GitCommit:        de40ad0
+"""
+
+
+def version(room: Room, call: ParsedCommand) -> str:
+    """Print the versions of client and engine; of the client alone where no engine answers."""
+    client = f"{CLIENT_VERSION}{call.context or room.outside.context}\n"
+    try:
+        get_server(room, call)
+    except DockerError as problem:
+        raise DockerError(f"{client}{problem.text}", problem.exit_code) from None
+    return client + ENGINE_VERSION
+
+
+def info(room: Room, call: ParsedCommand) -> str:
+    """Print what an engine has."""
+    machine = get_server(room, call)
+    store = engine.engine_of(machine)
+    states = [each.state for each in store.containers.values()]
+    runs = sum(each.runs for each in store.containers.values())
+    lines = [
+        "Client: Docker Engine - Community", f" Version:    {VERSION}",
+        f" Context:    {call.context or room.outside.context}", " Debug Mode: false", "", "Server:",
+        f" Containers: {len(states)}", f"  Running: {runs - states.count(PAUSED)}", f"  Paused: {states.count(PAUSED)}",
+        f"  Stopped: {len(states) - runs}", f" Images: {len(store.images)}", f" Server Version: {VERSION}",
+        " Storage Driver: overlay2", " Operating System: Debian GNU/Linux 13 (trixie)", " OSType: linux",
+        " Architecture: x86_64", f" CPUs: {machine.cpu // 1000}", f" Total Memory: {formatter.binary_size(machine.memory)}",
+        f" Name: {machine.name}",
+    ]  # fmt: skip
+    return "".join(f"{line}\n" for line in lines)
+
+
+def volumes(room: Room, call: ParsedCommand) -> str:
+    """List volumes."""
+    names = sorted(engine.engine_of(get_server(room, call)).volumes)
+    if call.on("quiet"):
+        return "".join(f"{name}\n" for name in names)
+    return formatter.render_table([["DRIVER", "VOLUME NAME"], *(["local", name] for name in names)])
+
+
+def disk(room: Room, call: ParsedCommand) -> str:
+    """Print what images and containers take; a layer that several use counts once."""
+    machine = get_server(room, call)
+    store = engine.engine_of(machine)
+    layers = {layer.id: layer.size for each in store.images.values() for layer in each.layers}
+    used = {each.image for each in store.containers.values()}
+    kept = {layer.id for key in used for layer in store.images[key].layers}
+    free = sum(size for key, size in layers.items() if key not in kept)
+    written = sum(
+        len(text or "") for each in store.containers.values() for text in each.files.values()
+    )
+    total = sum(layers.values())
+    runs = sum(each.runs for each in store.containers.values())
+    share = f"{formatter.human_size(free)} ({free * 100 // total if total else 0}%)"
+    rows = [["TYPE", "TOTAL", "ACTIVE", "SIZE", "RECLAIMABLE"]]
+    rows.append(
+        ["Images", str(len(store.images)), str(len(used)), formatter.human_size(total), share]
+    )
+    rows.append(
+        ["Containers", str(len(store.containers)), str(runs), formatter.human_size(written), "0B"]
+    )
+    rows.append(["Local Volumes", str(len(store.volumes)), "0", "0B", "0B"])
+    rows.append(["Build Cache", str(len(store.cache)), "0", "0B", "0B"])
+    return formatter.render_table(rows)
+
+
+READ_ONLY_COMMANDS: dict[str, Print] = {
+    "--version": lambda room, call: f"Docker version {VERSION}, build {BUILD}\n",
+    "context ls": contexts,
+    "context show": lambda room, call: f"{room.outside.context}\n",
+    "diff": diff,
+    "help": lambda room, call: usage.render_help(call.typed, *call.args),
+    "history": image_history,
+    "images": list_images,
+    "info": info,
+    "inspect": inspect.inspect,
+    "logs": logs,
+    "port": port,
+    "ps": ps,
+    "stats": stats,
+    "system df": disk,
+    "top": top,
+    "version": version,
+    "volume ls": volumes,
+}
+"""Commands that return immediately."""
+
+
+def needs_invocation(call: ParsedCommand) -> bool:
+    """Return whether a command takes lab time or changes something."""
+    if call.verb == "logs":
+        return call.on("follow")
+    if call.verb == "stats":
+        return not call.on("no-stream")
+    return call.verb not in READ_ONLY_COMMANDS

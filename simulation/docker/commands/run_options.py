@@ -1,0 +1,149 @@
+"""Options of `docker run` and `docker create`: validation and conversion to a container spec."""
+
+import re
+
+from simulation.docker import formatter
+from simulation.docker.invocation import Task
+from simulation.docker.parser import DockerError, ParsedCommand, not_simulated_error
+from simulation.kernel.messages import phrase
+from simulation.kernel.units import MIB
+from simulation.machines.engine_state import ContainerSpec, Image
+
+NAME = re.compile(r"[a-zA-Z0-9][a-zA-Z0-9_.-]+")
+LEAST_MEMORY = 6 * MIB
+"""daemon/daemon_unix.go: linuxMinMemory."""
+FIRST_FREE_PORT = 32_768
+LAST_PORT = 65_535
+POLICIES = ("no", "always", "on-failure", "unless-stopped")
+
+
+def run_error(call: ParsedCommand, text: str, exit_code: int = 125) -> DockerError:
+    """Return the error of a container that could not be made or started, as the client words it."""
+    if call.verb != "run":
+        return DockerError(text, 1)
+    return DockerError(f"docker: {text}\n\nRun 'docker run --help' for more information", exit_code)
+
+
+def validate_options(call: ParsedCommand) -> None:
+    """Reject the options that the client rejects before it contacts an engine."""
+    policy, _, retries = call.flag("restart", "no").partition(":")
+    if retries and (not retries.isdigit() or len(retries) > 6):
+        raise run_error(
+            call, "invalid restart policy format: maximum retry count must be an integer"
+        )
+    if call.on("rm") and policy != "no":
+        raise run_error(call, "conflicting options: cannot specify both --restart and --rm")
+    if call.flag("network", "bridge") not in ("bridge", "default"):
+        raise not_simulated_error(
+            f"--network {call.flag('network')}", "-p HOST_PORT:CONTAINER_PORT"
+        )
+    for text in call.every("publish"):
+        inner, outer = _pair(text)
+        for word, name in ((inner, "containerPort"), (outer or "1", "hostPort")):
+            if not word.isdigit() or not 0 < int(word[:9]) <= LAST_PORT:
+                raise run_error(call, f"invalid {name}: {word}")
+
+
+def _pair(text: str) -> tuple[str, str]:
+    """Return the port in the container, and the one on the server if it is named."""
+    *before, inner = text.partition("/")[0].split(":")
+    return inner, before[-1] if before else ""
+
+
+def build_spec(task: Task, image: Image) -> ContainerSpec:
+    """Build a container spec from the options. Raise DockerError if they are invalid."""
+    call, engine = task.call, task.engine
+    policy, _, retries = call.flag("restart", "no").partition(":")
+    _refuse_policy(call, policy, retries)
+    taken = {each.spec.name for each in engine.containers.values()}
+    name = call.flag("name").removeprefix("/")
+    if name and not NAME.fullmatch(name):
+        allowed = "only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed"
+        raise run_error(
+            call, f"Error response from daemon: Invalid container name ({name}), {allowed}"
+        )
+    if name in taken:
+        other = next(each for each in engine.containers.values() if each.spec.name == name)
+        raise run_error(
+            call,
+            f'Error response from daemon: Conflict. The container name "/{name}" is already in use by '
+            f'container "{other.id}". You have to remove (or rename) that container to be able to reuse '
+            "that name.",
+        )
+    typed = call.flag("entrypoint")
+    return ContainerSpec(
+        name or formatter.random_name(task.room.dice, taken, task.machine.name, engine.made),
+        call.args[0],
+        call.args[1:],
+        (tuple([typed] if typed else []) if "entrypoint" in call.flags else None),
+        tuple(each for each in call.every("env") if "=" in each),
+        call.flag("workdir"),
+        _ports(task, image),
+        tuple(_volume(task, each) for each in call.every("volume")),
+        _memory(call),
+        _cpus(call),
+        policy,
+        int(retries or 0),
+        call.on("rm"),
+        call.flag("hostname"),
+        {key: value for key, _, value in (each.partition("=") for each in call.every("label"))},
+    )
+
+
+def _refuse_policy(call: ParsedCommand, policy: str, retries: str) -> None:
+    if policy not in POLICIES:
+        raise run_error(
+            call,
+            f"Error response from daemon: invalid restart policy: unknown policy '{policy}'; use one of "
+            "'no', 'always', 'on-failure', or 'unless-stopped'",
+        )
+    if retries and policy != "on-failure":
+        why = "maximum retry count can only be used with 'on-failure'"
+        raise run_error(call, f"Error response from daemon: invalid restart policy: {why}")
+
+
+def _ports(task: Task, image: Image) -> tuple[tuple[int, int], ...]:
+    found: list[tuple[int, int]] = []
+    for text in task.call.every("publish"):
+        inner, outer = _pair(text)
+        found.append((int(outer) if outer else _free_port(task, found), int(inner)))
+    return tuple(found)
+
+
+def _free_port(task: Task, given: list[tuple[int, int]]) -> int:
+    """Return the port that the engine picks if only the container's is named."""
+    known = [outer for each in task.engine.containers.values() for outer, _ in each.spec.ports]
+    known += [outer for outer, _ in given]
+    return next(port for port in range(FIRST_FREE_PORT, LAST_PORT) if port not in known)
+
+
+def _volume(task: Task, text: str) -> tuple[str, str]:
+    name, colon, path = text.partition(":")
+    if not colon:
+        # A volume that nobody named has its 64 digits.
+        made = formatter.anonymous_volume_name(
+            task.room.dice, task.machine.name, task.engine.made, name
+        )
+        return made, name.rstrip("/")
+    if name.startswith(("/", ".", "~")):
+        raise not_simulated_error(phrase("bind-mount"), "-v VOLUME_NAME:/PATH")
+    path = path.partition(":")[0]
+    if not path.startswith("/"):
+        raise run_error(
+            task.call,
+            f"Error response from daemon: invalid volume specification: '{text}': invalid mount config "
+            f"for type \"volume\": invalid mount path: '{path}' mount path must be absolute",
+        )
+    return name, path.rstrip("/")
+
+
+def _memory(call: ParsedCommand) -> int:
+    limit = formatter.parse_size(call.flag("memory")) if call.flag("memory") else 0
+    if 0 < limit < LEAST_MEMORY:
+        raise run_error(call, "Error response from daemon: Minimum memory limit allowed is 6MB")
+    return limit
+
+
+def _cpus(call: ParsedCommand) -> int:
+    whole, _, part = call.flag("cpus").partition(".")
+    return int(whole or 0) * 1_000 + int((part + "000")[:3])

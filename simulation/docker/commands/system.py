@@ -1,0 +1,97 @@
+"""Volume, context, login, prune and streaming stats commands."""
+
+from simulation.containers import engine
+from simulation.containers.images.profiles import DEFAULT_REGISTRY
+from simulation.docker import formatter
+from simulation.docker.commands.container_info import stats
+from simulation.docker.invocation import Task
+from simulation.docker.parser import DockerError
+from simulation.kernel.units import SECOND, Duration
+
+STATS_EVERY: Duration = 2 * SECOND
+
+
+def volume_create(task: Task) -> Duration:
+    """Make a volume."""
+    name = task.call.args[0] if task.call.args else ""
+    name = name or formatter.anonymous_volume_name(
+        task.room.dice, task.machine.name, len(task.engine.volumes)
+    )
+    task.engine.volumes.setdefault(name, {})
+    task.say(name)
+    return 0
+
+
+def volume_remove(task: Task, name: str) -> Duration:
+    """Remove a volume with what was written to it."""
+    users = [
+        each.id
+        for each in task.engine.containers.values()
+        if any(name == volume for volume, _ in each.spec.volumes)
+    ]
+    if name not in task.engine.volumes:
+        raise DockerError(f"Error response from daemon: get {name}: no such volume")
+    if users:
+        text = f"remove {name}: volume is in use - [{', '.join(users)}]"
+        raise DockerError(f"Error response from daemon: {text}")
+    del task.engine.volumes[name]
+    task.say(name)
+    return 0
+
+
+def context_use(task: Task, name: str) -> Duration:
+    """Switch the default server."""
+    if name not in task.room.servers():
+        raise DockerError(f'context "{name}": context not found')
+    task.room.outside.context = name
+    task.say(name)
+    task.say(f'Current context is now "{name}"')
+    return 0
+
+
+def login(task: Task) -> Duration:
+    """Log in to a registry. A lab accepts any credentials."""
+    task.say("Login Succeeded")
+    return 0
+
+
+def logout(task: Task) -> Duration:
+    """Log out of a registry."""
+    where = task.call.args[0] if task.call.args else "https://index.docker.io/v1/"
+    task.say(
+        f"Removing login credentials for {where if where != DEFAULT_REGISTRY else 'docker.io'}"
+    )
+    return 0
+
+
+def prune_containers(task: Task) -> Duration:
+    """Remove all stopped containers."""
+    gone = [each for each in task.engine.containers.values() if not each.runs]
+    if gone:
+        task.say("Deleted Containers:")
+    for each in gone:
+        task.invocation.reclaimed += sum(len(text or "") for text in each.files.values())
+        engine.remove(task.machine, each)
+        task.say(each.id)
+    return 0
+
+
+def prune_volumes(task: Task) -> Duration:
+    """Remove all volumes that no container has."""
+    used = {volume for each in task.engine.containers.values() for volume, _ in each.spec.volumes}
+    for name in [name for name in task.engine.volumes if name not in used]:
+        del task.engine.volumes[name]
+        task.say(name)
+    return 0
+
+
+def print_reclaimed_space(task: Task) -> Duration:
+    """Print how much space a prune freed."""
+    task.say(f"\nTotal reclaimed space: {formatter.human_size(task.invocation.reclaimed)}")
+    return 0
+
+
+def watch_stats(task: Task) -> Duration:
+    """Print what containers take, again and again."""
+    task.say(stats(task.room, task.call).removesuffix("\n"))
+    return task.again(STATS_EVERY)

@@ -1,0 +1,119 @@
+"""Docker's formatting of durations, sizes and tables (docker/go-units, cli/command/formatter)."""
+
+from typing import Any
+
+from simulation.docker.parser import SIZE
+from simulation.docker.templates import render_rows
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.dice import Dice
+from simulation.kernel.messages import message
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND, Bytes, Duration, Instant
+from simulation.machines.engine_state import digest
+
+PADDING, WIDTH_MIN = 3, 10
+"""text/tabwriter as the client sets it up."""
+DECIMAL = ("B", "kB", "MB", "GB", "TB")
+BINARY = ("B", "KiB", "MiB", "GiB", "TiB")
+
+
+def human_duration(span: Duration) -> str:
+    """Format a duration like HumanDuration: About a minute."""
+    seconds = max(0, span) // SECOND
+    minutes, hours = seconds // 60, (seconds + 1_800) // 3_600
+    steps = (
+        (seconds < 1, "Less than a second"),
+        (seconds == 1, "1 second"),
+        (seconds < 60, f"{seconds} seconds"),
+        (minutes == 1, "About a minute"),
+        (minutes < 60, f"{minutes} minutes"),
+        (hours == 1, "About an hour"),
+        (hours < 48, f"{hours} hours"),
+        (hours < 24 * 14, f"{hours // 24} days"),
+        (hours < 24 * 60, f"{hours // 24 // 7} weeks"),
+        (hours < 24 * 730, f"{hours // 24 // 30} months"),
+    )
+    return next((text for is_so, text in steps if is_so), f"{hours // 24 // 365} years")
+
+
+def format_date(calendar: Calendar, at: Instant) -> str:
+    """Format a creation time."""
+    return f"{calendar.date_of(at):%Y-%m-%d %H:%M:%S} +0000 UTC"
+
+
+def human_size(count: Bytes, digits: int = 3) -> str:
+    """Format bytes with decimal units: 121MB."""
+    return _scaled(count, 1000, DECIMAL, digits)
+
+
+def binary_size(count: Bytes) -> str:
+    """Format bytes with binary units: 45.5MiB."""
+    return _scaled(count, 1024, BINARY, 4)
+
+
+def _scaled(count: Bytes, base: int, units: tuple[str, ...], digits: int) -> str:
+    amount, unit = float(count), 0
+    while amount >= base and unit < len(units) - 1:
+        amount, unit = amount / base, unit + 1
+    return f"{amount:.{digits}g}{units[unit]}"
+
+
+def parse_size(text: str) -> Bytes:
+    """Parse a size flag such as 256m into bytes."""
+    found = SIZE.fullmatch(text)
+    assert found is not None, f"{text} is no size, and was taken as one"
+    return int(float(found[1]) * 1024 ** " kmgt".index(found[2].lower() or " "))
+
+
+def render_table(rows: list[list[str]], least: int = WIDTH_MIN) -> str:
+    """Align rows as the docker client does, with a minimum column width."""
+    widths = [max(least, *(len(row[n]) + PADDING for row in rows)) for n in range(len(rows[0]))]
+    lines = ["".join(map(str.ljust, row[:-1], widths)) + row[-1] for row in rows]
+    return "".join(f"{line}\n" for line in lines)
+
+
+def ellipsize(text: str, most: int) -> str:
+    """Truncate a string to a maximum length, ending it with an ellipsis."""
+    return text if len(text) <= most else f"{text[: most - 1]}…"
+
+
+def format_list(
+    template: str, rows: list[dict[str, Any]], headers: dict[str, str], type: str
+) -> str:
+    """Format a list according to --format: json, a template for each line, or `table TEMPLATE`."""
+    if not template.startswith("table"):
+        return "".join(f"{line}\n" for line in render_rows(template, rows, type))
+    inner = template.removeprefix("table").strip()
+    return render_table([line.split("\t") for line in render_rows(inner, [headers, *rows], type)])
+
+
+MOODS = (
+    "admiring", "bold", "brave", "clever", "dreamy", "eager", "festive", "gifted", "happy", "jolly", "kind",
+    "loving", "modest", "nifty", "pensive", "quirky", "relaxed", "sharp", "trusting", "vibrant", "wizardly",
+    "youthful", "zen",
+)  # fmt: skip
+PEOPLE = (
+    "bell", "bohr", "curie", "darwin", "euler", "franklin", "galileo", "hopper", "jang", "kepler", "lamarr",
+    "lovelace", "meitner", "newton", "noether", "pasteur", "ride", "sejong", "shannon", "tesla", "turing",
+    "wiles", "yonath",
+)  # fmt: skip
+
+
+def random_name(dice: Dice, taken: set[str], *key: str | int) -> str:
+    """Return a name for a container that was given none: clever_hopper."""
+    for attempt in range(len(MOODS) * len(PEOPLE)):
+        mood = dice.pick(MOODS, "container's name", *key, attempt)
+        name = f"{mood}_{dice.pick(PEOPLE, 'container is called after', *key, attempt)}"
+        if name not in taken:
+            return name
+    raise AssertionError("every name is taken")
+
+
+def anonymous_volume_name(dice: Dice, *key: str | int) -> str:
+    """Return a name for an anonymous volume."""
+    return digest("volume", dice.seed, *key)
+
+
+def limit_message(reason: Reason) -> str:
+    """Return the error message for a lab limit."""
+    return message(reason.key, **reason.params)

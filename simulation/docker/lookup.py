@@ -1,0 +1,103 @@
+"""Lookup of the server, container or image that a docker command names."""
+
+from simulation.containers import engine
+from simulation.containers.images.profiles import (
+    Reference,
+    invalid_reference_message,
+    parse_reference,
+)
+from simulation.containers.registry import familiar_name
+from simulation.docker.parser import DockerError, ParsedCommand
+from simulation.machines.engine_state import SHORT_ID_LENGTH, Container, Image
+from simulation.machines.machine import Machine
+from simulation.machines.room import Room
+
+DESK = "desk"
+"""Where the person sits who types, as far as cables are concerned: outside."""
+
+
+def get_server(room: Room, call: ParsedCommand) -> Machine:
+    """Return the server that a command targets. Raise DockerError if its engine is unreachable."""
+    name = call.context or room.outside.context
+    machine = room.machines.get(name)
+    if machine is None or machine.docker is None:
+        text = f'unable to resolve docker endpoint: context "{name}": context not found'
+        raise DockerError(f"Failed to initialize: {text}")
+    if not machine.is_on or not room.links.both_ways("internet", name):
+        raise DockerError(unreachable(room, machine), 1)
+    return machine
+
+
+def unreachable(room: Room, machine: Machine) -> str:
+    """Return what the client says when no engine answers."""
+    return (
+        'error during connect: Get "http://docker.example.com/v1.50/containers/json": command [ssh -o '
+        f"ConnectTimeout=30 -T -- {machine.name} docker system dial-stdio] has exited with exit status 255, "
+        "make sure the URL is valid, and Docker 18.09 or later is installed on the remote host: "
+        f"stderr=ssh: connect to host {machine.name} port 22: No route to host"
+    )
+
+
+def get_container(machine: Machine, ref: str) -> Container:
+    """Return a container by name or ID prefix. Raise DockerError if there is no match."""
+    found = find_container(machine, ref)
+    if found is None:
+        raise DockerError(f"Error response from daemon: No such container: {ref}")
+    return found
+
+
+def find_container(machine: Machine, ref: str) -> Container | None:
+    """Return a container by name or ID prefix, or None."""
+    containers = engine.engine_of(machine).containers
+    name = ref.removeprefix("/")
+    named = next((each for each in containers.values() if each.spec.name == name), None)
+    if named is not None or not name:
+        return named
+    begun = [each for each in containers.values() if each.id.startswith(name)]
+    return begun[0] if len(begun) == 1 else None
+
+
+def require_reference(text: str) -> Reference:
+    """Parse an image reference. Raise DockerError if it is invalid."""
+    found = parse_reference(text)
+    if found is None:
+        raise DockerError(invalid_reference_message(text))
+    return found
+
+
+def find_image(machine: Machine, ref: str) -> Image | None:
+    """Return an image by name or ID prefix, or None."""
+    store = engine.engine_of(machine)
+    parsed = parse_reference(ref)
+    if parsed is not None and parsed.name in store.tags:
+        return store.images[store.tags[parsed.name]]
+    if parsed is not None and parsed.digest:
+        return next(
+            (each for each in store.images.values() if each.digest == parsed.digest[7:]), None
+        )
+    start = ref.removeprefix("sha256:")
+    begun = [
+        each for key, each in store.images.items() if len(start) >= 4 and key.startswith(start)
+    ]
+    return begun[0] if len(begun) == 1 else None
+
+
+def get_image(machine: Machine, ref: str) -> Image:
+    """Return an image by name or ID prefix. Raise DockerError if there is no match."""
+    found = find_image(machine, ref)
+    if found is None:
+        name = familiar_name(require_reference(ref)) if parse_reference(ref) else ref
+        raise DockerError(f"Error response from daemon: No such image: {name}")
+    return found
+
+
+def repo_tags(machine: Machine, found: Image) -> list[str]:
+    """Return an image's names in their short form, such as nginx:latest."""
+    tags = engine.engine_of(machine).tags
+    parsed = [parse_reference(name) for name, key in sorted(tags.items()) if key == found.id]
+    return [familiar_name(each) for each in parsed if each is not None]
+
+
+def truncate_id(id: str) -> str:
+    """Return the short form of an ID, as shown in listings."""
+    return id[:SHORT_ID_LENGTH]

@@ -1,0 +1,1 @@
+"""Parsers and encoders for standard data formats."""

@@ -1,0 +1,151 @@
+"""PodSecurity admission plugin: a namespace's labels restrict what its pods may request.
+
+`enforce` rejects pods. `warn` returns a warning to a client that writes a pod or a workload, but accepts the
+write. `audit` writes to the audit log, which isn't visible here. Follows
+staging/src/k8s.io/pod-security-admission/admission.
+"""
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from simulation.kube.objects.config import Namespace
+from simulation.kube.objects.field_errors import invalid_value
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.pod import Pod, PodTemplateSpec
+from simulation.kube.objects.workload import CronJob
+from simulation.kube.rules.pod_security import (
+    LATEST_MINOR_VERSION,
+    LEVELS,
+    PRIVILEGED,
+    RESTRICTED,
+    CheckInput,
+    find_violations,
+)
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+
+if TYPE_CHECKING:
+    from simulation.kube.store.store import Store
+
+PREFIX = "pod-security.kubernetes.io/"
+VERSION = re.compile(r"v1\.([0-9]|[1-9][0-9]{1,8})")
+SEVERAL = 2
+
+
+def check_pod_security(obj: AnyObject, store: "Store") -> str:
+    """Return the error message if a pod's namespace doesn't allow it, or an empty string."""
+    if not isinstance(obj, Pod):
+        return ""
+    labels = _labels(obj.metadata.namespace, store)
+    why = _told(labels, "enforce", obj.spec, obj.metadata.annotations)
+    return f"violates PodSecurity {why}" if why else ""
+
+
+def security_warnings(
+    obj: AnyObject, store: "Store", before: AnyObject | None = None
+) -> tuple[str, ...]:
+    """Return the warnings for writing an object. before: the object that it replaces."""
+    if isinstance(obj, Namespace):
+        return _about_pods(obj, before, store) if isinstance(before, Namespace) else ()
+    labels = _labels(obj.metadata.namespace, store)
+    if f"{PREFIX}warn" not in labels or _same_pods(obj, before):
+        return ()
+    template = _template(obj)
+    if template is None:
+        return ()
+    why = _told(labels, "warn", template.spec, template.metadata.annotations)
+    return (f"would violate PodSecurity {why}",) if why else ()
+
+
+def validate_namespace_labels(obj: AnyObject, before: AnyObject | None = None) -> list[str]:
+    """Validate a namespace's pod security labels. Invalid labels that it already had are allowed."""
+    found = _wrong(obj)
+    return found if found != _wrong(before) else []
+
+
+def _wrong(obj: AnyObject | None) -> list[str]:
+    labels = obj.metadata.labels if isinstance(obj, Namespace) else {}
+    found: list[str] = []
+    for mode in ("enforce", "audit", "warn"):
+        key, value = f"{PREFIX}{mode}", labels.get(f"{PREFIX}{mode}")
+        if value is not None and value not in LEVELS:
+            text = f"must be one of {', '.join(LEVELS)}"
+            found.append(invalid_value(f"metadata.labels[{key}]", value, text)[1])
+        key, value = f"{key}-version", labels.get(f"{key}-version")
+        if value is not None and value != "latest" and not VERSION.fullmatch(value):
+            text = 'must be "latest" or "v1.x"'
+            found.append(invalid_value(f"metadata.labels[{key}]", value, text)[1])
+    return found
+
+
+def _labels(namespace: str, store: "Store") -> dict[str, str]:
+    found = store.get(Namespace, namespace)
+    return found.metadata.labels if found is not None else {}
+
+
+def _policy(labels: dict[str, str], mode: str) -> tuple[str, str]:
+    """Return level and version that a namespace asks for; what is misspelt enforces the strictest."""
+    level = labels.get(f"{PREFIX}{mode}", PRIVILEGED)
+    if level not in LEVELS:
+        level = RESTRICTED if mode == "enforce" else PRIVILEGED
+    version = labels.get(f"{PREFIX}{mode}-version", "latest")
+    return level, version if VERSION.fullmatch(version) else "latest"
+
+
+def _minor(version: str) -> int:
+    found = VERSION.fullmatch(version)
+    return min(int(found[1]), LATEST_MINOR_VERSION) if found else LATEST_MINOR_VERSION
+
+
+def _told(labels: dict[str, str], mode: str, spec: Any, annotations: dict[str, str]) -> str:
+    """Return '"restricted:latest": …' and all that is forbidden of a pod's spec, or an empty text."""
+    level, version = _policy(labels, mode)
+    found = find_violations(level, CheckInput(spec, annotations, _minor(version)))
+    listed = ", ".join(f"{reason} ({detail})" for reason, detail in found)
+    return f'"{level}:{version}": {listed}' if found else ""
+
+
+def _template(obj: AnyObject) -> PodTemplateSpec | None:
+    """Return what an object's pods are made from, or the pod itself as if it were that."""
+    if isinstance(obj, Pod):
+        return PodTemplateSpec(obj.metadata, obj.spec)
+    spec = obj.spec.job_template.spec if isinstance(obj, CronJob) else getattr(obj, "spec", None)
+    found = getattr(spec, "template", None)
+    return found if isinstance(found, PodTemplateSpec) else None
+
+
+def _same_pods(obj: AnyObject, before: AnyObject | None) -> bool:
+    """Tell whether a write leaves alone what is judged: a status, or how many pods there are."""
+    had, has = (_template(each) if each is not None else None for each in (before, obj))
+    return had is not None and has is not None and had.spec == has.spec
+
+
+def _about_pods(new: Namespace, old: Namespace, store: "Store") -> tuple[str, ...]:
+    """Return warnings about existing pods that violate a namespace's new policy."""
+    wanted, had = (_policy(each.metadata.labels, "enforce") for each in (new, old))
+    is_relaxed = wanted[1] == had[1] and LEVELS.index(wanted[0]) <= LEVELS.index(had[0])
+    if wanted == had or wanted[0] == PRIVILEGED or is_relaxed:
+        return ()
+    level, version = wanted
+    names: dict[str, list[str]] = {}
+    for _, pod in store.by(PODS_BY_NAMESPACE, new.metadata.name):
+        found = find_violations(
+            level, CheckInput(pod.spec, pod.metadata.annotations, _minor(version))
+        )
+        if found:
+            reasons = ", ".join(reason for reason, _ in found)
+            names.setdefault(reasons, []).append(pod.metadata.name)
+    if not names:
+        return ()
+    head = (
+        f'existing pods in namespace "{new.metadata.name}" violate the new PodSecurity enforce level '
+        f'"{level}:{version}"'
+    )
+    return (head, *sorted(f"{_first(each)}: {reasons}" for reasons, each in names.items()))
+
+
+def _first(names: list[str]) -> str:
+    """Return the first name, and how many others there are."""
+    others = len(names) - 1
+    if not others:
+        return names[0]
+    return f"{min(names)} (and {others} other pod{'s' if others >= SEVERAL else ''})"

@@ -1,0 +1,1 @@
+"""Defaulting: the values that the API server sets when a manifest omits them."""

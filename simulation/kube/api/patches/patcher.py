@@ -1,0 +1,125 @@
+"""Patcher: applies a patch of any type to an object's manifest."""
+
+import re
+from collections.abc import Iterable
+from typing import Any
+
+from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.strategic_merge import (
+    MergeError,
+    apply_strategic_patch,
+    format_go_value,
+)
+from simulation.kube.api.schema.sizes import charge_for_size
+from simulation.kube.api.serialization.conversion import is_served
+from simulation.kube.api.validation.objects import strict_errors
+from simulation.kube.objects.field_errors import format_value
+from simulation.kube.objects.kinds import KINDS
+from simulation.kube.store.writes import Patch, Refused
+
+Json = dict[str, Any]
+
+
+def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:
+    """Return an object's manifest with a patch applied, or the error."""
+    body = patch.body
+    wanted, given = (list, "object") if patch.type == "json" else (dict, _json_name(body))
+    if not isinstance(body, wanted):
+        into = "[]handlers.jsonPatchOp" if wanted is list else "map[string]interface {}"
+        doing = "" if patch.type == "strategic" else "error decoding patch: "
+        text = f"{doing}json: cannot unmarshal {given} into Go value of type {into}"
+        return Refused(400, "BadRequest", text)
+    if patch.type == "strategic" and KINDS[kind].custom:
+        return Refused(415, "UnsupportedMediaType", UNSUPPORTED)
+    try:
+        content = _applied(kind, live, patch)
+    except MergeError as problem:
+        return Refused(500, "", str(problem))
+    except ValueError:
+        # It does not say which operation could not be done, nor why.
+        return Refused(422, "Invalid", REJECTED)
+    charge_for_size(content, per_value=5, bytes_per_unit=10)
+    if not isinstance(content, dict):
+        return Refused(422, "Invalid", f"{REJECTED}: nothing is left of the object")
+    is_typed = {"apiVersion": live["apiVersion"], "kind": kind}
+    if patch.type != "strategic" and not _is_same(kind, {**is_typed, **content}):
+        version = content.get("apiVersion", live["apiVersion"])
+        why = (
+            f'no kind "{content.get("kind", kind)}" is registered for version "{version}" in scheme'
+        )
+        return _invalid_patch(format_value(format_value(content)), f'{why} "{SCHEME}"')
+    # A strategic merge patch is applied to a structure that knows by itself what it is.
+    content = {**content, **is_typed}
+    return _wrong_type(kind, patch, content) or content
+
+
+SCHEME = "pkg/api/legacyscheme/scheme.go:30"
+
+
+def _is_same(kind: str, content: Json) -> bool:
+    return content["kind"] == kind and is_served(kind, content["apiVersion"])
+
+
+def _invalid_patch(given: str, why: str, causes: Iterable[tuple[str, str]] = ()) -> Refused:
+    text = f"The request is invalid: patch: Invalid value: {given}: {why}"
+    return Refused(422, "Invalid", text, tuple(causes))
+
+
+REJECTED = "The request is invalid: the server rejected our request due to an error in our request"
+UNSUPPORTED = (
+    "the body of the request was in an unknown format - accepted media types include: "
+    "application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml"
+)
+"""What is said of a strategic patch of a custom resource: no schema tells of its lists."""
+
+
+def _json_name(body: Any) -> str:
+    return "array" if isinstance(body, list) else "string"
+
+
+def _applied(kind: str, live: Json, patch: Patch) -> Any:
+    if patch.type == "json":
+        return apply_json_patch(live, patch.body)
+    if patch.type == "merge":
+        return apply_merge_patch(live, patch.body)
+    return apply_strategic_patch(kind, live, patch.body)
+
+
+MISMATCH = re.compile(
+    r"json: cannot unmarshal (?P<given>bool|string|number|array|object)(?: (?P<number>\S+))? "
+    r"into Go struct field \S+ of type (?P<wanted>\S+)"
+)
+SCALARS = ("bool", "int32", "int64", "string")
+GO_KINDS = {"array": "slice", "object": "map", "number": "int64"}
+
+
+def _wrong_type(kind: str, patch: Patch, content: Json) -> Refused | None:
+    """Return the API server's words about a patch that leaves a value of the wrong type, if any.
+
+    A strategic merge patch is merged as maps and then converted (fromUnstructured of
+    apimachinery/pkg/runtime/converter.go); the others are applied to JSON and decoded.
+    """
+    wrong = [
+        each for each in strict_errors(kind, content) if not each[1].startswith("unknown field")
+    ]
+    found = MISMATCH.fullmatch(wrong[0][1]) if wrong else None
+    if not wrong or patch.strict or (found is not None and found["number"]):
+        # Of a number that is too large the decoder tells, whatever the patch.
+        return None
+    given, why = format_value(format_value(content)), wrong[0][1]
+    if patch.type == "strategic":
+        given = format_value(format_go_value(patch.body))
+        why = _converted(found["given"], found["wanted"]) if found else why
+    return _invalid_patch(given, why, wrong)
+
+
+def _converted(given: str, wanted: str) -> str:
+    kind = GO_KINDS.get(given, given)
+    if wanted in SCALARS:
+        is_number = (given, wanted) == ("number", "string")
+        return "cannot convert int64 to string" if is_number else f"unrecognized type: {wanted}"
+    if wanted.startswith("[]"):
+        return f"cannot restore slice from {kind}"
+    if wanted.startswith("map["):
+        return f"cannot restore map from {kind}"
+    return f"cannot restore struct from: {kind}"

@@ -1,0 +1,201 @@
+"""RBAC authorizer.
+
+Collects the rules that bindings grant to a user, and returns a Forbidden error if none allows the request.
+The learner is in the group system:masters, which is always allowed, so rules only matter for impersonated
+users (`--as`). Follows plugin/pkg/auth/authorizer/rbac and pkg/registry/rbac.
+"""
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+
+from simulation.kube.api.rbac.bootstrap_policy import BINDING, RBAC_GROUP, ROLE, bootstrap_objects
+from simulation.kube.cluster import Cluster
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.objects.meta import LabelSelector, SelectorExpression
+from simulation.kube.rules.pods import matches_selector
+from simulation.kube.rules.rbac import (
+    PolicyRule,
+    RequestAttributes,
+    find_uncovered_rules,
+    rule_allows,
+)
+from simulation.kube.store.writes import Refused, Requester, Write
+
+replace = msgspec.structs.replace
+MASTERS = "system:masters"
+SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:"
+ROLES = ("ClusterRole", "Role")
+BINDINGS = ("ClusterRoleBinding", "RoleBinding")
+
+
+def list_cluster_rbac(cluster: Cluster, kind: str) -> dict[str, AnyObject]:
+    """Return the ClusterRoles or ClusterRoleBindings by name, including the built-in ones.
+
+    Aggregated roles include the rules that they aggregate (clusterroleaggregation).
+    """
+    stored = {each.metadata.name: each for each in cluster.store.list(kind)}
+    found: dict[str, AnyObject] = {**bootstrap_objects(cluster, kind), **stored}
+    return {name: _gathered(found[name], found) for name in sorted(found)}
+
+
+def _gathered(
+    role: AnyObject, among: dict[str, AnyObject], above: tuple[str, ...] = ()
+) -> AnyObject:
+    selectors = (role.rest.get("aggregationRule") or {}).get("clusterRoleSelectors") or ()
+    if not selectors:
+        return role
+    rules: list[PolicyRule] = []
+    above = (*above, role.metadata.name)
+    for name in sorted(among):
+        labels = among[name].metadata.labels
+        if name in above or not any(
+            matches_selector(_selector(each), labels) for each in selectors
+        ):
+            continue
+        part = _gathered(among[name], among, above)
+        rules += [each for each in part.rest.get("rules") or () if each not in rules]
+    return replace(role, rest={**role.rest, "rules": rules})
+
+
+def _selector(given: dict[str, Any]) -> LabelSelector:
+    expressions = (
+        SelectorExpression(str(each["key"]), str(each["operator"]), tuple(each.get("values") or ()))
+        for each in given.get("matchExpressions") or ()
+    )
+    return LabelSelector(given.get("matchLabels") or {}, tuple(expressions))
+
+
+def rules_for(
+    cluster: Cluster, who: Requester, namespace: str
+) -> tuple[list[PolicyRule], list[str]]:
+    """Return a user's rules in a namespace, and an error for each bound role that doesn't exist."""
+    rules: list[PolicyRule] = []
+    missing: list[str] = []
+    roles = list_cluster_rbac(cluster, ROLE)
+    for binding in _bindings(cluster, who, namespace):
+        wanted = binding.rest.get("roleRef") or {}
+        kind, name = str(wanted.get("kind")), str(wanted.get("name"))
+        role = roles.get(name)
+        if kind == "Role":
+            role = cluster.store.get(kind, f"{binding.metadata.namespace}/{name}")
+        if role is None:
+            missing.append(f'{kind.lower()}.{RBAC_GROUP} "{name}" not found')
+        else:
+            rules += role.rest.get("rules") or ()
+    return rules, missing
+
+
+def _bindings(cluster: Cluster, who: Requester, namespace: str) -> Iterator[AnyObject]:
+    """Yield the bindings that name somebody: those of the whole cluster, then the namespace's."""
+    every = [*list_cluster_rbac(cluster, BINDING).values()]
+    every += [
+        each
+        for each in cluster.store.list("RoleBinding")
+        if namespace and each.metadata.namespace == namespace
+    ]
+    for binding in every:
+        if any(
+            _means(subject, who, binding.metadata.namespace)
+            for subject in binding.rest.get("subjects") or ()
+        ):
+            yield binding
+
+
+def _means(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
+    name = subject.get("name")
+    if subject.get("kind") == "Group":
+        return name in who.groups
+    if subject.get("kind") == "ServiceAccount":
+        return who.name == f"{SERVICE_ACCOUNT_PREFIX}{subject.get('namespace') or namespace}:{name}"
+    return name == who.name
+
+
+def authorize(cluster: Cluster, who: Requester, asked: RequestAttributes) -> tuple[bool, str]:
+    """Return whether a request is allowed, and the reason that the API server adds if it isn't."""
+    if MASTERS in who.groups:
+        return True, ""
+    rules, missing = rules_for(cluster, who, asked.namespace)
+    if any(rule_allows(each, asked) for each in rules):
+        return True, ""
+    listed = missing[0] if len(missing) == 1 else f"[{', '.join(missing)}]"
+    return False, f"RBAC: {listed}" if missing else ""
+
+
+def check_access(cluster: Cluster, who: Requester, asked: RequestAttributes) -> Refused | None:
+    """Return the Forbidden error for a request, or None if it is allowed."""
+    is_allowed, reason = authorize(cluster, who, asked)
+    if is_allowed:
+        return None
+    if asked.url:
+        what = f'path "{asked.url}"'
+        text = f'forbidden: User "{who.name}" cannot {asked.verb} {what}'
+    else:
+        where = (
+            f'in the namespace "{asked.namespace}"' if asked.namespace else "at the cluster scope"
+        )
+        plural = asked.resource.partition("/")[0]
+        full = f"{plural}.{asked.group}" if asked.group else plural
+        named = f'{full} "{asked.name}"' if asked.name else full
+        text = (
+            f'{named} is forbidden: User "{who.name}" cannot {asked.verb} resource '
+            f'"{asked.resource}" in API group "{asked.group}" {where}'
+        )
+    return Refused(403, "Forbidden", f"{text}: {reason}" if reason else text)
+
+
+def request_attributes(
+    verb: str, kind: str, namespace: str = "", name: str = "", part: str = ""
+) -> RequestAttributes:
+    """Return the authorization attributes for a verb on objects of a kind."""
+    info = KINDS[kind]
+    resource = f"{info.plural}/{part}" if part else info.plural
+    # A request for a Namespace counts as a request in that namespace (request/requestinfo.go).
+    return RequestAttributes(
+        verb, info.group, resource, name if kind == "Namespace" else namespace, name
+    )
+
+
+def check_write_access(cluster: Cluster, write: Write) -> Refused | None:
+    """Return the error if a write's requester may not make it, or None."""
+    who, obj = write.requester, write.object
+    if who is None or MASTERS in who.groups:
+        return None
+    kind, meta = kind_of(obj), obj.metadata
+    part = write.part or (write.patch.subresource if write.patch is not None else "")
+    verb, part = ("create", "eviction") if write.verb == "evict" else (write.verb, part)
+    name = "" if write.verb == "create" else meta.name
+    refused = check_access(cluster, who, request_attributes(verb, kind, meta.namespace, name, part))
+    if refused is not None or write.verb not in ("create", "patch", "update"):
+        return refused
+    return _escalation(cluster, who, obj) if kind in (*ROLES, *BINDINGS) else None
+
+
+def _escalation(cluster: Cluster, who: Requester, obj: AnyObject) -> Refused | None:
+    """Return why somebody may not give rights that they do not have (rbac/escalation_check.go)."""
+    kind, meta = kind_of(obj), obj.metadata
+    wanted, asked = obj, request_attributes("escalate", kind, meta.namespace, meta.name)
+    if kind in BINDINGS:
+        given = obj.rest.get("roleRef") or {}
+        name, of = str(given.get("name")), str(given.get("kind"))
+        key = name if of == ROLE else f"{meta.namespace}/{name}"
+        found = (
+            list_cluster_rbac(cluster, ROLE).get(name) if of == ROLE else cluster.store.get(of, key)
+        )
+        wanted = found or Unsimulated(actual_kind=of)
+        asked = request_attributes("bind", of if of in ROLES else ROLE, meta.namespace, name)
+    if authorize(cluster, who, asked)[0]:
+        return None
+    held, _ = rules_for(cluster, who, meta.namespace)
+    missing = find_uncovered_rules(held, wanted.rest.get("rules") or ())
+    if not missing:
+        return None
+    groups = " ".join(json.dumps(each) for each in who.groups)
+    text = (
+        f'{KINDS[kind].full} "{meta.name}" is forbidden: user "{who.name}" (groups=[{groups}]) is '
+        "attempting to grant RBAC permissions not currently held:\n" + "\n".join(missing)
+    )
+    return Refused(403, "Forbidden", text)

@@ -1,0 +1,1 @@
+"""Registry: creates, updates and deletes objects when their log entry is applied."""

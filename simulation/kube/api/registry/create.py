@@ -1,0 +1,212 @@
+"""Create handler: names a new object, runs admission and checks quotas."""
+
+import msgspec
+
+from simulation.kube.api.admission import (
+    chain,
+    lab_quota,
+    limit_ranger,
+    resource_quotas,
+    runtime_classes,
+    service_allocator,
+    storage,
+)
+from simulation.kube.api.admission.mutation import (
+    check_job_selector,
+    check_pod_priority,
+    check_priority_class,
+    check_service_account,
+    check_single_default_priority,
+    mutate_object,
+    with_default_ingress_class,
+    with_generated_selector,
+    with_service_account,
+    with_template_generation,
+)
+from simulation.kube.api.admission.namespace_lifecycle import check_namespace
+from simulation.kube.api.patches.managed_fields import update_managers
+from simulation.kube.api.registry import custom_resources
+from simulation.kube.api.registry.migration import migrate_object
+from simulation.kube.api.registry.storage import (
+    CLIENT,
+    put_object,
+    qualified_resource,
+    store_quota_usage,
+)
+from simulation.kube.api.registry.warnings import collect_warnings
+from simulation.kube.api.registry.write_budget import run_within_budget
+from simulation.kube.cluster import Cluster
+from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
+from simulation.kube.objects.meta import Condition, ObjectMeta
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.policy import ResourceQuota
+from simulation.kube.objects.service import Ingress, Service
+from simulation.kube.objects.workload import DaemonSet, Job
+from simulation.kube.rules import names
+from simulation.kube.rules.pods import qos_class, set_condition
+from simulation.kube.store.writes import Committed, Refused, Result, Write, already_exists, invalid
+
+replace = msgspec.structs.replace
+
+POD_ADMISSION_KINDS = ("LimitRange", "Namespace", "PriorityClass", "RuntimeClass", "ServiceAccount")
+"""Kinds that affect how a pod template is admitted. Quotas are separate, because they count every pod."""
+
+GATED = Condition(
+    "PodScheduled",
+    "False",
+    "SchedulingGated",
+    "Scheduling is blocked due to non-empty scheduling gates",
+)
+"""What the API server notes on a new pod that must not be scheduled yet."""
+
+
+def create_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+    """Check and store a new object, generating a name if it has none."""
+    obj = write.object
+    kind = kind_of(obj)
+    meta = obj.metadata
+    name = meta.name
+    if not name:
+        refused = check_namespace(cluster, obj)
+        if refused is not None:
+            return refused
+        parent = next((o.uid for o in meta.owner_references if o.controller), "")
+        parent = parent or f"{kind} {meta.namespace}/{meta.generate_name}"
+        count = cluster.store.next_child(parent)
+        name = meta.generate_name + names.generate_suffix(cluster.dice, parent, count)
+        obj = replace(obj, metadata=replace(meta, name=name))
+    made = _next_of_template(cluster, obj) or dry_run_create(cluster, obj)
+    if isinstance(made, Refused):
+        return made
+    if by == CLIENT:
+        # What the API server itself fills in belongs to nobody.
+        managed = run_within_budget(
+            lambda: update_managers(obj, None, write, cluster.calendar, cluster.now)
+        )
+        if isinstance(managed, Refused):
+            return managed
+        made = replace(made, metadata=replace(made.metadata, managers=managed.metadata.managers))
+    # Controllers make most of all objects, and none of them reads a warning.
+    told = collect_warnings(made, cluster.store, cluster.calendar) if by == CLIENT else ()
+    charged = resource_quotas.charge_quotas(made, cluster.store, cluster.now)
+    change = put_object(cluster, key_of(made), kind, made, by, write.because, causes)
+    assert change.new is not None
+    if isinstance(obj, Pod) and isinstance(change.new, Pod):
+        cluster.store.siblings.made(obj, change.new)
+    if charged:
+        store_quota_usage(cluster, charged, made, by, change)
+    return Committed(change.version, change.new, change.id, told)
+
+
+def _next_of_template(cluster: Cluster, obj: AnyObject) -> Pod | None:
+    """Return a pod as the one before it of the same template; None if it has to be judged by itself.
+
+    What the API server fills in and objects to depends on the template and POD_ADMISSION_KINDS. Only names and
+    numbers are each pod's own.
+    """
+    store = cluster.store
+    before = store.siblings.made_of(obj) if isinstance(obj, Pod) else None
+    if before is None or before.spec.scheduling_gates or store.state.objects.get("ResourceQuota"):
+        return None
+    version, key = before.metadata.resource_version, key_of(obj)
+    if store.get(Pod, key) or any(store.changed_at(kind) > version for kind in POD_ADMISSION_KINDS):
+        return None
+    if lab_quota.check_object_count(cluster, obj, "Pod") is not None:
+        return None
+    annotations = before.metadata.annotations
+    meta = replace(_born(cluster, "Pod", obj.metadata), annotations=annotations)
+    return replace(before, metadata=meta)
+
+
+def _born(cluster: Cluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
+    """Return the metadata of a new object with what tells it from all others."""
+    key = f"{meta.namespace}/{meta.name}" if meta.namespace else meta.name
+    incarnation = cluster.store.incarnation(kind, key)
+    return replace(
+        meta,
+        uid=names.generate_uid(cluster.dice, kind, meta.namespace, meta.name, incarnation),
+        creation_timestamp=cluster.now,
+        generation=1,
+    )
+
+
+def dry_run_create(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
+    """Return what creating a named object would store, or the error, without storing it."""
+    # A request may have been on its way when the release changed.
+    obj = migrate_object(obj, cluster.calendar)
+    refused = check_namespace(cluster, obj)
+    if refused is not None:
+        return refused
+    kind, name, key = kind_of(obj), obj.metadata.name, key_of(obj)
+    # Addresses are allocated before the name is looked for: a second Service is told of its address.
+    refused = check_service_allocation(cluster, obj)
+    if refused is not None:
+        return refused
+    if cluster.store.get(kind, key) or cluster.unstored(kind, key, "create"):
+        return already_exists(qualified_resource(obj), name)
+    refused = lab_quota.check_object_count(cluster, obj, kind)
+    if refused is not None:
+        return refused
+    forbidden = (
+        check_service_account(obj, cluster.store)
+        or check_priority_class(obj, cluster.store)
+        or check_pod_priority(obj, cluster.store)
+        or check_single_default_priority(obj, cluster.store)
+        or runtime_classes.check_runtime_class(obj, cluster.store)
+    )
+    if forbidden:
+        return Refused(403, "Forbidden", forbidden)
+    obj = replace(obj, metadata=_born(cluster, kind, obj.metadata))
+    obj = mutate_object(obj, cluster.store, cluster.settings, cluster.dice)
+    obj = custom_resources.with_accepted_names(
+        cluster, storage.admit_storage_object(obj, cluster.store)
+    )
+    obj = with_server_fields(cluster, obj, None)
+    if isinstance(obj, Ingress):
+        obj = with_default_ingress_class(obj, cluster.store)
+    if isinstance(obj, Job):
+        wrong = check_job_selector(obj)
+        if wrong:
+            return invalid(kind, name, wrong)
+        obj = with_generated_selector(obj)
+    if isinstance(obj, Pod):
+        obj = _new_pod(cluster, obj)
+    if isinstance(obj, ResourceQuota):
+        obj = resource_quotas.recalculate_usage(obj, cluster.store, cluster.now)
+    return chain.validate_admission(cluster, obj) or lab_quota.check_object_size(obj) or obj
+
+
+def with_server_fields(cluster: Cluster, new: AnyObject, current: AnyObject | None) -> AnyObject:
+    """Return an object with the fields that the API server maintains on every write."""
+    if isinstance(new, DaemonSet):
+        return with_template_generation(new, current if isinstance(current, DaemonSet) else None)
+    if kind_of(new) == "PersistentVolume":
+        return storage.with_phase_transition_time(
+            new, current, cluster.calendar.rfc3339(cluster.now)
+        )
+    return new
+
+
+def _new_pod(cluster: Cluster, pod: Pod) -> Pod:
+    """Return a pod with what its class and namespace give it, and how it begins."""
+    pod = runtime_classes.with_runtime_class(pod, cluster.store)
+    pod = limit_ranger.with_default_resources(
+        with_service_account(pod, cluster.store), cluster.store
+    )
+    # podStrategy.PrepareForCreate, pkg/registry/core/pod/strategy.go.
+    status = replace(pod.status, qos_class=qos_class(pod))
+    if pod.spec.scheduling_gates:
+        gated = set_condition(status.conditions, GATED, cluster.now)
+        status = replace(status, conditions=gated)
+    return replace(pod, status=status)
+
+
+def check_service_allocation(cluster: Cluster, obj: AnyObject, key: str = "") -> Refused | None:
+    """Return the error if a Service's IP addresses or ports can't be allocated, or None."""
+    if not isinstance(obj, Service):
+        return None
+    problems = service_allocator.validate_ip_families(obj)
+    if not problems:
+        problem = service_allocator.check_allocation(obj, cluster.store, key)
+        problems = [problem] if problem else []
+    return invalid(kind_of(obj), obj.metadata.name, *problems) if problems else None

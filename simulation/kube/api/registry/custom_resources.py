@@ -1,0 +1,174 @@
+"""CustomResourceDefinitions (CRDs): each adds a kind and defines how it is stored, validated and printed.
+
+Kind names are unique in a lab. If a CRD claims the name of a built-in kind or of an earlier CRD, its names
+aren't accepted and it adds no kind. No controller acts on custom resources.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import msgspec
+
+from simulation.kube.api.schema import cel_rules, structural
+from simulation.kube.api.schema.strict import strict_errors
+from simulation.kube.api.validation.crds import validate_crd
+from simulation.kube.cluster import Cluster
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.field_errors import ErrorList
+from simulation.kube.objects.kind_info import KindInfo
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.store.store import Store
+
+Json = dict[str, Any]
+
+replace = msgspec.structs.replace
+
+CRD_KIND = "CustomResourceDefinition"
+RESERVED = ("List", "Scale", "Status", "Table")
+"""What the API itself answers with."""
+
+
+def custom_kinds(store: Store) -> dict[str, KindInfo]:
+    """Return the kinds that a lab's CRDs define, by name."""
+    found: dict[str, KindInfo] = {}
+    for obj in store.list(CRD_KIND):
+        info = _kind_of(obj)
+        if info is not None and info.kind not in KINDS.own and info.kind not in found:
+            found[info.kind] = info
+    return found
+
+
+def _kind_of(obj: AnyObject) -> KindInfo | None:
+    assert isinstance(obj, Unsimulated), "definitions are kept as they were written"
+    content = {"metadata": {"name": obj.metadata.name}, **obj.rest}
+    if strict_errors(CRD_KIND, content) or validate_crd(content, is_stored=True):
+        # Releases that brought no kinds took any text for a definition.
+        return None
+    spec = obj.rest["spec"]
+    names, versions = spec.get("names") or {}, spec.get("versions") or ()
+    served = [each for each in versions if each.get("served")]
+    # What stood there before a condition was written was accepted.
+    told = (obj.rest.get("status") or {}).get("conditions") or ()
+    states = {one.get("type"): one.get("status") for one in told}
+    if not served or not names.get("kind") or states.get("Established", "True") != "True":
+        return None
+    stored = next((each for each in served if each.get("storage")), served[0])
+    schema = (stored.get("schema") or {}).get("openAPIV3Schema") or {}
+    kind = str(names["kind"])
+    return KindInfo(
+        kind,
+        str(spec.get("group") or ""),
+        str(stored.get("name") or "v1"),
+        str(names.get("plural") or f"{kind.lower()}s"),
+        str(names.get("singular") or kind.lower()),
+        tuple(map(str, names.get("shortNames") or ())),
+        spec.get("scope") != "Cluster",
+        tuple(map(str, names.get("categories") or ())),
+        Unsimulated,
+        simulated=False,
+        check=_checking(schema),
+        changed=lambda before, after: cel_rules.validate_rules(schema, _seen(after), _seen(before)),
+        definition=stored,
+        other_versions=tuple(
+            f"{spec.get('group')}/{each['name']}" for each in served if each is not stored
+        ),
+    )
+
+
+def _checking(schema: Json) -> Callable[[Json], ErrorList]:
+    """Return what holds an object against a schema and its rules."""
+    has_rules = cel_rules.has_rules(schema)
+
+    def check(content: Json) -> ErrorList:
+        found = structural.validate_value(schema, content)
+        if has_rules and any(BLOCKING.search(text) for _, text in found):
+            return [*found, ("", UNCHECKED)]
+        return found + (cel_rules.validate_rules(schema, _seen(content)) if has_rules else [])
+
+    return check
+
+
+def _seen(content: Json) -> Json:
+    """Return an object as rules see it: of its metadata the name alone."""
+    meta = content.get("metadata") or {}
+    names = {key: meta[key] for key in ("name", "generateName") if key in meta}
+    return {**content, "metadata": names}
+
+
+BLOCKING = re.compile(
+    r": (Required value|Unsupported value|Too long|Too many)|in body must be of type"
+)
+UNCHECKED = (
+    "<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; "
+    "correct the existing errors to complete validation"
+)
+
+
+def with_accepted_names(cluster: Cluster, obj: AnyObject) -> AnyObject:
+    """Return a new CRD with its initial status, which reports whether its names are accepted."""
+    if not isinstance(obj, Unsimulated) or kind_of(obj) != CRD_KIND:
+        return obj
+    spec = dict(obj.rest["spec"])
+    kind = spec["names"]["kind"]
+    names = {"singular": kind.lower(), "listKind": f"{kind}List", **spec["names"]}
+    spec = {"conversion": {"strategy": "None"}, **spec, "names": names}
+    taken = kind in KINDS or kind in RESERVED
+    status = {
+        "acceptedNames": {"kind": "", "plural": ""} if taken else names,
+        "conditions": list(_told(kind, taken, cluster.calendar.rfc3339(cluster.now))),
+        "storedVersions": [each["name"] for each in spec["versions"] if each.get("storage")],
+    }
+    return replace(obj, rest={**obj.rest, "spec": spec, "status": status})
+
+
+def _told(kind: str, taken: bool, now: str) -> Iterator[Json]:
+    said = (
+        (
+            ("NamesAccepted", "False", "KindConflict", f'"{kind}" is already in use'),
+            ("Established", "False", "NotAccepted", "not all names are accepted"),
+        )
+        if taken
+        else (
+            ("NamesAccepted", "True", "NoConflicts", "no conflicts found"),
+            ("Established", "True", "InitialNamesAccepted", "the initial names have been accepted"),
+        )
+    )
+    for sort, status, reason, message in said:
+        yield {
+            "lastTransitionTime": now,
+            "message": message,
+            "reason": reason,
+            "status": status,
+            "type": sort,
+        }
+
+
+def with_stored_versions(new: AnyObject) -> AnyObject:
+    """Return a CRD with its storedVersions updated. Versions are never removed from that list."""
+    if not isinstance(new, Unsimulated) or kind_of(new) != CRD_KIND:
+        return new
+    status = new.rest.get("status") or {}
+    known = status.get("storedVersions") or []
+    versions = (new.rest.get("spec") or {}).get("versions") or ()
+    more = [each["name"] for each in versions if each.get("storage") and each["name"] not in known]
+    if not more or not status:
+        return new
+    return replace(new, rest={**new.rest, "status": {**status, "storedVersions": [*known, *more]}})
+
+
+def with_next_generation(new: AnyObject, current: AnyObject) -> AnyObject:
+    """Return a custom resource with its generation incremented if its desired state changed."""
+    if not (isinstance(new, Unsimulated) and isinstance(current, Unsimulated)):
+        return new
+    parts = ({**each.rest, "status": None} for each in (new, current))
+    if not KINDS[kind_of(new)].definition or next(parts) == next(parts):
+        return new
+    generation = current.metadata.generation + 1
+    return replace(new, metadata=replace(new.metadata, generation=generation))
+
+
+def custom_resources_of(store: Store, obj: AnyObject) -> list[AnyObject]:
+    """Return the custom resources of a CRD, which are deleted along with it."""
+    info = _kind_of(obj) if kind_of(obj) == CRD_KIND else None
+    return store.list(info.kind) if info is not None and info.kind not in KINDS.own else []

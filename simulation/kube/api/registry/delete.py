@@ -1,0 +1,123 @@
+"""Delete and eviction handlers.
+
+An object is either removed immediately, or marked until its finalizers and grace period are done.
+"""
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND
+from simulation.kube.api.admission.mutation import SYSTEM_PRIORITY_CLASSES
+from simulation.kube.api.registry.disruption_budgets import check_eviction, covers_pod
+from simulation.kube.api.registry.storage import put_object, qualified_resource, remove_object
+from simulation.kube.api.registry.update import check_preconditions
+from simulation.kube.cluster import Cluster
+from simulation.kube.limits import SECONDS_MAX
+from simulation.kube.objects.config import Namespace, NamespaceStatus
+from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
+from simulation.kube.objects.meta import Condition
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.policy import PodDisruptionBudget
+from simulation.kube.rules.pods import set_condition
+from simulation.kube.store.writes import Committed, Refused, Result, Write, not_found
+
+replace = msgspec.structs.replace
+
+IMMORTAL = ("default", "kube-public", "kube-system")
+"""The admission plugin NamespaceLifecycle keeps these."""
+
+EVICTED = ("EvictionByEvictionAPI", "Eviction API: evicting")
+"""Reason and message of the condition that tells a pod's eviction from a mere deletion."""
+
+
+def delete_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+    """Remove an object, or mark it for deletion until its finalizers and grace period are done."""
+    current, refused = check_preconditions(cluster, write)
+    if current is None or refused is not None:
+        assert refused is not None
+        return refused
+    kind, key = kind_of(current), key_of(current)
+    grace = _grace(current, write) if isinstance(current, Pod) else 0
+    finalizers = current.metadata.finalizers
+    refused = check_deletable(current)
+    if refused is not None:
+        return refused
+    # The garbage collector takes its marks away, and it looks after those that can own something.
+    can_own = kind in KINDS.defined or (bool(KINDS[kind].owns) and kind != "Pod")
+    if write.propagation in {"Foreground", "Orphan"} and can_own:
+        marker = "foregroundDeletion" if write.propagation == "Foreground" else "orphan"
+        if marker not in finalizers:
+            finalizers = (*finalizers, marker)
+    if grace == 0 and not finalizers and kind != "Namespace":
+        if cluster.store.get(kind, key) is None:
+            # What is there by itself comes back as another one.
+            put_object(cluster, key, kind, current, by, write.because, causes)
+        change = remove_object(cluster, current, by, write.because, causes)
+        return Committed(change.version, current, change.id)
+    if current.metadata.deletion_timestamp is not None:
+        earlier = current.metadata.deletion_grace_period_seconds or 0
+        if grace >= earlier:
+            return Committed(current.metadata.resource_version, current)
+    meta = replace(
+        current.metadata,
+        deletion_timestamp=cluster.now + min(grace, SECONDS_MAX) * SECOND,
+        deletion_grace_period_seconds=grace,
+        finalizers=finalizers,
+        generation=current.metadata.generation + 1,
+    )
+    leaving = replace(current, metadata=meta)
+    if isinstance(leaving, Namespace):
+        # registry/core/namespace/storage/storage.go: the phase changes with the deletion itself.
+        held = leaving.spec.finalizers or ("kubernetes",)
+        spec = replace(leaving.spec, finalizers=held)
+        meta = replace(meta, deletion_grace_period_seconds=None)
+        status = NamespaceStatus("Terminating")
+        leaving = replace(leaving, metadata=meta, spec=spec, status=status)
+    change = put_object(cluster, key, kind, leaving, by, write.because, causes)
+    assert change.new is not None
+    return Committed(change.version, change.new, change.id)
+
+
+def check_deletable(obj: AnyObject) -> Refused | None:
+    """Return the error if an object may not be deleted, or None."""
+    name, kind = obj.metadata.name, kind_of(obj)
+    if kind == "Namespace" and name in IMMORTAL:
+        message = f'namespaces "{name}" is forbidden: this namespace may not be deleted'
+        return Refused(403, "Forbidden", message)
+    if kind == "PriorityClass" and name in SYSTEM_PRIORITY_CLASSES:
+        reason = "this is a system priority class and cannot be deleted"
+        message = f'priorityclasses.scheduling.k8s.io "{name}" is forbidden: {reason}'
+        return Refused(403, "Forbidden", message)
+    return None
+
+
+def _grace(pod: Pod, write: Write) -> int:
+    """Return the seconds a pod is given; one that no kubelet runs needs none."""
+    if not pod.spec.node_name or pod.status.phase in {"Succeeded", "Failed"}:
+        return 0
+    if write.grace_seconds is not None:
+        return write.grace_seconds
+    grace = pod.spec.termination_grace_period_seconds
+    return 30 if grace is None else int(grace)
+
+
+def evict_pod(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+    """Check an eviction against the pod's disruption budgets, then delete the pod."""
+    current, refused = check_preconditions(cluster, write)
+    if not isinstance(current, Pod) or refused is not None:
+        return refused or not_found(qualified_resource(write.object), write.object.metadata.name)
+    every = cluster.store.list(PodDisruptionBudget)
+    verdict = check_eviction(
+        [each for each in every if covers_pod(each, current)], current, cluster.now
+    )
+    if isinstance(verdict, Refused):
+        return verdict
+    if verdict is not None:
+        spent = Reason("budget-spent", {"budget": verdict.metadata.name, "pod": key_of(current)})
+        put_object(cluster, key_of(verdict), "PodDisruptionBudget", verdict, by, spent, causes)
+    if current.metadata.deletion_timestamp is None:
+        target = Condition("DisruptionTarget", "True", *EVICTED)
+        conditions = set_condition(current.status.conditions, target, cluster.now)
+        marked = replace(current, status=replace(current.status, conditions=conditions))
+        put_object(cluster, key_of(current), "Pod", marked, by, write.because, causes)
+    return delete_object(cluster, replace(write, require_version=None), by, causes)

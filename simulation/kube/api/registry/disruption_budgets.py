@@ -1,0 +1,202 @@
+"""PodDisruptionBudget status and eviction checks.
+
+The controller computes a budget's status. The eviction API decides from that status alone and subtracts each
+eviction that it grants, so two simultaneous evictions can't both take the last allowed disruption. Follows
+pkg/controller/disruption/disruption.go and pkg/registry/core/pod/storage/eviction.go.
+"""
+
+from typing import Protocol
+
+import msgspec
+
+from simulation.kernel.records import Record
+from simulation.kernel.units import MINUTE, Duration, Instant
+from simulation.kube.controllers.deployment.scaling import resolve_int_or_percent
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.meta import Condition, OwnerReference
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.policy import PodDisruptionBudget, PodDisruptionBudgetStatus
+from simulation.kube.rules.pods import is_ready, is_terminating, matches_selector, set_condition
+from simulation.kube.store.writes import Refused
+
+replace = msgspec.structs.replace
+
+EXEMPT_PHASES = ("Pending", "Succeeded", "Failed")
+ALLOWED = "DisruptionAllowed"
+ENOUGH = "SufficientPods"
+TOO_FEW = "InsufficientPods"
+SYNC_FAILED = "SyncFailed"
+DELETION_TIMEOUT: Duration = 2 * MINUTE
+"""A pod whose eviction was granted is counted again if it was not deleted by then."""
+BUDGET_VIOLATED_MESSAGE = "Cannot evict pod as it would violate the pod's disruption budget."
+
+
+class Lookup(Protocol):
+    """Where the controllers of pods are found."""
+
+    def get(self, kind: str, key: str) -> AnyObject | None:
+        """Return an object, None if there is none."""
+        ...
+
+
+class ExpectedPodCount(Record):
+    """The number of pods that a budget expects, and how many must stay healthy."""
+
+    pods: int
+    healthy: int
+    unmanaged: tuple[str, ...] = ()
+    """Pods without a controller: a percentage cannot count them."""
+    trouble: str = ""
+    """Why the numbers cannot be worked out."""
+
+
+def covers_pod(budget: PodDisruptionBudget, pod: Pod) -> bool:
+    """Return whether a budget applies to a pod."""
+    same = budget.metadata.namespace == pod.metadata.namespace
+    return same and matches_selector(budget.spec.selector, pod.metadata.labels)
+
+
+def expected_pod_count(
+    budget: PodDisruptionBudget, pods: list[Pod], objects: Lookup
+) -> ExpectedPodCount:
+    """Return the expected and desired healthy counts for a budget's pods."""
+    spec = budget.spec
+    if spec.max_unavailable is None and isinstance(spec.min_available, int):
+        return ExpectedPodCount(len(pods), spec.min_available)
+    if spec.max_unavailable is None and spec.min_available is None:
+        return ExpectedPodCount(0, 0)
+    scales: dict[str, int] = {}
+    unmanaged: list[str] = []
+    for pod in pods:
+        owner = next((o for o in pod.metadata.owner_references if o.controller), None)
+        if owner is None:
+            unmanaged.append(pod.metadata.name)
+            continue
+        found = _scale_of(owner, pod.metadata.namespace, objects)
+        if found is None:
+            trouble = f'found no controllers for pod "{pod.metadata.name}"'
+            return ExpectedPodCount(0, 0, tuple(unmanaged), trouble)
+        scales[found[0]] = found[1]
+    count = sum(scales.values())
+    if spec.max_unavailable is not None:
+        missing = resolve_int_or_percent(spec.max_unavailable, count, round_up=True)
+        return ExpectedPodCount(count, max(0, count - missing), tuple(unmanaged))
+    assert spec.min_available is not None, f"{budget.metadata.name} asks for nothing"
+    healthy = resolve_int_or_percent(spec.min_available, count, round_up=True)
+    return ExpectedPodCount(count, healthy, tuple(unmanaged))
+
+
+def _scale_of(owner: OwnerReference, namespace: str, objects: Lookup) -> tuple[str, int] | None:
+    """Return uid and size of the controller that decides how many pods there are."""
+    found = objects.get(owner.kind, f"{namespace}/{owner.name}")
+    if found is None or found.metadata.uid != owner.uid:
+        return None
+    above = next((o for o in found.metadata.owner_references if o.controller), None)
+    # The owner of a Deployment does not count: it could be the Deployment itself.
+    if above is not None and (owner.kind, above.kind) == ("ReplicaSet", "Deployment"):
+        return _scale_of(above, namespace, objects) or (found.metadata.uid, _replicas(found) or 0)
+    replicas = _replicas(found)
+    return None if replicas is None else (found.metadata.uid, replicas)
+
+
+def _replicas(obj: AnyObject) -> int | None:
+    replicas = getattr(getattr(obj, "spec", None), "replicas", None)
+    return replicas if isinstance(replicas, int) else None
+
+
+def still_disrupted(
+    budget: PodDisruptionBudget, pods: list[Pod], now: Instant
+) -> dict[str, Instant]:
+    """Return the pods whose eviction was granted and that are about to be deleted."""
+    granted = budget.status.disrupted_pods
+    return {
+        pod.metadata.name: granted[pod.metadata.name]
+        for pod in pods
+        if pod.metadata.name in granted
+        and not is_terminating(pod)
+        and granted[pod.metadata.name] + DELETION_TIMEOUT >= now
+    }
+
+
+def calculate_budget_status(
+    budget: PodDisruptionBudget, pods: list[Pod], wanted: ExpectedPodCount, now: Instant
+) -> PodDisruptionBudgetStatus:
+    """Return a budget's status, computed from its pods."""
+    if wanted.trouble:
+        failed = replace(budget.status, disruptions_allowed=0)
+        return _with_condition(failed, now, SYNC_FAILED, wanted.trouble)
+    disrupted = still_disrupted(budget, pods, now)
+    counted = [pod for pod in pods if not is_terminating(pod)]
+    healthy = sum(is_ready(pod) for pod in counted if pod.metadata.name not in disrupted)
+    allowed = max(0, healthy - wanted.healthy) if wanted.pods > 0 else 0
+    status = replace(
+        budget.status,
+        disruptions_allowed=allowed,
+        current_healthy=healthy,
+        desired_healthy=wanted.healthy,
+        expected_pods=wanted.pods,
+        observed_generation=budget.metadata.generation,
+        disrupted_pods=disrupted,
+    )
+    return _with_condition(status, now, ENOUGH if allowed else TOO_FEW)
+
+
+def _with_condition(
+    status: PodDisruptionBudgetStatus, now: Instant, reason: str, message: str = ""
+) -> PodDisruptionBudgetStatus:
+    generation = status.observed_generation
+    state = "True" if reason == ENOUGH else "False"
+    new = Condition(ALLOWED, state, reason, message, observed_generation=generation)
+    return replace(status, conditions=set_condition(status.conditions, new, now))
+
+
+def check_eviction(
+    budgets: list[PodDisruptionBudget], pod: Pod, now: Instant
+) -> Refused | PodDisruptionBudget | None:
+    """Return the error, the budget with the eviction subtracted, or None if no budget needs updating.
+
+    budgets: the budgets that cover the pod.
+    """
+    if pod.status.phase in EXEMPT_PHASES or is_terminating(pod) or not budgets:
+        return None
+    if len(budgets) > 1:
+        text = (
+            "This pod has more than one PodDisruptionBudget, which the eviction subresource does "
+            "not support."
+        )
+        return Refused(500, "InternalError", text)
+    budget = budgets[0]
+    status = budget.status
+    if not is_ready(pod):
+        if budget.spec.unhealthy_pod_eviction_policy == "AlwaysAllow":
+            return None
+        if status.current_healthy >= status.desired_healthy > 0:
+            return None
+    cause = _refusal(budget)
+    if cause:
+        return Refused(429, "TooManyRequests", f"{BUDGET_VIOLATED_MESSAGE} {cause}")
+    left = status.disruptions_allowed - 1
+    disrupted = {**status.disrupted_pods, pod.metadata.name: now}
+    spent = replace(status, disruptions_allowed=left, disrupted_pods=disrupted)
+    return replace(budget, status=spent if left else _with_condition(spent, now, TOO_FEW))
+
+
+def _refusal(budget: PodDisruptionBudget) -> str:
+    name, status = budget.metadata.name, budget.status
+    if status.observed_generation < budget.metadata.generation:
+        return f"The disruption budget {name} is still being processed by the server."
+    if status.disruptions_allowed > 0:
+        return ""
+    verdict = next((each for each in status.conditions if each.type == ALLOWED), None)
+    if verdict is not None and verdict.reason == SYNC_FAILED:
+        return (
+            f"The disruption budget {name} does not allow evicting pods currently because it "
+            f"failed sync: {verdict.message}"
+        )
+    if status.current_healthy <= status.desired_healthy:
+        return (
+            f"The disruption budget {name} needs {status.desired_healthy} healthy pods and has "
+            f"{status.current_healthy} currently"
+        )
+    reason = verdict.reason if verdict is not None else ""
+    return f"The disruption budget {name} does not allow evicting pods currently ({reason})"

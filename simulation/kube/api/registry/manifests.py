@@ -1,0 +1,200 @@
+"""Manifest pipeline: turns a client's manifest, patch or replacement into an object.
+
+Every client write takes this path: strict decoding, defaulting, validation and immutability checks. kubectl,
+the page, lessons and autoscalers therefore all get the same errors.
+"""
+
+from typing import Any
+
+import msgspec
+
+from simulation.kube.api.admission.mutation import mutate_object
+from simulation.kube.api.admission.namespace_lifecycle import check_namespace
+from simulation.kube.api.admission.storage import check_claim_resize
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.api.patches import managed_fields, patcher
+from simulation.kube.api.schema.sizes import charge_for_size
+from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
+from simulation.kube.api.serialization.conversion import is_served, to_storage_version
+from simulation.kube.api.serialization.string_data import merge_string_data
+from simulation.kube.api.validation.ephemeral_containers import forbid_ephemeral_on_create
+from simulation.kube.api.validation.objects import (
+    ErrorList,
+    prune_unknown_fields,
+    strict_errors,
+    validate_object,
+)
+from simulation.kube.api.validation.updates import (
+    prepare_for_update,
+    validate_selector_update,
+    validate_update,
+)
+from simulation.kube.cluster import Cluster
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.field_errors import invalid_value
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.node import Node, Taint
+from simulation.kube.store import writes
+from simulation.kube.store.writes import Patch, Refused
+
+replace = msgspec.structs.replace
+Json = dict[str, Any]
+
+CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
+"""What a client may change of an object's metadata."""
+
+
+def decode_manifest(
+    cluster: Cluster, kind: str, content: Json, live: AnyObject | None = None
+) -> AnyObject | Refused:
+    """Return a manifest's object with defaults applied, or the error.
+
+    live: the object that it replaces.
+    """
+    charge_for_size(content, per_value=10, bytes_per_unit=10)
+    version = str(content.get("apiVersion") or KINDS[kind].version).rpartition("/")[2]
+    content = to_storage_version(content)
+    handled = f'{kind} in version "{version}" cannot be handled as a {kind}: '
+    wrong = strict_errors(kind, content)
+    unknown = [each for each in wrong if each[1].startswith("unknown field")]
+    typed = [each for each in wrong if not each[1].startswith("unknown field")]
+    if typed:
+        return _bad_request(handled + typed[0][1], wrong)
+    if unknown:
+        listed = ", ".join(text for _, text in unknown)
+        return _bad_request(f"{handled}strict decoding error: {listed}", wrong)
+    content = merge_string_data(kind, content)
+    if KINDS[kind].definition:
+        # Its schema may have defaults.
+        content = prune_unknown_fields(kind, content)
+    if live is not None:
+        content = prepare_for_update(kind, to_json(live, cluster.calendar), content)
+    bad = validate_object(kind, content) + (
+        forbid_ephemeral_on_create(kind, content) if live is None else []
+    )
+    if bad and live is not None:
+        # Both are told, as there: that it does not match the template, and that it cannot be changed.
+        bad += validate_selector_update(kind, to_json(live, cluster.calendar), content)
+    if bad:
+        return _without_namespace(cluster, kind, content) or _invalid(kind, content, bad)
+    try:
+        return with_defaults(from_json(content, cluster.calendar))
+    except DecodeError as malformed:
+        text = f"{malformed.path}: {malformed.text}"
+        return _bad_request(handled + text, [(malformed.path, malformed.text)])
+
+
+def patch_object(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
+    """Return an object with a patch applied, or the error."""
+    kind, before = kind_of(live), to_json(live, cluster.calendar)
+    content = patcher.apply_patch(kind, before, patch)
+    if isinstance(content, Refused):
+        return content
+    if not patch.strict:
+        content = prune_unknown_fields(kind, content)
+    if patch.type == "apply" and patch.manager:
+        content = managed_fields.prune_unapplied(live, content, patch)
+    return replace_object(cluster, live, content)
+
+
+def replace_object(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Refused:
+    """Return an object with its content replaced, or the error.
+
+    Server-managed fields are kept: the status, the UID and the metadata timestamps.
+    """
+    kind, before = kind_of(live), to_json(live, cluster.calendar)
+    content = to_storage_version(content)
+    refused = _another(live, content)
+    if refused is not None:
+        return refused
+    if kind not in KINDS or not KINDS[kind].has_plain_status:
+        content = {key: value for key, value in content.items() if key != "status"}
+        if "status" in before:
+            content["status"] = before["status"]
+    wanted = decode_manifest(cluster, kind, content, live)
+    if isinstance(wanted, Refused):
+        return wanted
+    new = _carried_over(live, wanted)
+    if new == live:
+        return live
+    # As there, admission runs first: a pod without tolerations has the usual two before it is compared.
+    new = mutate_object(new, cluster.store, cluster.settings, cluster.dice)
+    fixed = validate_update(kind, before, to_json(new, cluster.calendar))
+    if fixed:
+        return _invalid(kind, content, fixed)
+    forbidden = check_claim_resize(live, new, cluster.store)
+    return Refused(403, "Forbidden", forbidden) if forbidden else new
+
+
+def _carried_over(live: AnyObject, wanted: AnyObject) -> AnyObject:
+    """Return the live object with what a client may change taken from another."""
+    given = {name: getattr(wanted.metadata, name) for name in CHANGEABLE}
+    changes: dict[str, Any] = {"metadata": replace(live.metadata, **given)}
+    for name in live.__struct_fields__:
+        if name not in ("metadata", "status", "api_version", "actual_kind"):
+            changes[name] = getattr(wanted, name)
+    new = replace(live, **changes)
+    if isinstance(new, Node) and isinstance(live, Node):
+        taints = tuple(_as_noted(each, live.spec.taints) for each in new.spec.taints)
+        return replace(new, spec=replace(new.spec, taints=taints))
+    return new
+
+
+def _as_noted(taint: Taint, noted: tuple[Taint, ...]) -> Taint:
+    """Return a taint with the instant that the store knows: JSON only has whole seconds."""
+    same = (each for each in noted if (each.key, each.effect) == (taint.key, taint.effect))
+    old = next(same, None)
+    if old is None or old.value != taint.value or taint.time_added is None:
+        return taint
+    return old
+
+
+def _another(live: AnyObject, content: Json) -> Refused | None:
+    """Return why a content is not about the object that it was sent to, or None."""
+    kind, version = kind_of(live), content.get("apiVersion")
+    if content.get("kind") != kind or not is_served(kind, str(version)):
+        text = (
+            f"the API version in the data ({version}) does not match the expected API version "
+            f"({live.api_version})"
+        )
+        return _bad_request(text, [("apiVersion", text)])
+    given, meta = content.get("metadata"), live.metadata
+    given = given if isinstance(given, dict) else {}
+    name = given.get("name")
+    if name != meta.name:
+        text = f"the name of the object ({name or ''}) does not match the name on the URL ({meta.name})"
+        return _bad_request(text, [("metadata.name", text)])
+    if given.get("namespace") and given["namespace"] != meta.namespace:
+        text = (
+            "the namespace of the provided object does not match the namespace sent on the request"
+        )
+        return _bad_request(text, [("metadata.namespace", text)])
+    if given.get("uid") and given["uid"] != meta.uid:
+        return _invalid(
+            kind, content, [invalid_value("metadata.uid", given["uid"], "field is immutable")]
+        )
+    version = given.get("resourceVersion")
+    if version and str(version) != str(meta.resource_version):
+        return writes.conflict(KINDS[kind_of(live)].full, meta.name)
+    return None
+
+
+def _bad_request(message: str, causes: ErrorList) -> Refused:
+    return Refused(400, "BadRequest", message, tuple(causes))
+
+
+def _invalid(kind: str, content: Json, found: ErrorList) -> Refused:
+    name = str((content.get("metadata") or {}).get("name") or "")
+    refused = writes.invalid(kind, name, *(text for _, text in found))
+    return replace(refused, causes=tuple(found))
+
+
+def _without_namespace(cluster: Cluster, kind: str, content: Json) -> Refused | None:
+    """Return why an object has no namespace to live in: that is found before its own faults.
+
+    One without faults is sent, and told so when it arrives.
+    """
+    meta = content.get("metadata") or {}
+    named = ObjectMeta(name=str(meta.get("name") or ""), namespace=str(meta.get("namespace") or ""))
+    return check_namespace(cluster, Unsimulated(named, actual_kind=kind))

@@ -1,0 +1,1 @@
+"""REST interface: URL paths, discovery, selectors and Status responses."""

@@ -1,0 +1,1 @@
+"""Schemas of built-in and custom kinds, and strict decoding against them."""

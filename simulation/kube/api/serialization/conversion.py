@@ -1,0 +1,57 @@
+"""API version conversion: the served versions of each kind, and conversion to and from the stored version."""
+
+from typing import Any
+
+from simulation.kube.api.serialization.autoscaling_v1 import VERSION, convert_to_v1
+from simulation.kube.objects.kinds import KINDS
+
+Json = dict[str, Any]
+
+OLDER: dict[str, tuple[str, ...]] = {
+    "Event": ("events.k8s.io/v1",),
+    "Gateway": ("gateway.networking.k8s.io/v1beta1",),
+    "HTTPRoute": ("gateway.networking.k8s.io/v1beta1",),
+    "HorizontalPodAutoscaler": (VERSION,),
+}
+"""Versions that are taken beside the one that is stored."""
+READABLE_VERSIONS = {"HorizontalPodAutoscaler": (VERSION,)}
+"""The older versions in which clients can also read objects."""
+
+
+def is_served(kind: str, api_version: str) -> bool:
+    """Tell whether the API server has a kind in a version."""
+    info = KINDS.get(kind)
+    return info is not None and api_version in (
+        *(info.api_version, *info.other_versions),
+        *OLDER.get(kind, ()),
+    )
+
+
+def to_storage_version(content: Json) -> Json:
+    """Convert a manifest to the stored version."""
+    info = KINDS.get(str(content.get("kind")))
+    if info is not None and info.other_versions:
+        # Conversion by a webhook is not simulated: only the name of the version changes.
+        return {**content, "apiVersion": info.api_version}
+    if content.get("apiVersion") != VERSION:
+        return content
+    given = content.get("spec")
+    spec = dict(given) if isinstance(given, dict) else {}
+    wanted = spec.pop("targetCPUUtilizationPercentage", None)
+    if wanted is not None:
+        target = {"type": "Utilization", "averageUtilization": wanted}
+        others = (each for each in spec.get("metrics") or () if not _is_cpu(each))
+        cpu = {"type": "Resource", "resource": {"name": "cpu", "target": target}}
+        spec["metrics"] = [*others, cpu]
+    return {**content, "apiVersion": "autoscaling/v2", "spec": spec}
+
+
+def convert_to_version(content: Json, api_version: str) -> Json:
+    """Convert a stored object to the version that a client requested."""
+    is_autoscaler = content.get("kind") == "HorizontalPodAutoscaler"
+    return convert_to_v1(content) if is_autoscaler and api_version == VERSION else content
+
+
+def _is_cpu(metric: Any) -> bool:
+    resource = metric.get("resource") if isinstance(metric, dict) else None
+    return isinstance(resource, dict) and resource.get("name") == "cpu"

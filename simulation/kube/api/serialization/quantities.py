@@ -1,0 +1,44 @@
+"""Canonical form of the quantities in a manifest.
+
+The API server parses and reformats every quantity, so 0.5 comes back as 500m and 1024Mi as 1Gi. The structs
+that the simulation reads hold integers. This module covers everything else: volumes, quotas, limits and
+metrics.
+"""
+
+from typing import Any
+
+from simulation.formats import quantities
+from simulation.kube.api.schema.known_fields import element_type, struct_fields
+
+
+def canonicalize_quantities(kind: str, content: dict[str, Any]) -> dict[str, Any]:
+    """Return a manifest with its quantities in canonical form."""
+    if kind not in struct_fields():
+        return content
+    found = _canonical(kind, content)
+    assert isinstance(found, dict), f"a {kind} is an object"
+    return found
+
+
+def _canonical(type: str, value: Any) -> Any:
+    if type == "q":
+        return _quantity(value)
+    if isinstance(value, list) and type.startswith("*"):
+        return [_canonical(type[1:], each) for each in value]
+    if not isinstance(value, dict):
+        return value
+    if type.startswith("{"):
+        return {key: _canonical(element_type(type), each) for key, each in value.items()}
+    fields = struct_fields().get(type, {})
+    return {
+        key: _canonical(fields[key], each) if key in fields else each for key, each in value.items()
+    }
+
+
+def _quantity(value: Any) -> Any:
+    if isinstance(value, bool) or not isinstance(value, str | int | float):
+        return value
+    try:
+        return quantities.canonicalize(value)
+    except (ValueError, ArithmeticError):
+        return value

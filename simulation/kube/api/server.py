@@ -1,0 +1,376 @@
+"""API server: turns requests into log entries and sends the responses.
+
+Every control plane node runs one. It batches a few milliseconds of writes into one entry, proposes the entry to
+its local etcd member, and responds once that member has applied it. `dispatch.commit` detects conflicts when
+the entry is applied. A request that times out is *Unknown*: it may still be applied later.
+"""
+
+from abc import abstractmethod
+from collections.abc import Callable
+
+from simulation.kernel.records import Record, State
+from simulation.kernel.timeline import Datum, Event, Phase
+from simulation.kernel.units import Duration, Instant
+from simulation.kube.api import late_writes
+from simulation.kube.api.late_writes import LateWrite
+from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.etcd.batches import Batch, BatchItem, summarize_applied_item
+from simulation.kube.etcd.cluster import EtcdCluster
+from simulation.kube.limits import BATCHES_KEPT_MAX, LATE_WRITES_MAX, REQUESTS_PENDING_MAX
+from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable, Write
+
+HOP: Duration = 1
+"""From a client to an API server and back."""
+
+
+class Reply(Record):
+    """The recipient of a response: a reply handler's purpose, subject and data."""
+
+    purpose: str
+    subject: str
+    data: tuple[Datum, ...] = ()
+
+
+class Request(State):
+    """Writes that wait for their answers."""
+
+    id: int
+    client: str
+    machine: str
+    server: str
+    writes: tuple[Write, ...]
+    reply: Reply
+    causes: tuple[int, ...]
+    sent: Instant
+    results: list[Result] = []
+    batch: int = 0
+    """The number of the batch that holds it, once it has been proposed."""
+    expires: Instant = 0
+    """When the client times out if no response has arrived."""
+    stuck: bool = False
+    """Its answer is known and does not get through."""
+
+
+class Server(State):
+    """One API server process."""
+
+    name: str
+    alive: bool = True
+    seen: int = 0
+    """resourceVersion that its member has applied."""
+    applied: int = 0
+    waiting: list[int] = []
+    """Requests of the batch that is being collected."""
+    joined: bool = True
+    """It has run before; until then its machine's own processes use the balancer."""
+
+
+class ApiState(State):
+    """What a checkpoint keeps of the API servers."""
+
+    servers: dict[str, Server] = {}
+    requests: dict[int, Request] = {}
+    next_request: int = 1
+    applied: int = 0
+    """Index of the last entry that changed the store."""
+    batches: dict[int, Batch] = {}
+    """What the entries of the log hold, by the number that the entry carries."""
+    next_batch: int = 1
+    version_at: dict[int, int] = {}
+    """Index to resourceVersion, as far back as a running member can hand out what it holds."""
+    held: list[tuple[str, int]] = []
+    """What waits on held cables, in order: (purpose of its event, number of the request)."""
+    late: dict[int, LateWrite] = {}
+    """Requests whose clients gave up, until it is certain what became of them."""
+    untimed: int = 0
+    """From this request on none has an event for the end of its time; 0 while a look at them is not due."""
+
+
+class ServersCluster(EtcdCluster):
+    """What API servers have to tell: answers to clients, and news to those who watch."""
+
+    replies: dict[str, Callable[..., None]]
+    """Purpose of a reply to what takes the answers of the API in."""
+
+    @abstractmethod
+    def server_has_news(self, server: str) -> None:
+        """An API server has applied something."""
+
+    @abstractmethod
+    def server_lost(self, server: str) -> None:
+        """An API server's process is gone."""
+
+    @abstractmethod
+    def connections_changed(self) -> None:
+        """It may be that other API servers can be reached than before."""
+
+
+class Api:
+    """All API servers and the health-checked endpoint in front of them."""
+
+    def __init__(self, state: ApiState | None = None) -> None:
+        self.state = state or ApiState()
+        self._rolls: dict[str, int] = {}
+        """Where the balancer sends each machine, as a number to be divided by the choices."""
+
+    def pick(self, cluster: ServersCluster, machine: str, wanted: str = "") -> str:
+        """Return the API server that a machine talks to, or an empty text.
+
+        A control plane node's own processes use its own server; all other clients come through
+        the balancer, which prefers servers whose etcd knows a leader.
+        """
+        servers, links = self.state.servers, cluster.links
+        are_sound = links.are_sound()
+        is_own = machine in servers and servers[machine].joined
+        named = wanted or (machine if is_own else "")
+        open_to = [
+            name
+            for name in ((named,) if named else sorted(servers))
+            if name in servers
+            and servers[name].alive
+            and cluster.is_up(name)
+            and (are_sound or links.both_ways(machine, name))
+        ]
+        if named or not open_to:
+            return open_to[0] if open_to else ""
+        led = [name for name in open_to if cluster.consensus.leader_known_by(name)]
+        among = led or open_to
+        if machine not in self._rolls:
+            self._rolls[machine] = cluster.dice.roll("balancer", machine)
+        return among[self._rolls[machine] % len(among)]
+
+    def send(
+        self,
+        cluster: ServersCluster,
+        client: str,
+        machine: str,
+        writes: tuple[Write, ...],
+        reply: Reply,
+        causes: tuple[int, ...] = (),
+        server: str = "",
+    ) -> int:
+        """Send a request on its way and return its number; the answer comes as an event."""
+        state = self.state
+        number = state.next_request
+        state.next_request += 1
+        chosen = self.pick(cluster, machine, server)
+        request = Request(number, client, machine, chosen, writes, reply, causes, cluster.now)
+        state.requests[number] = request
+        if not chosen:
+            self._finish(cluster, request, Unreachable())
+        elif len(state.requests) > REQUESTS_PENDING_MAX:
+            busy = "the server has received too many requests and has asked us to try again later"
+            self._finish(cluster, request, Refused(429, "TooManyRequests", busy))
+        else:
+            self._set_out(cluster, request)
+        return number
+
+    def _set_out(self, cluster: ServersCluster, request: Request) -> None:
+        lag = cluster.links.lag(request.machine, request.server, "request", request.id)
+        if lag is not None:
+            due = cluster.now + HOP + lag
+            cluster.timeline.at(due, "api/arrive", request.server, (request.id,), Phase.API)
+        timeout = cluster.settings.etcd_request_timeout
+        request.expires = cluster.now + (lag or 0) + timeout
+        if not self.state.untimed:
+            self.state.untimed = request.id
+            cluster.timeline.at(cluster.now + timeout // 2, "api/look", "", (), Phase.API)
+
+    def look(self, cluster: ServersCluster, event: Event) -> None:
+        """Time the requests that still wait: nearly all are answered within milliseconds."""
+        state = self.state
+        for request in state.requests.values():
+            if request.id >= state.untimed and request.expires:
+                data = (request.id,)
+                cluster.timeline.at(request.expires, "api/expire", request.server, data, Phase.API)
+        state.untimed = 0
+
+    def _finish(self, cluster: ServersCluster, request: Request, result: Result) -> None:
+        request.results = [result for _ in request.writes]
+        cluster.timeline.at(
+            cluster.now + HOP, "api/reply", request.client, (request.id,), Phase.API
+        )
+
+    def arrive(self, cluster: ServersCluster, event: Event) -> None:
+        """A request reaches its server: collect it into the batch of the next milliseconds."""
+        request = self.state.requests.get(int(event.data[0]))
+        server = self.state.servers.get(event.subject)
+        if request is None or server is None or not server.alive:
+            return
+        links = cluster.links
+        if not links.are_sound():
+            if not links.reachable(request.machine, server.name):
+                return
+            if links.held(request.machine, server.name):
+                self.state.held.append(("api/arrive", request.id))
+                return
+        if not server.waiting:
+            due = cluster.now + cluster.settings.api_batch_window
+            cluster.timeline.at(due, "api/flush", server.name, (), Phase.API)
+        server.waiting.append(request.id)
+
+    def flush(self, cluster: ServersCluster, event: Event) -> None:
+        """Propose the collected batch as one log entry."""
+        server = self.state.servers.get(event.subject)
+        if server is None or not server.alive or not server.waiting:
+            return
+        waiting, server.waiting = server.waiting, []
+        items: list[BatchItem] = []
+        for number in waiting:
+            request = self.state.requests.get(number)
+            if request is not None and not request.results:
+                items.append(BatchItem(number, request.client, request.writes, request.causes))
+        if items:
+            number = self._keep(Batch(server.name, tuple(items)))
+            for item in items:
+                self.state.requests[item.request].batch = number
+            cluster.consensus.propose(server.name, number, cluster.now)
+
+    def _keep(self, batch: Batch) -> int:
+        """Keep what an entry holds beside the log, and return the number for the entry."""
+        state = self.state
+        number = state.next_batch
+        state.next_batch += 1
+        state.batches[number] = batch
+        if len(state.batches) > BATCHES_KEPT_MAX:
+            state.batches.pop(state.next_batch - len(state.batches), None)
+        return number
+
+    def expire(self, cluster: ServersCluster, event: Event) -> None:
+        """Nothing came back within etcd's request timeout: say so."""
+        request = self.state.requests.get(int(event.data[0]))
+        if request is None:
+            return
+        if request.stuck:
+            request.stuck = False
+            self._finish(cluster, request, Unknown())
+        elif not request.results:
+            client = request.client
+            told = cluster.story("write-timed-out", client, request.causes, client=client)
+            self._finish(cluster, request, Unknown())
+            self._is_late(cluster, request, told)
+
+    def _is_late(self, cluster: ServersCluster, request: Request, told: int) -> None:
+        late = self.state.late
+        late[request.id] = LateWrite(request.client, request.batch, told)
+        late_writes.report_lost(cluster, late)
+        if len(late) > LATE_WRITES_MAX:
+            del late[next(iter(late))]
+
+    def applied(
+        self, cluster: ServersCluster, member: str, index: int, term: int, number: int | None
+    ) -> None:
+        """A member of etcd applied an entry: the first one to do so changes the store."""
+        state = self.state
+        batch = state.batches.get(number) if number is not None else None
+        if index > state.applied:
+            state.applied = index
+            if batch is not None and number is not None:
+                items = tuple([self._commit(cluster, item, index) for item in batch.items])
+                state.batches[number] = Batch(batch.server, items, index, term, cluster.now)
+            state.version_at[index] = cluster.store.version
+            self._forget_indexes(cluster)
+        if state.late:
+            late_writes.report_lost(cluster, state.late)
+        server = state.servers.get(member)
+        if server is None:
+            return
+        server.applied = max(server.applied, index)
+        server.seen = max(server.seen, state.version_at.get(index, server.seen))
+        if batch is not None and batch.server == member:
+            self._answer(cluster, batch)
+        cluster.server_has_news(server.name)
+
+    def _commit(self, cluster: ServersCluster, item: BatchItem, index: int) -> BatchItem:
+        """Carry out the writes of one request, and return what is kept of them for reading."""
+        results = [commit(cluster, write, item.client, item.causes) for write in item.writes]
+        request = self.state.requests.get(item.request)
+        unanswered = request is None or bool(request.results)
+        if request is not None and not unanswered:
+            request.results = list(results)
+        late = self.state.late.pop(item.request, None)
+        if late is not None:
+            late_writes.report_applied(cluster, late, index)
+        return summarize_applied_item(item, results, unanswered)
+
+    def _answer(self, cluster: ServersCluster, batch: Batch) -> None:
+        for item in batch.items:
+            request = self.state.requests.get(item.request)
+            if request is None:
+                continue
+            lag = cluster.links.lag(batch.server, request.machine, "answer", request.id)
+            if lag is None:
+                request.stuck = True
+            else:
+                due = cluster.now + HOP + lag
+                cluster.timeline.at(due, "api/reply", item.client, (item.request,), Phase.API)
+
+    def reply(self, cluster: ServersCluster, event: Event) -> None:
+        """Deliver a response to its client, if the client is still reachable."""
+        request = self.state.requests.get(int(event.data[0]))
+        if request is None:
+            return
+        links = cluster.links
+        may_fail = bool(request.server) and not links.are_sound()
+        is_held = may_fail and links.held(request.server, request.machine)
+        if is_held and cluster.now < request.expires:
+            request.stuck = True
+            self.state.held.append(("api/reply", request.id))
+            return
+        del self.state.requests[request.id]
+        results = tuple(request.results)
+        if not cluster.is_up(request.machine):
+            return
+        if is_held or (may_fail and not links.reachable(request.server, request.machine)):
+            results = tuple(Unknown() for _ in request.writes)
+        handler = cluster.replies[request.reply.purpose]
+        handler(cluster, request.reply.subject, request.reply.data, results)
+
+    def released(self, cluster: ServersCluster) -> None:
+        """Resume the messages that were waiting on links that are no longer held."""
+        waiting, self.state.held = self.state.held, []
+        for purpose, number in waiting:
+            request = self.state.requests.get(number)
+            if request is None:
+                continue
+            ways = [(request.machine, request.server), (request.server, request.machine)]
+            if cluster.links.held(*ways[purpose == "api/reply"]):
+                self.state.held.append((purpose, number))
+                continue
+            request.stuck = False
+            subject = request.server if purpose == "api/arrive" else request.client
+            cluster.timeline.at(cluster.now + HOP, purpose, subject, (number,), Phase.API)
+
+    def _forget_indexes(self, cluster: ServersCluster) -> None:
+        # A member that was off for long is handed a snapshot of one that runs, never what is older.
+        oldest = cluster.consensus.oldest_held()
+        if len(self.state.version_at) > 2 * (self.state.applied - oldest) + 64:
+            for index in [i for i in self.state.version_at if i < oldest]:
+                del self.state.version_at[index]
+
+    def crashed(self, cluster: ServersCluster, name: str) -> None:
+        """An API server's process or machine stopped: its requests get no answer."""
+        server = self.state.servers[name]
+        server.alive = False
+        server.waiting = []
+        for request in sorted(self.state.requests.values(), key=lambda each: each.id):
+            if request.server == name and not request.results and cluster.is_up(request.machine):
+                self._finish(cluster, request, Unknown("etcdserver: request timed out"))
+                if request.batch:
+                    self._is_late(cluster, request, cluster.last_fault)
+        cluster.server_lost(name)
+
+    def returned(self, cluster: ServersCluster, name: str) -> None:
+        """An API server's process started again."""
+        server = self.state.servers[name]
+        server.alive = server.joined = True
+        cluster.connections_changed()
+
+
+HANDLERS = {
+    "api/arrive": lambda cluster, event: cluster.api.arrive(cluster, event),
+    "api/expire": lambda cluster, event: cluster.api.expire(cluster, event),
+    "api/look": lambda cluster, event: cluster.api.look(cluster, event),
+    "api/flush": lambda cluster, event: cluster.api.flush(cluster, event),
+    "api/reply": lambda cluster, event: cluster.api.reply(cluster, event),
+}

@@ -1,0 +1,1 @@
+"""Validation of each kind, with the messages of pkg/apis/*/validation."""

@@ -1,0 +1,185 @@
+"""Job and CronJob validation (pkg/apis/batch/validation)."""
+
+import re
+from typing import Any
+
+from simulation.kernel.calendar import is_time_zone
+from simulation.kube.api.validation import pods
+from simulation.kube.limits import CRONJOB_NAME_MAX, INDEXED_PARALLELISM_MAX
+from simulation.kube.objects.field_errors import (
+    ErrorList,
+    invalid_value,
+    required,
+    selector_matches,
+    validate_dns_label,
+    validate_enum,
+    validate_non_negative,
+)
+from simulation.kube.rules.cron import DESCRIPTORS, FIELDS
+
+Json = dict[str, Any]
+
+CONTROLLER_UID_LABEL = "batch.kubernetes.io/controller-uid"
+
+
+MODES = ("NonIndexed", "Indexed")
+
+
+def validate_job(content: Json) -> ErrorList:
+    """Validate a Job. A selector that was generated from the Job's own UID is accepted."""
+    spec, meta = content.get("spec") or {}, content.get("metadata") or {}
+    uid, name = meta.get("uid"), meta.get("name") or ""
+    if uid and spec.get("selector") == {"matchLabels": {CONTROLLER_UID_LABEL: uid}}:
+        spec = {name: value for name, value in spec.items() if name != "selector"}
+    if not spec.get("manualSelector"):
+        spec = {**spec, "template": _labelled(spec.get("template") or {}, name)}
+    return _job_spec("spec", spec) + _last_pod(spec, name)
+
+
+def _labelled(template: Json, name: str) -> Json:
+    """Return a template with the label that its pods will have: not every name of a Job can be one."""
+    meta = template.get("metadata") or {}
+    labels = {**(meta.get("labels") or {}), "batch.kubernetes.io/job-name": name}
+    return {**template, "metadata": {**meta, "labels": labels}}
+
+
+def _last_pod(spec: Json, name: str) -> ErrorList:
+    """Return what is wrong with a name to which the numbers of pods are added."""
+    if spec.get("completionMode") != "Indexed" or (spec.get("completions") or 0) < 1:
+        return []
+    last = f"{name}-{spec['completions'] - 1}"
+    text = f"will not able to create pod with invalid DNS label: {last}"
+    return (
+        [invalid_value("metadata.name", name, text)]
+        if validate_dns_label("metadata.name", last)
+        else []
+    )
+
+
+def _job_spec(path: str, spec: Json) -> ErrorList:
+    numbers = ("parallelism", "completions", "activeDeadlineSeconds", "backoffLimit")
+    found = validate_non_negative(path, spec, *numbers, "ttlSecondsAfterFinished") + _mode(
+        path, spec
+    )
+    if spec.get("selector") is not None and not spec.get("manualSelector"):
+        text = "`selector` not auto-generated"
+        found.append(invalid_value(f"{path}.selector", spec["selector"], text))
+    given = spec.get("template") or {}
+    if spec.get("manualSelector"):
+        labels = (given.get("metadata") or {}).get("labels") or {}
+        if not spec.get("selector"):
+            found.append(required(f"{path}.selector"))
+        elif not selector_matches(spec["selector"], labels):
+            text = "`selector` does not match template `labels`"
+            found.append(invalid_value(f"{path}.template.metadata.labels", labels, text))
+    found += pods.validate_pod_template(f"{path}.template", given)
+    where = f"{path}.template.spec.restartPolicy"
+    policy = (given.get("spec") or {}).get("restartPolicy") or "Always"
+    if policy == "Always":
+        return [*found, required(where, 'valid values: "OnFailure", "Never"')]
+    return found + validate_enum(where, policy, ("OnFailure", "Never"))
+
+
+def _mode(path: str, spec: Json) -> ErrorList:
+    mode = spec.get("completionMode")
+    found = validate_enum(f"{path}.completionMode", mode, MODES) if mode is not None else []
+    if mode != "Indexed":
+        return found
+    if spec.get("completions") is None:
+        found.append(required(f"{path}.completions", "when completion mode is Indexed"))
+    if (spec.get("parallelism") or 0) > INDEXED_PARALLELISM_MAX:
+        most = f"must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is "
+        found.append(invalid_value(f"{path}.parallelism", spec["parallelism"], f"{most}Indexed"))
+    return found
+
+
+def validate_cron_job(content: Json) -> ErrorList:
+    """Return what is wrong with a CronJob."""
+    spec, name = content.get("spec") or {}, (content.get("metadata") or {}).get("name") or ""
+    found: ErrorList = []
+    if len(name) > CRONJOB_NAME_MAX:
+        text = f"must be no more than {CRONJOB_NAME_MAX} characters"
+        found.append(invalid_value("metadata.name", name, text))
+    schedule = spec.get("schedule")
+    if not schedule:
+        found.append(required("spec.schedule"))
+    else:
+        trouble = schedule_error(schedule)
+        if trouble:
+            found.append(invalid_value("spec.schedule", schedule, trouble))
+    trouble = zone_trouble(spec.get("timeZone"))
+    if trouble:
+        found.append(invalid_value("spec.timeZone", spec["timeZone"], trouble))
+    found += validate_non_negative("spec", spec, "startingDeadlineSeconds")
+    if spec.get("concurrencyPolicy"):
+        allowed = ("Allow", "Forbid", "Replace")
+        found += validate_enum("spec.concurrencyPolicy", spec["concurrencyPolicy"], allowed)
+    found += _job_spec("spec.jobTemplate.spec", (spec.get("jobTemplate") or {}).get("spec") or {})
+    return found + validate_non_negative(
+        "spec", spec, "successfulJobsHistoryLimit", "failedJobsHistoryLimit"
+    )
+
+
+def zone_trouble(zone: str | None) -> str:
+    """Return what is wrong with a time zone; empty if nothing is."""
+    if zone == "":
+        return "timeZone must be nil or non-empty string"
+    if zone is not None and zone.lower() == "local":
+        return (
+            "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones"
+        )
+    return "" if zone is None or is_time_zone(zone) else f"unknown time zone {zone}"
+
+
+def schedule_error(schedule: str) -> str:
+    """Return robfig/cron's error message for a schedule, or an empty string if it is valid."""
+    if schedule.startswith("@"):
+        if schedule in DESCRIPTORS:
+            return ""
+        if re.fullmatch(r"@every ([0-9.]+(ns|us|ms|s|m|h))+", schedule):
+            return ""
+        if schedule.startswith("@every "):
+            duration = schedule.removeprefix("@every ")
+            return f'failed to parse duration {schedule}: time: invalid duration "{duration}"'
+        return f"unrecognized descriptor: {schedule}"
+    if "TZ" in schedule:
+        return "cannot use TZ or CRON_TZ in schedule, use timeZone field instead"
+    words = schedule.split()
+    if len(words) != len(FIELDS):
+        return f"expected exactly 5 fields, found {len(words)}: [{' '.join(words)}]"
+    for word, (least, greatest, names) in zip(words, FIELDS, strict=True):
+        for part in word.split(","):
+            trouble = _part_trouble(part, least, greatest, names)
+            if trouble:
+                return trouble
+    return ""
+
+
+NUMBER = re.compile(r"[0-9]{1,18}")
+
+
+def _part_trouble(part: str, least: int, greatest: int, names: tuple[str, ...]) -> str:
+    span, slash, step = part.partition("/")
+    low, dash, high = span.partition("-")
+    if part.count("/") > 1:
+        return f"too many slashes: {part}"
+    if span.count("-") > 1:
+        return f"too many hyphens: {part}"
+    known = {name: number for number, name in enumerate(names, 1 if least == 1 else 0)}
+    texts = () if low in ("*", "?") else (low, high) if dash else (low,)
+    unknown = [text for text in texts if text.lower() not in known]
+    for text in [*unknown, step] if slash else unknown:
+        if not NUMBER.fullmatch(text):
+            return (
+                f'failed to parse int from {text}: strconv.Atoi: parsing "{text}": invalid syntax'
+            )
+    numbers = [known[text.lower()] if text.lower() in known else int(text) for text in texts]
+    if numbers and numbers[0] < least:
+        return f"beginning of range ({numbers[0]}) below minimum ({least}): {part}"
+    if numbers and numbers[-1] > greatest:
+        return f"end of range ({numbers[-1]}) above maximum ({greatest}): {part}"
+    if len(numbers) > 1 and numbers[0] > numbers[1]:
+        return f"beginning of range ({numbers[0]}) beyond end of range ({numbers[1]}): {part}"
+    if slash and int(step) == 0:
+        return f"step of range should be a positive number: {part}"
+    return ""

@@ -1,0 +1,216 @@
+"""Validation of ConfigMaps, Secrets, policy objects, RBAC objects and CertificateSigningRequests."""
+
+from typing import Any
+
+from simulation.formats import quantities
+from simulation.kube.limits import CONFIG_BYTES_MAX, USER_PRIORITY_MAX
+from simulation.kube.objects.field_errors import (
+    ErrorList,
+    GoStruct,
+    forbidden,
+    format_value,
+    invalid_value,
+    required,
+    selector_as_struct,
+    validate_config_key,
+    validate_enum,
+    validate_int_or_percent,
+    validate_label_selector,
+    validate_max_100_percent,
+)
+from simulation.kube.rules import signing
+
+Json = dict[str, Any]
+
+TOKEN, ACCOUNT = "kubernetes.io/service-account-token", "kubernetes.io/service-account.name"
+
+
+def validate_config_data(content: Json) -> ErrorList:
+    """Return what is wrong with the data of a ConfigMap or a Secret."""
+    found: ErrorList = []
+    size = 0
+    keys: list[str] = []
+    for field in ("data", "binaryData"):
+        for key, value in (content.get(field) or {}).items():
+            size += len(str(value or "").encode())
+            path = f"{field}[{key}]"
+            found += validate_config_key(path, key)
+            if field == "binaryData" and key in keys:
+                text = f"duplicate of key present in data: {format_value(key)}"
+                found.append(invalid_value(path, key, text))
+            keys.append(key)
+    if size > CONFIG_BYTES_MAX:
+        found.append(("data", f"data: Too long: may not be more than {CONFIG_BYTES_MAX} bytes"))
+    return found
+
+
+def validate_secret(content: Json) -> ErrorList:
+    """Return what is wrong with a Secret."""
+    found = validate_config_data(content)
+    annotations = (content.get("metadata") or {}).get("annotations") or {}
+    if content.get("type") == TOKEN and not annotations.get(ACCOUNT):
+        found.append(required(f"metadata.annotations[{ACCOUNT}]"))
+    keys = {**(content.get("data") or {}), **(content.get("stringData") or {})}
+    wanted = {
+        "kubernetes.io/basic-auth": ("username", "password"),
+        "kubernetes.io/dockerconfigjson": (".dockerconfigjson",),
+        "kubernetes.io/ssh-auth": ("ssh-privatekey",),
+        "kubernetes.io/tls": ("tls.crt", "tls.key"),
+    }
+    missing = [key for key in wanted.get(str(content.get("type")), ()) if key not in keys]
+    if content.get("type") == "kubernetes.io/basic-auth" and len(missing) == 1:
+        # One of them is enough.
+        return found
+    return found + [required(f"data[{key}]") for key in missing]
+
+
+def validate_disruption_budget(content: Json) -> ErrorList:
+    """Return what is wrong with a PodDisruptionBudget."""
+    spec = content.get("spec") or {}
+    found: ErrorList = []
+    if spec.get("minAvailable") is not None and spec.get("maxUnavailable") is not None:
+        text = "minAvailable and maxUnavailable cannot be both set"
+        given = GoStruct(
+            MinAvailable=spec["minAvailable"],
+            Selector=selector_as_struct(spec["selector"]) if spec.get("selector") else None,
+            MaxUnavailable=spec["maxUnavailable"],
+            UnhealthyPodEvictionPolicy=spec.get("unhealthyPodEvictionPolicy"),
+        )
+        found.append(invalid_value("spec", given, text))
+    for name in ("minAvailable", "maxUnavailable"):
+        if spec.get(name) is not None:
+            found += validate_int_or_percent(f"spec.{name}", spec[name])
+            found += validate_max_100_percent(f"spec.{name}", spec[name])
+    policy = spec.get("unhealthyPodEvictionPolicy")
+    if policy is not None:
+        path, allowed = "spec.unhealthyPodEvictionPolicy", ("AlwaysAllow", "IfHealthyBudget")
+        found += validate_enum(path, policy, allowed)
+    return found + validate_label_selector("spec.selector", spec.get("selector") or {})
+
+
+def validate_priority_class(content: Json) -> ErrorList:
+    """Return what is wrong with a PriorityClass."""
+    found: ErrorList = []
+    name = (content.get("metadata") or {}).get("name") or ""
+    if name.startswith("system-"):
+        text = "priority class names with 'system-' prefix are reserved for system use only"
+        text += f". error: {name} is not a known system priority class"
+        found.append(forbidden("metadata.name", text))
+    value = content.get("value") or 0
+    if not found and value > USER_PRIORITY_MAX:
+        text = f"maximum allowed value of a user defined priority is {USER_PRIORITY_MAX}"
+        found.append(forbidden("value", text))
+    if content.get("preemptionPolicy"):
+        allowed = ("PreemptLowerPriority", "Never")
+        found += validate_enum("preemptionPolicy", content["preemptionPolicy"], allowed)
+    return found
+
+
+def validate_role(content: Json) -> ErrorList:
+    """Return what is wrong with a Role or a ClusterRole."""
+    found: ErrorList = []
+    for number, each in enumerate(content.get("rules") or ()):
+        path = f"rules[{number}]"
+        if not each.get("verbs"):
+            found.append(required(f"{path}.verbs", "verbs must contain at least one value"))
+        urls = each.get("nonResourceURLs")
+        if urls:
+            text = "rules cannot apply to both regular resources and non-resource URLs"
+            if content.get("kind") == "Role":
+                text = "namespaced rules cannot apply to non-resource URLs"
+            elif not any(each.get(field) for field in ("apiGroups", "resources", "resourceNames")):
+                continue
+            found.append(invalid_value(f"{path}.nonResourceURLs", urls, text))
+            continue
+        if not each.get("apiGroups"):
+            text = "resource rules must supply at least one api group"
+            found.append(required(f"{path}.apiGroups", text))
+        if not each.get("resources"):
+            text = "resource rules must supply at least one resource"
+            found.append(required(f"{path}.resources", text))
+    return found
+
+
+def validate_role_binding(content: Json) -> ErrorList:
+    """Return what is wrong with a RoleBinding or a ClusterRoleBinding."""
+    reference = content.get("roleRef") or {}
+    is_wide = content.get("kind") == "ClusterRoleBinding"
+    allowed = ("ClusterRole",) if is_wide else ("Role", "ClusterRole")
+    group = reference.get("apiGroup") or "rbac.authorization.k8s.io"
+    found = validate_enum("roleRef.apiGroup", group, ("rbac.authorization.k8s.io",))
+    found += validate_enum("roleRef.kind", reference.get("kind") or "", allowed)
+    if not reference.get("name"):
+        found.append(required("roleRef.name"))
+    for number, each in enumerate(content.get("subjects") or ()):
+        path = f"subjects[{number}]"
+        if not each.get("name"):
+            found.append(required(f"{path}.name"))
+        kinds = ("ServiceAccount", "User", "Group")
+        found += validate_enum(f"{path}.kind", each.get("kind") or "", kinds)
+        if is_wide and each.get("kind") == "ServiceAccount" and not each.get("namespace"):
+            found.append(required(f"{path}.namespace"))
+    return found
+
+
+def validate_signing_request(content: Json) -> ErrorList:
+    """Return what is wrong with a CertificateSigningRequest."""
+    request = str((content.get("spec") or {}).get("request") or "")
+    if signing.parse_csr(request) is not None:
+        return []
+    return [invalid_value("spec.request", request, "PEM block type must be CERTIFICATE REQUEST")]
+
+
+def validate_limit_range(content: Json) -> ErrorList:
+    """Return what is wrong with a LimitRange: amounts that contradict each other."""
+    found: ErrorList = []
+    for number, each in enumerate((content.get("spec") or {}).get("limits") or ()):
+        most, least = each.get("max") or {}, each.get("min") or {}
+        usual, asked = each.get("default") or {}, each.get("defaultRequest") or {}
+        if each.get("type") == "Container":
+            usual = {**most, **usual}
+            asked = {**least, **usual, **asked}
+        path = f"spec.limits[{number}]"
+        for name in dict.fromkeys((*most, *least, *usual, *asked)):
+            amounts = {
+                "min": least.get(name),
+                "max": most.get(name),
+                "default": usual.get(name),
+                "defaultRequest": asked.get(name),
+            }
+            found += _contradictions(path, name, amounts)
+    return found
+
+
+CONTRADICTIONS = (
+    ("min", "max", "min", "min", "min value {} is greater than max value {}"),
+    (
+        *("min", "defaultRequest", "defaultRequest", "defaultRequest"),
+        "min value {} is greater than default request value {}",
+    ),
+    (
+        *("defaultRequest", "max", "defaultRequest", "defaultRequest"),
+        "default request value {} is greater than max value {}",
+    ),
+    (
+        *("defaultRequest", "default", "defaultRequest", "defaultRequest"),
+        "default request value {} is greater than default limit value {}",
+    ),
+    ("min", "default", "default", "min", "min value {} is greater than default value {}"),
+    ("default", "max", "default", "max", "default value {} is greater than max value {}"),
+)
+"""What may not be greater than what, which field is at fault, whose amount is shown, and the words."""
+
+
+def _contradictions(path: str, name: str, amounts: Json) -> ErrorList:
+    found: ErrorList = []
+    for low, high, field, of, text in CONTRADICTIONS:
+        if amounts[low] is None or amounts[high] is None:
+            continue
+        if quantities.parse_quantity(amounts[low]) > quantities.parse_quantity(amounts[high]):
+            words = text.format(*(quantities.canonicalize(amounts[each]) for each in (low, high)))
+            found.append(
+                invalid_value(
+                    f"{path}.{field}[{name}]", quantities.canonicalize(amounts[of]), words
+                )
+            )
+    return found

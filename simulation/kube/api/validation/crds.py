@@ -1,0 +1,127 @@
+"""CustomResourceDefinition validation (apiextensions/validation/validation.go)."""
+
+from typing import Any
+
+from simulation.kernel.budget import charge
+from simulation.kube.api.schema import cel_rules, structural
+from simulation.kube.objects.field_errors import (
+    ErrorList,
+    invalid_value,
+    required,
+    validate_dns_1035_label,
+    validate_dns_subdomain,
+    validate_enum,
+)
+
+Json = dict[str, Any]
+
+TYPES: dict[str, tuple[type, ...]] = {
+    **dict.fromkeys(("items", "not", "properties"), (dict,)),
+    **dict.fromkeys(
+        ("allOf", "anyOf", "enum", "oneOf", "required", cel_rules.VALIDATIONS_KEY), (list,)
+    ),
+    **dict.fromkeys(("type", "pattern", "description"), (str,)),
+    **dict.fromkeys(("minLength", "maxLength", "minItems", "maxItems"), (int,)),
+    **dict.fromkeys(("minimum", "maximum"), (int, float)),
+    "additionalProperties": (bool, dict),
+}
+"""Of what type a schema's own fields have to be, as far as they are read."""
+
+
+def validate_crd(content: Json, is_stored: bool = False) -> ErrorList:
+    """Return what is wrong with a definition.
+
+    is_stored: check only its structure, which charges no budget. Loading a lab must not fail.
+    """
+    spec = content.get("spec") or {}
+    names, versions = spec.get("names") or {}, spec.get("versions") or []
+    found: ErrorList = []
+    wanted = f"{names.get('plural', '')}.{spec.get('group', '')}"
+    name = (content.get("metadata") or {}).get("name")
+    if name and name != wanted:
+        found.append(
+            invalid_value("metadata.name", name, 'must be spec.names.plural+"."+spec.group')
+        )
+    for field in ("group", "scope"):
+        found += [] if spec.get(field) else [required(f"spec.{field}")]
+    if spec.get("group"):
+        found += validate_dns_subdomain("spec.group", spec["group"])
+    if spec.get("scope"):
+        found += validate_enum("spec.scope", spec["scope"], ("Cluster", "Namespaced"))
+    for field in ("plural", "kind"):
+        path, given = f"spec.names.{field}", names.get(field)
+        found += validate_dns_1035_label(path, given.lower()) if given else [required(path)]
+    if sum(bool(each.get("storage")) for each in versions) != 1:
+        text = "must have exactly one version marked as storage version"
+        found.append(invalid_value("spec.versions", [each.get("name") for each in versions], text))
+    for number, each in enumerate(versions):
+        found += _version(f"spec.versions[{number}]", each, is_stored)
+    return found
+
+
+def _version(path: str, version: Json, is_stored: bool) -> ErrorList:
+    found = [] if version.get("name") else [required(f"{path}.name")]
+    for number, column in enumerate(version.get("additionalPrinterColumns") or ()):
+        where = f"{path}.additionalPrinterColumns[{number}]"
+        found += [
+            required(f"{where}.{each}") for each in ("name", "jsonPath") if not column.get(each)
+        ]
+    schema = (version.get("schema") or {}).get("openAPIV3Schema")
+    where = f"{path}.schema.openAPIV3Schema"
+    if not schema:
+        return [*found, required(where, "schemas are required")]
+    return found + _schema(where, schema, is_stored)
+
+
+def _schema(path: str, schema: Any, is_stored: bool) -> ErrorList:
+    """Return where a schema is none: whatever is let through here is read without a further look."""
+    if not is_stored:
+        # Any error below repeats the path.
+        charge(10 + len(path) // 30)
+    if not isinstance(schema, dict):
+        return [invalid_value(path, schema, "must be an object")]
+    for field, sorts in TYPES.items():
+        given = schema.get(field)
+        is_wrong = given is not None and not isinstance(given, sorts)
+        if is_wrong or (isinstance(given, bool) and bool not in sorts):
+            wanted = " or ".join(each.__name__ for each in sorts)
+            return [invalid_value(f"{path}.{field}", given, f"must be of type {wanted}")]
+    if not all(isinstance(each, str) for each in schema.get("required") or ()):
+        return [invalid_value(f"{path}.required", schema["required"], "must be a list of names")]
+    found: ErrorList = []
+    for name, each in _subschemas(schema).items():
+        found += _schema(f"{path}.{name}", each, is_stored)
+    if is_stored:
+        return found
+    found += _rules(
+        f"{path}.{cel_rules.VALIDATIONS_KEY}", schema.get(cel_rules.VALIDATIONS_KEY) or ()
+    )
+    if not found and schema.get("default") is not None:
+        found = structural.validate_value(schema, schema["default"], f"{path}.default")
+    return found
+
+
+def _subschemas(schema: Json) -> dict[str, Any]:
+    inner = {f"properties[{name}]": each for name, each in (schema.get("properties") or {}).items()}
+    for field in structural.COMBINATORS:
+        for number, each in enumerate(schema.get(field) or ()):
+            inner[f"{field}[{number}]"] = each
+    for field in ("additionalProperties", "items", "not"):
+        if isinstance(schema.get(field), dict):
+            inner[field] = schema[field]
+    return inner
+
+
+def _rules(path: str, given: Any) -> ErrorList:
+    """Return which rules in CEL cannot be read."""
+    found: ErrorList = []
+    for number, rule in enumerate(given):
+        charge(len(path) // 30)
+        text = rule.get("rule") if isinstance(rule, dict) else None
+        if not text or not isinstance(text, str):
+            found.append(required(f"{path}[{number}].rule", "rule is not specified"))
+        elif trouble := cel_rules.syntax_error(text):
+            found.append(
+                invalid_value(f"{path}[{number}].rule", rule, f"compilation failed: {trouble}")
+            )
+    return found

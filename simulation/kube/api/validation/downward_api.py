@@ -1,0 +1,68 @@
+"""Downward API validation: field and resource references in environment variables and volumes."""
+
+import re
+from typing import Any
+
+from simulation.kube.objects.field_errors import (
+    ErrorList,
+    invalid_value,
+    required,
+    validate_enum,
+    validate_label_key,
+)
+
+Json = dict[str, Any]
+
+ENV_FIELD_PATHS = (
+    *("metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName"),
+    *("spec.serviceAccountName", "status.hostIP", "status.hostIPs", "status.podIP"),
+    "status.podIPs",
+)
+VOLUME_FIELD_PATHS = (
+    *("metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace"),
+    "metadata.uid",
+)
+KNOWN = frozenset(
+    (
+        *ENV_FIELD_PATHS,
+        *VOLUME_FIELD_PATHS,
+        "spec.restartPolicy",
+        "spec.schedulerName",
+        "status.phase",
+    )
+)
+RESOURCES = tuple(
+    f"{field}.{name}"
+    for field in ("limits", "requests")
+    for name in ("cpu", "ephemeral-storage", "memory")
+)
+
+
+def validate_field_ref(path: str, given: Json, allowed: tuple[str, ...]) -> ErrorList:
+    """Validate a fieldRef."""
+    wanted = given.get("fieldPath")
+    where = f"{path}.fieldPath"
+    if not wanted:
+        return [required(where)]
+    entry = re.fullmatch(r"(.*)\['(.*)'\]", wanted)
+    if entry is not None:
+        if entry[1] not in ("metadata.annotations", "metadata.labels"):
+            text = f"error converting fieldPath: field label does not support subscript: {wanted}"
+            return [invalid_value(where, wanted, text)]
+        return validate_label_key(path, entry[2])
+    if wanted not in KNOWN:
+        text = f"error converting fieldPath: field label not supported: {wanted}"
+        return [invalid_value(where, wanted, text)]
+    return validate_enum(where, wanted, allowed)
+
+
+def validate_resource_field_ref(path: str, given: Json, in_volume: bool = False) -> ErrorList:
+    """Validate a resourceFieldRef."""
+    wanted = given.get("resource")
+    if in_volume and not given.get("containerName"):
+        return [required(f"{path}.containerName")]
+    if not wanted:
+        return [required(f"{path}.resource")]
+    if re.fullmatch(r"(limits|requests)\.hugepages-.+", wanted):
+        return []
+    return validate_enum(f"{path}.resource", wanted, RESOURCES)

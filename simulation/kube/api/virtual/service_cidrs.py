@@ -1,0 +1,90 @@
+"""The cluster's ServiceCIDR, and an IPAddress object for each Service IP.
+
+A real API server stores both (pkg/controlplane/controller/defaultservicecidr,
+pkg/registry/core/service/ipallocator). Here they are built on read.
+"""
+
+from typing import Any
+
+import msgspec
+
+from simulation.kube.api.admission.service_allocator import FAMILY, HEADLESS, SERVICE_CIDR
+from simulation.kube.cluster import Cluster
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.service import Service
+from simulation.kube.rules import names
+
+replace = msgspec.structs.replace
+
+OWN, FINALIZER = "kubernetes", "networking.k8s.io/service-cidr-finalizer"
+VERSION = "networking.k8s.io/v1"
+LABELS = {
+    "ipaddress.kubernetes.io/ip-family": FAMILY,
+    "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io",
+}
+
+
+def list_service_cidrs(cluster: Cluster) -> list[AnyObject]:
+    """Return the cluster's default ServiceCIDR and those that users added."""
+    if not cluster.control_plane():
+        return []
+    spec = {"spec": {"cidrs": [str(SERVICE_CIDR)]}}
+    own: AnyObject = _made(cluster, "ServiceCIDR", OWN, spec, ObjectMeta(creation_timestamp=0))
+    found = {OWN: own} | {each.metadata.name: each for each in cluster.store.list("ServiceCIDR")}
+    return [_ready(cluster, found[name]) for name in sorted(found)]
+
+
+def _ready(cluster: Cluster, each: AnyObject) -> AnyObject:
+    """Return a ServiceCIDR with the status that its controller would set immediately."""
+    since = each.metadata.creation_timestamp or 0
+    condition = {
+        "lastTransitionTime": cluster.calendar.rfc3339(since),
+        "message": "Kubernetes Service CIDR is ready",
+        "reason": "",
+        "status": "True",
+        "type": "Ready",
+    }
+    meta = replace(each.metadata, finalizers=(FINALIZER,))
+    return replace(each, metadata=meta, rest={**each.rest, "status": {"conditions": [condition]}})
+
+
+def list_ip_addresses(cluster: Cluster) -> list[AnyObject]:
+    """Return an IPAddress for each allocated Service IP."""
+    found = {
+        service.spec.cluster_ip: service.metadata
+        for service in cluster.store.list(Service)
+        if service.spec.cluster_ip not in ("", HEADLESS)
+    }
+    made = [
+        _made(cluster, "IPAddress", address, {"spec": {"parentRef": _parent(meta)}}, meta, LABELS)
+        for address, meta in found.items()
+    ]
+    return sorted([*made, *cluster.store.list("IPAddress")], key=lambda each: each.metadata.name)
+
+
+def _parent(meta: ObjectMeta) -> dict[str, Any]:
+    return {
+        "name": meta.name,
+        "namespace": meta.namespace,
+        "resource": "services",
+    }
+
+
+def _made(
+    cluster: Cluster,
+    kind: str,
+    name: str,
+    rest: dict[str, Any],
+    since: ObjectMeta,
+    labels: dict[str, str] | None = None,
+) -> Unsimulated:
+    meta = ObjectMeta(
+        name=name,
+        uid=names.generate_uid(cluster.dice, kind, "", name, 0),
+        labels=labels or {},
+        creation_timestamp=since.creation_timestamp,
+        resource_version=since.resource_version or 1,
+    )
+    return Unsimulated(meta, VERSION, rest, kind)

@@ -1,0 +1,1 @@
+"""Deployment controller, with its scaling, revision and status rules."""

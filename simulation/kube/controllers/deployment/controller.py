@@ -1,0 +1,394 @@
+"""Deployment controller.
+
+Keeps one ReplicaSet per template and scales old ones down as the new one scales up. Watches Deployments,
+their ReplicaSets and, for the Recreate strategy, their pods. Writes ReplicaSets and the Deployment's
+status. One sync scales in only one direction, and each write triggers another sync. Follows
+pkg/controller/deployment (sync.go, rolling.go, recreate.go, progress.go).
+"""
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.controllers.deployment import scaling as rules
+from simulation.kube.controllers.deployment.revisions import (
+    DESIRED_REPLICAS,
+    MAX_REPLICAS,
+    REVISION,
+    annotations_to_copy,
+    has_template,
+    int_annotation,
+    new_replica_set_annotations,
+    revision_of,
+)
+from simulation.kube.controllers.deployment.status import (
+    calculate_rollout_status,
+    calculate_status,
+    classify_status_change,
+    mark_replica_set_created,
+    progress_counts,
+    set_pre_scale_conditions,
+    time_until_deadline,
+)
+from simulation.kube.controllers.framework import controller_ref
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.objects.meta import LabelSelector, ObjectMeta
+from simulation.kube.objects.workload import (
+    Deployment,
+    DeploymentStatus,
+    ReplicaSet,
+    ReplicaSetSpec,
+)
+from simulation.kube.rules.names import HASH_LABEL, pod_template_hash
+from simulation.kube.rules.pods import is_finished
+from simulation.kube.store.indexes import (
+    BY_SELECTOR,
+    PODS_BY_OWNER,
+    REPLICA_SETS_BY_OWNER,
+)
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+replace = msgspec.structs.replace
+
+
+class DeploymentController:
+    """Keeps the ReplicaSets of a Deployment in step with its template and its size."""
+
+    name = "deployment"
+    watches = {
+        "Deployment": lambda change: (change.key,),
+        "ReplicaSet": controller_ref.make_owner_key_func("Deployment"),
+    }
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Find or create the new ReplicaSet, scale one direction, report how far it got."""
+        if key.startswith(controller_ref.ORPHAN_KEY_PREFIX):
+            return SyncResult(
+                also=controller_ref.find_adopters(key, view, ReplicaSet, BY_SELECTOR["Deployment"])
+            )
+        deployment = view.get(Deployment, key)
+        if deployment is None:
+            return SyncResult()
+        if deployment.metadata.deletion_timestamp is not None:
+            sets = list(view.by(REPLICA_SETS_BY_OWNER, deployment.metadata.uid))
+            return Rollout(deployment, sets, now, tools).last_words()
+        sets, patches = controller_ref.claim_dependents(deployment, view, REPLICA_SETS_BY_OWNER)
+        if patches:
+            # Adoption changes the resourceVersion, so continue in the next sync.
+            return SyncResult((patches,))
+        rollout = Rollout(deployment, sets, now, tools)
+        return rollout.next_step(view)
+
+
+class Rollout:
+    """One sync of a Deployment and its ReplicaSets."""
+
+    def __init__(
+        self, deployment: Deployment, sets: list[ReplicaSet], now: Instant, tools: SyncContext
+    ) -> None:
+        self.deployment, self.now, self.tools = deployment, now, tools
+        self.sets = sorted(sets, key=_age)
+        template = deployment.spec.template
+        self.new = next((each for each in self.sets if has_template(each, template)), None)
+        self.old = [each for each in self.sets if each is not self.new]
+        strategy = deployment.spec.strategy
+        rolling = strategy.rolling_update
+        surge = rolling.max_surge if rolling else "25%"
+        unavailable = rolling.max_unavailable if rolling else "25%"
+        self.desired = deployment.spec.replicas
+        self.bounds = rules.resolve_fenceposts(surge, unavailable, self.desired)
+        self.is_rolling = strategy.type == rules.ROLLING_UPDATE
+        self.surge = self.bounds.surge if self.is_rolling else 0
+        self.unavailable = rules.max_unavailable(strategy.type, self.bounds, self.desired)
+
+    def next_step(self, view: View) -> SyncResult:
+        """Return the writes of this visit: annotations alone, or scaling and then the status."""
+        synced = self._synced()
+        if synced is not None:
+            # This write changes the resourceVersion, so continue in the next sync.
+            return SyncResult(((synced,),))
+        before = self.deployment.status
+        self.deployment = set_pre_scale_conditions(self.deployment, self.new, self.now)
+        if self.deployment.spec.paused or self._is_scaling_event():
+            writes, status = self._only_scaled(before)
+        else:
+            writes, status = self._rolled_out(view)
+        if status != before:
+            carrier = replace(self.deployment, status=status)
+            news = classify_status_change(replace(self.deployment, status=before), status)
+            writes = [*writes, self._write("patch", carrier, news, ("status",))]
+        return SyncResult((tuple(writes),), time_until_deadline(self.deployment, status, self.now))
+
+    def _only_scaled(self, before: DeploymentStatus) -> tuple[list[Write], DeploymentStatus]:
+        """Apply a new replica count without reporting progress. This also runs while paused (sync)."""
+        noted = self._noted([])
+        writes = [*self._proportional(), *noted]
+        status = self.deployment.status
+        if status == before and not noted:
+            # Else its version is another one by now, and the numbers have to wait for the next visit.
+            status = self._counted()
+        if self.deployment.spec.paused:
+            writes += self.clean_up()
+        return writes, status
+
+    def _rolled_out(self, view: View) -> tuple[list[Write], DeploymentStatus]:
+        """Go one step further, and tell how far that is."""
+        writes = self._scaling(view)
+        noted = self._noted(writes)
+        status = self.status()
+        if not writes and rules.is_complete(self.desired, progress_counts(status)):
+            writes = self.clean_up()
+        return [*writes, *noted], status
+
+    def last_words(self) -> SyncResult:
+        """Report of a Deployment that is being deleted how many pods it still has."""
+        status = self._counted()
+        if status == self.deployment.status:
+            return SyncResult()
+        carrier = replace(self.deployment, status=status)
+        return SyncResult(((self._write("patch", carrier, "deployment-counted", ("status",)),),))
+
+    def status(self) -> DeploymentStatus:
+        """Return the rollout's status, including its conditions."""
+        return calculate_rollout_status(
+            self.deployment, self.new, self.old, self.unavailable, self.now
+        )
+
+    def _counted(self) -> DeploymentStatus:
+        return calculate_status(self.deployment, self.new, self.old, self.unavailable, self.now)
+
+    # --- scaling
+
+    def _scaling(self, view: View) -> list[Write]:
+        if self.new is None:
+            if not self.is_rolling and self._old_pods_remain(view):
+                return self._scale_all_old_to_zero()
+            return [self._creation()]
+        return self._rolling(self.new) if self.is_rolling else self._recreate(self.new, view)
+
+    def _rolling(self, new: ReplicaSet) -> list[Write]:
+        total = sum(each.spec.replicas for each in self.sets)
+        wanted = rules.reconcile_new(
+            rules.ROLLING_UPDATE, self.desired, self.surge, new.spec.replicas, total
+        )
+        if wanted != new.spec.replicas:
+            return [self._scaled(new, wanted, "rollout-scales-new")]
+        active = [each for each in self.old if each.spec.replicas > 0]
+        shares = [_share(each) for each in active]
+        sizes = rules.reconcile_old(self.desired, self.unavailable, shares, _share(new))
+        return [
+            self._scaled(each, sizes[each.metadata.name], "rollout-scales-old")
+            for each in active
+            if sizes[each.metadata.name] != each.spec.replicas
+        ]
+
+    def _recreate(self, new: ReplicaSet, view: View) -> list[Write]:
+        writes = self._scale_all_old_to_zero()
+        if writes or self._old_pods_remain(view):
+            return writes
+        if new.spec.replicas != self.desired:
+            return [self._scaled(new, self.desired, "rollout-scales-new")]
+        return []
+
+    def _scale_all_old_to_zero(self) -> list[Write]:
+        running = [each for each in self.old if each.spec.replicas > 0]
+        return [self._scaled(each, 0, "rollout-scales-old") for each in running]
+
+    def _old_pods_remain(self, view: View) -> bool:
+        if any(each.status.replicas for each in self.old):
+            return True
+        pods = (pod for each in self.old for pod in view.by(PODS_BY_OWNER, each.metadata.uid))
+        return any(not is_finished(pod) for pod in pods)
+
+    def _is_scaling_event(self) -> bool:
+        return any(
+            each.spec.replicas > 0
+            and each.metadata.annotations.get(DESIRED_REPLICAS, str(self.desired))
+            != str(self.desired)
+            for each in self.sets
+        )
+
+    def _proportional(self) -> list[Write]:
+        active = [each for each in self.sets if each.spec.replicas > 0]
+        if len(active) <= 1:
+            # Without an active one the new one, or else the newest (FindActiveOrLatest).
+            latest = active or ([self.new] if self.new else self.old[-1:])
+            return [
+                self._scaled(each, self.desired, "deployment-scaled")
+                for each in latest
+                if each.spec.replicas != self.desired
+            ]
+        if self.new is not None and _is_saturated(self.new, self.desired):
+            return self._scale_all_old_to_zero()
+        if not self.is_rolling:
+            return []
+        shares = [_share(each) for each in active]
+        status_replicas = self.deployment.status.replicas
+        sizes = rules.scale_proportionally(self.desired, self.surge, shares, status_replicas)
+        return [
+            self._scaled(each, sizes[each.metadata.name], "deployment-scaled")
+            for each in active
+            if sizes[each.metadata.name] != each.spec.replicas or self._is_stale(each)
+        ]
+
+    def _is_stale(self, each: ReplicaSet) -> bool:
+        annotations = each.metadata.annotations
+        return any(annotations.get(name) != size for name, size in self._sizes().items())
+
+    # --- writes
+
+    def _write(
+        self, verb: str, obj: Deployment | ReplicaSet, key: str, fields: tuple[str, ...] = ()
+    ) -> Write:
+        because = Reason(
+            key,
+            {
+                "deployment": self.deployment.metadata.name,
+                "wanted": self.desired,
+                "ready": self.deployment.status.ready_replicas,
+            },
+        )
+        uid = obj.metadata.uid if verb == "patch" else ""
+        return Write(verb, obj, because, fields, require_uid=uid)
+
+    def _scaled(self, each: ReplicaSet, size: int, key: str) -> Write:
+        annotations = {**each.metadata.annotations, **self._sizes()}
+        carrier = replace(
+            each,
+            metadata=replace(each.metadata, annotations=annotations),
+            spec=replace(each.spec, replicas=size),
+        )
+        before, name = each.spec.replicas, each.metadata.name
+        if size != before:
+            way = "up" if size > before else "down"
+            text = f"Scaled {way} replica set {name} from {before} to {size}"
+            self.tools.event(self.deployment, "Normal", "ScalingReplicaSet", text)
+        because = Reason(
+            key,
+            {
+                "deployment": self.deployment.metadata.name,
+                "replicaset": name,
+                "from": before,
+                "to": size,
+            },
+        )
+        fields = ("spec.replicas", "metadata.annotations")
+        version = each.metadata.resource_version
+        return Write("patch", carrier, because, fields, require_version=version)
+
+    def _sizes(self) -> dict[str, str]:
+        return {DESIRED_REPLICAS: str(self.desired), MAX_REPLICAS: str(self.desired + self.surge)}
+
+    def _creation(self) -> Write:
+        spec = self.deployment.spec
+        hash = pod_template_hash(spec.template, self.deployment.status.collision_count or 0)
+        labels = {**spec.template.metadata.labels, HASH_LABEL: hash}
+        selector = {**spec.selector.match_labels, HASH_LABEL: hash}
+        template = replace(spec.template, metadata=replace(spec.template.metadata, labels=labels))
+        total = sum(each.spec.replicas for each in self.old)
+        kind = spec.strategy.type
+        size = rules.new_replicas(kind, self.desired, self.surge, 0, total)
+        meta = ObjectMeta(
+            name=f"{self.deployment.metadata.name}-{hash}",
+            namespace=self.deployment.metadata.namespace,
+            labels=labels,
+            annotations={
+                **annotations_to_copy(self.deployment.metadata.annotations),
+                **self._sizes(),
+                REVISION: str(self._next_revision()),
+            },
+            owner_references=(controller_ref.new_controller_ref(self.deployment),),
+        )
+        obj = ReplicaSet(
+            api_version="apps/v1",
+            metadata=meta,
+            spec=ReplicaSetSpec(
+                size,
+                LabelSelector(selector, spec.selector.match_expressions),
+                template,
+                spec.min_ready_seconds,
+            ),
+        )
+        if size:
+            text = f"Scaled up replica set {meta.name} from 0 to {size}"
+            self.tools.event(self.deployment, "Normal", "ScalingReplicaSet", text)
+        because = Reason(
+            "rollout-begins",
+            {"deployment": self.deployment.metadata.name, "replicaset": meta.name, "to": size},
+        )
+        return Write("create", obj, because)
+
+    def _next_revision(self) -> int:
+        return max((revision_of(each) for each in self.sets), default=0) + 1
+
+    def _synced(self) -> Write | None:
+        """Return what brings the new ReplicaSet in line with its Deployment (getNewReplicaSet)."""
+        if self.new is None:
+            return None
+        wait = self.deployment.spec.min_ready_seconds
+        latest = max(map(revision_of, self.old), default=0)
+        meta = self.new.metadata
+        wanted = new_replica_set_annotations(self.deployment.metadata.annotations, self.new, latest)
+        if wanted == meta.annotations and wait == self.new.spec.min_ready_seconds:
+            return None
+        carrier = replace(
+            self.new,
+            metadata=replace(meta, annotations=wanted),
+            spec=replace(self.new.spec, min_ready_seconds=wait),
+        )
+        fields = ("metadata.annotations", "spec.min_ready_seconds")
+        returns = revision_of(self.new) <= latest
+        return self._write(
+            "patch", carrier, "rollout-returns" if returns else "rollout-revision", fields
+        )
+
+    def _noted(self, writes: list[Write]) -> list[Write]:
+        """Note the revision, and that its ReplicaSet was just made, before the numbers are told."""
+        fields: tuple[str, ...] = ("metadata.annotations",)
+        if self.new is None and writes and writes[0].verb == "create":
+            made = writes[0].object
+            assert isinstance(made, ReplicaSet), "a rollout creates nothing else"
+            self.new, self.deployment = (
+                made,
+                mark_replica_set_created(self.deployment, made.metadata.name, self.now),
+            )
+            fields = ("metadata.annotations", "status.conditions")
+        if self.new is None:
+            return []
+        meta, revision = self.deployment.metadata, str(revision_of(self.new))
+        if meta.annotations.get(REVISION) == revision:
+            return []
+        annotations = {**meta.annotations, REVISION: revision}
+        self.deployment = replace(self.deployment, metadata=replace(meta, annotations=annotations))
+        return [self._write("patch", self.deployment, "rollout-revision", fields)]
+
+    def clean_up(self) -> list[Write]:
+        """Return the deletions of old ReplicaSets beyond the history limit."""
+        limit = self.deployment.spec.revision_history_limit
+        kept = [each for each in self.old if each.metadata.deletion_timestamp is None]
+        surplus = sorted(kept, key=revision_of)[: max(0, len(kept) - limit)]
+        idle = [each for each in surplus if each.spec.replicas == each.status.replicas == 0]
+        return [self._write("delete", each, "rollout-history-cleaned") for each in idle]
+
+
+def _age(each: ReplicaSet) -> tuple[Instant, str]:
+    return each.metadata.creation_timestamp or 0, each.metadata.name
+
+
+def _share(each: ReplicaSet) -> rules.ReplicaSetSize:
+    return rules.ReplicaSetSize(
+        each.metadata.name,
+        each.spec.replicas,
+        each.status.available_replicas,
+        each.metadata.creation_timestamp or 0,
+        int_annotation(each, MAX_REPLICAS),
+    )
+
+
+def _is_saturated(new: ReplicaSet, desired: int) -> bool:
+    return (
+        new.spec.replicas == desired
+        and new.metadata.annotations.get(DESIRED_REPLICAS) == str(desired)
+        and new.status.available_replicas == desired
+    )

@@ -1,0 +1,89 @@
+"""Deployment revisions: matching ReplicaSets to templates, and their annotations.
+
+Follows pkg/controller/deployment/util/deployment_util.go.
+"""
+
+import re
+
+import msgspec
+
+from simulation.kernel.memoize import memoize_by_identity
+from simulation.kube.limits import REVISION_HISTORY_CHARS_MAX
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.pod import PodTemplateSpec
+from simulation.kube.objects.workload import ReplicaSet
+from simulation.kube.rules.names import HASH_LABEL
+
+INTEGER_PATTERN = re.compile(r"[0-9]{1,18}")
+REVISION = "deployment.kubernetes.io/revision"
+DESIRED_REPLICAS = "deployment.kubernetes.io/desired-replicas"
+MAX_REPLICAS = "deployment.kubernetes.io/max-replicas"
+REVISION_HISTORY = "deployment.kubernetes.io/revision-history"
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+ROLLBACK_TO = "deprecated.deployment.rollback.to"
+NOT_COPIED = (LAST_APPLIED, REVISION, REVISION_HISTORY, DESIRED_REPLICAS, MAX_REPLICAS, ROLLBACK_TO)
+"""Annotations that neither a ReplicaSet takes from its Deployment nor a rollback brings back."""
+
+
+def revision_of(replicaset: ReplicaSet) -> int:
+    """Return the revision a ReplicaSet is annotated with, 0 if it has none."""
+    return int_annotation(replicaset, REVISION) or 0
+
+
+def int_annotation(obj: AnyObject, name: str) -> int | None:
+    """Return an annotation as an integer, or None if it isn't a valid 64-bit integer."""
+    text = obj.metadata.annotations.get(name, "")
+    return int(text) if INTEGER_PATTERN.fullmatch(text) else None
+
+
+def without_hash(template: PodTemplateSpec) -> PodTemplateSpec:
+    """Return a template without the label that its ReplicaSet added."""
+    labels = {key: text for key, text in template.metadata.labels.items() if key != HASH_LABEL}
+    metadata = msgspec.structs.replace(template.metadata, labels=labels)
+    return msgspec.structs.replace(template, metadata=metadata)
+
+
+def has_template(replicaset: ReplicaSet, template: PodTemplateSpec) -> bool:
+    """Return whether a ReplicaSet was created from this template."""
+    return _are_alike(replicaset.spec.template, template)
+
+
+@memoize_by_identity
+def _are_alike(one: PodTemplateSpec, other: PodTemplateSpec) -> bool:
+    return without_hash(one) == without_hash(other)
+
+
+def annotations_to_copy(annotations: dict[str, str]) -> dict[str, str]:
+    """Return the annotations that a Deployment shares with its newest ReplicaSet."""
+    return {key: text for key, text in annotations.items() if key not in NOT_COPIED}
+
+
+def annotations_to_keep(annotations: dict[str, str]) -> dict[str, str]:
+    """Return the annotations that a Deployment keeps in a rollback."""
+    return {key: text for key, text in annotations.items() if key in NOT_COPIED}
+
+
+def new_replica_set_annotations(
+    annotations: dict[str, str], replicaset: ReplicaSet, latest: int
+) -> dict[str, str]:
+    """Return the annotations that the newest ReplicaSet should have (SetNewReplicaSetAnnotations).
+
+    It gets the Deployment's annotations and a revision above all others. Its earlier revisions move to the
+    revision history, and its other annotations don't change.
+    """
+    wanted = {**replicaset.metadata.annotations, **annotations_to_copy(annotations)}
+    if revision_of(replicaset) > latest:
+        return wanted
+    earlier = replicaset.metadata.annotations.get(REVISION, "")
+    wanted[REVISION] = str(latest + 1)
+    if earlier:
+        wanted[REVISION_HISTORY] = _lengthened(wanted.get(REVISION_HISTORY, ""), earlier)
+    return wanted
+
+
+def _lengthened(history: str, revision: str) -> str:
+    """Return a list of revisions with one more; the oldest give way when it gets too long."""
+    revisions = [*history.split(","), revision] if history else [revision]
+    while len(revisions) > 1 and len(",".join(revisions)) > REVISION_HISTORY_CHARS_MAX:
+        del revisions[0]
+    return ",".join(revisions)

@@ -1,0 +1,213 @@
+"""Rollout arithmetic: how many replicas each ReplicaSet gets.
+
+Pure functions on numbers. Follows pkg/controller/deployment (sync.go, rolling.go, progress.go) and
+pkg/controller/deployment/util/deployment_util.go.
+"""
+
+from simulation.formats.quantities import parse_percent
+from simulation.kernel.records import Record
+from simulation.kernel.units import SECOND, Instant
+
+ROLLING_UPDATE = "RollingUpdate"
+NO_DEADLINE = 2**31 - 1
+
+
+class ReplicaSetSize(Record):
+    """The replica counts of one ReplicaSet in a rollout."""
+
+    name: str
+    replicas: int
+    available: int = 0
+    created: Instant = 0
+    annotated_max: int | None = None
+    """Annotation max-replicas: desired + surge when it was last scaled."""
+
+
+class Fenceposts(Record):
+    """The resolved maxSurge and maxUnavailable of a rollout."""
+
+    surge: int
+    unavailable: int
+
+
+def resolve_int_or_percent(value: int | str, total: int, round_up: bool) -> int:
+    """Convert an integer or a percentage to an absolute number. Raise ValueError if it's neither."""
+    if isinstance(value, int):
+        return value
+    if not value.endswith("%") or not (value.isascii() and value[:-1].lstrip("+").isdigit()):
+        raise ValueError(
+            f'invalid value for IntOrString: invalid type: string is not a percentage "{value}"'
+        )
+    product = total * parse_percent(value)
+    return -(-product // 100) if round_up else product // 100
+
+
+def resolve_fenceposts(
+    max_surge: int | str, max_unavailable: int | str, desired: int
+) -> Fenceposts:
+    """Resolve maxSurge (rounded up) and maxUnavailable (rounded down). They're never both zero."""
+    surge = resolve_int_or_percent(max_surge, desired, round_up=True)
+    unavailable = resolve_int_or_percent(max_unavailable, desired, round_up=False)
+    if surge == 0 and unavailable == 0:
+        unavailable = 1
+    return Fenceposts(surge, unavailable)
+
+
+def max_unavailable(strategy: str, bounds: Fenceposts, desired: int) -> int:
+    """Return how many pods may be missing; no more than there should be."""
+    if strategy != ROLLING_UPDATE or desired == 0:
+        return 0
+    return min(bounds.unavailable, desired)
+
+
+def new_replicas(strategy: str, desired: int, surge: int, new: int, total: int) -> int:
+    """Return the size the new ReplicaSet should have now, all sets having `total` pods."""
+    if strategy != ROLLING_UPDATE:
+        return desired
+    if total >= desired + surge:
+        return new
+    return new + min(desired + surge - total, desired - new)
+
+
+def reconcile_new(strategy: str, desired: int, surge: int, new: int, total: int) -> int:
+    """Return the new ReplicaSet's next size: down to what is wanted, or up as the surge allows."""
+    if new == desired:
+        return new
+    if new > desired:
+        return desired
+    return new_replicas(strategy, desired, surge, new, total)
+
+
+def reconcile_old(
+    desired: int, unavailable: int, old: list[ReplicaSetSize], new: ReplicaSetSize | None
+) -> dict[str, int]:
+    """Return the next sizes of the old ReplicaSets: the unhealthy go first."""
+    sizes = {each.name: each.replicas for each in old}
+    if not sum(sizes.values()):
+        return sizes
+    minimum = desired - unavailable
+    new_missing = (new.replicas - new.available) if new else 0
+    total = sum(sizes.values()) + (new.replicas if new else 0)
+    budget = total - minimum - new_missing
+    if budget <= 0:
+        return sizes
+    sizes = cleanup_unhealthy_replicas(old, budget)
+    removed = sum(each.replicas - sizes[each.name] for each in old)
+    if removed < budget and any(map(_is_behind, old)):
+        return sizes
+    remaining = [
+        ReplicaSetSize(each.name, sizes[each.name], each.available, each.created) for each in old
+    ]
+    return scale_down_old(desired, unavailable, remaining, new)
+
+
+def cleanup_unhealthy_replicas(old: list[ReplicaSetSize], budget: int) -> dict[str, int]:
+    """Remove pods that are not available, the oldest ReplicaSet first."""
+    sizes = {each.name: each.replicas for each in old}
+    for each in sorted(old, key=lambda share: (share.created, share.name)):
+        if budget <= 0 or _is_behind(each):
+            break
+        removed = min(budget, max(0, each.replicas - each.available))
+        sizes[each.name] -= removed
+        budget -= removed
+    return sizes
+
+
+def _is_behind(old: ReplicaSetSize) -> bool:
+    """Tell whether its pods have not been counted since it shrank: upstream waits until they are."""
+    return 0 < old.replicas < old.available
+
+
+def scale_down_old(
+    desired: int, unavailable: int, old: list[ReplicaSetSize], new: ReplicaSetSize | None
+) -> dict[str, int]:
+    """Remove available pods as far as enough stay available, the oldest ReplicaSet first."""
+    sizes = {each.name: each.replicas for each in old}
+    minimum = desired - unavailable
+    available = sum(each.available for each in old) + (new.available if new else 0)
+    budget = available - minimum
+    for each in sorted(old, key=lambda share: (share.created, share.name)):
+        if budget <= 0:
+            break
+        removed = min(each.replicas, budget)
+        sizes[each.name] -= removed
+        budget -= removed
+    return sizes
+
+
+def replica_set_fraction(
+    share: ReplicaSetSize, desired: int, surge: int, status_replicas: int
+) -> int:
+    """Return by how much one ReplicaSet grows or shrinks when the Deployment is scaled."""
+    if desired == 0:
+        return -share.replicas
+    annotated = share.annotated_max or status_replicas
+    if annotated == 0:
+        return 0
+    size = desired + surge
+    exact = share.replicas * size
+    # Go's math.Round, halves away from zero, on numbers that are never negative here.
+    return (2 * exact + annotated) // (2 * annotated) - share.replicas
+
+
+def scale_proportionally(
+    desired: int, surge: int, shares: list[ReplicaSetSize], status_replicas: int = 0
+) -> dict[str, int]:
+    """Distribute a change in replicas over the active ReplicaSets, in proportion to their sizes."""
+    active = [each for each in shares if each.replicas > 0]
+    total = sum(each.replicas for each in active)
+    allowed = desired + surge if desired > 0 else 0
+    to_add = allowed - total
+    # The largest first; among equals the newest grows first, and the oldest shrinks first.
+    by_age = sorted(active, key=lambda each: (each.created, each.name), reverse=to_add > 0)
+    ordered = sorted(by_age, key=lambda each: -each.replicas)
+    sizes = {each.name: each.replicas for each in shares}
+    added = 0
+    for each in ordered:
+        if to_add == 0:
+            break
+        left = to_add - added
+        # Who comes after the last pod was given stays as it is, however much too large it was.
+        part = replica_set_fraction(each, desired, surge, status_replicas) if left else 0
+        part = min(part, left) if to_add > 0 else max(part, left)
+        sizes[each.name] += part
+        added += part
+    if ordered and to_add != 0:
+        largest = ordered[0].name
+        sizes[largest] = max(0, sizes[largest] + to_add - added)
+    return sizes
+
+
+class Progress(Record):
+    """The numbers of a Deployment's status that progress is read from."""
+
+    replicas: int = 0
+    updated: int = 0
+    ready: int = 0
+    available: int = 0
+
+
+def is_complete(desired: int, status: Progress) -> bool:
+    """Tell whether all wanted pods are new and available and no old one is left."""
+    return status.updated == status.replicas == status.available == desired
+
+
+def is_progressing(old: Progress, new: Progress) -> bool:
+    """Tell whether a status shows progress over an earlier one."""
+    return (
+        new.updated > old.updated
+        or new.replicas - new.updated < old.replicas - old.updated
+        or new.ready > old.ready
+        or new.available > old.available
+    )
+
+
+def is_timed_out(
+    deadline_seconds: int, now: Instant, reason: str, status: str, last_update: Instant
+) -> bool:
+    """Tell whether a rollout has made no progress for too long."""
+    if reason == "NewReplicaSetAvailable":
+        return False
+    if reason == "ProgressDeadlineExceeded":
+        return True
+    return last_update + deadline_seconds * SECOND < now

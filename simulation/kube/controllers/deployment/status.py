@@ -1,0 +1,225 @@
+"""Deployment status and conditions.
+
+Computed from current state and the previous conditions, whose timestamps show how long a rollout has been
+stalled. Follows pkg/controller/deployment (sync.go, progress.go).
+"""
+
+import msgspec
+
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.controllers.deployment import scaling as rules
+from simulation.kube.objects.meta import Condition
+from simulation.kube.objects.workload import Deployment, DeploymentStatus, ReplicaSet
+from simulation.kube.rules.pods import REPLICA_FAILURE, get_condition, set_condition
+
+replace = msgspec.structs.replace
+
+Conditions = tuple[Condition, ...]
+
+PROGRESSING = "Progressing"
+CREATED = "NewReplicaSetCreated"
+FOUND = "FoundNewReplicaSet"
+COMPLETE = "NewReplicaSetAvailable"
+TIMED_OUT = "ProgressDeadlineExceeded"
+PAUSED = Condition(PROGRESSING, "Unknown", "DeploymentPaused", "Deployment is paused")
+"""The progress deadline doesn't run while a Deployment is paused."""
+RESUMED = Condition(PROGRESSING, "Unknown", "DeploymentResumed", "Deployment is resumed")
+AVAILABLE = Condition(
+    "Available", "True", "MinimumReplicasAvailable", "Deployment has minimum availability."
+)
+UNAVAILABLE = Condition(
+    "Available",
+    "False",
+    "MinimumReplicasUnavailable",
+    "Deployment does not have minimum availability.",
+)
+NEWS = {COMPLETE: "rollout-finished", TIMED_OUT: "rollout-stuck"}
+"""A new reason of the condition Progressing, and what that says of the rollout."""
+
+
+def calculate_rollout_status(
+    deployment: Deployment,
+    new: ReplicaSet | None,
+    old: list[ReplicaSet],
+    unavailable: int,
+    now: Instant,
+) -> DeploymentStatus:
+    """Return a rollout's status with all conditions. Up to `unavailable` pods may be unavailable."""
+    status = calculate_status(deployment, new, old, unavailable, now)
+    conditions = _with_failure(status.conditions, [*([new] if new else []), *old], now)
+    return replace(status, conditions=_with_progress(deployment, new, status, conditions, now))
+
+
+def calculate_status(
+    deployment: Deployment,
+    new: ReplicaSet | None,
+    old: list[ReplicaSet],
+    unavailable: int,
+    now: Instant,
+) -> DeploymentStatus:
+    """Return the replica counts and availability, which is all that's reported outside a rollout."""
+    newest_first = [*([new] if new else []), *old]
+    available = sum(each.status.available_replicas for each in newest_first)
+    total = sum(each.spec.replicas for each in newest_first)
+    status = DeploymentStatus(
+        observed_generation=deployment.metadata.generation,
+        replicas=sum(each.status.replicas for each in newest_first),
+        updated_replicas=new.status.replicas if new else 0,
+        ready_replicas=sum(each.status.ready_replicas for each in newest_first),
+        available_replicas=available,
+        unavailable_replicas=max(0, total - available),
+        terminating_replicas=sum(each.status.terminating_replicas or 0 for each in newest_first),
+        collision_count=deployment.status.collision_count,
+        conditions=deployment.status.conditions,
+    )
+    enough = available >= deployment.spec.replicas - unavailable
+    conditions = _with(status.conditions, AVAILABLE if enough else UNAVAILABLE, now)
+    return replace(status, conditions=conditions)
+
+
+def set_pre_scale_conditions(
+    deployment: Deployment, new: ReplicaSet | None, now: Instant
+) -> Deployment:
+    """Return the Deployment with its paused, resumed or found-ReplicaSet condition set.
+
+    This happens before any scaling (checkPausedConditions, getNewReplicaSet).
+    """
+    if not _has_deadline(deployment):
+        return deployment
+    current = get_condition(deployment, PROGRESSING)
+    reason = current.reason if current else ""
+    if deployment.spec.paused and reason not in (PAUSED.reason, TIMED_OUT):
+        return _saying(deployment, PAUSED, now)
+    if not deployment.spec.paused and reason == PAUSED.reason:
+        return _saying(deployment, RESUMED, now)
+    if current is None and new is not None:
+        text = f'Found new replica set "{new.metadata.name}"'
+        return _saying(deployment, Condition(PROGRESSING, "True", FOUND, text), now)
+    return deployment
+
+
+def mark_replica_set_created(deployment: Deployment, name: str, now: Instant) -> Deployment:
+    """Return the Deployment with a condition for the ReplicaSet that was just created (getNewReplicaSet).
+
+    A resumed condition that was set at the same instant is kept.
+    """
+    current = get_condition(deployment, PROGRESSING)
+    told = (current.reason, current.last_update_time) if current is not None else ("", None)
+    if not _has_deadline(deployment) or told == (RESUMED.reason, now):
+        return deployment
+    text = f'Created new replica set "{name}"'
+    return _saying(deployment, Condition(PROGRESSING, "True", CREATED, text), now)
+
+
+def _has_deadline(deployment: Deployment) -> bool:
+    return deployment.spec.progress_deadline_seconds != rules.NO_DEADLINE
+
+
+def _saying(deployment: Deployment, new: Condition, now: Instant) -> Deployment:
+    status = deployment.status
+    return replace(
+        deployment, status=replace(status, conditions=_with(status.conditions, new, now))
+    )
+
+
+def _with(conditions: Conditions, new: Condition, now: Instant) -> Conditions:
+    """Set a condition, unless it says already what it would say (SetDeploymentCondition)."""
+    current = _of_type(conditions, new.type)
+    if current is not None and (current.status, current.reason) == (new.status, new.reason):
+        return conditions
+    return set_condition(conditions, replace(new, last_update_time=now), now)
+
+
+def _of_type(conditions: Conditions, type: str) -> Condition | None:
+    return next((each for each in conditions if each.type == type), None)
+
+
+def _without(conditions: Conditions, type: str) -> Conditions:
+    return tuple(each for each in conditions if each.type != type)
+
+
+def _with_failure(
+    conditions: Conditions, newest_first: list[ReplicaSet], now: Instant
+) -> Conditions:
+    """Hand on what keeps a ReplicaSet from its size, the new one's first."""
+    found = (get_condition(each, REPLICA_FAILURE) for each in newest_first)
+    failure = next((each for each in found if each is not None), None)
+    if failure is None:
+        return _without(conditions, REPLICA_FAILURE)
+    return _with(conditions, failure, now)
+
+
+def _with_progress(
+    deployment: Deployment,
+    new: ReplicaSet | None,
+    status: DeploymentStatus,
+    conditions: Conditions,
+    now: Instant,
+) -> Conditions:
+    """Set the condition Progressing, as syncRolloutStatus does."""
+    if not _has_deadline(deployment):
+        return _without(conditions, PROGRESSING)
+    current = get_condition(deployment, PROGRESSING)
+    if status.replicas == status.updated_replicas and current and current.reason == COMPLETE:
+        return conditions
+    is_moving = rules.is_progressing(progress_counts(deployment.status), progress_counts(status))
+    said = _progress_said(deployment, new, status, current, is_moving, now)
+    if said is None:
+        return conditions
+    if said.reason != "ReplicaSetUpdated":
+        return _with(conditions, said, now)
+    # Each step forward winds the clock of the deadline up again.
+    since = current.last_transition_time if current and current.status == "True" else None
+    moved = replace(said, last_update_time=now, last_transition_time=since or now)
+    return (*_without(conditions, PROGRESSING), moved)
+
+
+def _progress_said(
+    deployment: Deployment,
+    new: ReplicaSet | None,
+    status: DeploymentStatus,
+    current: Condition | None,
+    is_moving: bool,
+    now: Instant,
+) -> Condition | None:
+    """Return what is to be said of the progress, or None if what was said still holds."""
+    name = new.metadata.name if new else deployment.metadata.name
+    what = f'ReplicaSet "{name}"' if new else f'Deployment "{name}"'
+    if rules.is_complete(deployment.spec.replicas, progress_counts(status)):
+        return Condition(PROGRESSING, "True", COMPLETE, f"{what} has successfully progressed.")
+    if is_moving:
+        return Condition(PROGRESSING, "True", "ReplicaSetUpdated", f"{what} is progressing.")
+    deadline = deployment.spec.progress_deadline_seconds
+    if current is not None and rules.is_timed_out(
+        deadline, now, current.reason, current.status, current.last_update_time or 0
+    ):
+        return Condition(PROGRESSING, "False", TIMED_OUT, f"{what} has timed out progressing.")
+    return None
+
+
+def progress_counts(status: DeploymentStatus) -> rules.Progress:
+    """Return the status counts that measure a rollout's progress."""
+    return rules.Progress(
+        status.replicas, status.updated_replicas, status.ready_replicas, status.available_replicas
+    )
+
+
+def classify_status_change(deployment: Deployment, status: DeploymentStatus) -> str:
+    """Return whether a new status means that the rollout finished, stalled or only changed its counts."""
+    before = get_condition(deployment, PROGRESSING)
+    after = _of_type(status.conditions, PROGRESSING)
+    if after is None or (before is not None and before.reason == after.reason):
+        return "deployment-counted"
+    return NEWS.get(after.reason, "deployment-counted")
+
+
+def time_until_deadline(
+    deployment: Deployment, status: DeploymentStatus, now: Instant
+) -> Duration | None:
+    """Return how long to wait before checking the progress deadline again."""
+    found = _of_type(status.conditions, PROGRESSING)
+    if found is None or found.reason in {COMPLETE, TIMED_OUT, PAUSED.reason}:
+        return None
+    seconds = deployment.spec.progress_deadline_seconds
+    due = (found.last_update_time or now) + seconds * SECOND + 1
+    return max(due - now, SECOND)

@@ -1,0 +1,1 @@
+"""EndpointSlice controller, with its slice reconciler and cache."""

@@ -1,0 +1,1 @@
+"""Controller framework: the manager, work queue, leader election and shared helpers."""

@@ -1,0 +1,102 @@
+"""ControllerRevision history for StatefulSets and DaemonSets.
+
+Each revision holds a template that pods were created from. When a template is used again, its old revision
+is reused with a new number. Follows pkg/controller/history/controller_history.go and
+pkg/controller/daemon/update.go.
+"""
+
+import json
+
+import msgspec
+
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.reasons import Reason
+from simulation.kube.api.serialization.codec import from_json, to_json
+from simulation.kube.controllers.framework import controller_ref
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.pod import PodTemplateSpec
+from simulation.kube.objects.workload import DaemonSet, StatefulSet
+from simulation.kube.rules.names import fnv1a, pod_template_hash, safe_encode
+from simulation.kube.store.indexes import owner_uid
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+replace = msgspec.structs.replace
+
+KIND, API_VERSION = "ControllerRevision", "apps/v1"
+HASH_LABEL = "controller.kubernetes.io/hash"
+DAEMON_HASH_LABEL = "controller-revision-hash"
+"""A DaemonSet's pods carry the same label."""
+
+RevisionOwner = DaemonSet | StatefulSet
+
+
+def revision_number(revision: Unsimulated) -> int:
+    """Return a revision's number."""
+    return int(revision.rest.get("revision") or 0)
+
+
+def list_revisions(owner: RevisionOwner, view: View) -> list[Unsimulated]:
+    """Return the revisions of an object, the newest last."""
+    found = [
+        each
+        for each in view.list(KIND)
+        if isinstance(each, Unsimulated) and owner_uid(each) == owner.metadata.uid
+    ]
+    return sorted(found, key=lambda each: (revision_number(each), each.metadata.name))
+
+
+def ensure_update_revision(
+    owner: RevisionOwner, known: list[Unsimulated], calendar: Calendar
+) -> tuple[Unsimulated, tuple[Write, ...]]:
+    """Return the revision of the owner's current template, and the writes that make it the newest."""
+    label, code = HASH_LABEL, ""
+    if isinstance(owner, DaemonSet):
+        label, code = DAEMON_HASH_LABEL, pod_template_hash(owner.spec.template)
+        if known and known[-1].metadata.labels.get(label) == code:
+            return known[-1], ()
+    # Without the object's own dates: a cluster that is set up on any day has the same revisions.
+    undated = replace(owner, metadata=ObjectMeta(name=owner.metadata.name))
+    template = to_json(undated, calendar)["spec"]["template"]
+    data = {"spec": {"template": {**template, "$patch": "replace"}}}
+    same = next((each for each in reversed(known) if each.rest.get("data") == data), None)
+    if same is not None and same is known[-1]:
+        return same, ()
+    number = revision_number(known[-1]) + 1 if known else 1
+    params: dict[str, str | int] = {"owner": owner.metadata.name, "revision": number}
+    because = Reason("revision-noted", params)
+    if same is not None:
+        renewed = replace(same, rest={**same.rest, "revision": number})
+        uid = same.metadata.uid
+        return renewed, (Write("patch", renewed, because, ("rest",), require_uid=uid),)
+    code = code or safe_encode(str(fnv1a(json.dumps(data, sort_keys=True).encode())))
+    meta = ObjectMeta(
+        name=f"{owner.metadata.name}-{code}",
+        namespace=owner.metadata.namespace,
+        labels={**owner.spec.template.metadata.labels, label: code},
+        annotations=owner.metadata.annotations,
+        owner_references=(controller_ref.new_controller_ref(owner),),
+    )
+    made = Unsimulated(meta, API_VERSION, {"data": data, "revision": number}, KIND)
+    return made, (Write("create", made, because),)
+
+
+def revision_template(revision: Unsimulated, calendar: Calendar) -> PodTemplateSpec:
+    """Return the template that a revision holds."""
+    held = revision.rest["data"]["spec"]["template"]
+    template = {name: value for name, value in held.items() if name != "$patch"}
+    content = {"apiVersion": API_VERSION, "kind": "StatefulSet", "spec": {"template": template}}
+    found = from_json(content, calendar)
+    assert isinstance(found, StatefulSet), "its kind says so"
+    return found.spec.template
+
+
+def truncate_history(
+    owner: RevisionOwner, known: list[Unsimulated], in_use: set[str]
+) -> tuple[Write, ...]:
+    """Return writes that delete the oldest unused revisions beyond revisionHistoryLimit."""
+    unused = [each for each in known if each.metadata.name not in in_use]
+    surplus = unused[: max(len(unused) - owner.spec.revision_history_limit, 0)]
+    because = Reason("revision-forgotten", {"owner": owner.metadata.name})
+    return tuple(Write("delete", each, because, require_uid=each.metadata.uid) for each in surplus)

@@ -1,0 +1,165 @@
+"""HorizontalPodAutoscaler controller.
+
+Scales workloads to match their load. It syncs each autoscaler every 15 s and never sooner, whatever changes
+in between. It writes the target's replica count and the autoscaler's status. The calculation is in
+kube/rules/autoscaling/decision.py. Follows pkg/controller/podautoscaler/horizontal.go.
+"""
+
+from typing import Any
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.api.printing.common import selector_to_string
+from simulation.kube.api.registry import scale
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.objects.autoscaling import (
+    CrossVersionObjectReference,
+    HorizontalPodAutoscaler,
+)
+from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.objects.meta import Condition
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.autoscaling.decision import (
+    ABLE,
+    WARNING,
+    Decision,
+    Scale,
+    ScalingHistory,
+    build_status,
+    decide,
+)
+from simulation.kube.rules.autoscaling.explanation import explain_decision
+from simulation.kube.rules.pods import matches_selector, set_condition
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+replace = msgspec.structs.replace
+
+
+class ScaleUnavailableError(Exception):
+    """The autoscaler's target has no scale subresource that can be set."""
+
+
+class HorizontalPodAutoscalerController:
+    """Adds and removes pods by load."""
+
+    name = "horizontal-pod-autoscaler"
+    watches = {"HorizontalPodAutoscaler": lambda change: (change.key,)}
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Look at one autoscaler's target, if it is time to."""
+        autoscaler = view.get(HorizontalPodAutoscaler, key)
+        if autoscaler is None or autoscaler.metadata.deletion_timestamp is not None:
+            return SyncResult(notes={key: None}, decisions={key: None})
+        period = tools.settings.autoscaler_period
+        noted = tools.notes.get(key)
+        if noted is None:
+            # Who is new waits a whole period for the first look, as in upstream's queue.
+            return SyncResult(again_in=period, notes={key: (now,)})
+        if now < noted[0] + period:
+            return SyncResult(again_in=noted[0] + period - now)
+        outcome = _look(key, autoscaler, view, now, tools)
+        return replace(outcome, again_in=period, notes={key: (now,)})
+
+
+def _look(
+    key: str, autoscaler: HorizontalPodAutoscaler, view: View, now: Instant, tools: SyncContext
+) -> SyncResult:
+    meta = autoscaler.metadata
+    try:
+        target = get_scale_target(view, meta.namespace, autoscaler.spec.scale_target_ref)
+    except ScaleUnavailableError as problem:
+        tools.event(autoscaler, WARNING, "FailedGetScale", str(problem))
+        text = f"the HPA controller was unable to get the target's current scale: {problem}"
+        failed = Condition(ABLE, "False", "FailedGetScale", text)
+        conditions = set_condition(autoscaler.status.conditions, failed, now)
+        status = replace(autoscaler.status, conditions=conditions)
+        return SyncResult((_reported(autoscaler, status),), decisions={key: None})
+    earlier = tools.decisions.get(key)
+    memory = earlier.memory if earlier is not None else ScalingHistory()
+    assert tools.metrics is not None, "an autoscaler without metrics"
+    decision = decide(autoscaler, get_scale(view, autoscaler, target), memory, tools.metrics, now)
+    for notice in decision.notices:
+        tools.event(autoscaler, notice.type, notice.reason, notice.message)
+    batches: list[tuple[Write, ...]] = []
+    if decision.scales:
+        text = f"New size: {decision.wanted}; reason: {decision.reason}"
+        tools.event(autoscaler, "Normal", "SuccessfulRescale", text)
+        because = explain_decision(decision, meta.name, target.metadata.name)
+        batches.append((scale.scale_write(target, decision.wanted, because),))
+    batches.append(_reported(autoscaler, build_status(decision, autoscaler.status)))
+    return SyncResult(tuple(batches), follows=True, decisions={key: _kept(decision)})
+
+
+def _kept(decision: Decision) -> Decision:
+    """Return what is remembered of a decision: its status and its events are told already."""
+    return replace(decision, conditions=(), notices=(), measured=())
+
+
+def _reported(autoscaler: HorizontalPodAutoscaler, status: Any) -> tuple[Write, ...]:
+    if status == autoscaler.status:
+        return ()
+    changed = replace(autoscaler, status=status)
+    because = Reason("autoscaler-looked", {"autoscaler": autoscaler.metadata.name})
+    uid = autoscaler.metadata.uid
+    return (Write("patch", changed, because, ("status",), require_uid=uid),)
+
+
+# --- what it scales
+
+
+def get_scale_target(
+    view: View, namespace: str, reference: CrossVersionObjectReference
+) -> AnyObject:
+    """Return an autoscaler's target, or raise ScaleUnavailableError with the API server's message."""
+    info = KINDS.get(reference.kind)
+    group = reference.api_version.rpartition("/")[0]
+    if info is None or info.group != group:
+        raise ScaleUnavailableError(f'no matches for kind "{reference.kind}" in group "{group}"')
+    found = view.get(reference.kind, f"{namespace}/{reference.name}")
+    if found is None:
+        raise ScaleUnavailableError(f'{info.full} "{reference.name}" not found')
+    if scale.scale_of(found) is None:
+        raise ScaleUnavailableError("the server could not find the requested resource")
+    return found
+
+
+def get_scale(view: View, autoscaler: HorizontalPodAutoscaler, target: AnyObject) -> Scale:
+    """Return the target's scale, its pods and any other autoscalers that select them."""
+    namespace = autoscaler.metadata.namespace
+    now = scale.scale_of(target)
+    assert now is not None, f"{target.metadata.name} has no number of pods"
+    pods = tuple(
+        pod
+        for pod in view.by(PODS_BY_NAMESPACE, namespace)
+        if matches_selector(now.selector, pod.metadata.labels)
+    )
+    rivals = _rivals(view, namespace, pods)
+    return Scale(now.wanted, now.current, selector_to_string(now.selector), pods, rivals)
+
+
+def _rivals(view: View, namespace: str, pods: tuple[Pod, ...]) -> tuple[str, ...]:
+    """Return all autoscalers of a namespace whose targets have any of these pods."""
+    found = []
+    for key, each in view.items(HorizontalPodAutoscaler):
+        if each.metadata.namespace != namespace:
+            continue
+        scale = _known(view, each)
+        if scale is not None and any(
+            matches_selector(scale.selector, pod.metadata.labels) for pod in pods
+        ):
+            found.append(key)
+    return tuple(found)
+
+
+def _known(view: View, autoscaler: HorizontalPodAutoscaler) -> scale.Scale | None:
+    meta = autoscaler.metadata
+    try:
+        return scale.scale_of(
+            get_scale_target(view, meta.namespace, autoscaler.spec.scale_target_ref)
+        )
+    except ScaleUnavailableError:
+        return None

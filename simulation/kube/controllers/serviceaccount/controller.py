@@ -1,0 +1,41 @@
+"""ServiceAccount controller.
+
+Gives every namespace a "default" ServiceAccount, and recreates it unless the namespace is being deleted.
+Follows pkg/controller/serviceaccount/serviceaccounts_controller.go.
+"""
+
+from collections.abc import Iterable
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.objects.config import Namespace, ServiceAccount
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.store.store import Change
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+NAME = "default"
+
+
+def _namespace_of_lost(change: Change) -> Iterable[str]:
+    lost = change.new is None and change.either.metadata.name == NAME
+    return (change.either.metadata.namespace,) if lost else ()
+
+
+class ServiceAccountsController:
+    """Creates missing default ServiceAccounts."""
+
+    name = "serviceaccount"
+    watches = {"Namespace": lambda change: (change.key,), "ServiceAccount": _namespace_of_lost}
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Create the account of one namespace unless it is there or the namespace goes."""
+        namespace = view.get(Namespace, key)
+        if namespace is None or namespace.metadata.deletion_timestamp is not None:
+            return SyncResult()
+        if view.get(ServiceAccount, f"{key}/{NAME}") is not None:
+            return SyncResult()
+        account = ServiceAccount(metadata=ObjectMeta(name=NAME, namespace=key))
+        because = Reason("namespace-furnished", {"namespace": key})
+        return SyncResult(((Write("create", account, because),),))

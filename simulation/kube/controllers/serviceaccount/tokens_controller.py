@@ -1,0 +1,94 @@
+"""ServiceAccount token controller.
+
+Writes a token into each token Secret, and deletes those whose ServiceAccount is gone. These tokens never
+expire. Pods get their tokens from the kubelet instead, and users from `kubectl create token`. Follows
+pkg/controller/serviceaccount/tokens_controller.go.
+"""
+
+import base64
+from collections.abc import Iterable
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.serviceaccount.jwt import CA_CERTIFICATE, generate_token
+from simulation.kube.objects.config import Secret, ServiceAccount
+from simulation.kube.store.store import Change
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+TYPE = "kubernetes.io/service-account-token"
+ACCOUNT = "kubernetes.io/service-account.name"
+ACCOUNT_UID = "kubernetes.io/service-account.uid"
+ISSUER = "kubernetes/serviceaccount"
+
+
+def _token(change: Change) -> Iterable[str]:
+    secret = change.new
+    return (change.key,) if isinstance(secret, Secret) and secret.type == TYPE else ()
+
+
+def _lost_account(change: Change) -> Iterable[str]:
+    # A key of three parts is an account, whose Secrets are looked for.
+    return (f"{change.key}/",) if change.new is None else ()
+
+
+class TokensController:
+    """Fills in empty token Secrets."""
+
+    name = "serviceaccount-token"
+    watches = {"Secret": _token, "ServiceAccount": _lost_account}
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Look after one Secret, or after those of an account that is gone."""
+        if not key.endswith("/"):
+            secret = view.get(Secret, key)
+            return SyncResult(self._writes(secret, view, now, tools) if secret is not None else ())
+        namespace, name, _ = key.split("/")
+        writes = [
+            write
+            for each in view.list(Secret)
+            if each.metadata.namespace == namespace
+            and each.metadata.annotations.get(ACCOUNT) == name
+            for write in self._writes(each, view, now, tools)
+        ]
+        return SyncResult(tuple(writes))
+
+    def _writes(
+        self, secret: Secret, view: View, now: Instant, tools: SyncContext
+    ) -> tuple[tuple[Write, ...], ...]:
+        """Return what has to be done about a Secret."""
+        meta = secret.metadata
+        name = meta.annotations.get(ACCOUNT, "")
+        if secret.type != TYPE or not name or meta.deletion_timestamp is not None:
+            return ()
+        told: dict[str, str | int] = {"secret": f"{meta.namespace}/{meta.name}", "account": name}
+        account = view.get(ServiceAccount, f"{meta.namespace}/{name}")
+        if account is None:
+            return ((Write("delete", secret, Reason("token-orphaned", told)),),)
+        if secret.data.get("token"):
+            return ()
+        claims: dict[str, object] = {
+            "iss": ISSUER,
+            "kubernetes.io/serviceaccount/namespace": meta.namespace,
+            "kubernetes.io/serviceaccount/secret.name": meta.name,
+            "kubernetes.io/serviceaccount/service-account.name": name,
+            "kubernetes.io/serviceaccount/service-account.uid": account.metadata.uid,
+            "sub": f"system:serviceaccount:{meta.namespace}:{name}",
+        }
+        texts = {
+            "ca.crt": CA_CERTIFICATE,
+            "namespace": meta.namespace,
+            "token": generate_token(tools.dice, claims, meta.name, now),
+        }
+        data = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()}
+        noted = {**meta.annotations, ACCOUNT_UID: account.metadata.uid}
+        carrier = msgspec.structs.replace(
+            secret,
+            data={**secret.data, **data},
+            metadata=msgspec.structs.replace(meta, annotations=noted),
+        )
+        because = Reason("token-issued", told)
+        return ((Write("patch", carrier, because, ("data", "metadata.annotations")),),)

@@ -1,0 +1,1 @@
+"""StatefulSet controller, with its pod ordering and claim rules."""

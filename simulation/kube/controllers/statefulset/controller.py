@@ -1,0 +1,215 @@
+"""StatefulSet controller.
+
+Gives each pod a stable name and its own storage. Watches StatefulSets and their pods, and writes pods,
+claims, revisions and the StatefulSet's status. kube/controllers/statefulset/pod_order.py decides the order in which pods are
+created and deleted. Follows pkg/controller/statefulset.
+"""
+
+from collections.abc import Iterator
+
+import msgspec
+
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.controllers.framework import controller_ref, history
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.replicas import BURST_REPLICAS
+from simulation.kube.controllers.statefulset import claims as statefulset_claims
+from simulation.kube.controllers.statefulset.pod_order import (
+    REVISION_LABEL,
+    PodAction,
+    desired_ordinals,
+    ordinal_of,
+    plan_pod_actions,
+    unblocked_ordinals,
+    uses_current_revision,
+)
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.pod import Pod, PodTemplateSpec
+from simulation.kube.objects.workload import StatefulSet, StatefulSetStatus
+from simulation.kube.rules.pods import is_available, is_ready, is_terminating, ready_since
+from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_OWNER
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+replace = msgspec.structs.replace
+
+CLAIM_GOES: Duration = SECOND
+"""A pod whose old claim is being deleted is looked at again so soon."""
+NAME_LABEL, INDEX_LABEL = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
+
+
+class StatefulSetController:
+    """Creates, replaces and removes pods in order."""
+
+    name = "statefulset"
+    watches = {
+        "StatefulSet": lambda change: (change.key,),
+        "Pod": controller_ref.make_owner_key_func("StatefulSet"),
+    }
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Take the next step towards the pods that are asked for."""
+        if key.startswith(controller_ref.ORPHAN_KEY_PREFIX):
+            return SyncResult(
+                also=controller_ref.find_adopters(key, view, Pod, BY_SELECTOR["StatefulSet"])
+            )
+        owner = view.get(StatefulSet, key)
+        if owner is None or owner.metadata.deletion_timestamp is not None:
+            return SyncResult()
+        if not owner.spec.template.spec.containers:
+            # Stored before its kind was checked: the API server would take no such pod.
+            return SyncResult()
+        calendar = tools.calendar
+        assert calendar is not None, "a revision is kept as the API prints it"
+        owned, patches = controller_ref.claim_dependents(
+            owner, view, PODS_BY_OWNER, lambda pod: ordinal_of(owner, pod) is not None
+        )
+        pods = {ordinal: pod for pod in owned if (ordinal := ordinal_of(owner, pod)) is not None}
+        known = history.list_revisions(owner, view)
+        newest, noted = history.ensure_update_revision(owner, known, calendar)
+        current = next(
+            (each for each in known if each.metadata.name == owner.status.current_revision), newest
+        )
+        status = _status(owner, pods, current.metadata.name, newest.metadata.name, now)
+        reached = {each: pods[each] for each in unblocked_ordinals(owner, pods, now)}
+        claims = [*statefulset_claims.update_claim_owners(owner, reached, view)]
+        writes: list[Write] = []
+        wait = _soonest_available(owner, owned, now)
+        for step in plan_pod_actions(owner, pods, newest.metadata.name, BURST_REPLICAS, now):
+            if step.pod is not None:
+                writes.append(_deletion(owner, step, step.pod))
+                continue
+            if statefulset_claims.has_stale_claim(owner, step.ordinal, view):
+                wait = CLAIM_GOES if wait is None else min(wait, CLAIM_GOES)
+                break
+            revision = current if uses_current_revision(owner, step.ordinal) else newest
+            template = _template(owner, revision, newest, calendar)
+            pod = new_pod(owner, step.ordinal, template, revision.metadata.name)
+            claims += _claims(owner, pod, step.ordinal, view, tools)
+            writes.append(Write("create", pod, _because(owner, "creates", pod)))
+        used = {pod.metadata.labels.get(REVISION_LABEL, "") for pod in owned}
+        used |= {current.metadata.name, newest.metadata.name}
+        forgotten = history.truncate_history(owner, known, used)
+        batches = (patches, noted, _status_write(owner, status), tuple(claims), tuple(writes))
+        return SyncResult((*batches, forgotten), wait)
+
+
+def _template(
+    owner: StatefulSet, revision: Unsimulated, newest: Unsimulated, calendar: Calendar
+) -> PodTemplateSpec:
+    if revision is newest:
+        return owner.spec.template
+    return history.revision_template(revision, calendar)
+
+
+def _status(
+    owner: StatefulSet, pods: dict[int, Pod], current: str, newest: str, now: Instant
+) -> StatefulSetStatus:
+    """Count the pods; when all are of the newest revision, it becomes the current one."""
+    ready = [pod for pod in pods.values() if pod.status.phase == "Running" and is_ready(pod)]
+    revisions = [
+        pod.metadata.labels.get(REVISION_LABEL) for pod in pods.values() if not is_terminating(pod)
+    ]
+    wanted, updated = owner.spec.replicas, revisions.count(newest)
+    is_rolling = owner.spec.update_strategy.type == "RollingUpdate"
+    is_whole = sorted(pods) == list(desired_ordinals(owner))
+    if is_rolling and is_whole and wanted == updated == len(ready):
+        current = newest
+    return replace(
+        owner.status,
+        replicas=len(pods),
+        ready_replicas=len(ready),
+        available_replicas=sum(
+            is_available(pod, owner.spec.min_ready_seconds, now) for pod in ready
+        ),
+        current_replicas=revisions.count(current),
+        updated_replicas=updated,
+        observed_generation=owner.metadata.generation,
+        current_revision=current,
+        update_revision=newest,
+        collision_count=owner.status.collision_count or 0,
+    )
+
+
+def _status_write(owner: StatefulSet, status: StatefulSetStatus) -> tuple[Write, ...]:
+    if status == owner.status:
+        return ()
+    params: dict[str, str | int] = {
+        "statefulset": owner.metadata.name,
+        "ready": status.ready_replicas,
+        "wanted": owner.spec.replicas,
+    }
+    because = Reason("statefulset-counted", params)
+    changed = replace(owner, status=status)
+    return (Write("patch", changed, because, ("status",), require_uid=owner.metadata.uid),)
+
+
+def _soonest_available(owner: StatefulSet, pods: list[Pod], now: Instant) -> Duration | None:
+    """Return when the next ready pod has been ready for minReadySeconds."""
+    wait = owner.spec.min_ready_seconds * SECOND
+    ready = [since for since in map(ready_since, pods) if since is not None]
+    return min((since + wait - now for since in ready if since + wait > now), default=None)
+
+
+def _because(owner: StatefulSet, what: str, pod: Pod) -> Reason:
+    params: dict[str, str | int] = {"statefulset": owner.metadata.name, "pod": pod.metadata.name}
+    return Reason(f"statefulset-{what}", params)
+
+
+def _deletion(owner: StatefulSet, step: PodAction, pod: Pod) -> Write:
+    return Write("delete", pod, _because(owner, step.why, pod), require_uid=pod.metadata.uid)
+
+
+# --- pods and their claims
+
+
+def new_pod(owner: StatefulSet, ordinal: int, template: PodTemplateSpec, revision: str) -> Pod:
+    """Return the pod with an ordinal: its name is its host's name, below that of the Service."""
+    name = f"{owner.metadata.name}-{ordinal}"
+    meta = ObjectMeta(
+        name=name,
+        generate_name=f"{owner.metadata.name}-",
+        namespace=owner.metadata.namespace,
+        labels={
+            **template.metadata.labels,
+            INDEX_LABEL: str(ordinal),
+            REVISION_LABEL: revision,
+            NAME_LABEL: name,
+        },
+        annotations=template.metadata.annotations,
+        owner_references=(controller_ref.new_controller_ref(owner),),
+    )
+    claimed = {
+        statefulset_claims.template_name(each): {
+            "claimName": statefulset_claims.claim_name(owner, each, ordinal)
+        }
+        for each in owner.spec.volume_claim_templates
+    }
+    others = [
+        each for each in template.spec.rest.get("volumes") or () if each.get("name") not in claimed
+    ]
+    volumes = [
+        *({"name": each, "persistentVolumeClaim": claim} for each, claim in claimed.items()),
+        *others,
+    ]
+    rest = {**template.spec.rest, "hostname": name}
+    if owner.spec.service_name:
+        rest["subdomain"] = owner.spec.service_name
+    if volumes:
+        rest["volumes"] = volumes
+    return Pod(metadata=meta, spec=replace(template.spec, rest=rest))
+
+
+def _claims(
+    owner: StatefulSet, pod: Pod, ordinal: int, view: View, tools: SyncContext
+) -> Iterator[Write]:
+    """Yield what creates the claims that a new pod needs; those that it had before are kept."""
+    for claim in statefulset_claims.build_missing_claims(owner, ordinal, view):
+        name = claim.metadata.name
+        params: dict[str, str | int] = {"pod": pod.metadata.name, "claim": name}
+        text = f"create Claim {name} Pod {pod.metadata.name} in StatefulSet {owner.metadata.name} success"
+        tools.event(owner, "Normal", "SuccessfulCreate", text)
+        yield Write("create", claim, Reason("statefulset-claims", params))

@@ -1,0 +1,1 @@
+"""Taint eviction controller and its timers."""

@@ -1,0 +1,1 @@
+"""Volume controllers: binding, provisioning, ephemeral claims and deletion protection."""

@@ -1,0 +1,59 @@
+"""Ephemeral volume controller.
+
+Creates the claim for each `ephemeral` volume, which lives as long as its pod. Follows
+pkg/controller/volume/ephemeral.
+"""
+
+from collections.abc import Iterable
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.predicates import skip_status_updates
+from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.meta import ObjectMeta, OwnerReference
+from simulation.kube.objects.pod import Pod
+from simulation.kube.store.store import Change
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+
+@skip_status_updates
+def _new_pod(change: Change) -> Iterable[str]:
+    new = change.new
+    if change.old is not None or not isinstance(new, Pod):
+        return ()
+    brings = any(each.get("ephemeral") for each in new.spec.rest.get("volumes") or ())
+    return (change.key,) if brings else ()
+
+
+class EphemeralVolumeController:
+    """Creates each claim with its pod as the owner."""
+
+    name = "ephemeral-volume"
+    watches = {"Pod": _new_pod}
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Create the claims of one pod that are missing."""
+        pod = view.get(Pod, key)
+        if pod is None or pod.metadata.deletion_timestamp is not None:
+            return SyncResult()
+        meta, writes = pod.metadata, []
+        for volume in pod.spec.rest.get("volumes") or ():
+            template = (volume.get("ephemeral") or {}).get("volumeClaimTemplate")
+            name = f"{meta.name}-{volume.get('name')}"
+            if not template or view.get(PersistentVolumeClaim, f"{meta.namespace}/{name}"):
+                continue
+            given = template.get("metadata") or {}
+            made = ObjectMeta(
+                name=name,
+                namespace=meta.namespace,
+                labels=given.get("labels") or {},
+                annotations=given.get("annotations") or {},
+                owner_references=(OwnerReference("v1", "Pod", meta.name, meta.uid, True, True),),
+            )
+            claim = with_defaults(PersistentVolumeClaim(made, spec=template.get("spec") or {}))
+            because = Reason("pod-claims", {"pod": key, "claim": name})
+            writes.append(Write("create", claim, because))
+        return SyncResult((tuple(writes),))

@@ -1,0 +1,75 @@
+"""PVC and PV protection controller.
+
+A finalizer keeps a deleted claim Terminating until no pod uses it, and a deleted volume until no claim is
+bound to it. Follows pkg/controller/volume/pvcprotection and pvprotection.
+"""
+
+from collections.abc import Iterable
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.api.admission.storage import CLAIM_IN_USE, VOLUME_IN_USE
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.controllers.framework.predicates import skip_status_updates
+from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules import volumes
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.store.store import Change
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+replace = msgspec.structs.replace
+
+
+def _leaving(change: Change) -> Iterable[str]:
+    new = change.new
+    is_leaving = new is not None and new.metadata.deletion_timestamp is not None
+    return (f"{change.kind} {change.key}",) if is_leaving else ()
+
+
+@skip_status_updates
+def _pod_gone(change: Change) -> Iterable[str]:
+    if not isinstance(change.old, Pod) or change.new is not None:
+        return ()
+    namespace = change.old.metadata.namespace
+    return tuple(
+        f"PersistentVolumeClaim {namespace}/{name}" for name in volumes.claim_names(change.old)
+    )
+
+
+class StorageProtectionController:
+    """Removes the finalizers from unused claims and volumes."""
+
+    name = "storage-protection"
+    watches = {"PersistentVolumeClaim": _leaving, "PersistentVolume": _leaving, "Pod": _pod_gone}
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Look at one claim or volume that is being deleted."""
+        kind, _, name = key.partition(" ")
+        obj = view.get(kind, name)
+        if obj is None or obj.metadata.deletion_timestamp is None or _is_used(obj, view):
+            return SyncResult()
+        held = (CLAIM_IN_USE, VOLUME_IN_USE)
+        kept = tuple(each for each in obj.metadata.finalizers if each not in held)
+        if kept == obj.metadata.finalizers:
+            return SyncResult()
+        carrier = replace(obj, metadata=replace(obj.metadata, finalizers=kept))
+        because = Reason("storage-unused", {"name": obj.metadata.name})
+        uid = obj.metadata.uid
+        return SyncResult(
+            ((Write("patch", carrier, because, ("metadata.finalizers",), require_uid=uid),),)
+        )
+
+
+def _is_used(obj: AnyObject, view: View) -> bool:
+    if not isinstance(obj, PersistentVolumeClaim):
+        return volumes.phase_of(obj) == "Bound"
+    namespace, _, name = key_of(obj).partition("/")
+    return any(
+        bool(pod.spec.node_name) and name in volumes.claim_names(pod)
+        for pod in view.by(PODS_BY_NAMESPACE, namespace)
+    )

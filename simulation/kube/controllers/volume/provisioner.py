@@ -1,0 +1,206 @@
+"""Volume provisioners.
+
+They create a volume for a claim and delete it once it's released. rancher.io/local-path creates a directory
+on the pod's node. nfs.csi.k8s.io creates one on a file server outside the cluster that every node can
+reach. Neither is part of Kubernetes, and neither runs as a pod here. Each uses the real provisioner's error
+messages.
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+import msgspec
+
+from simulation.formats import quantities
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND, Instant
+from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
+from simulation.kube.objects.config import PersistentVolumeClaim, Unsimulated
+from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.node import Node
+from simulation.kube.rules import volumes
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.store.store import Change
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Write
+
+replace = msgspec.structs.replace
+Json = dict[str, Any]
+
+LOCAL, SHARED = volumes.LOCAL_PATH, "nfs.csi.k8s.io"
+FOLDER = "/opt/local-path-provisioner"
+TAKES = {LOCAL: (1_500, 3_000), SHARED: (200, 800)}
+"""Milliseconds: the first starts a pod on the node that makes the folder."""
+RETRY = 15 * SECOND
+MODES = ("ReadWriteOnce", "ReadWriteOncePod")
+
+
+def _claim_changed(change: Change) -> Iterable[str]:
+    return (f"claim {change.key}",)
+
+
+class VolumeProvisioner:
+    """Creates volumes for claims and deletes released ones."""
+
+    name = "volume-provisioner"
+    watches = {
+        "PersistentVolumeClaim": _claim_changed,
+        "PersistentVolume": lambda change: (f"volume {change.key}",),
+    }
+
+    def reconcile(self, key: str, view: View, now: Instant, tools: SyncContext) -> SyncResult:
+        """Look after one claim or one volume."""
+        kind, _, name = key.partition(" ")
+        if kind == "volume":
+            return _deleted(view.get("PersistentVolume", name))
+        claim = view.get(PersistentVolumeClaim, name)
+        if claim is None or volumes.is_bound(claim):
+            return _resized(claim, view, tools) if claim is not None else SyncResult()
+        provisioner = claim.metadata.annotations.get(volumes.PROVISIONER, "")
+        storage_class = view.get("StorageClass", volumes.storage_class_name(claim))
+        if provisioner not in TAKES or storage_class is None or volumes.claim_volume_name(claim):
+            return SyncResult()
+        uid = claim.metadata.uid
+        if claim.metadata.deletion_timestamp is not None or view.get(
+            "PersistentVolume", f"pvc-{uid}"
+        ):
+            return SyncResult(notes={uid: None})
+        return _made(claim, storage_class, provisioner, view, now, tools)
+
+
+def _made(
+    claim: PersistentVolumeClaim,
+    storage_class: AnyObject,
+    provisioner: str,
+    view: View,
+    now: Instant,
+    tools: SyncContext,
+) -> SyncResult:
+    """Begin to make a volume, or hand it over when it is done."""
+    uid, place = claim.metadata.uid, claim.metadata.annotations.get(volumes.SELECTED_NODE, "")
+    begun = tools.notes.get(uid)
+    if begun is None:
+        text = f'External provisioner is provisioning volume for claim "{key_of(claim)}"'
+        tools.event(claim, "Normal", "Provisioning", text, provisioner)
+        takes = tools.dice.between(*TAKES[provisioner], "volume made", uid)
+        return SyncResult(again_in=takes, notes={uid: (now + takes,)})
+    if now < begun[0]:
+        return SyncResult(again_in=begun[0] - now)
+    node = view.get(Node, place) if place else None
+    trouble = _refusal(claim, place) if provisioner == LOCAL else ""
+    if not trouble and provisioner == LOCAL and not _is_ready(node):
+        trouble = f"failed to create volume pvc-{uid}: create process timeout after 120 seconds"
+    if trouble:
+        text = f'failed to provision volume with StorageClass "{storage_class.metadata.name}": {trouble}'
+        tools.event(claim, "Warning", "ProvisioningFailed", text, provisioner)
+        return SyncResult(again_in=RETRY)
+    volume = _volume(claim, storage_class, provisioner, place)
+    name = volume.metadata.name
+    text = f"Successfully provisioned volume {name}"
+    tools.event(claim, "Normal", "ProvisioningSucceeded", text, provisioner)
+    because = Reason("volume-made", {"volume": name, "claim": key_of(claim)})
+    return SyncResult(((Write("create", volume, because),),), notes={uid: None})
+
+
+def _refusal(claim: PersistentVolumeClaim, node: str) -> str:
+    """Return why a folder of a node cannot be what a claim asks for."""
+    if claim.spec.get("volumeMode") == "Block":
+        return "block volume not supported"
+    if claim.spec.get("selector"):
+        return "claim.Spec.Selector is not supported"
+    if any(each not in MODES for each in claim.spec.get("accessModes") or ()):
+        return "NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes"
+    return "" if node else "configuration error, no node was specified"
+
+
+def _is_ready(node: Node | None) -> bool:
+    ready = get_condition(node, "Ready") if node is not None else None
+    return ready is not None and ready.status == "True"
+
+
+def _volume(
+    claim: PersistentVolumeClaim, storage_class: AnyObject, provisioner: str, node: str
+) -> Unsimulated:
+    """Return the volume that a provisioner makes for a claim."""
+    rest, name = storage_class.rest, f"pvc-{claim.metadata.uid}"
+    spec: Json = {
+        "accessModes": list(claim.spec.get("accessModes") or ()),
+        "capacity": {"storage": volumes.requested_storage(claim)},
+        "claimRef": volumes.build_claim_ref(claim),
+        "persistentVolumeReclaimPolicy": rest.get("reclaimPolicy") or "Delete",
+        "storageClassName": storage_class.metadata.name,
+        "volumeMode": claim.spec.get("volumeMode") or "Filesystem",
+    }
+    if rest.get("mountOptions"):
+        spec["mountOptions"] = rest["mountOptions"]
+    notes = {volumes.PROVISIONED_BY: provisioner}
+    if provisioner == LOCAL:
+        notes["local.path.provisioner/selected-node"] = node
+        meta = claim.metadata
+        path = f"{FOLDER}/{name}_{meta.namespace}_{meta.name}"
+        spec["hostPath"] = {"path": path, "type": "DirectoryOrCreate"}
+        term = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
+        spec["nodeAffinity"] = {"required": {"nodeSelectorTerms": [{"matchExpressions": [term]}]}}
+    else:
+        given = rest.get("parameters") or {}
+        server, share = str(given.get("server") or ""), str(given.get("share") or "/")
+        spec["csi"] = {
+            "driver": provisioner,
+            "volumeAttributes": {"server": server, "share": share, "subdir": name},
+            "volumeHandle": f"{server}#{share.strip('/')}#{name}##",
+        }
+    status = {"phase": "Pending"}
+    return Unsimulated(
+        ObjectMeta(name=name, annotations=notes),
+        "v1",
+        {"spec": spec, "status": status},
+        "PersistentVolume",
+    )
+
+
+def _deleted(volume: AnyObject | None) -> SyncResult:
+    """Delete a volume that was given back, if its reclaim policy says so."""
+    if volume is None or volume.metadata.deletion_timestamp is not None:
+        return SyncResult()
+    is_ours = volume.metadata.annotations.get(volumes.PROVISIONED_BY) in TAKES
+    policy = volumes.spec_of(volume).get("persistentVolumeReclaimPolicy")
+    if not is_ours or policy != "Delete" or volumes.phase_of(volume) != "Released":
+        return SyncResult()
+    because = Reason("volume-deleted", {"volume": volume.metadata.name})
+    return SyncResult(((Write("delete", volume, because, require_uid=volume.metadata.uid),),))
+
+
+def _resized(claim: PersistentVolumeClaim, view: View, tools: SyncContext) -> SyncResult:
+    """Give a claim more room when it asks for more than it has."""
+    volume = view.get("PersistentVolume", volumes.claim_volume_name(claim))
+    has = (claim.status.get("capacity") or {}).get("storage") or "0"
+    wanted = volumes.requested_storage(claim)
+    is_ours = (
+        volume is not None and volume.metadata.annotations.get(volumes.PROVISIONED_BY) == SHARED
+    )
+    if (
+        volume is None
+        or not is_ours
+        or quantities.parse_quantity(wanted) <= quantities.parse_quantity(has)
+    ):
+        return SyncResult()
+    text = f"External resizer is resizing volume {volume.metadata.name}"
+    tools.event(claim, "Normal", "Resizing", text, f"external-resizer {SHARED}")
+    tools.event(
+        claim,
+        "Normal",
+        "VolumeResizeSuccessful",
+        "Resize volume succeeded",
+        f"external-resizer {SHARED}",
+    )
+    spec = {**volumes.spec_of(volume), "capacity": {"storage": wanted}}
+    larger = replace(volume, rest={**volume.rest, "spec": spec})
+    grown = replace(claim, status={**claim.status, "capacity": {"storage": wanted}})
+    because = Reason("volume-grown", {"claim": key_of(claim), "size": str(wanted)})
+    return SyncResult(
+        (
+            (Write("patch", larger, because, ("rest",), require_uid=volume.metadata.uid),),
+            (Write("patch", grown, because, ("status",), require_uid=claim.metadata.uid),),
+        )
+    )

@@ -1,0 +1,240 @@
+"""Control plane membership changes, modeled on kubeadm and etcdctl.
+
+Joining: the machine boots and registers, and its etcd member is added as a non-voting learner. Once it has
+caught up, it is promoted to a voter, and the node's API server, controller manager and scheduler start.
+Leaving: the member transfers leadership if it is the leader, and is removed, followed by its machine and
+Node. Only one change runs at a time. A change that could lose quorum is rejected, as with etcd's
+--strict-reconfig-check.
+"""
+
+from typing import TYPE_CHECKING
+
+from simulation.kernel.reasons import Reason, Refused
+from simulation.kernel.records import State
+from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.api.server import Reply, Server
+from simulation.kube.faults import control_plane, impact, inventory, power
+from simulation.kube.kubelet.static_pods.kubeadm import make_control_plane_pods
+from simulation.kube.objects.node import Node
+from simulation.kube.store.writes import Write
+from simulation.machines import machine as machines_machine
+from simulation.raft.limits import MEMBERS_MAX
+from simulation.raft.member import Member
+from simulation.raft.messages import Membership
+from simulation.raft.quorum import quorum_size
+from simulation.raft.roles import RaftConfig
+
+if TYPE_CHECKING:
+    from simulation.kube.faults.cluster import FaultsCluster
+
+LOOK: Duration = SECOND // 2
+"""kubeadm asks for a learner's promotion again and again; etcd's client retries as often."""
+
+CAUGHT_UP_PERCENT = 90
+"""etcd: a learner may be promoted when it holds so much of what its leader holds."""
+
+JOINING, LEARNING, STARTING, LEAVING = "joining", "learning", "starting", "leaving"
+
+
+class Move(State):
+    """One node on its way in or out."""
+
+    node: str
+    stage: str
+    since: Instant
+    cause: int
+
+
+class MembersState(State):
+    """What a checkpoint keeps of changes that are under way."""
+
+    move: Move | None = None
+    made: int = 0
+    """The highest number that a control plane node was given; no name is given twice."""
+
+
+class Members:
+    """Who belongs to the control plane."""
+
+    def __init__(self, state: MembersState | None = None) -> None:
+        self.state = state or MembersState()
+
+    # --- commands
+
+    def add(self, cluster: "FaultsCluster") -> None:
+        """Set up one more control plane node; it boots and joins."""
+        count = len(cluster.control_plane())
+        if count >= MEMBERS_MAX:
+            raise Refused("too-many-members", limit=MEMBERS_MAX)
+        self._may_change(cluster)
+        voters = cluster.consensus.membership().voters
+        up = _in_touch(cluster, voters)
+        # Counted as if the newcomer were a dead member already; one may always become two.
+        if len(voters) > 1 and up < quorum_size(len(voters) + 1):
+            raise Refused("members-unhealthy", up=up, needed=quorum_size(len(voters) + 1))
+        machine = self._machine(cluster)
+        cause = cluster.fault("member-joins", f"Machine/{machine.name}", node=machine.name)
+        due = machines_machine.switch_on(
+            machine, cluster.now, cluster.settings.boot_duration, cluster.dice
+        )
+        cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
+        self._begin(cluster, Move(machine.name, JOINING, cluster.now, cause))
+
+    def remove(self, cluster: "FaultsCluster", name: str) -> None:
+        """Take a control plane node out: its member, its machine, its Node."""
+        machine = cluster.machine(name)
+        if machine.role != machines_machine.CONTROL_PLANE:
+            raise Refused("not-a-control-plane-node", node=name)
+        if self.state.move is not None and self.state.move.node == name != "":
+            raise Refused("members-changing", node=name)
+        self._may_change(cluster)
+        rest = [each for each in cluster.consensus.membership().voters if each != name]
+        if not rest:
+            raise Refused("last-control-plane-node", node=name)
+        up = _in_touch(cluster, rest)
+        if up < quorum_size(len(rest)):
+            raise Refused("members-would-lose-quorum", up=up, needed=quorum_size(len(rest)))
+        cause = cluster.fault("member-leaves", f"Machine/{name}", node=name)
+        self._begin(cluster, Move(name, LEAVING, cluster.now, cause))
+
+    def _may_change(self, cluster: "FaultsCluster") -> None:
+        if self.state.move is not None:
+            raise Refused("members-changing", node=self.state.move.node)
+        if not cluster.has_quorum():
+            raise Refused("members-without-quorum")
+
+    def _machine(self, cluster: "FaultsCluster") -> machines_machine.Machine:
+        names = cluster.control_plane()
+        numbers = [int(name.rpartition("-")[2]) for name in names]
+        self.state.made = number = max(self.state.made, *numbers) + 1
+        like = cluster.machines[names[0]]
+        zones = sorted({cluster.machines[name].zone for name in names})
+        # Beside the addresses of those that were there from the start, and of the workers.
+        address, network = (f"10.0.0.{10 + number}", f"10.244.{number}")
+        if number >= 10:
+            address, network = f"10.0.1.{number % 250}", f"10.245.{number % 250}"
+        machine = machines_machine.Machine(
+            name=f"cp-{number}",
+            role=machines_machine.CONTROL_PLANE,
+            zone=zones[(number - 1) % len(zones)],
+            cpu=like.cpu,
+            memory=like.memory,
+            disk=like.disk,
+            power=machines_machine.OFF,
+            boots=0,
+            since=cluster.now,
+            address=address,
+            pod_cidr=f"{network}.0/24",
+        )
+        inventory.add_machine(cluster, machine)
+        return machine
+
+    # --- step by step
+
+    def _begin(self, cluster: "FaultsCluster", move: Move) -> None:
+        self.state.move = move
+        self._look_again(cluster)
+
+    def _look_again(self, cluster: "FaultsCluster") -> None:
+        move = self.state.move
+        if move is not None:
+            data = (move.since,)
+            cluster.timeline.at(cluster.now + LOOK, "membership/look", move.node, data, Phase.API)
+
+    def look(self, cluster: "FaultsCluster", event: Event) -> None:
+        """See how far a change is, and do what comes next."""
+        move = self.state.move
+        if move is None or event.data != (move.since,) or event.subject != move.node:
+            return
+        STAGES[move.stage](self, cluster, move)
+        self._look_again(cluster)
+
+    def _join(self, cluster: "FaultsCluster", move: Move) -> None:
+        machine = cluster.machines[move.node]
+        if not machine.is_on or cluster.store.get(Node, move.node) is None:
+            return
+        now = cluster.consensus.membership()
+        if move.node not in now.learners:
+            wanted = Membership(now.voters, (), (*now.learners, move.node))
+            cluster.consensus.change_members(wanted, cluster.now)
+            return
+        cluster.consensus.add_member(
+            Member.new(move.node, now, cluster.dice, _rules(cluster)), cluster.now, running=False
+        )
+        cluster.api.state.servers[move.node] = Server(move.node, alive=False, joined=False)
+        params = {"node": move.node}
+        cluster.story("member-learns", f"Member/{move.node}", (move.cause,), **params)
+        self._start_pods(cluster, move.node, ("etcd",), move.cause)
+        move.stage = LEARNING
+
+    def _learn(self, cluster: "FaultsCluster", move: Move) -> None:
+        now = cluster.consensus.membership()
+        if move.node in now.voters and not now.outgoing:
+            cluster.story("member-promoted", f"Member/{move.node}", (move.cause,), node=move.node)
+            self._start_pods(cluster, move.node, control_plane.PROCESSES[1:], move.cause)
+            move.stage = STARTING
+        elif cluster.consensus.has_caught_up(move.node, CAUGHT_UP_PERCENT):
+            learners = tuple(each for each in now.learners if each != move.node)
+            voters = tuple(sorted((*now.voters, move.node)))
+            cluster.consensus.change_members(Membership(voters, (), learners), cluster.now)
+
+    def _start(self, cluster: "FaultsCluster", move: Move) -> None:
+        if cluster.api.state.servers[move.node].alive or not cluster.machines[move.node].is_on:
+            self.state.move = None
+            cluster.reality_changed(move.cause)
+
+    def _leave(self, cluster: "FaultsCluster", move: Move) -> None:
+        now, consensus = cluster.consensus.membership(), cluster.consensus
+        if move.node not in now.everyone():
+            self.state.move = None
+            consensus.remove_member(move.node, cluster.now)
+            if cluster.machines[move.node].power != machines_machine.OFF:
+                power.lose_power(cluster, move.node)
+            del cluster.api.state.servers[move.node]
+            impact.clear_impact(cluster, move.node)
+            inventory.forget_machine(cluster, move.node)
+            cluster.story("member-removed", f"Member/{move.node}", (move.cause,), node=move.node)
+            cluster.reality_changed(move.cause)
+        elif consensus.leader() == move.node:
+            heirs = [each for each in now.voters if each != move.node]
+            running = [each for each in heirs if cluster.etcd_runs(each)]
+            if running:
+                consensus.transfer(running[0], cluster.now)
+        elif not now.outgoing:
+            voters = tuple(each for each in now.voters if each != move.node)
+            consensus.change_members(Membership(voters, (), now.learners), cluster.now)
+
+    def _start_pods(
+        self, cluster: "FaultsCluster", node: str, names: tuple[str, ...], cause: int
+    ) -> None:
+        """Lay files into the kubelet's folder; it runs them and mirrors them in the API."""
+        because = Reason("kubelet-mirrors", {"pod": names[0], "node": node})
+        writes = tuple(
+            Write("create", with_defaults(pod), because)
+            for pod in make_control_plane_pods(cluster.machines[node])
+            if pod.spec.containers[0].name in names
+        )
+        reply = Reply("api/ignored", node)
+        cluster.api.send(cluster, "kubelet", node, writes, reply, (cause,))
+
+
+STAGES = {
+    JOINING: Members._join,
+    LEARNING: Members._learn,
+    STARTING: Members._start,
+    LEAVING: Members._leave,
+}
+
+
+def _in_touch(cluster: "FaultsCluster", names: "tuple[str, ...] | list[str]") -> int:
+    leader = cluster.consensus.leader()
+    return sum(each in names for each in cluster.members_in_touch(leader))
+
+
+def _rules(cluster: "FaultsCluster") -> RaftConfig:
+    return next(iter(cluster.consensus.state.instances.values())).member.rules
+
+
+HANDLERS = {"membership/look": lambda cluster, event: cluster.members.look(cluster, event)}

@@ -1,0 +1,73 @@
+"""Checkpoint encoding for kubelet state, which omits pods that are already in the store.
+
+A kubelet's copy of a pod is usually the object from its watch, and its last report is that object's status.
+Stale volume data that many pods share is saved only once.
+"""
+
+import msgspec
+from msgspec import UNSET
+
+from simulation.kube.kubelet.pod_state import PodRun, StaleVolumeData
+from simulation.kube.kubelet.state import KubeletsState
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.pod import Pod
+from simulation.kube.store.store import Store
+
+replace = msgspec.structs.replace
+
+
+def compact_kubelet_state(state: KubeletsState, store: Store) -> KubeletsState:
+    """Return the kubelets' state without the data that the store already holds."""
+    texts = Texts()
+    kubelets = {
+        name: replace(
+            kubelet, pods={uid: _without(e, store, texts) for uid, e in kubelet.pods.items()}
+        )
+        for name, kubelet in state.kubelets.items()
+    }
+    return KubeletsState(kubelets, texts.every or UNSET)
+
+
+class Texts:
+    """Texts that many remember, each once."""
+
+    def __init__(self) -> None:
+        self.every: list[dict[str, str]] = []
+        self._numbers: dict[int, int] = {}
+
+    def numbered(self, shown: StaleVolumeData) -> StaleVolumeData:
+        """Return what files showed, with the number of its texts in their place."""
+        number = self._numbers.setdefault(id(shown.texts), len(self.every))
+        if number == len(self.every):
+            self.every.append(shown.texts)
+        return replace(shown, texts={}, number=number)
+
+
+def _without(run: PodRun, store: Store, texts: Texts) -> PodRun:
+    if run.shown is not UNSET:
+        run = replace(run, shown=[texts.numbered(each) for each in run.shown])
+    pod = run.pod
+    is_posted = run.posted is not None and run.posted == pod.status
+    posted = None if is_posted else run.posted
+    if store.get(Pod, run.key) != pod:
+        return replace(run, posted=posted, is_posted=is_posted)
+    meta = pod.metadata
+    named = Pod(ObjectMeta(name=meta.name, namespace=meta.namespace, uid=meta.uid))
+    return replace(run, pod=named, posted=posted, is_stored=True, is_posted=is_posted)
+
+
+def restore_kubelet_state(state: KubeletsState, store: Store) -> None:
+    """Restore the data that a checkpoint omitted from the kubelets' state."""
+    texts = [] if state.texts is UNSET else state.texts
+    state.texts = UNSET
+    for kubelet in state.kubelets.values():
+        for run in kubelet.pods.values():
+            for each in [] if run.shown is UNSET else run.shown:
+                if each.number is not UNSET:
+                    each.texts, each.number = texts[each.number], UNSET
+            if run.is_stored:
+                pod = store.get(Pod, run.key)
+                assert pod is not None, f"{run.key} was in the store"
+                run.pod, run.is_stored = pod, False
+            if run.is_posted:
+                run.posted, run.is_posted = run.pod.status, False

@@ -1,0 +1,36 @@
+"""Container timers, each tied to the container's current attempt."""
+
+from simulation.kernel.units import Duration
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.pod_state import PLEG_RELIST_TIME, ContainerRun, KubeletState, PodRun
+
+
+def random_duration(
+    cluster: KubeletCluster, span: tuple[int, int], purpose: str, run: PodRun, name: str
+) -> int:
+    """Return a random duration for one step of a container's lifecycle."""
+    each = run.container(name)
+    count = each.creations if each else run.sandboxes
+    return cluster.dice.between(span[0], span[1], purpose, run.uid, name, count)
+
+
+def set_container_timer(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    purpose: str,
+    wait: Duration,
+) -> None:
+    """Set a timer for the container's current attempt."""
+    data = (run.uid, each.name, each.attempt)
+    cluster.timeline.at(cluster.now + wait, purpose, kubelet.node, data)
+
+
+def schedule_exit_detection(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
+    """Schedule the moment when the kubelet notices that a process has exited."""
+    wait = random_duration(cluster, PLEG_RELIST_TIME, "exit noticed", run, each.name)
+    data = (run.uid, each.name, each.attempt, each.ended_code, each.ended_at)
+    cluster.timeline.at(cluster.now + wait, "kubelet/exited", kubelet.node, data)

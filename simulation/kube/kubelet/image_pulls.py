@@ -1,0 +1,191 @@
+"""Image pulls: downloads images one at a time and caches them on the machine's disk.
+
+A pull takes a registry lookup plus the image size divided by the bandwidth. A failed pull is retried after
+10, 20, 40 … 300 s, and the container alternates between ErrImagePull and ImagePullBackOff, as in Kubernetes.
+"""
+
+from simulation.containers import runtime
+from simulation.containers.images.profiles import (
+    invalid_reference_message,
+    parse_reference,
+    profile_of,
+)
+from simulation.kernel.units import SECOND, Duration
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.pod_state import (
+    LOOKUP_TIME,
+    ContainerRun,
+    KubeletState,
+    PodRun,
+    image_of,
+    owner_of,
+    pull_delay,
+    record_start_failure,
+    spec_of,
+)
+from simulation.kube.kubelet.status.status_manager import record_event, sync_pod_status
+
+BACKOFF_SHOWN_AFTER: Duration = 1_200
+"""The kubelet's next look at the pod, which finds the back-off and says so."""
+REGISTRY_TIMEOUT: Duration = 15 * SECOND
+
+
+def ensure_image(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> bool:
+    """Tell whether the image can be used now; otherwise see to it."""
+    container = spec_of(run, each.name)
+    each.image = container.image
+    reference = parse_reference(container.image)
+    if reference is None:
+        trouble = (
+            f'Failed to apply default image tag "{container.image}": couldn\'t parse image name '
+            f'"{container.image}": {invalid_reference_message(container.image)}'
+        )
+        record_start_failure(each, "invalid-name", trouble)
+        record_event(cluster, run, "Warning", "InspectFailed", each.message)
+        record_event(cluster, run, "Warning", "Failed", "Error: InvalidImageName")
+        return False
+    present = runtime.has_image(cluster.machines[kubelet.node], reference)
+    policy = container.image_pull_policy or (
+        "Always" if reference.tag == "latest" else "IfNotPresent"
+    )
+    if present and policy != "Always":
+        text = f'Container image "{container.image}" already present on machine'
+        record_event(cluster, run, "Normal", "Pulled", f"{text} and can be accessed by the pod")
+        return True
+    if policy == "Never":
+        trouble = f'Container image "{container.image}" is not present with pull policy of Never'
+        record_start_failure(each, "never-pull", trouble)
+        record_event(cluster, run, "Warning", "ErrImageNeverPull", each.message)
+        record_event(cluster, run, "Warning", "Failed", "Error: ErrImageNeverPull")
+        return False
+    ask(cluster, kubelet, run, each)
+    return False
+
+
+def ask(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun) -> None:
+    """Queue a pull."""
+    each.attempt += 1
+    each.stage = "pulling"
+    image = image_of(run, each)
+    record_event(cluster, run, "Normal", "Pulling", f'Pulling image "{image}"')
+    kubelet.pull_queue.append(f"{run.uid}/{each.name}/{each.attempt}/{cluster.now}")
+    _next(cluster, kubelet)
+
+
+def _next(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+    while not kubelet.pulling and kubelet.pull_queue:
+        ticket = kubelet.pull_queue.pop(0)
+        found = _find(kubelet, ticket)
+        if found is None:
+            continue
+        run, each = found
+        kubelet.pulling = f"{ticket}/{cluster.now}"
+        wait = _duration(cluster, kubelet, run, each)
+        cluster.timeline.at(cluster.now + wait, "kubelet/pulled", kubelet.node, (kubelet.pulling,))
+
+
+def _find(kubelet: KubeletState, ticket: str) -> tuple[PodRun, ContainerRun] | None:
+    uid, name, attempt = ticket.split("/")[:3]
+    run = kubelet.pods.get(uid)
+    each = run.container(name) if run is not None else None
+    if run is None or each is None or each.attempt != int(attempt) or each.stage != "pulling":
+        return None
+    return run, each
+
+
+def _duration(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> Duration:
+    image = image_of(run, each)
+    if not cluster.links.reachable(kubelet.node, "internet"):
+        return REGISTRY_TIMEOUT
+    low, high = LOOKUP_TIME
+    lookup = cluster.dice.between(low, high, "image lookup", kubelet.node, image, each.attempt)
+    machine, bandwidth = cluster.machines[kubelet.node], cluster.settings.image_bandwidth
+    return runtime.pull_time(machine, image, lookup, bandwidth, cluster.dice)
+
+
+def finish_pull(
+    cluster: KubeletCluster, kubelet: KubeletState, ticket: str
+) -> tuple[PodRun, ContainerRun, bool] | None:
+    """Finish a pull. Return its pod, its container and whether the image is now present."""
+    if ticket != kubelet.pulling:
+        return None
+    kubelet.pulling = ""
+    found = _find(kubelet, ticket)
+    done = _finish(cluster, kubelet, *found, ticket) if found is not None else False
+    _next(cluster, kubelet)
+    return (*found, done) if found is not None else None
+
+
+def _finish(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, ticket: str
+) -> bool:
+    image = image_of(run, each)
+    asked, begun = map(int, ticket.split("/")[3:5])
+    is_online = cluster.links.reachable(kubelet.node, "internet")
+    trouble = runtime.pull(cluster.machines[kubelet.node], image, is_online, cluster.dice)
+    if trouble:
+        _failed(cluster, kubelet, run, each, trouble)
+        return False
+    size = profile_of(image, cluster.dice).size
+    each.pull_failures = 0
+    text = (
+        f'Successfully pulled image "{image}" in {_seconds(cluster.now - begun)} '
+        f"({_seconds(cluster.now - asked)} including waiting). Image size: {size} bytes."
+    )
+    record_event(cluster, run, "Normal", "Pulled", text)
+    return True
+
+
+def _seconds(duration: Duration) -> str:
+    if duration < SECOND:
+        return f"{duration}ms"
+    text = f"{duration // SECOND}.{duration % SECOND:03d}".rstrip("0").rstrip(".")
+    return f"{text}s"
+
+
+def _failed(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun, error: str
+) -> None:
+    image = image_of(run, each)
+    each.attempt += 1
+    each.pull_failures += 1
+    record_start_failure(each, "pull-failed", f'failed to pull image "{image}": {error}')
+    record_event(cluster, run, "Warning", "Failed", f'Failed to pull image "{image}": {error}')
+    record_event(cluster, run, "Warning", "Failed", "Error: ErrImagePull")
+    if each.pull_failures == 1:
+        cluster.story(
+            "image-pull-failed", f"Pod/{run.key}", run.causes,
+            pod=run.key, image=image, owner=owner_of(run),
+        )  # fmt: skip
+    data = (run.uid, each.name, each.attempt)
+    shown = cluster.now + BACKOFF_SHOWN_AFTER
+    cluster.timeline.at(shown, "kubelet/pull-backs-off", kubelet.node, data)
+    again = cluster.now + pull_delay(each.pull_failures)
+    cluster.timeline.at(again, "kubelet/pull-again", kubelet.node, data)
+    sync_pod_status(cluster, kubelet, run)
+
+
+def enter_pull_backoff(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
+    """Move a container from ErrImagePull to ImagePullBackOff."""
+    if each.stage != "pull-failed":
+        return
+    image = image_of(run, each)
+    record_start_failure(each, "pull-backoff", f'Back-off pulling image "{image}": {each.message}')
+    record_event(cluster, run, "Normal", "BackOff", f'Back-off pulling image "{image}"')
+    record_event(cluster, run, "Warning", "Failed", "Error: ImagePullBackOff")
+    sync_pod_status(cluster, kubelet, run)
+
+
+def retry_pull(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
+    """Retry a pull after its back-off."""
+    if each.stage in ("pull-failed", "pull-backoff"):
+        ask(cluster, kubelet, run, each)
+        sync_pod_status(cluster, kubelet, run)

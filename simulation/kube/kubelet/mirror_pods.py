@@ -1,0 +1,86 @@
+"""Mirror pods: API copies of static pods. The manifest on disk is the source of truth."""
+
+import msgspec
+from msgspec import UNSET
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.timeline import Datum
+from simulation.kube.api.server import Reply
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.pod_state import STATUS_RETRY, KubeletState, PodRun
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
+from simulation.kube.store.writes import Committed, Result, Write
+from simulation.machines.machine import rename_owner
+
+
+def write_mirror_pod(
+    cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, verb: str, causes: tuple[int, ...]
+) -> None:
+    """Create or delete a mirror pod to match the manifest on disk."""
+    key = key_of(pod)
+    reason = Reason("kubelet-mirrors", {"pod": key, "node": kubelet.node})
+    meta = msgspec.structs.replace(
+        pod.metadata,
+        uid="",
+        resource_version=0,
+        deletion_timestamp=None,
+        deletion_grace_period_seconds=None,
+    )
+    pod = msgspec.structs.replace(pod, metadata=meta)
+    write = Write(verb, pod, reason, grace_seconds=0 if verb == "delete" else None)
+    reply = Reply("kubelet/mirrored", kubelet.node, (key, verb))
+    cluster.api.send(cluster, "kubelet", kubelet.node, (write,), reply, causes)
+
+
+def manifest_pod(kubelet: KubeletState, run: PodRun) -> Pod:
+    """Return a static pod as its manifest defines it."""
+    known = None if kubelet.manifests is UNSET else kubelet.manifests.get(run.key)
+    return known or run.pod
+
+
+def is_orphaned_mirror(kubelet: KubeletState, pod: Pod) -> bool:
+    """Return whether a pod mirrors a manifest that was removed."""
+    known, key = kubelet.manifests, key_of(pod)
+    is_mirror = MIRROR_ANNOTATION in pod.metadata.annotations
+    return is_mirror and known is not UNSET and key in known and known[key] is None
+
+
+def link_mirror_pod(cluster: KubeletCluster, kubelet: KubeletState, pod: Pod) -> PodRun | None:
+    """Give a static pod the UID of its new mirror pod and return it, or return None if there is no match."""
+    if MIRROR_ANNOTATION not in pod.metadata.annotations:
+        return None
+    key = f"{pod.metadata.namespace}/{pod.metadata.name}"
+    run = next((each for each in kubelet.pods.values() if each.key == key), None)
+    if run is not None:
+        _rename(cluster, kubelet, run, pod.metadata.uid)
+    return run
+
+
+def _rename(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, uid: str) -> None:
+    """Let all that is known here by a pod's uid follow it to another."""
+    old = run.uid
+    del kubelet.pods[old]
+    kubelet.pods[uid] = run
+    kubelet.pulling, *kubelet.pull_queue = (
+        uid + each.removeprefix(old) if each.startswith(f"{old}/") else each
+        for each in (kubelet.pulling, *kubelet.pull_queue)
+    )
+    rename_owner(cluster.machines[kubelet.node], old, uid)
+    cluster.timeline.rename(kubelet.node, old, uid)
+    # An answer that is on its way is about the old mirror.
+    run.in_flight, run.asked = False, run.asked + 1
+
+
+def _mirrored(
+    cluster: KubeletCluster, subject: str, data: tuple[Datum, ...], results: tuple[Result, ...]
+) -> None:
+    """A mirror pod was written or removed, and the watch brings the news; else it is tried again."""
+    is_done = isinstance(results[0], Committed) or getattr(results[0], "code", 0) in (404, 409)
+    if not is_done:
+        due = cluster.now + STATUS_RETRY
+        cluster.timeline.at(due, "kubelet/manifest", subject, (data[0],))
+
+
+REPLIES = {"kubelet/mirrored": _mirrored}

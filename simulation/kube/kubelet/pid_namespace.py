@@ -1,0 +1,80 @@
+"""PID namespaces: the processes that a container sees (its own, its pod's, its target's or the node's).
+
+Processes are represented by their command lines, in start order.
+"""
+
+from collections.abc import Iterator
+
+from simulation.containers.exec_commands import PAUSE
+from simulation.containers.images.profiles import SHELL_METACHARACTERS, SHELLS, parse_reference
+from simulation.containers.registry import ORIGINS
+from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, effective_spec
+from simulation.kube.kubelet.state import KUBELET, RUNTIME
+from simulation.kube.objects.pod import Container
+from simulation.machines.machine import Machine
+
+SYSTEM_PROCESSES = {
+    "": "/sbin/init",
+    RUNTIME: "/usr/bin/containerd",
+    KUBELET: "/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml",
+}
+"""The programs of a node itself, by the process that a fault can stop."""
+NGINX = "nginx: master process nginx -g daemon off;"
+"""It writes its own title."""
+
+
+def visible_processes(
+    machine: Machine, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> tuple[str, ...]:
+    """Return the processes that a container sees."""
+    if run.pod.spec.rest.get("hostPID"):
+        return node_processes(machine, kubelet)
+    if run.pod.spec.rest.get("shareProcessNamespace"):
+        return (PAUSE, *_of_pod(run))
+    own_title, target = command_line_of(effective_spec(run, each)), target_container(run, each)
+    return (
+        (own_title,)
+        if target is None
+        else (command_line_of(effective_spec(run, target)), own_title)
+    )
+
+
+def node_processes(machine: Machine, kubelet: KubeletState) -> tuple[str, ...]:
+    """Return all processes of a node: its own services, and those of its pods."""
+    own = tuple(title for name, title in SYSTEM_PROCESSES.items() if name not in machine.stopped)
+    return (*own, *(title for pod in kubelet.pods.values() for title in _of_pod(pod)))
+
+
+def _of_pod(run: PodRun) -> Iterator[str]:
+    for each in run.runs():
+        if each.stage in ("running", "stopping"):
+            yield command_line_of(effective_spec(run, each))
+
+
+def target_container(run: PodRun, each: ContainerRun) -> ContainerRun | None:
+    """Return the target container of an ephemeral container, if it is running."""
+    name = str(effective_spec(run, each).rest.get("targetContainerName") or "")
+    target = run.container(name)
+    return target if target is not None and target.stage in ("running", "stopping") else None
+
+
+def command_line_of(container: Container) -> str:
+    """Return the command line of a container's program, as far as it is known from the image."""
+    words = container.command + container.args
+    if len(words) == 3 and words[0] in SHELLS and words[1] == "-c":
+        # A shell that is told one program becomes that program.
+        words = words if SHELL_METACHARACTERS.search(words[2]) else tuple(words[2].split())
+    reference = parse_reference(container.image)
+    if container.command or reference is None:
+        return " ".join(words)
+    name = reference.path.rpartition("/")[2]
+    origin = ORIGINS.get(name) if reference.path == f"library/{name}" else None
+    if name == "nginx" and not words:
+        return NGINX
+    if origin is None:
+        return " ".join((name, *words))
+    # The scripts that prepare an image become the program itself.
+    before = (
+        () if any("docker-entrypoint" in one for one in origin.entrypoint) else origin.entrypoint
+    )
+    return " ".join((*before, *(container.args or origin.cmd)))

@@ -1,0 +1,171 @@
+"""Probe worker: schedules the probe results of a running container and acts on them.
+
+Probes aren't ticked. `probes` computes when a threshold is reached, and a timer is set for that instant. The
+timer is tagged with the container's attempt number, so any intervening change makes it stale.
+"""
+
+from simulation.containers.images.profiles import Behavior
+from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.container_timers import set_container_timer
+from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, spec_of
+from simulation.kube.kubelet.prober import probes
+from simulation.kube.kubelet.programs.web_server import serve_from_container
+from simulation.kube.kubelet.status.status_manager import start_event_series, sync_pod_status
+from simulation.kube.objects.pod import Container, Probe
+
+FAILS_FROM = 400
+"""The least HTTP status that fails a probe (pkg/probe/http/http.go)."""
+
+
+class Finding(Record):
+    """What a probe will find, and what is said when it fails."""
+
+    answers: probes.SuccessWindow
+    before: str
+    """Until the program answers."""
+    later: str
+    """Once it answers no more, or otherwise."""
+    is_error: bool = False
+    """Whether the probe couldn't be run at all. The only effect is an event."""
+
+
+def start_probes(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    container: Container,
+    behaviour: Behavior,
+    since: Instant | None = None,
+) -> None:
+    """Compute the probe results of a running container, and set a timer for each.
+
+    since: when probing first started. Defaults to now.
+    """
+    now, begins = cluster.now, cluster.now
+    first = now if since is None else since
+    for kind, probe in (
+        ("Startup", container.startup_probe),
+        ("Liveness", container.liveness_probe),
+    ):
+        if probe is None or (kind == "Startup" and since is not None and not each.is_starting):
+            continue
+        found = _found(cluster, kubelet, run, each, kind, probe, behaviour)
+        fails = probes.failure_threshold_at(probe, first, begins, found.answers)
+        fails = None if found.is_error else fails
+        _say_when_it_fails(cluster, run, each, kind, probe, (first, begins), found)
+        if kind == "Startup":
+            # The other two are held back until it has succeeded.
+            begins = probes.ready_at(probe, first, max(begins, found.answers.since))
+            begins = begins if begins < found.answers.until else probes.NEVER
+            fails = fails if begins >= probes.NEVER or (fails and fails < begins) else None
+            if each.is_starting and begins < probes.NEVER:
+                set_container_timer(
+                    cluster, kubelet, run, each, "kubelet/has-started", begins - now
+                )
+        if fails is not None:
+            data = (run.uid, each.name, each.attempt, kind)
+            cluster.timeline.at(fails, "kubelet/probe-failed", kubelet.node, data)
+    if container.readiness_probe is None:
+        each.ready = not each.is_starting
+        return
+    probe = container.readiness_probe
+    found = _found(cluster, kubelet, run, each, "Readiness", probe, behaviour)
+    _say_when_it_fails(cluster, run, each, "Readiness", probe, (first, begins), found)
+    _await_readiness(cluster, kubelet, run, each, probe, (first, begins), found.answers)
+
+
+def _found(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    kind: str,
+    probe: Probe,
+    behaviour: Behavior,
+) -> Finding:
+    """Return what a probe finds: what is known of the program, and of files that were written since."""
+    container, now = spec_of(run, each.name), cluster.now
+    error = probes.probe_error(container, probe, run.uid)
+    if error:
+        text = f"{kind} probe errored and resulted in unknown state: {error}"
+        return Finding(probes.SuccessWindow(), text, text, is_error=True)
+    answers = probes.success_window(container, probe, behaviour, each.started)
+    refused = probes.format_probe_failure(kind, container, probe, run.ip)
+    get, path = probe.http_get, probes.required_file(probe)
+    if path in each.written:
+        is_there = each.written[path] is not None
+        answers = probes.SuccessWindow(now) if is_there else probes.SuccessWindow(each.started, now)
+    elif get is not None and answers.since < probes.NEVER:
+        port = probes.probe_port(container, probe)
+        page = serve_from_container(cluster, kubelet, run, each, port, get.path or "/")
+        if page is not None and page.code >= FAILS_FROM:
+            return Finding(
+                probes.SuccessWindow(each.started, now),
+                refused,
+                probes.format_http_failure(kind, page.code),
+            )
+    failing = probes.format_http_failure(kind) if behaviour.fails_after is not None else refused
+    return Finding(answers, refused, failing)
+
+
+Span = tuple[Instant, Instant]
+"""When a probe came first, and from when on it is looked at."""
+
+
+def _say_when_it_fails(
+    cluster: KubeletCluster,
+    run: PodRun,
+    each: ContainerRun,
+    kind: str,
+    probe: Probe,
+    span: Span,
+    found: Finding,
+) -> None:
+    """Let every failure of a probe be an event, without an event of ours for each."""
+    before, later = probes.failure_series(probe, *span, found.answers)
+    for what, rhythm, text in ((kind, before, found.before), (f"{kind} later", later, found.later)):
+        if rhythm is not None and rhythm.first < probes.NEVER:
+            start_event_series(cluster, run, each.name, what, rhythm, "Unhealthy", text)
+
+
+def _await_readiness(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    probe: Probe,
+    span: Span,
+    answers: probes.SuccessWindow,
+) -> None:
+    now, (first, begins) = cluster.now, span
+    ready_at = probes.ready_at(probe, first, max(begins, answers.since))
+    if ready_at < min(answers.until, probes.NEVER):
+        set_container_timer(
+            cluster, kubelet, run, each, "kubelet/ready", max(begins, ready_at) - now
+        )
+    unready_at = probes.threshold_reached_at(
+        probe, first, max(begins, answers.until), probe.failure_threshold
+    )
+    if unready_at < probes.NEVER:
+        set_container_timer(cluster, kubelet, run, each, "kubelet/unready", unready_at - now)
+
+
+def mark_ready(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
+    """Handle a readiness probe reaching its success threshold."""
+    if each.stage == "running" and not each.ready:
+        each.ready = True
+        sync_pod_status(cluster, kubelet, run)
+
+
+def mark_not_ready(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> None:
+    """Handle a readiness probe reaching its failure threshold."""
+    if each.stage == "running":
+        each.ready = False
+        sync_pod_status(cluster, kubelet, run)

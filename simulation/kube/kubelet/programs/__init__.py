@@ -1,0 +1,1 @@
+"""Models of the programs in containers: how they start, serve, wait and exit."""

@@ -1,0 +1,93 @@
+"""Recovery of running containers after a kubelet outage or a change to their files."""
+
+from collections.abc import Mapping
+
+from simulation.kernel.units import Instant
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.container_timers import schedule_exit_detection
+from simulation.kube.kubelet.containers import (
+    FAILING_STAGES,
+    replace_if_outdated,
+    schedule_program_timers,
+    start_next_containers,
+    with_configured_ports,
+)
+from simulation.kube.kubelet.pod_state import (
+    ContainerRun,
+    KubeletState,
+    PodRun,
+    effective_spec,
+    spec_of,
+)
+from simulation.kube.kubelet.prober import worker
+from simulation.kube.kubelet.prober.probes import required_file
+from simulation.kube.kubelet.programs import wait_loops
+from simulation.kube.kubelet.programs.exits import apply_program_result
+from simulation.kube.kubelet.programs.web_server import is_web_server
+from simulation.kube.kubelet.restarts import schedule_restart, should_restart_container
+from simulation.kube.kubelet.status.status_manager import stop_event_series, sync_pod_status
+from simulation.kube.rules.container_process import infer_process
+
+
+def resume_containers(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+    """Resume managing a pod's containers after a kubelet outage.
+
+    Running containers keep running and are probed from now on. Exits during the outage are handled now, and
+    interrupted operations start over.
+    """
+    for each in run.runs():
+        if each.ended_at >= 0:
+            each.attempt += 1
+            schedule_exit_detection(cluster, kubelet, run, each)
+        elif each.stage == "running":
+            _rearm(cluster, kubelet, run, each)
+            replace_if_outdated(cluster, kubelet, run, each)
+        elif each.stage in UNDER_WAY:
+            each.attempt += 1
+            each.stage = "waiting"
+        elif each.stage in ("exited", "crash-backoff") and each.ended is not None:
+            if should_restart_container(run, each, each.ended.exit_code):
+                each.attempt += 1
+                schedule_restart(cluster, kubelet, run, each, each.ended.finished)
+    start_next_containers(cluster, kubelet, run)
+    sync_pod_status(cluster, kubelet, run)
+
+
+UNDER_WAY = ("pulling", "starting", *(each for each in FAILING_STAGES if each != "crash-backoff"))
+
+
+def on_files_written(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    writer: ContainerRun,
+    written: Mapping[str, str | None],
+) -> None:
+    """Recompute probe results after files were written in a container."""
+    for each in run.runs():
+        container = spec_of(run, each.name)
+        probes = (container.startup_probe, container.liveness_probe, container.readiness_probe)
+        known = [probe for probe in probes if probe is not None]
+        by_file = each is writer and any(required_file(probe) in written for probe in known)
+        by_page = any(probe.http_get for probe in known) and is_web_server(run, each)
+        if each.stage == "running" and each.ended_at < 0 and (by_file or by_page):
+            stop_event_series(cluster, run, each.name)
+            _rearm(cluster, kubelet, run, each, each.started)
+
+
+def _rearm(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    probed_since: Instant | None = None,
+) -> None:
+    """Set the timers of a container that runs, counted from when it was started."""
+    container = effective_spec(run, each)
+    usual = infer_process(container, cluster.dice)
+    behaviour = with_configured_ports(cluster, kubelet, run, each, usual)
+    each.attempt += 1
+    schedule_program_timers(cluster, kubelet, run, each, apply_program_result(each, behaviour))
+    if behaviour.waits is not None and each.wait is not None:
+        wait_loops.poll_once(cluster, kubelet, run, each, behaviour.waits)
+    worker.start_probes(cluster, kubelet, run, each, container, behaviour, probed_since)

@@ -1,0 +1,1 @@
+"""Static pods: pods that a kubelet runs from manifests on its disk."""

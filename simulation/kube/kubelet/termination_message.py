@@ -1,0 +1,33 @@
+"""Container termination messages. Follows kuberuntime_container.go."""
+
+from msgspec import UNSET
+
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.logs import generate_log_lines
+from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, spec_of
+from simulation.kube.limits import LAST_WORDS_BYTES_MAX
+from simulation.kube.objects.pod import Container
+
+LOG_LINES, LOG_BYTES = 80, 2048
+"""How much of the end of its log is taken instead."""
+
+
+def termination_message_path(container: Container) -> str:
+    """Return the file that a container's termination message is read from."""
+    return str(container.rest.get("terminationMessagePath") or "/dev/termination-log")
+
+
+def get_termination_message(
+    cluster: KubeletCluster, run: PodRun, each: ContainerRun, code: int
+) -> str:
+    """Return the message for the status of a container that has exited."""
+    if each.answer is not None and each.answer.trouble is not UNSET:
+        return each.answer.trouble
+    container = spec_of(run, each.name)
+    text = each.written.get(termination_message_path(container)) or ""
+    from_log = container.rest.get("terminationMessagePolicy") == "FallbackToLogsOnError"
+    if not text and from_log and code:
+        lines = generate_log_lines(cluster, run.pod, each.name, each.started, cluster.now, code)
+        text = "".join(f"{line.text}\n" for line in lines[-LOG_LINES:])
+        return text.encode()[-LOG_BYTES:].decode(errors="ignore")
+    return text.encode()[:LAST_WORDS_BYTES_MAX].decode(errors="ignore")

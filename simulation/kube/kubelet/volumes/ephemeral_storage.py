@@ -1,0 +1,163 @@
+"""Ephemeral storage: tracks what pods write to their node's disk and finds pods over their limits.
+
+Follows localStorageEviction in pkg/kubelet/eviction/eviction_manager.go. The kubelet sees usage with a delay.
+Volumes are measured every one to two minutes (--volume-stats-agg-period plus equal jitter), and containerd
+measures writable layers every 10 seconds.
+"""
+
+from typing import Any
+
+from simulation.formats import quantities
+from simulation.kernel.records import Record
+from simulation.kernel.units import MINUTE, SECOND, Bytes, Duration, Instant
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
+from simulation.kube.objects.meta import Resources
+from simulation.kube.rules import resource_list
+from simulation.machines.machine import Machine, process_key
+from simulation.shell.coreutils.dd import MARK, size_of
+
+EPHEMERAL_STORAGE = "ephemeral-storage"
+EVICTION_MONITORING_PERIOD: Duration = 10 * SECOND
+"""How often the eviction manager checks the node."""
+VOLUMES_COUNTED: Duration = 2 * MINUTE
+LAYERS_COUNTED: Duration = 10 * SECOND
+SYSTEM_DISK: Bytes = 2 * 1024**3
+"""What the operating system takes of a disk."""
+HOLDS_FILES = ("sandbox", "started", "stopping")
+
+
+class Excess(Record):
+    """That a pod has written more than it may."""
+
+    message: str
+    is_in_volumes: bool
+    """Whether that shows only when its volumes are counted."""
+
+
+def next_eviction_check(cluster: KubeletCluster, node: str, since: Instant) -> Instant:
+    """Return when a kubelet's eviction manager next checks the node."""
+    phase = cluster.dice.below(EVICTION_MONITORING_PERIOD, "kubelet eviction phase", node)
+    return since + EVICTION_MONITORING_PERIOD - (since - phase) % EVICTION_MONITORING_PERIOD
+
+
+def free_disk(machine: Machine, written: Bytes = 0) -> Bytes:
+    """Return how much of a machine's disk is free; written: by pods."""
+    used = SYSTEM_DISK + sum(machine.images.values()) + machine.filled + written
+    return max(0, machine.disk - used)
+
+
+def node_disk_usage(kubelet: KubeletState, machine: Machine) -> Bytes:
+    """Return how many bytes containers have written on a machine."""
+    there = [run for run in kubelet.pods.values() if run.stage in HOLDS_FILES]
+    return sum(map(size_of, machine.written.values())) + sum(map(pod_disk_usage, there))
+
+
+def pod_disk_usage(run: PodRun) -> Bytes:
+    """Return how much of its node's disk a pod uses."""
+    if not run.written and not any(each.written for each in run.runs()):
+        return 0
+    in_volumes = sum(
+        _in_volume(run, each["name"]) for each in _empty_dirs(run) if not _is_in_memory(each)
+    )
+    return in_volumes + sum(map(writable_layer_usage, run.runs()))
+
+
+def writable_layer_usage(each: ContainerRun) -> Bytes:
+    """Return how many bytes a container has written outside its volumes."""
+    return sum(size_of(text) for text in each.written.values() if text)
+
+
+def memory_volume_free_space(run: PodRun, machine: Machine, name: str) -> Bytes | None:
+    """Return the free space in a memory-backed volume, or None for any other volume."""
+    volume = next((each for each in _empty_dirs(run) if each["name"] == name), None)
+    if volume is None or not _is_in_memory(volume):
+        return None
+    limits = [
+        machine.memory,
+        int(resource_list.effective_pod_amounts(run.pod, "limits").get("memory", machine.memory)),
+    ]
+    limit = _limit_of(volume)
+    return max(0, min(*limits, limit or machine.memory) - _in_volume(run, name))
+
+
+def find_limit_violation(run: PodRun) -> Excess | None:
+    """Return the storage limit that a pod exceeds, or None if it is within its limits."""
+    for volume in _empty_dirs(run):
+        limit = _limit_of(volume)
+        if 0 < limit < _in_volume(run, volume["name"]):
+            size = quantities.canonicalize(volume["emptyDir"]["sizeLimit"])
+            text = f'Usage of EmptyDir volume "{volume["name"]}" exceeds the limit "{size}". '
+            return Excess(text, True)
+    most = resource_list.effective_pod_amounts(run.pod, "limits").get(EPHEMERAL_STORAGE)
+    if most is None:
+        return None
+    layers = sum(map(writable_layer_usage, run.runs()))
+    if pod_disk_usage(run) > most:
+        size = _printed([each.resources.limits for each in run.pod.spec.containers], int(most))
+        text = f"Pod ephemeral local storage usage exceeds the total limit of containers {size}. "
+        return Excess(text, layers <= most)
+    for container in run.pod.spec.containers:
+        limit = container.resources.limits.ephemeral_storage or 0
+        if 0 < limit < writable_layer_usage(run.containers[container.name]):
+            size = _printed([container.resources.limits], limit)
+            text = (
+                f'Container {container.name} exceeded its local ephemeral storage limit "{size}". '
+            )
+            return Excess(text, False)
+    return None
+
+
+def schedule_usage_check(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:
+    """Schedule the check at which the kubelet notices a pod's writes."""
+    machine, node = cluster.machines[kubelet.node], kubelet.node
+    known = (*run.written.values(), *machine.written.values())
+    layers = (text for each in run.runs() for text in each.written.values() if text)
+    if any(text.startswith(MARK) for text in (*known, *layers)):
+        due = next_eviction_check(cluster, node, cluster.now)
+        cluster.timeline.at(due, "kubelet/disk-fills", node, (run.uid, False))
+    too_much = find_limit_violation(run)
+    if too_much is not None:
+        period = VOLUMES_COUNTED if too_much.is_in_volumes else LAYERS_COUNTED
+        counted = cluster.now + cluster.dice.below(period, "storage counted", run.uid)
+        due = next_eviction_check(cluster, node, counted)
+        cluster.timeline.at(due, "kubelet/disk-fills", node, (run.uid, True))
+
+
+def charge_volume_memory(
+    cluster: KubeletCluster,
+    kubelet: KubeletState,
+    run: PodRun,
+    each: ContainerRun,
+    volume: str,
+    grown: Bytes,
+) -> None:
+    """Count writes to a memory-backed volume toward the container's memory, as the kernel does."""
+    machine = cluster.machines[kubelet.node]
+    process = machine.processes.get(process_key(run.uid, each.name))
+    if grown and process is not None and memory_volume_free_space(run, machine, volume) is not None:
+        process.memory = max(0, process.memory + grown)
+        cluster.memory_taken(kubelet.node, run.uid)
+
+
+def _empty_dirs(run: PodRun) -> list[dict[str, Any]]:
+    return [each for each in run.pod.spec.rest.get("volumes") or () if "emptyDir" in each]
+
+
+def _is_in_memory(volume: dict[str, Any]) -> bool:
+    return (volume["emptyDir"] or {}).get("medium") == "Memory"
+
+
+def _limit_of(volume: dict[str, Any]) -> Bytes:
+    return quantities.int_value((volume["emptyDir"] or {}).get("sizeLimit") or 0)
+
+
+def _in_volume(run: PodRun, name: str) -> Bytes:
+    return sum(size_of(text) for path, text in run.written.items() if path.startswith(f"/{name}/"))
+
+
+def _printed(limits: list[Resources], amount: Bytes) -> str:
+    """Return an amount in the family of suffixes in which the first one was written."""
+    if any(EPHEMERAL_STORAGE in each.written for each in limits):
+        return quantities.format_decimal_si(amount)
+    return quantities.format_binary_si(amount)

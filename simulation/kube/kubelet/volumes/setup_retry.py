@@ -1,0 +1,105 @@
+"""Setup retries for pods and containers blocked by a missing ConfigMap, Secret, volume or host path.
+
+The kubelet retries a volume after half a second, doubling up to two minutes, and a container every 10 to 15
+seconds. Failed retries aren't scheduled: once the kubelet sees the missing object, only its next retry
+becomes an event. Follows pkg/util/goroutinemap/exponentialbackoff and the kubelet's backOffPeriod.
+"""
+
+from simulation.kernel.units import MILLISECOND, SECOND, Instant
+from simulation.kube.kubelet import security_context
+from simulation.kube.kubelet.cluster import KubeletCluster
+from simulation.kube.kubelet.pod_state import (
+    ContainerRun,
+    KubeletState,
+    PodRun,
+    record_start_failure,
+    spec_of,
+)
+from simulation.kube.kubelet.status.status_manager import start_event_series, stop_event_series
+from simulation.kube.kubelet.volumes import host_path, references
+from simulation.kube.store.events import Recurrence
+
+MOUNT_FIRST = 500 * MILLISECOND
+MOUNT_LIMIT = 122 * SECOND
+START_AGAIN = (10 * SECOND, 15 * SECOND)
+"""backOffPeriod with its jitter of a half."""
+
+
+def block_on_volume_error(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> bool:
+    """Return whether a volume blocks a pod from starting. If so, start a repeating warning event."""
+    run.held_since = -1
+    if not references.has_references(run.pod) and not host_path.requires_host_paths(run.pod):
+        return False
+    text = _volume_trouble(cluster, kubelet, run)
+    if not text:
+        return False
+    run.held_since = cluster.now
+    start_event_series(cluster, run, "", "mount", _mounts(run.held_since), "FailedMount", text)
+    return True
+
+
+def block_on_config_error(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> bool:
+    """Return whether a container's environment can't be built. If so, record the error and start a repeating
+    event.
+    """
+    trouble = _environment_trouble(cluster, kubelet, run, each)
+    if not trouble:
+        return False
+    each.attempt += 1
+    each.held_since = cluster.now
+    record_start_failure(each, "config-error", trouble)
+    text = f"Error: {trouble}"
+    start_event_series(
+        cluster, run, each.name, "config", _starts(cluster, run, each), "Failed", text
+    )
+    return True
+
+
+def schedule_setup_retries(cluster: KubeletCluster, kubelet: KubeletState) -> None:
+    """Schedule the retries that will succeed now that the kubelet has seen new ConfigMaps or Secrets."""
+    for run in kubelet.pods.values():
+        is_held = run.held_since >= 0 and run.stage == "admitted"
+        if is_held and not _volume_trouble(cluster, kubelet, run):
+            stop_event_series(cluster, run)
+            due = _mounts(run.held_since).next_after(cluster.now)
+            data = (run.uid, "", run.attempt)
+            cluster.timeline.at(due, "kubelet/mount-again", kubelet.node, data)
+        for each in run.runs():
+            is_held = each.stage == "config-error"
+            if is_held and not _environment_trouble(cluster, kubelet, run, each):
+                stop_event_series(cluster, run, each.name)
+                due = _starts(cluster, run, each).next_after(cluster.now)
+                data = (run.uid, each.name, each.attempt)
+                cluster.timeline.at(due, "kubelet/configure-again", kubelet.node, data)
+
+
+def _volume_trouble(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> str:
+    view = cluster.watches.view(cluster, kubelet.node)
+    machine = cluster.machines[kubelet.node]
+    return references.check_volume_references(view, run.pod) or host_path.check_host_paths(
+        machine, kubelet, run.pod
+    )
+
+
+def _environment_trouble(
+    cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
+) -> str:
+    container = spec_of(run, each.name)
+    forbidden = security_context.verify_run_as_non_root(run.pod, container)
+    if forbidden:
+        return forbidden
+    if not references.has_references(run.pod, container):
+        return ""
+    view = cluster.watches.view(cluster, kubelet.node)
+    return references.check_env_references(view, run.pod, container)
+
+
+def _mounts(since: Instant) -> Recurrence:
+    return Recurrence(since, MOUNT_FIRST, MOUNT_LIMIT)
+
+
+def _starts(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> Recurrence:
+    period = cluster.dice.between(*START_AGAIN, "configured again", run.uid, each.name)
+    return Recurrence(each.held_since, period)

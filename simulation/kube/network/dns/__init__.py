@@ -1,0 +1,1 @@
+"""Cluster DNS: pod resolver configuration, CoreDNS and external names."""

@@ -1,0 +1,84 @@
+"""CORS in ingress-nginx: allowed origins and response headers.
+
+Follows internal/ingress/annotations/cors/main.go and the CORS template in nginx.tmpl.
+"""
+
+import re
+
+from simulation.kernel.records import Record
+from simulation.kube.network.ingress.annotations.parser import Annotations
+
+ANY = "*"
+METHODS = "GET, PUT, POST, DELETE, PATCH, OPTIONS"
+HEADERS = (
+    "DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,"
+    "Range,Authorization"
+)
+MAX_AGE = 1_728_000
+"""How long a browser may remember the answer to a preflight, in seconds."""
+
+ORIGIN = re.compile(r"([a-z]+://(\*\.)?[A-Za-z0-9.-]*(:[0-9]+)?|null)?")
+BARE_ORIGIN = re.compile(r"(\*\.)?[A-Za-z0-9.-]*(:[0-9]+)?")
+"""What passes the annotation's check, and is left out when it is read."""
+METHOD_LIST = re.compile(r"[A-Za-z]+((, ?| )[A-Za-z]+)*,? ?")
+HEADER_LIST = re.compile(r"[A-Za-z0-9_, -]+")
+EXPOSED_LIST = re.compile(r"([A-Za-z0-9_-]+|\*)((, ?| )([A-Za-z0-9_-]+|\*))*,? ?")
+
+
+class CorsConfig(Record):
+    """The CORS settings of an Ingress."""
+
+    origins: tuple[str, ...] = (ANY,)
+    """None of them: nobody is allowed."""
+    methods: str = METHODS
+    headers: str = HEADERS
+    credentials: bool = True
+    exposed: str = ""
+    max_age: int = MAX_AGE
+
+
+def parse_cors(given: Annotations) -> CorsConfig | None:
+    """Return the CORS settings of an Ingress, or None if it has none."""
+    if not given.flag("enable-cors"):
+        return None
+    return CorsConfig(
+        _origins(given.text("cors-allow-origin")),
+        given.listed("cors-allow-methods", METHOD_LIST, METHODS),
+        given.listed("cors-allow-headers", HEADER_LIST, HEADERS),
+        given.flag("cors-allow-credentials", True),
+        given.listed("cors-expose-headers", EXPOSED_LIST, ""),
+        given.number("cors-max-age", MAX_AGE),
+    )
+
+
+def _origins(text: str) -> tuple[str, ...]:
+    """Return the origins of a list; one that makes no sense opens it to all, as does a star."""
+    given = [each.strip() for each in text.split(",")]
+    if ANY in given or not text:
+        return (ANY,)
+    if not all(ORIGIN.fullmatch(each) or BARE_ORIGIN.fullmatch(each) for each in given):
+        return (ANY,)
+    return tuple(each for each in given if each and ORIGIN.fullmatch(each))
+
+
+def build_cors_headers(cors: CorsConfig, origin: str) -> dict[str, str]:
+    """Return the response headers for an origin. An origin that isn't allowed gets none."""
+    if ANY in cors.origins:
+        origin = ANY
+    elif not origin or not any(_is_meant(each, origin) for each in cors.origins):
+        return {}
+    found = {
+        "Access-Control-Allow-Origin": origin,
+        "Access-Control-Allow-Credentials": "true" if cors.credentials else "",
+        "Access-Control-Allow-Methods": cors.methods,
+        "Access-Control-Allow-Headers": cors.headers,
+        "Access-Control-Expose-Headers": cors.exposed,
+        "Access-Control-Max-Age": str(cors.max_age),
+    }
+    return {name: text for name, text in found.items() if text}
+
+
+def _is_meant(allowed: str, origin: str) -> bool:
+    """Tell whether an origin is one that is allowed; a star stands for one label (buildOriginRegex)."""
+    pattern = re.escape(allowed).replace(r"\*", "[A-Za-z0-9-]+", 1)
+    return re.search(f"{pattern}$", origin, re.IGNORECASE) is not None

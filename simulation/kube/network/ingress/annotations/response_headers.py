@@ -1,0 +1,56 @@
+"""Response headers that ingress-nginx adds: custom headers from a ConfigMap, and its cookie's attributes."""
+
+import re
+from collections.abc import Callable, Mapping
+from typing import NamedTuple
+
+from simulation.kube.network.ingress.annotations.parser import Annotations
+from simulation.kube.objects.config import ConfigMap, Secret
+
+HEADER_NAME = re.compile(r"[a-zA-Z0-9_-]+")
+
+
+class AnnotationResolver(NamedTuple):
+    """Looks up the objects that annotations name as "namespace/name", and holds the controller's settings."""
+
+    secret: Callable[[str], Secret | None]
+    config: Callable[[str], ConfigMap | None]
+    settings: Mapping[str, str]
+    """The ConfigMap of the controller."""
+
+
+def parse_custom_headers(
+    given: Annotations, sources: AnnotationResolver
+) -> tuple[str, dict[str, str]]:
+    """Return (error that rejects every request, response headers). Follows annotations/customheaders."""
+    name = given.text("custom-headers")
+    if not name:
+        return "", {}
+    found = sources.config(name)
+    if found is None:
+        return f'unable to find configMap "{name}"', {}
+    allowed = sources.settings.get("global-allowed-response-headers", "").split(",")
+    for header in found.data:
+        if not HEADER_NAME.fullmatch(header):
+            return "invalid header name in configmap", {}
+        if header not in (each.strip() for each in allowed):
+            return (
+                f"header {header} is not allowed, defined allowed headers inside "
+                f"global-allowed-response-headers [{' '.join(filter(None, allowed))}]"
+            ), {}
+    return "", dict(found.data)
+
+
+def cookie_attributes(given: Annotations) -> str:
+    """Return the attributes of the cookie, in the order of lua-resty-cookie."""
+    domain = given.text("session-cookie-domain")
+    age, site = given.number("session-cookie-max-age"), given.text("session-cookie-samesite")
+    parts = (
+        f"Max-Age={age}" if age else "",
+        f"Domain={domain}" if domain else "",
+        f"Path={given.text('session-cookie-path') or '/'}",
+        "Secure" if given.flag("session-cookie-secure") else "",
+        "HttpOnly",
+        f"SameSite={site}" if site else "",
+    )
+    return "; ".join(filter(None, parts))

@@ -1,0 +1,39 @@
+"""Regular expression paths and rewrite targets."""
+
+import re
+
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern
+from simulation.formats.regex_captures import Program, compile_pattern, search
+
+PLACEHOLDER = re.compile(r"\$(?:\{(\w+)\}|([0-9])|([a-z_]+))")
+
+
+def compile_path(path: str) -> Program:
+    """Return a path as nginx matches it; raise Invalid or Unsupported."""
+    return compile_pattern(f"^{path}", ignore_case=True)
+
+
+def matches_path(path: str, request: str) -> bool:
+    """Return whether a request path matches a regular expression. An invalid expression matches nothing."""
+    try:
+        return search(f"^{path}", request, ignore_case=True).groups is not None
+    except (InvalidPattern, UnsupportedPattern):
+        return False
+
+
+def rewrite_path(path: str, target: str, request: str, variables: dict[str, str]) -> str:
+    """Return the path that is sent to the endpoint, like nginx's `rewrite "(?i)PATH" TARGET break`."""
+    try:
+        groups = search(path, request, ignore_case=True).groups
+    except (InvalidPattern, UnsupportedPattern):
+        return request
+    if groups is None:
+        return request
+
+    def put(found: re.Match[str]) -> str:
+        name = found[1] or found[2] or found[3]
+        if name.isdigit():
+            return groups[int(name)] if int(name) < len(groups) else ""
+        return variables.get(name, "")
+
+    return PLACEHOLDER.sub(put, target)

@@ -1,0 +1,143 @@
+"""Supported ingress-nginx annotations, and warnings about the others.
+
+The names come from docs/user-guide/nginx-configuration/annotations-risk.md. A learner who sets an
+annotation that the lab ignores needs a warning, because a real controller would act on it.
+"""
+
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern
+from simulation.kernel.messages import message
+from simulation.kube.network.ingress.annotations.parser import FALSE, INTEGER_PATTERN, PREFIX, TRUE
+from simulation.kube.network.ingress.annotations.rewrite import compile_path
+from simulation.kube.objects.service import Ingress
+
+
+def _words(text: str) -> tuple[str, ...]:
+    return tuple(text.split())
+
+
+SWITCHES = _words(
+    """
+    canary cors-allow-credentials enable-cors force-ssl-redirect
+    from-to-www-redirect preserve-trailing-slash service-upstream
+    session-cookie-secure ssl-redirect use-regex
+    """
+)
+NUMBERS = _words(
+    """
+    canary-weight canary-weight-total cors-max-age limit-burst-multiplier
+    limit-connections limit-rpm limit-rps permanent-redirect-code
+    proxy-connect-timeout proxy-next-upstream-tries proxy-read-timeout
+    session-cookie-expires session-cookie-max-age temporal-redirect-code
+    """
+)
+FOLLOWED = (
+    *SWITCHES,
+    *NUMBERS,
+    *_words(
+        """
+        affinity allowlist-source-range app-root auth-realm auth-secret auth-secret-type
+        auth-signin auth-type auth-url canary-by-cookie canary-by-header
+        canary-by-header-pattern canary-by-header-value cors-allow-headers
+        cors-allow-methods cors-allow-origin cors-expose-headers custom-headers
+        custom-http-errors default-backend denylist-source-range limit-allowlist
+        limit-whitelist permanent-redirect proxy-next-upstream rewrite-target satisfy
+        server-alias session-cookie-domain session-cookie-name session-cookie-path
+        session-cookie-samesite temporal-redirect upstream-hash-by
+        whitelist-source-range
+        """
+    ),
+)
+"""What a lab does as ingress-nginx does it."""
+
+WITHOUT_EFFECT = _words(
+    """
+    affinity-canary-behavior affinity-mode auth-always-set-cookie
+    auth-cache-duration auth-cache-key auth-keepalive auth-keepalive-requests
+    auth-keepalive-share-vars auth-keepalive-timeout auth-method
+    auth-proxy-set-headers auth-request-redirect auth-response-headers
+    backend-protocol client-body-buffer-size connection-proxy-header
+    enable-access-log enable-global-auth enable-rewrite-log http2-push-preload
+    limit-rate limit-rate-after load-balance proxy-body-size proxy-buffer-size
+    proxy-buffering proxy-buffers-number proxy-busy-buffers-size proxy-http-version
+    proxy-max-temp-file-size proxy-next-upstream-timeout proxy-request-buffering
+    proxy-send-timeout session-cookie-change-on-failure
+    session-cookie-conditional-samesite-none ssl-ciphers
+    ssl-prefer-server-ciphers upstream-vhost x-forwarded-prefix
+    """
+)
+"""What changes nothing that can be seen here: requests carry no bodies, and programs look at no headers."""
+
+SNIPPETS = _words(
+    """
+    auth-snippet configuration-snippet modsecurity-snippet server-snippet stream-snippet
+    """
+)
+
+PASSTHROUGH = "ssl-passthrough"
+
+ELSEWHERE = _words(
+    """
+    auth-signin-redirect-param auth-tls-error-page auth-tls-match-cn
+    auth-tls-pass-certificate-to-upstream auth-tls-secret auth-tls-verify-client
+    auth-tls-verify-depth disable-proxy-intercept-errors enable-modsecurity
+    enable-opentelemetry enable-owasp-core-rules fastcgi-index
+    fastcgi-params-configmap global-rate-limit global-rate-limit-ignored-cidrs
+    global-rate-limit-key global-rate-limit-window mirror-host mirror-request-body
+    mirror-target modsecurity-transaction-id opentelemetry-operation-name
+    opentelemetry-trust-incoming-span proxy-cookie-domain proxy-cookie-path
+    proxy-redirect-from proxy-redirect-to proxy-ssl-ciphers proxy-ssl-name
+    proxy-ssl-protocols proxy-ssl-secret proxy-ssl-server-name proxy-ssl-verify
+    proxy-ssl-verify-depth relative-redirects
+    upstream-hash-by-subset upstream-hash-by-subset-size use-port-in-redirects
+    """
+)
+"""What is real and not simulated."""
+
+
+def check_annotations(ingress: Ingress) -> list[str]:
+    """Return warnings about the annotations of an Ingress that ingress-nginx serves."""
+    given = {
+        name.removeprefix(PREFIX): value
+        for name, value in sorted(ingress.metadata.annotations.items())
+        if name.startswith(PREFIX)
+    }
+    said = []
+    for names, key in (
+        ([name for name in given if name in ELSEWHERE], "note-annotations-not-simulated"),
+        ([name for name in given if name in SNIPPETS], "note-annotations-snippets"),
+        ([name for name in given if name == PASSTHROUGH], "note-annotations-passthrough"),
+        ([name for name in given if not _is_known(name)], "note-annotations-unknown"),
+    ):
+        if names:
+            said.append(message(key, names=", ".join(PREFIX + name for name in names)))
+    for name, value in given.items():
+        is_wrong = (name in SWITCHES and value not in (*TRUE, *FALSE)) or (
+            name in NUMBERS and not INTEGER_PATTERN.fullmatch(value)
+        )
+        if is_wrong:
+            key = (
+                "note-annotation-not-boolean" if name in SWITCHES else "note-annotation-not-number"
+            )
+            said.append(message(key, name=PREFIX + name, value=value))
+    return said + _patterns(ingress, given)
+
+
+def _is_known(name: str) -> bool:
+    known = (FOLLOWED, WITHOUT_EFFECT, SNIPPETS, (PASSTHROUGH,), ELSEWHERE)
+    return any(name in each for each in known)
+
+
+def _patterns(ingress: Ingress, given: dict[str, str]) -> list[str]:
+    """Return what is wrong with the paths of an Ingress that are regular expressions."""
+    if not {"use-regex", "rewrite-target"} & given.keys():
+        return []
+    said = []
+    paths = [path.path for rule in ingress.spec.rules if rule.http for path in rule.http.paths]
+    for path in paths:
+        try:
+            compile_path(path)
+        except InvalidPattern as problem:
+            said.append(message("note-path-invalid", path=path, problem=problem))
+        except UnsupportedPattern:
+            said.append(message("note-path-unsupported", path=path))
+    return said

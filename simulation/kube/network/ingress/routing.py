@@ -1,0 +1,128 @@
+"""Ingress routing: picks the backend for a request.
+
+Follows the Ingress documentation and ingress-nginx. Hosts are matched first (exact, then wildcard, then
+any), and then paths (longest first, Exact before Prefix). If two rules are the same, the first wins. If any
+rule of a host uses a regular expression or a rewrite, all of its paths are matched as regular expressions,
+longest first (docs/user-guide/ingress-path-matching.md).
+"""
+
+from collections.abc import Iterable
+
+from simulation.kernel.records import Record
+from simulation.kube.limits import PATTERNS_MAX
+from simulation.kube.network.ingress.annotations.options import DEFAULT_OPTIONS, Canary, Options
+from simulation.kube.network.ingress.annotations.rewrite import matches_path
+from simulation.kube.objects.service import Ingress, IngressClass
+
+LOAD_BALANCER_ADDRESS = "203.0.113.10"
+"""Where users find the balancer in front of the ingress controllers; from a block that RFC 5737
+keeps for examples."""
+
+CONTROLLER = "k8s.io/ingress-nginx"
+DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class"
+CLASS_ANNOTATION = "kubernetes.io/ingress.class"
+CLASS_NAME = "nginx"
+"""What that annotation, which is older than classes, says of Ingresses for ingress-nginx."""
+
+EXACT = "Exact"
+PREFIX = "Prefix"
+
+
+class RouteRule(Record):
+    """A host and path, and the backend they route to."""
+
+    host: str
+    path: str
+    path_type: str
+    backend: str
+    """Empty where ingress-nginx answers itself: 404."""
+    default: bool = False
+    """Taken when no other rule of its host matches."""
+    options: Options = DEFAULT_OPTIONS
+    canary: Canary | None = None
+    ingress: str = ""
+    """Where it stands, "namespace/name"."""
+    scheme: str = ""
+    """http or https; empty for both."""
+
+
+def is_served(classes: Iterable[IngressClass], ingress: Ingress) -> bool:
+    """Tell whether ingress-nginx serves an Ingress: by its class, or by the older annotation.
+
+    Follows GetIngressClass of internal/ingress/controller/store/store.go. An Ingress of a lab that is
+    older than its API server's defaults has neither, and is served if its class would be the default.
+    """
+    served = [each for each in classes if each.spec.controller == CONTROLLER]
+    name = ingress.spec.ingress_class_name
+    if name is not None:
+        return any(each.metadata.name == name for each in served)
+    if CLASS_ANNOTATION in ingress.metadata.annotations:
+        return ingress.metadata.annotations[CLASS_ANNOTATION] == CLASS_NAME
+    return any(each.metadata.annotations.get(DEFAULT_CLASS) == "true" for each in served)
+
+
+def elements(path: str) -> list[str]:
+    """Split a path; trailing slashes do not count."""
+    return path.rstrip("/").split("/")
+
+
+def path_matches(rule: str, path_type: str, request: str) -> bool:
+    """Tell whether a rule's path means a request's path."""
+    if path_type == EXACT:
+        return rule == request
+    wanted = elements(rule or "/")
+    if path_type == PREFIX:
+        return elements(request)[: len(wanted)] == wanted
+    return request.startswith(rule or "/")
+
+
+def host_rank(rule: str, request: str) -> int:
+    """Return how well a rule's host fits: 3 exactly, 2 by wildcard, 1 any host, 0 not at all."""
+    request = request.lower().split(":")[0]
+    rule = rule.lower()
+    if not rule:
+        return 1
+    if rule == request:
+        return 3
+    if rule.startswith("*."):
+        label, _, domain = request.partition(".")
+        return 2 if label and domain == rule[2:] else 0
+    return 0
+
+
+def _order(rule: RouteRule, host: str) -> tuple[int, int, bool]:
+    length = len(rule.path.rstrip("/"))
+    return host_rank(rule.host, host), length, rule.path_type == EXACT
+
+
+def match_rule(rules: list[RouteRule], host: str, path: str) -> RouteRule | None:
+    """Return the rule that matches a request, or None."""
+    best_host = max((host_rank(each.host, host) for each in rules), default=0)
+    server = [each for each in rules if host_rank(each.host, host) == best_host > 0]
+    named = [each for each in server if not each.default]
+    if any(uses_regex(each) for each in named):
+        found = _first_met(named, path)
+    else:
+        meant = [each for each in named if path_matches(each.path, each.path_type, path)]
+        found = max(meant, key=lambda each: _order(each, host), default=None)
+    found = found or next((each for each in server if each.default), None)
+    return found if found is not None and found.backend else None
+
+
+def uses_regex(rule: RouteRule) -> bool:
+    """Return whether a rule turns all paths of its host into regular expressions."""
+    options = rule.options
+    return options.use_regex or options.rewrite_target not in ("", rule.path)
+
+
+def _first_met(server: list[RouteRule], path: str) -> RouteRule | None:
+    """Return the first of a host's locations that a path meets, the longest expression first."""
+    exact = [each.path for each in server if each.path_type == EXACT]
+    ordered = sorted(server, key=lambda each: each.path, reverse=True)
+    ordered.sort(key=lambda each: len(each.path), reverse=True)
+    for each in ordered[:PATTERNS_MAX]:
+        # A plain prefix beside an exact path of the same text keeps what lies below it.
+        is_below = each.path_type == PREFIX and each.path in exact and not uses_regex(each)
+        if matches_path(each.path.rstrip("/") + "/" if is_below else each.path, path):
+            return each
+    return None

@@ -1,0 +1,134 @@
+"""Ingress controller routing tables: the rules, endpoints and certificates derived from a view."""
+
+from simulation.kernel.records import Record
+from simulation.kube.network.ingress import gateways
+from simulation.kube.network.ingress.certificates import Certificate
+from simulation.kube.network.ingress.ingresses import (
+    build_ingress_certificates,
+    build_ingress_rules,
+    list_served_ingresses,
+)
+from simulation.kube.network.ingress.routing import RouteRule
+from simulation.kube.objects.service import Service
+from simulation.kube.store.indexes import SLICES_BY_SERVICE
+from simulation.kube.store.view import View
+
+
+class UpstreamServer(Record):
+    """One pod behind a Service, as the ingress controller knows it."""
+
+    pod: str
+    """Empty if no EndpointSlice says whose address it is."""
+    ip: str
+    """Of a Service of type ExternalName its name."""
+    port: int
+    is_name: bool = False
+
+
+HTTP_PORT = 80
+RULING = (
+    *("ConfigMap", "Gateway", "GatewayClass", "HTTPRoute", "Ingress", "IngressClass", "Secret"),
+    "Service",
+)
+"""Kinds of which a change may be one of the rules."""
+
+SourceVersions = tuple[object, ...]
+"""Versions of all that tables are read from."""
+
+
+class IngressTables(Record):
+    """Everything an ingress controller needs: rules and endpoints."""
+
+    rules: tuple[RouteRule, ...] = ()
+    """Backends are "namespace/service:port"."""
+    peers: dict[str, tuple[UpstreamServer, ...]] = {}
+    """By "namespace/service:port", of the Services that some rule leads to."""
+    certificates: dict[str, Certificate] = {}
+    """By the hosts that are served over TLS."""
+
+
+def build_ingress_tables(view: View) -> IngressTables:
+    """Build the routing tables from a view."""
+    ingresses = list_served_ingresses(view)
+    rules = (*build_ingress_rules(view, ingresses), *gateways.build_gateway_rules(view))
+    certificates = {
+        **gateways.build_gateway_certificates(view),
+        **build_ingress_certificates(view, ingresses),
+    }
+    return IngressTables(rules, _peers(view, rules), certificates)
+
+
+def source_versions(view: View, tables: IngressTables) -> SourceVersions | None:
+    """Return the current versions of the objects that these tables depend on, or None if they are unknown."""
+    ruling = tuple(view.changed_at(kind) for kind in RULING)
+    if None in ruling:
+        return None
+    slices = (
+        (each.metadata.name, each.metadata.resource_version)
+        for service in _services(tables.rules)
+        for each in view.by(SLICES_BY_SERVICE, service)
+    )
+    return (*ruling, *slices)
+
+
+def _services(rules: tuple[RouteRule, ...]) -> list[str]:
+    return sorted({each.partition(":")[0] for rule in rules for each in backends_of(rule)})
+
+
+def backends_of(rule: RouteRule) -> list[str]:
+    """Return every Service port that a rule may lead to, "namespace/service:port"."""
+    others = (rule.canary.backend if rule.canary else "", rule.options.default_backend)
+    return [each for each in (rule.backend, *others) if each]
+
+
+def _peers(view: View, rules: tuple[RouteRule, ...]) -> dict[str, tuple[UpstreamServer, ...]]:
+    found: dict[str, tuple[UpstreamServer, ...]] = {}
+    for key in _services(rules):
+        service = view.get(Service, key)
+        if service is None:
+            continue
+        if service.spec.external_name:
+            found |= _named(service, [e for rule in rules for e in backends_of(rule)], key)
+            continue
+        slices = view.by(SLICES_BY_SERVICE, key)
+        for port in service.spec.ports:
+            peers = tuple(
+                UpstreamServer(f"{to.namespace}/{to.name}" if to else "", e.addresses[0], number)
+                for each in slices
+                for number in [_number(each.ports, port.name)]
+                for e in each.endpoints
+                for to in (e.target_ref,)
+                if e.conditions.ready is not False and number
+            )
+            # An annotation names a Service without a port: its first one is meant.
+            found.setdefault(key, peers)
+            found[f"{key}:{port.port}"] = peers
+            if port.name:
+                found[f"{key}:{port.name}"] = peers
+    return found
+
+
+def _named(
+    service: Service, backends: list[str], key: str
+) -> dict[str, tuple[UpstreamServer, ...]]:
+    """Return the name that an ExternalName stands for, at each port that some rule leads to.
+
+    The Service need not list the port (externalNamePorts of internal/ingress/controller/controller.go).
+    """
+    found: dict[str, tuple[UpstreamServer, ...]] = {}
+    for backend in backends:
+        at, _, port = backend.partition(":")
+        if at != key:
+            continue
+        listed = [each for each in service.spec.ports if port in (str(each.port), each.name)]
+        target = listed[0].target_port if listed else port
+        number = int(target or 0) if str(target).isdecimal() else HTTP_PORT
+        found[backend] = (UpstreamServer("", service.spec.external_name, number, is_name=True),)
+    return found
+
+
+def _number(ports: tuple, name: str) -> int:
+    for port in ports:
+        if port.name == name and port.port:
+            return int(port.port)
+    return 0

@@ -1,0 +1,1 @@
+"""metrics-server and the metrics APIs."""

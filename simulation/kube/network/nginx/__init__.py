@@ -1,0 +1,1 @@
+"""Data plane of the ingress controller: rate limits, authentication and proxying to upstreams."""

@@ -1,0 +1,40 @@
+"""Resolves an ingress controller's upstream to endpoints, by IP address or by DNS name."""
+
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.dns import resolver
+from simulation.kube.network.endpoints import resolve_target
+from simulation.kube.network.flows import Target
+from simulation.kube.network.ingress.tables import IngressTables, UpstreamServer
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.proxy_cache import get_service_map
+from simulation.kube.objects.pod import Pod
+
+
+def resolve_upstream_targets(
+    cluster: NetworkCluster, controller: Pod, tables: IngressTables, backend: str
+) -> tuple[Target, ...]:
+    """Return the endpoints that an ingress controller knows for a Service port."""
+    guard, machine = PacketFilter(cluster, controller), controller.spec.node_name
+    return tuple(
+        resolve_target(cluster, machine, each.pod, each.ip, each.port, guard)
+        for peer in tables.peers.get(backend, ())
+        for each in (_named(cluster, controller, peer) if peer.is_name else (peer,))
+    )
+
+
+def _named(
+    cluster: NetworkCluster, controller: Pod, peer: UpstreamServer
+) -> tuple[UpstreamServer, ...]:
+    """Return what a name leads to: what it stands for, and behind the address of a Service its pods."""
+    found: list[UpstreamServer] = []
+    services = get_service_map(cluster, controller.spec.node_name)
+    for address in resolver.lookup(cluster, controller, peer.ip).addresses:
+        at = services.at(address)
+        if at is None:
+            found.append(UpstreamServer("", address, peer.port))
+            continue
+        ports = [port for port in at[1].ports if port.number == peer.port]
+        found += [
+            UpstreamServer(each.pod, each.ip, each.port) for port in ports for each in port.backends
+        ]
+    return tuple(found)

@@ -1,0 +1,70 @@
+"""kube-proxy's HTTP endpoints: proxy mode, health and Service health checks.
+
+Follows cmd/kube-proxy/app/server.go and pkg/proxy/healthcheck. For a Service with externalTrafficPolicy
+Local, external load balancers check the healthCheckNodePort and send traffic to the nodes that respond with
+200.
+"""
+
+import json
+
+from simulation.containers.images.web_servers import WebResponse
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.proxy_cache import get_service_map
+from simulation.kube.network.services import count_local_endpoints
+from simulation.kube.objects.pod import Pod
+from simulation.kube.store.indexes import SLICES_BY_SERVICE
+
+KUBE_PROXY_POD_PREFIX = "kube-system/kube-proxy-"
+METRICS_PORT, HEALTH_PORT = 10249, 10256
+"""The first listens on 127.0.0.1 alone."""
+OK, NOT_FOUND, UNAVAILABLE = 200, 404, 503
+JSON = {"Content-Type": "application/json", "X-Content-Type-Options": "nosniff"}
+TEXT = {"Content-Type": "text/plain; charset=utf-8"}
+
+
+def find_listening_proxy(
+    cluster: NetworkCluster, machine: str, port: int, is_loopback: bool
+) -> str:
+    """Return a machine's kube-proxy if it listens on a port, or else an empty string."""
+    processes = cluster.machines[machine].processes.values()
+    name = next(
+        (
+            each.owner_name
+            for each in processes
+            if each.owner_name.startswith(KUBE_PROXY_POD_PREFIX)
+        ),
+        "",
+    )
+    is_own = port == HEALTH_PORT or (port == METRICS_PORT and is_loopback)
+    is_known = is_own or get_service_map(cluster, machine).checked_at(port) is not None
+    return name if is_known else ""
+
+
+def serve_proxy_path(cluster: NetworkCluster, pod: Pod, port: int, path: str) -> WebResponse:
+    """Return kube-proxy's response for a path."""
+    path = path.partition("?")[0]
+    if port == METRICS_PORT:
+        said = {"/proxyMode": "iptables", "/healthz": "ok"}.get(path)
+        return (
+            WebResponse(OK, said, TEXT)
+            if said
+            else WebResponse(NOT_FOUND, "404 page not found\n", TEXT)
+        )
+    checked = get_service_map(cluster, pod.spec.node_name).checked_at(port)
+    if checked is not None:
+        namespace, _, name = checked[0].partition("/")
+        view = cluster.watches.view(cluster, pod.spec.node_name)
+        count = count_local_endpoints(view.by(SLICES_BY_SERVICE, checked[0]), pod.spec.node_name)
+        told = {
+            "service": {"namespace": namespace, "name": name},
+            "localEndpoints": count,
+            "serviceProxyHealthy": True,
+        }
+        code = OK if count else UNAVAILABLE
+        return WebResponse(code, json.dumps(told, indent="\t") + "\n", JSON)
+    if path not in ("/healthz", "/livez"):
+        return WebResponse(NOT_FOUND, "404 page not found\n", TEXT)
+    now = f"{cluster.calendar.date_of(cluster.now):%Y-%m-%d %H:%M:%S} +0000 UTC"
+    return WebResponse(
+        OK, json.dumps({"lastUpdated": now, "currentTime": now, "nodeEligible": True}), JSON
+    )

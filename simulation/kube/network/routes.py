@@ -1,0 +1,147 @@
+"""User routes: the request rate of each route and its running totals.
+
+Totals are rate times elapsed time, with the remainder carried over, so requests sent always equal requests
+served plus requests failed. `kube/network/traffic/solver.py` computes the rates.
+"""
+
+from simulation.kernel.records import Record
+from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import Duration, Instant
+from simulation.kube.cluster import Cluster
+from simulation.kube.network.ingress.annotations.rate_limit import Bucket
+from simulation.kube.network.ingress.routing import match_rule
+from simulation.kube.network.ingress.tables import (
+    IngressTables,
+    SourceVersions,
+    build_ingress_tables,
+)
+from simulation.kube.network.load_patterns import LoadPattern
+from simulation.kube.network.state import Client, Route, SharedProxyCache, TrafficState
+from simulation.kube.store.view import View
+
+PODS = "pods"
+"""The subject of a look that is due because programs began or ceased to listen."""
+INGRESS_NAMESPACE = "ingress-nginx"
+"""The namespace of the ingress controller's pods."""
+
+
+class SolverInputs(Record):
+    """The inputs of the last solve, apart from the changes reported through `Traffic.changed`."""
+
+    tables: tuple[tuple[str, IngressTables], ...]
+    """Machine to what the ingress controller there knew."""
+    pods: frozenset[str]
+    """Endpoints that it knew."""
+
+    def meets(self, key: str) -> bool:
+        """Tell whether requests come to a pod."""
+        return key in self.pods or key.startswith(f"{INGRESS_NAMESPACE}/")
+
+
+class Traffic:
+    """All routes of a lab."""
+
+    def __init__(self, state: TrafficState) -> None:
+        self.state = state
+        self.tables: dict[str, tuple[SourceVersions | None, IngressTables]] = {}
+        """Machine to what its ingress controller last knew, and from which versions."""
+        self._looked_at: Instant = -1
+        self.common = SharedProxyCache((-1, -1))
+        self.notes: dict[str, Bucket] = {}
+        """What requests that nobody stores have left of the limits of Ingresses."""
+        self.solved: SolverInputs | None = None
+        """What the present rates follow from, unless something has changed since."""
+        self.metered_until: Instant = -1
+        """Until when the meters of pods have nothing to do, if the load stays as it is."""
+
+    def asked(self, name: str) -> int:
+        """Return how many requests a second the users of a route send at present."""
+        route = self.state.routes.get(name)
+        return route.rps if route else 0
+
+    def set_load(
+        self,
+        cluster: Cluster,
+        name: str,
+        rps: int,
+        shape: str = "",
+        over: Duration = 0,
+        keeps: bool = False,
+    ) -> None:
+        """Set a route's requests per second, either immediately or following a load pattern."""
+        route = self.state.routes.setdefault(name, Route())
+        route.turns += 1
+        usual = route.course.low if route.course and route.course.returns else route.rps
+        route.course = LoadPattern(shape, usual, rps, cluster.now, over) if shape else None
+        if keeps != route.keeps:
+            route.keeps, route.held = keeps, {}
+        if route.course is None:
+            route.rps = rps
+            self.changed(cluster)
+        else:
+            self._step(cluster, name, route)
+
+    def step(self, cluster: Cluster, event: Event) -> None:
+        """The next step of a course."""
+        route = self.state.routes[event.subject]
+        if event.data[0] == route.turns:
+            self._step(cluster, event.subject, route)
+
+    def _step(self, cluster: Cluster, name: str, route: Route) -> None:
+        course = route.course
+        assert course is not None, f"{name} has no course"
+        rps = course.rate_at(cluster.now)
+        if rps != route.rps:
+            route.rps = rps
+            self.changed(cluster)
+        if course.is_over(cluster.now):
+            route.course = None
+            return
+        due = cluster.now + course.step
+        cluster.timeline.at(due, "traffic/step", name, (route.turns,), Phase.TRAFFIC)
+
+    def is_routed(self, cluster: Cluster, name: str) -> bool:
+        """Tell whether any rule of an Ingress means a route, as the newest belief has it."""
+        if cluster.outside.balancer:
+            return name in cluster.outside.balancer
+        host, slash, path = name.partition("/")
+        rules = build_ingress_tables(View(cluster.store)).rules
+        return match_rule(list(rules), host, slash + path) is not None
+
+    def changed(self, cluster: Cluster) -> None:
+        """Schedule a solve for the end of this instant, because something on a request's path changed."""
+        self.solved = None
+        if self.state.solve_due != cluster.now:
+            self.state.solve_due = cluster.now
+            cluster.timeline.at(cluster.now, "traffic/solve", "", (cluster.now,), Phase.TRAFFIC)
+
+    def pod_changed(self, key: str) -> None:
+        """A pod is another now: that matters if requests meet it, at the next look."""
+        if self.solved is not None and self.solved.meets(key):
+            self.solved = None
+
+    def serves_otherwise(self, cluster: Cluster, key: str) -> None:
+        """A program of a pod began or ceased to listen."""
+        self.pod_changed(key)
+        if cluster.now not in (self.state.solve_due, self._looked_at):
+            self._looked_at = cluster.now
+            cluster.timeline.at(cluster.now, "traffic/solve", PODS, (cluster.now,), Phase.TRAFFIC)
+
+    def settle(self, cluster: Cluster) -> None:
+        """Add what happened since the last change to the totals."""
+        elapsed = cluster.now - self.state.solved_at
+        self.state.solved_at = cluster.now
+        if elapsed <= 0:
+            return
+        for each in self.senders():
+            rates = each.rates
+            # Thousandths a second times milliseconds: millionths, kept exactly.
+            each.sent += rates.total() * elapsed
+            each.ok += rates.ok * elapsed
+            each.slow += rates.slow * elapsed
+            for cause, rate in rates.failed.items():
+                each.failed[cause] = each.failed.get(cause, 0) + rate * elapsed
+
+    def senders(self) -> list[Route | Client]:
+        """Return all who send requests."""
+        return [*self.state.routes.values(), *self.state.clients.values()]

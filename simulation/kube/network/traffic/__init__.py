@@ -1,0 +1,1 @@
+"""Traffic model: computes request rates and outcomes for users and in-cluster clients."""

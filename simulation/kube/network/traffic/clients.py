@@ -1,0 +1,135 @@
+"""In-cluster clients: programs in pods that request a URL in a loop, such as load generators.
+
+A client waits for each response before it sends the next request, so it never overloads an endpoint: slower
+responses lower its rate. Requests go through the kube-proxy on the client's node, which picks one pod for
+each new connection and doesn't retry.
+"""
+
+from simulation.containers.script_analysis import Asking
+from simulation.kernel.records import Record
+from simulation.kernel.units import SECOND, Duration
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.dns import resolver
+from simulation.kube.network.endpoints import resolve_target, rps_per_core
+from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, SILENT, Rates, Target
+from simulation.kube.network.policies import PacketFilter
+from simulation.kube.network.proxy_cache import get_service_map
+from simulation.kube.network.services import TCP
+from simulation.kube.network.state import Client
+from simulation.kube.network.trace import Request, trace_from_pod
+from simulation.kube.objects.pod import Pod
+from simulation.machines.machine import process_key
+
+ROUND_TRIP: Duration = 2
+"""Of a new connection and a request inside the cluster, the program's own start included."""
+MILLI = 1_000
+
+
+def add_client(cluster: NetworkCluster, pod: Pod, container: str, asks: Asking) -> None:
+    """Register a program that has started sending requests."""
+    key = process_key(pod.metadata.uid, container)
+    name = f"{pod.metadata.namespace}/{pod.metadata.name}"
+    cluster.traffic.state.clients[key] = Client(name, pod.spec.node_name, key, asks)
+    cluster.traffic.solved = None
+
+
+class _Offer(Record):
+    """What a client would ask for if every answer came as fast as it can."""
+
+    client: Client
+    rate: int
+    service: str = ""
+    targets: tuple[Target, ...] = ()
+    trouble: str = ""
+
+
+def solve_client_rates(cluster: NetworkCluster) -> None:
+    """Compute the clients' rates from now on, and drop clients whose program has exited."""
+    clients = cluster.traffic.state.clients
+    for key in [key for key in clients if not _runs(cluster, clients[key])]:
+        del clients[key]
+    offers = [_offer(cluster, clients[key]) for key in sorted(clients)]
+    wanted: dict[str, int] = {}
+    for offer in offers:
+        for target in offer.targets:
+            part = offer.rate // len(offer.targets)
+            wanted[target.pod] = wanted.get(target.pod, 0) + part
+    for offer in offers:
+        rate = offer.rate
+        for target in offer.targets:
+            if target.capacity and wanted[target.pod] > target.capacity:
+                # One slow answer holds up all that the client would ask for next.
+                rate = min(rate, offer.rate * target.capacity // wanted[target.pod])
+        offer.client.service = offer.service
+        offer.client.rates = _fared(offer, rate)
+
+
+def _runs(cluster: NetworkCluster, client: Client) -> bool:
+    machine = cluster.machines.get(client.node)
+    return machine is not None and machine.is_on and client.process in machine.processes
+
+
+def _offer(cluster: NetworkCluster, client: Client) -> _Offer:
+    pod, asks = cluster.store.get(Pod, client.pod), client.asks
+    if pod is None:
+        return _Offer(client, 0)
+    service, targets, trouble = _reached(cluster, pod, asks)
+    waits = [_answer_time(cluster, target) for target in targets]
+    lasts = asks.pause + ROUND_TRIP + (sum(waits) // len(waits) if waits else 0)
+    return _Offer(client, MILLI * SECOND // lasts, service, targets, trouble)
+
+
+def _answer_time(cluster: NetworkCluster, target: Target) -> Duration:
+    """Return how long an endpoint that has nothing else to do takes for an answer."""
+    if target.state == SILENT:
+        return CLIENT_TIMEOUT
+    if target.state != RESPONDS:
+        return 0
+    pod = cluster.store.get(Pod, target.pod)
+    per_core = rps_per_core(cluster, pod) if pod is not None else 1
+    return target.late_ms + SECOND // max(per_core, 1)
+
+
+def _reached(
+    cluster: NetworkCluster, pod: Pod, asks: Asking
+) -> tuple[str, tuple[Target, ...], str]:
+    """Return (Service, endpoints, why there are none) of what a pod asks for."""
+    address, node = asks.host, pod.spec.node_name
+    if not address.replace(".", "").isdigit():
+        found = resolver.lookup(cluster, pod, address)
+        if not found.addresses:
+            return "", (), "no-name"
+        address = found.addresses[0]
+    at = get_service_map(cluster, node).at(address, asks.port)
+    if at is None:
+        done = trace_from_pod(cluster, pod, Request(asks.host, asks.path, asks.port))
+        return "", (Target(done.pod, RESPONDS),) if done.pod else (), done.trouble
+    service, front = at
+    ports = (each for each in front.ports if each.protocol == TCP)
+    port = next((each for each in ports if each.number == asks.port), None)
+    if port is None:
+        return service, (), "connect-timeout"
+    guard = PacketFilter(cluster, pod)
+    targets = tuple(
+        resolve_target(cluster, node, each.pod, each.ip, each.port, guard) for each in port.backends
+    )
+    return service, targets, "" if targets else "refused"
+
+
+def _fared(offer: _Offer, rate: int) -> Rates:
+    """Share a rate out evenly, as kube-proxy does."""
+    if not offer.targets:
+        return Rates(failed={offer.trouble: rate} if rate else {})
+    each, left = divmod(rate, len(offer.targets))
+    ok, failed, pods = 0, dict[str, int](), []
+    for number, target in enumerate(offer.targets):
+        share = each + (number < left)
+        if target.state == RESPONDS:
+            ok += share
+            pods.append((target.pod, share))
+        elif share:
+            silent = "policy" if target.why else "connect-timeout"
+            cause = silent if target.state == SILENT else "refused"
+            failed[cause] = failed.get(cause, 0) + share
+    latency = MILLI * SECOND // rate - offer.client.asks.pause if rate else 0
+    return Rates(ok, 0, failed, max(latency, 0), tuple(pods))

@@ -1,0 +1,118 @@
+"""Computes the outcome rates of user requests that pass through one ingress controller."""
+
+import msgspec
+
+from simulation.kernel.records import Record
+from simulation.kube.network import flows
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.flows import (
+    RESPONDS,
+    ROUND_TRIPS,
+    MilliRate,
+    Rates,
+    RetryPolicy,
+    Target,
+)
+from simulation.kube.network.ingress.annotations.rate_limit import RateLimit
+from simulation.kube.network.ingress.handler import NginxRequest
+from simulation.kube.network.ingress.routing import RouteRule
+from simulation.kube.network.ingress.tables import IngressTables
+from simulation.kube.network.load_patterns import weight_targets
+from simulation.kube.network.nginx.frontend import call_external_auth
+from simulation.kube.network.nginx.rate_limits import LIMITED, allowed_rate, connection_limited_rate
+from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
+from simulation.kube.network.nginx.upstreams import order_by_hash
+from simulation.kube.network.trace import trace_from_pod
+from simulation.kube.network.traffic.browser import (
+    Destination,
+    build_retry_policy,
+    follow_redirects,
+    split_canary_traffic,
+)
+from simulation.kube.objects.pod import Pod
+from simulation.machines.cables import INTERNET
+
+replace = msgspec.structs.replace
+
+
+class IngressController(Record):
+    """An ingress controller that receives user traffic."""
+
+    pod: Pod
+    answers: bool
+    tables: IngressTables
+
+
+class Passed(Record):
+    """What became of a route's requests at one controller."""
+
+    parts: tuple[Rates, ...]
+    service: str = ""
+    """The Service port that they are for, if they are for any, and its canary."""
+    canary: str = ""
+
+
+def solve_ingress_flow(
+    cluster: NetworkCluster, controller: IngressController, name: str, rate: MilliRate, count: int
+) -> Passed:
+    """Return the outcomes of a route's requests through one of `count` controllers."""
+    end = _end(cluster, controller, name)
+    if end.rule is None:
+        fate = {end.failed: rate} if end.failed and rate else {}
+        return Passed((Rates(0 if end.failed else rate, failed=fate, latency_ms=2),))
+    service, canary, options = end.rule.backend, "", end.rule.options
+    passing = rate
+    if options.throttle is not None:
+        total = _asked_of(cluster, controller, end.rule) // count
+        passing = allowed_rate(options.throttle, rate, total)
+    parts = [Rates(failed={LIMITED: rate - passing} if rate > passing else {})]
+    late = ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, controller.pod.spec.node_name)
+    asked = _first(name)
+    for backend, part in split_canary_traffic(controller.tables, end.rule, passing):
+        canary = backend if end.rule.canary and backend != service else canary
+        found = resolve_upstream_targets(cluster, controller.pod, controller.tables, backend)
+        halved = [
+            replace(each, capacity=each.capacity // count, late_ms=each.late_ms + late)
+            for each in found
+        ]
+        if options.hash_by:
+            in_turn = order_by_hash(cluster, options, asked, tuple(halved))
+            halved = [each for each in in_turn if each.state == RESPONDS][:1] or halved
+        spread = weight_targets(cluster.traffic.state.routes[name], backend, halved)
+        parts += _solved(part, spread, build_retry_policy(options, late), options.throttle)
+    return Passed(tuple(parts), service, canary)
+
+
+def _first(name: str) -> NginxRequest:
+    host, _, path = name.partition("/")
+    return NginxRequest(host, f"/{path}")
+
+
+def _end(cluster: NetworkCluster, controller: IngressController, name: str) -> Destination:
+    asked = _first(name)
+    return follow_redirects(
+        controller.tables,
+        asked.host,
+        asked.path,
+        lambda url: call_external_auth(cluster, controller.pod, url, {}, trace_from_pod),
+    )
+
+
+def _asked_of(cluster: NetworkCluster, controller: IngressController, rule: RouteRule) -> MilliRate:
+    """Return how much users ask of an Ingress by all routes: its limits count them together."""
+    total = 0
+    for name, route in cluster.traffic.state.routes.items():
+        end = _end(cluster, controller, name).rule
+        total += route.rps * 1_000 if end is not None and end.ingress == rule.ingress else 0
+    return total
+
+
+def _solved(
+    rate: MilliRate, targets: list[Target], patience: RetryPolicy, throttle: RateLimit | None
+) -> list[Rates]:
+    """Return the outcome rates for a set of endpoints under a limit on concurrent requests."""
+    solved = flows.solve_flow(rate, targets, patience)
+    most = connection_limited_rate(throttle, solved.latency_ms)
+    if not most or rate <= most:
+        return [solved]
+    return [flows.solve_flow(most, targets, patience), Rates(failed={LIMITED: rate - most})]

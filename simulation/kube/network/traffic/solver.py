@@ -1,0 +1,235 @@
+"""Traffic solver: recomputes request outcomes whenever something on a request's path changes.
+
+It does no work between changes. `kube/network/routes.py` accumulates the request totals for those intervals.
+"""
+
+from simulation.containers import published_ports
+from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import SECOND, Duration, MilliCpu
+from simulation.kube.limits import SOLVED_AT_ONCE_MAX
+from simulation.kube.network import cpu_counters, policies
+from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.endpoints import ingress_pods, is_serving, rps_per_core
+from simulation.kube.network.flows import Rates
+from simulation.kube.network.metrics.server import get_scrape_schedule
+from simulation.kube.network.proxy_cache import get_ingress_tables, get_service_map
+from simulation.kube.network.routes import PODS, SolverInputs
+from simulation.kube.network.state import FrozenProxyCache
+from simulation.kube.network.traffic import clients, failures, load_balancer
+from simulation.kube.network.traffic.ingress_flow import IngressController, solve_ingress_flow
+from simulation.kube.objects.pod import Pod
+from simulation.machines.cables import INTERNET
+
+LOOK_PERIOD: Duration = SECOND
+"""Proxies act on news within a second, too."""
+
+HEALTH_CHECK: Duration = 4 * SECOND
+"""The balancer outside finds out that an ingress controller is gone, or back."""
+
+
+def schedule_proxy_sync(cluster: NetworkCluster, machine: str) -> None:
+    """Schedule a sync for a machine's proxies after they see new endpoints.
+
+    User traffic enters only through ingress controllers, so other machines are skipped unless they run a
+    client.
+    """
+    if machine not in machines_routing_traffic(cluster):
+        return
+    due = cluster.now + cluster.dice.between(200, 1000, "proxy sync", machine, cluster.now)
+    cluster.timeline.at(due, "traffic/solve", machine, (due,), Phase.TRAFFIC)
+
+
+def machines_routing_traffic(cluster: NetworkCluster) -> set[str]:
+    """Return the machines whose proxies currently forward requests."""
+    clients = {each.node for each in cluster.traffic.state.clients.values()}
+    return clients | {pod.spec.node_name for _, pod in ingress_pods(cluster)}
+
+
+def freeze_proxy_cache(cluster: NetworkCluster, machine: str) -> None:
+    """Freeze a machine's proxy cache when its watch breaks."""
+    cluster.traffic.state.frozen[machine] = FrozenProxyCache(
+        get_ingress_tables(cluster, machine), get_service_map(cluster, machine)
+    )
+    cluster.traffic.solved = None
+
+
+def unfreeze_proxy_cache(cluster: NetworkCluster, machine: str) -> None:
+    """Resume updating a machine's proxy cache when its watch reconnects."""
+    if cluster.traffic.state.frozen.pop(machine, None) is not None:
+        cluster.traffic.solved = None
+        schedule_proxy_sync(cluster, machine)
+
+
+def solve(cluster: NetworkCluster, event: Event) -> None:
+    """Settle the totals so far and find the rates that hold from now on."""
+    state = cluster.traffic.state
+    if _can_wait(cluster, event) or _is_as_solved(cluster):
+        # The rates stay, so the totals can be settled later, and come out the same.
+        _measure(cluster)
+        cluster.traffic_solved()
+        return
+    cluster.traffic.settle(cluster)
+    _check_rotation(cluster)
+    controllers = _controllers(cluster)
+    before = failures.failing_services(state.routes)
+    load: dict[str, MilliCpu] = {}
+    for name in sorted(state.routes):
+        each = state.routes[name]
+        each.rates, each.service, each.canary = _rates_of(cluster, name, each.rps, controllers)
+    clients.solve_client_rates(cluster)
+    for one in cluster.traffic.senders():
+        for pod, rate in one.rates.pods:
+            load[pod] = load.get(pod, 0) + _cpu_of(cluster, pod, rate)
+    state.load = load
+    cluster.traffic.metered_until = -1
+    _measure(cluster)
+    crowded = failures.overloaded_routes(state.routes)
+    failures.record_failure_change(
+        cluster, before, failures.failing_services(state.routes), crowded
+    )
+    cluster.traffic.solved = _solved(cluster, controllers)
+    cluster.traffic_solved()
+
+
+def _measure(cluster: NetworkCluster) -> None:
+    """Let the meters of all pods follow the load; while it is the same they have mostly nothing to do."""
+    state = cluster.traffic.state
+    if cluster.now > cluster.traffic.metered_until:
+        until = cpu_counters.update_counters(
+            state.meters, state.load, cluster.now, get_scrape_schedule(cluster)
+        )
+        cluster.traffic.metered_until = until
+
+
+def _can_wait(cluster: NetworkCluster, event: Event) -> bool:
+    """Return whether traffic was solved recently enough to defer this update. If so, schedule a later one.
+
+    With thousands of pods, one more or less changes little and a full solve is expensive. User actions always
+    take effect immediately.
+    """
+    state = cluster.traffic.state
+    if not event.subject or len(cluster.store.state.objects.get("Pod", ())) <= SOLVED_AT_ONCE_MAX:
+        return False
+    due = state.looked_at + LOOK_PERIOD
+    if cluster.now >= due:
+        state.looked_at = cluster.now
+        return False
+    if state.look_due != due:
+        state.look_due = due
+        cluster.timeline.at(due, "traffic/solve", PODS, (due,), Phase.TRAFFIC)
+    return True
+
+
+def _is_as_solved(cluster: NetworkCluster) -> bool:
+    """Tell whether solving would find what it found last."""
+    solved = cluster.traffic.solved
+    return solved is not None and all(
+        get_ingress_tables(cluster, machine) is tables for machine, tables in solved.tables
+    )
+
+
+def _solved(cluster: NetworkCluster, controllers: list[IngressController]) -> SolverInputs | None:
+    """Return what the rates follow from; None if that is more than can be told easily."""
+    state = cluster.traffic.state
+    if cluster.outside.balancer or state.clients or cluster.store.keys(policies.KIND):
+        return None
+    if any(each.keeps for each in state.routes.values()) or state.rotation != _answering(cluster):
+        return None
+    tables = {each.pod.spec.node_name: each.tables for each in controllers}
+    peers = [each for known in tables.values() for found in known.peers.values() for each in found]
+    pods = frozenset(each.pod for each in peers)
+    if any(cluster.store.get(Pod, key) is None for key in pods):
+        return None
+    return SolverInputs(tuple(tables.items()), pods)
+
+
+def _cpu_of(cluster: NetworkCluster, key: str, rate: int) -> MilliCpu:
+    pod = cluster.store.get(Pod, key)
+    return rate // max(rps_per_core(cluster, pod), 1) if isinstance(pod, Pod) else 0
+
+
+def _answering(cluster: NetworkCluster) -> dict[str, bool]:
+    """Return who answers users now: ingress controllers, or ports of servers without a cluster."""
+    if cluster.outside.balancer:
+        return published_ports.backend_health(cluster)
+    return {
+        key: is_serving(cluster, pod) and cluster.links.both_ways(INTERNET, pod.spec.node_name)
+        for key, pod in ingress_pods(cluster)
+    }
+
+
+def _check_rotation(cluster: NetworkCluster) -> None:
+    """Note who answers; the balancer follows after its health check."""
+    now_open, rotation = _answering(cluster), cluster.traffic.state.rotation
+    if any(rotation.get(key) != is_open for key, is_open in now_open.items()):
+        if not rotation:
+            cluster.traffic.state.rotation = rotation = now_open
+        due = cluster.now + HEALTH_CHECK
+        cluster.timeline.at(due, "traffic/health", "", (), Phase.TRAFFIC)
+    for key in [key for key in rotation if key not in now_open]:
+        del rotation[key]
+
+
+def check_health(cluster: NetworkCluster, event: Event) -> None:
+    """Run the load balancer's health check, and take unresponsive backends out of rotation."""
+    rotation = _answering(cluster)
+    if rotation != cluster.traffic.state.rotation:
+        cluster.traffic.state.rotation = rotation
+        cluster.traffic.changed(cluster)
+
+
+def _controllers(cluster: NetworkCluster) -> list[IngressController]:
+    """Return the ingress controllers that users are sent to."""
+    found = []
+    for key, pod in ingress_pods(cluster):
+        if cluster.traffic.state.rotation.get(key):
+            machine = pod.spec.node_name
+            answers = is_serving(cluster, pod) and cluster.links.both_ways(INTERNET, machine)
+            found.append(IngressController(pod, answers, get_ingress_tables(cluster, machine)))
+    return found
+
+
+def _rates_of(
+    cluster: NetworkCluster, name: str, rps: int, controllers: list[IngressController]
+) -> tuple[Rates, str, str]:
+    """Return how the requests of a route fare, the Service they are for, and its canary."""
+    rate = rps * 1000
+    if cluster.outside.balancer:
+        return load_balancer.balance_route(cluster, name, rate), "", ""
+    if not controllers:
+        return Rates(failed={"unreachable": rate} if rate else {}), "", ""
+    parts, service, canary, count = [], "", "", len(controllers)
+    for number, controller in enumerate(controllers):
+        share = rate // count + (number < rate % count)
+        if not controller.answers:
+            parts.append(Rates(failed={"connect-timeout": share} if share else {}))
+            continue
+        found = solve_ingress_flow(cluster, controller, name, share, count)
+        parts += found.parts
+        service, canary = found.service or service, found.canary if found.service else canary
+    return combine(parts), service.partition(":")[0], canary.partition(":")[0]
+
+
+def combine(parts: list[Rates]) -> Rates:
+    """Add up what went through several ingress controllers."""
+    failed: dict[str, int] = {}
+    pods: dict[str, int] = {}
+    for part in parts:
+        for cause, rate in part.failed.items():
+            failed[cause] = failed.get(cause, 0) + rate
+        for pod, rate in part.pods:
+            pods[pod] = pods.get(pod, 0) + rate
+    return Rates(
+        sum(part.ok for part in parts),
+        sum(part.slow for part in parts),
+        dict(sorted(failed.items())),
+        max((part.latency_ms for part in parts), default=0),
+        tuple(sorted(pods.items())),
+    )
+
+
+HANDLERS = {
+    "traffic/solve": solve,
+    "traffic/health": check_health,
+    "traffic/step": lambda cluster, event: cluster.traffic.step(cluster, event),
+}

@@ -1,0 +1,69 @@
+"""Explanation of a scaling decision: the calculation behind the new replica count, and what limited it."""
+
+from simulation.formats import quantities
+from simulation.kernel.reasons import Reason
+from simulation.kube.rules.autoscaling import behavior
+from simulation.kube.rules.autoscaling.decision import Decision, MetricResult
+from simulation.kube.rules.autoscaling.replica_calculator import Milli, Recommendation
+
+SLOWED = (behavior.UP_LIMIT, behavior.DOWN_LIMIT)
+BOUNDED = (behavior.TOO_FEW, behavior.TOO_MANY)
+LATE = {
+    behavior.DOWN_STABILIZED: "autoscaler-shrinks-late",
+    behavior.UP_STABILIZED: "autoscaler-grows-late",
+}
+WHOLE = 1_000
+
+
+def is_utilization_metric(metric: dict) -> bool:
+    """Return whether a metric's target is a percentage of the pods' requests."""
+    source = metric.get("resource") or metric.get("containerResource") or {}
+    return (source.get("target") or {}).get("averageValue") is None and bool(source)
+
+
+def metric_name(metric: dict) -> str:
+    """Return a metric's name, such as cpu."""
+    sort = str(metric.get("type", ""))
+    source = metric.get(sort[:1].lower() + sort[1:]) or {}
+    return str(source.get("name") or (source.get("metric") or {}).get("name", ""))
+
+
+def deciding(decision: Decision) -> tuple[MetricResult, Recommendation] | None:
+    """Return the sum that asked for most, None if nothing was calculated."""
+    found = [
+        (each, each.recommendation) for each in decision.sums if each.recommendation is not None
+    ]
+    return max(found, key=lambda pair: pair[1].replicas, default=None)
+
+
+def explain_decision(decision: Decision, autoscaler: str, target: str) -> Reason:
+    """Return the reason for a target's new replica count."""
+    params: dict[str, str | int] = {
+        "autoscaler": autoscaler,
+        "target": target,
+        "old": decision.current,
+        "new": decision.wanted,
+    }
+    found = deciding(decision)
+    if found is None or decision.stabilized is None or decision.limited is None:
+        bounds = {"least": decision.least, "most": decision.most}
+        return Reason("autoscaler-corrects", {**params, **bounds})
+    if decision.stabilized.reason in LATE:
+        return Reason(LATE[decision.stabilized.reason], params)
+    each, recommendation = found
+    params |= {
+        "metric": metric_name(each.metric),
+        "pods": recommendation.pods,
+        "used": _amount(each, recommendation.used),
+        "goal": _amount(each, recommendation.target),
+        "exact": f"{recommendation.exact / WHOLE:.2f}".rstrip("0").rstrip("."),
+    }
+    if decision.limited.reason in SLOWED:
+        return Reason("autoscaler-scales-in-steps", params)
+    if decision.limited.reason in BOUNDED:
+        return Reason("autoscaler-scales-to-its-bound", params)
+    return Reason("autoscaler-scales", params)
+
+
+def _amount(each: MetricResult, amount: Milli) -> str:
+    return f"{amount}%" if is_utilization_metric(each.metric) else quantities.format_milli(amount)

@@ -1,0 +1,153 @@
+"""Filter phase: finds the feasible nodes for a pod, and the reasons why the others don't fit.
+
+1. Each filter plugin prepares its state, and may reject the pod outright.
+2. Nodes are filtered, starting where the last cycle stopped, until enough are feasible.
+3. A node's reason comes from the first filter that it fails.
+"""
+
+from typing import Any, Protocol
+
+from simulation.kernel.records import Record
+from simulation.kube.scheduler.framework import (
+    FITS,
+    FilterStatus,
+    NodeInfo,
+    PodInfo,
+    PreFilterRejection,
+    Skip,
+    Snapshot,
+)
+from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
+from simulation.kube.scheduler.plugins.node_affinity import NodeAffinity
+from simulation.kube.scheduler.plugins.node_basics import (
+    DynamicResources,
+    NodeName,
+    NodePorts,
+    NodeUnschedulable,
+)
+from simulation.kube.scheduler.plugins.node_resources import NodeResourcesFit
+from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
+from simulation.kube.scheduler.plugins.taint_toleration import TaintToleration
+from simulation.kube.scheduler.plugins.volume_binding import VolumeBinding, VolumeRestrictions
+
+ALL_NODES_BELOW = 100
+"""Smaller clusters are searched whole; in larger ones this many fitting nodes are enough."""
+
+
+class FilterPlugin(Protocol):
+    """A plugin that can rule nodes out."""
+
+    name: str
+
+    def prepare(self, pod: PodInfo, snapshot: Snapshot) -> Any:
+        """Return what the filter needs, Skip or Rejected."""
+
+    def filter(self, pod: PodInfo, node: NodeInfo, state: Any) -> FilterStatus:
+        """Judge one node."""
+
+
+_AFFINITY = NodeAffinity()
+
+FILTERS: tuple[FilterPlugin, ...] = (
+    NodeUnschedulable(),
+    NodeName(),
+    TaintToleration(),
+    _AFFINITY,
+    NodePorts(),
+    NodeResourcesFit(),
+    VolumeRestrictions(),
+    VolumeBinding(),
+    PodTopologySpread(),
+    InterPodAffinity(),
+    DynamicResources(),
+)
+"""In kube-scheduler's order."""
+
+
+class FilterResult(Record):
+    """The feasible nodes, and why the others failed."""
+
+    fitting: list[NodeInfo]
+    verdicts: dict[str, FilterStatus]
+    plugins: dict[str, str]
+    """The plugin that ruled each node out."""
+    states: dict[str, Any]
+    visited: int
+    rejected: str = ""
+
+
+def find_nodes_that_fit(pod: PodInfo, snapshot: Snapshot, start: int = 0) -> FilterResult:
+    """Run the filters until enough nodes fit."""
+    states: dict[str, Any] = {}
+    active: list[tuple[FilterPlugin, Any]] = []
+    for plugin in FILTERS:
+        state = plugin.prepare(pod, snapshot)
+        states[plugin.name] = state
+        if isinstance(state, PreFilterRejection):
+            rejected = {node.name: plugin.name for node in snapshot.nodes}
+            return FilterResult([], {}, rejected, states, 0, state.message)
+        if not isinstance(state, Skip):
+            active.append((plugin, state))
+    only = _AFFINITY.named_nodes(pod)
+    count = len(snapshot.nodes)
+    enough = num_feasible_nodes_to_find(count)
+    found = FilterResult([], {}, {}, states, 0)
+    visited = 0
+    for step in range(count):
+        node = snapshot.nodes[(start + step) % count]
+        visited += 1
+        if only is not None and node.name not in only:
+            found.verdicts[node.name] = FilterStatus(
+                (f"node(s) didn't satisfy plugin(s) [{_AFFINITY.name}]",)
+            )
+            found.plugins[node.name] = _AFFINITY.name
+            continue
+        plugin_name, verdict = run_filter_plugins(pod, node, active)
+        if verdict.ok:
+            found.fitting.append(node)
+            if len(found.fitting) >= enough:
+                break
+        else:
+            found.verdicts[node.name] = verdict
+            found.plugins[node.name] = plugin_name
+    return FilterResult(found.fitting, found.verdicts, found.plugins, states, visited)
+
+
+def run_filter_plugins(
+    pod: PodInfo, node: NodeInfo, active: list[tuple[FilterPlugin, Any]]
+) -> tuple[str, FilterStatus]:
+    """Return the first filter that a node fails, with its status."""
+    for plugin, state in active:
+        verdict = plugin.filter(pod, node, state)
+        if verdict is not FITS and not verdict.ok:
+            return plugin.name, verdict
+    return "", FITS
+
+
+def num_feasible_nodes_to_find(count: int) -> int:
+    """Return how many feasible nodes are enough to stop the search."""
+    if count < ALL_NODES_BELOW:
+        return count
+    percent = max(5, 50 - count // 125)
+    return max(ALL_NODES_BELOW, count * percent // 100)
+
+
+def format_fit_error(
+    total: int, reasons: dict[str, tuple[str, ...]], rejected: str = "", postfilter: str = ""
+) -> str:
+    """Return the text of FailedScheduling."""
+    text = f"0/{total} nodes are available:"
+    if rejected:
+        text += f" {rejected}."
+    elif reasons:
+        text += f" {histogram(reasons)}."
+    return f"{text} {postfilter}" if postfilter else text
+
+
+def histogram(reasons: dict[str, tuple[str, ...]]) -> str:
+    """Return how often each reason was given, sorted as text."""
+    counts: dict[str, int] = {}
+    for of_node in reasons.values():
+        for reason in of_node:
+            counts[reason] = counts.get(reason, 0) + 1
+    return ", ".join(sorted(f"{count} {reason}" for reason, count in counts.items()))

@@ -1,0 +1,51 @@
+"""Integer parsing that matches Go's strconv: ASCII digits only, and at most 64 bits.
+
+Python's int() is too permissive: it accepts any Unicode digits, and any number of them.
+"""
+
+import re
+
+from simulation.kubectl.errors import CommandError
+
+DIGITS = re.compile(r"[0-9]{1,19}")
+"""As many as 2⁶³-1 has."""
+INTEGER = re.compile(r"[+-]?[0-9]+")
+INT64_MAX = 2**63 - 1
+SIGNED, UNSIGNED, DECIMAL = "ParseInt", "ParseUint", "Atoi"
+"""Who reads a number in Go, which its complaint names."""
+
+
+def parse_int(text: str, flag: str = "", reader: str = SIGNED) -> int:
+    """Parse a flag's integer value. Raise CommandError with pflag's message if it is invalid.
+
+    `flag` is empty if the number is part of a longer value that kubectl parses itself.
+    """
+    problem = int_error(text, reader)
+    if problem:
+        raise CommandError(
+            f'error: invalid argument "{text}" for "{flag}" flag: {problem}'
+            if flag
+            else f"error: {problem}"
+        )
+    number = int(_digits(text))
+    return -number if text.startswith("-") else number
+
+
+def int_error(text: str, reader: str = SIGNED) -> str:
+    """Return strconv's error message for an invalid integer, or "" if it is valid."""
+    problem = ""
+    if INTEGER.fullmatch(text) is None or (reader == UNSIGNED and text[0] in "+-"):
+        problem = "invalid syntax"
+    elif not is_unsigned_int(_digits(text)):
+        problem = "value out of range"
+    return f'strconv.{reader}: parsing "{text}": {problem}' if problem else ""
+
+
+def is_unsigned_int(text: str) -> bool:
+    """Return whether the text is an unsigned integer that fits in 64 bits."""
+    return DIGITS.fullmatch(text) is not None and int(text) <= INT64_MAX
+
+
+def _digits(text: str) -> str:
+    """Return a number without its sign and its leading zeros, of which there may be thousands."""
+    return text.lstrip("+-").lstrip("0") or "0"

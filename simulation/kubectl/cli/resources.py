@@ -1,0 +1,115 @@
+"""Resource arguments: resolves `po`, `deployments.apps` and `svc/web` to resources and targets."""
+
+import msgspec
+
+from simulation.kernel.records import Record
+from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, is_served
+from simulation.kube.objects.kinds import KINDS, KindInfo
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.errors import CommandError
+
+replace = msgspec.structs.replace
+
+Resource = KindInfo
+"""A kind as the command line names it is the kind itself."""
+
+RESOURCES = KINDS
+"""Kind to resource."""
+
+
+def in_order() -> list[Resource]:
+    """Return all resources by group and name, as `get all` goes through them."""
+    return sorted(KINDS.values(), key=lambda each: (each.group, each.plural))
+
+
+BY_NAME: dict[str, Resource] = {}
+for _each in in_order():
+    for _name in (_each.plural, _each.singular, *_each.short_names):
+        BY_NAME.setdefault(_name, _each)
+
+
+def resolve_resource(word: str) -> Resource:
+    """Return the resource for a name or short name. Raise CommandError if it is unknown."""
+    name, dot, group = word.lower().partition(".")
+    named = [BY_NAME[name]] if name in BY_NAME else []
+    for each in KINDS.defined.values():
+        if name in (each.plural, each.singular, *each.short_names):
+            named.append(each)
+    for each in named:
+        if not dot or group in (each.group, f"{each.version}.{each.group}"):
+            return each
+        version, _, rest = group.partition(".")
+        if rest == each.group and (
+            name != each.plural or is_served(each.kind, f"{rest}/{version}")
+        ):
+            # A short name means a kind of that group in the version that is usual.
+            return in_version(each, version) if name == each.plural else each
+    typed = word.partition(".")[0]
+    raise CommandError(f'error: the server doesn\'t have a resource type "{typed}"')
+
+
+def in_version(resource: Resource, version: str) -> Resource:
+    """Return a resource whose objects are shown in another version."""
+    return resource if version == resource.version else replace(resource, version=version)
+
+
+def resource_for_kind(kind: str, api_version: str = "") -> Resource | None:
+    """Return the resource for a manifest's kind, or None if the kind is unknown."""
+    found = RESOURCES.get(kind)
+    if found is None or not api_version:
+        return found
+    if not is_served(kind, api_version):
+        return None
+    return in_version(found, api_version.rpartition("/")[2]) if kind in READABLE_VERSIONS else found
+
+
+class Target(Record):
+    """One object, or all of a kind."""
+
+    resource: Resource
+    name: str = ""
+
+
+def parse_targets(call: Call, names_needed: bool = False) -> list[Target]:
+    """Parse a call's TYPE NAME…, TYPE/NAME… or TYPE,TYPE arguments into targets."""
+    words = list(call.args)
+    if not words:
+        return []
+    if any("/" in word for word in words):
+        return [_slashed(word, words) for word in words]
+    kinds = _kinds(words[0])
+    names = words[1:]
+    if not names:
+        if names_needed and not call.given("selector") and not call.on("all"):
+            raise CommandError("error: resource(s) were provided, but no name was specified")
+        return [Target(each) for each in kinds]
+    if call.given("selector"):
+        raise CommandError("error: name cannot be provided when a selector is specified")
+    return [Target(each, name) for each in kinds for name in names]
+
+
+def _slashed(word: str, words: list[str]) -> Target:
+    if "/" not in word:
+        raise CommandError(
+            "error: there is no need to specify a resource type as a separate argument when "
+            "passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' "
+            "instead of 'kubectl get resource resource/<resource_name>'"
+        )
+    kind, _, name = word.partition("/")
+    if not kind or not name or "/" in name or "," in kind:
+        raise CommandError(
+            "error: arguments in resource/name form may not have more than one slash"
+            if "/" in name
+            else "error: arguments in resource/name form must have a single resource and name"
+        )
+    return Target(resolve_resource(kind), name)
+
+
+def _kinds(word: str) -> list[Resource]:
+    found: list[Resource] = []
+    for each in word.split(","):
+        meant = (
+            [one for one in in_order() if one.in_all] if each == "all" else [resolve_resource(each)]
+        )
+        found += [one for one in meant if one not in found]
+    return found

@@ -1,0 +1,25 @@
+"""Label and field selector flags. Parsing and error messages come from the API server."""
+
+from simulation.kube.api.rest import selectors
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.meta import LabelSelector
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.errors import CommandError, refusal_text
+
+
+def parse_label_selector(text: str) -> LabelSelector:
+    """Parse a label selector. Raise CommandError if it is invalid."""
+    try:
+        return selectors.parse_label_selector(text)
+    except selectors.SelectorError as bad:
+        raise CommandError(refusal_text(bad.refused)) from None
+
+
+def filter_by_selectors(call: Call, kind: str, objects: list[AnyObject]) -> list[AnyObject]:
+    """Return the objects that match the call's -l and --field-selector."""
+    try:
+        return selectors.select_objects(
+            objects, kind, call.flag("selector"), call.flag("field-selector")
+        )
+    except selectors.SelectorError as bad:
+        raise CommandError(refusal_text(bad.refused)) from None

@@ -1,0 +1,114 @@
+"""`kubectl auth can-i` and `auth whoami`."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.api.rbac.authorizer import authorize, request_attributes, rules_for
+from simulation.kube.rules.rbac import RequestAttributes
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import Resource, resolve_resource
+from simulation.kubectl.describe.rbac import policy_rule_rows
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.impersonation import LEARNER, impersonated_user
+from simulation.kubectl.printers.output import Output, format_value
+from simulation.kubectl.printers.tables import render_table
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+HEAD = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]
+
+
+def can_i(world: "World", call: Call) -> Output:
+    """Answer whether one may do something, or list all that one may do."""
+    if call.on("list"):
+        return _listed(world, call)
+    if call.given("no-headers"):
+        raise CommandError("error: --no-headers cannot be set without --list specified")
+    if len(call.args) != 2:
+        raise CommandError(
+            "error: you must specify two arguments: verb resource or verb resource/resourceName.\n"
+            "See 'kubectl auth can-i -h' for help and examples."
+        )
+    warning, asked = _asked(call, *call.args)
+    is_allowed, reason = authorize(world, impersonated_user(call) or LEARNER, asked)
+    said = "yes\n" if is_allowed else f"no - {reason}\n" if reason else "no\n"
+    return Output("" if call.on("quiet") else said, warning, 0 if is_allowed else 1)
+
+
+VERBS = (
+    *("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection", "use"),
+    *("bind", "impersonate", "*", "approve", "sign", "escalate", "attest"),
+)
+"""Verbs that `auth can-i` knows; about any other it asks all the same."""
+
+
+def _asked(call: Call, verb: str, what: str) -> tuple[str, RequestAttributes]:
+    """Return what is to be warned of, and the question that is meant."""
+    if what.startswith("/"):
+        if call.given("subresource"):
+            raise CommandError("error: --subresource can not be used with NonResourceURL")
+        return "", RequestAttributes(verb, url=what)
+    unknown = "" if verb in VERBS else _warning(f"verb '{verb}' is not a known verb")
+    word, _, name = what.partition("/")
+    part = call.flag("subresource")
+    namespace = "" if call.on("all-namespaces") else call.namespace
+    resource = _known(word)
+    if resource is None:
+        warning = (
+            "" if word == "*" else _warning(f"the server doesn't have a resource type '{word}'")
+        )
+        return unknown + warning, RequestAttributes(
+            verb, "", f"{word}/{part}" if part else word, namespace, name
+        )
+    warning = unknown
+    if not resource.namespaced and namespace:
+        group = f" in group '{resource.group}'" if resource.group else ""
+        warning += _warning(f"resource '{resource.plural}' is not namespace scoped{group}")
+    asked = request_attributes(verb, resource.kind, namespace, name, part)
+    return warning, RequestAttributes(verb, asked.group, asked.resource, namespace, name)
+
+
+def _known(word: str) -> Resource | None:
+    try:
+        return resolve_resource(word)
+    except CommandError:
+        return None
+
+
+def _warning(text: str) -> str:
+    return f"Warning: {text}\n\n"
+
+
+def _listed(world: "World", call: Call) -> Output:
+    if call.args:
+        raise CommandError("error: list option must be specified with no arguments")
+    if call.on("quiet") or call.on("all-namespaces") or call.given("subresource"):
+        raise CommandError(
+            "error: list option can't be specified with neither quiet, all-namespaces nor "
+            "subresource options"
+        )
+    who = impersonated_user(call) or LEARNER
+    rules, _ = rules_for(world, who, call.namespace)
+    listed = [] if call.on("no-headers") else [HEAD]
+    return Output(
+        "".join(f"{line}\n" for line in render_table([*listed, *policy_rule_rows(rules)]))
+    )
+
+
+def who_am_i(world: "World", call: Call) -> Output:
+    """Print who one is to the API server."""
+    who = impersonated_user(call) or LEARNER
+    if call.given("output"):
+        content = {
+            "apiVersion": "authentication.k8s.io/v1",
+            "kind": "SelfSubjectReview",
+            "metadata": {"creationTimestamp": world.calendar.rfc3339(world.now)},
+            "status": {"userInfo": {"groups": list(who.groups), "username": who.name}},
+        }
+        return Output(format_value(world, call.flag("output"), content, is_declared=True))
+    table = [
+        ["ATTRIBUTE", "VALUE"],
+        ["Username", who.name],
+        ["Groups", f"[{' '.join(who.groups)}]"],
+    ]
+    return Output("".join(f"{line}\n" for line in render_table(table)))

@@ -1,0 +1,170 @@
+"""`kubectl create configmap` and `create secret`: data from literals, files and env files."""
+
+import base64
+import re
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from simulation.kube.network.ingress.certificates import KeyPairError, load_key_pair
+from simulation.kube.objects.field_errors import CONFIG_KEY_MESSAGE
+from simulation.kubectl.cli.parser import Call, parse_subtype
+from simulation.kubectl.cmd.create.generators import (
+    Content,
+    build_registry_secret,
+    name_from_args,
+    new_manifest,
+)
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.session import Session
+from simulation.terminal.hosts.workstation import home_relative
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+class _Data:
+    """What goes into a ConfigMap or a Secret; each key once."""
+
+    def __init__(self, kind: str, name: str) -> None:
+        self.kind, self.name = kind, name
+        self.values: dict[str, str] = {}
+
+    def add(self, key: str, value: str) -> None:
+        if CONFIG_KEY.fullmatch(key) is None:
+            raise CommandError(
+                f'error: "{key}" is not a valid key name for a {self.kind}: {CONFIG_KEY_MESSAGE}'
+            )
+        if key in self.values:
+            raise CommandError(
+                f'error: cannot add key "{key}", another key by that name already exists in Data for '
+                f'{self.kind} "{self.name}"'
+            )
+        self.values[key] = value
+
+
+ENV_KEY = re.compile(r"[-._a-zA-Z][-._a-zA-Z0-9]*")
+ENV_KEY_TEXT = (
+    "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or "
+    "'.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', "
+    "regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')"
+)
+CONFIG_KEY = re.compile(r"[-._a-zA-Z0-9]+")
+
+
+def _literals(session: Session, call: Call) -> dict[str, str]:
+    found = _Data("Secret" if call.verb == "create secret" else "ConfigMap", call.args[-1])
+    if call.given("from-env-file"):
+        return _from_env_files(session, call, found)
+    for each in call.values("from-literal"):
+        key, equals, value = each.partition("=")
+        if not equals or not key:
+            raise CommandError(f"error: invalid literal source {each}, expected key=value")
+        found.add(key, value.strip("'\""))
+    for each in _listed(call, "from-file"):
+        key, equals, path = _source(each)
+        place = home_relative(path)
+        folder = "" if place == "." else f"{place}/"
+        inside = [each for each in sorted(session.files) if each.startswith(folder)]
+        if inside and not equals:
+            for each in inside:
+                if "/" not in each.removeprefix(folder):
+                    found.add(each.removeprefix(folder), session.files[each])
+            continue
+        if place not in session.files:
+            raise CommandError(f"error: error reading {path}: no such file or directory")
+        found.add(key if equals else place.rpartition("/")[2], session.files[place])
+    return found.values
+
+
+def _listed(call: Call, flag: str) -> list[str]:
+    """Return the files that a flag names, with commas or one by one."""
+    return [path for value in call.values(flag) for path in value.split(",")]
+
+
+def _source(text: str) -> tuple[str, str, str]:
+    """Return the key of a file, the sign between them and the file's path (ParseFileSource)."""
+    key, equals, path = text.rpartition("=")
+    if "=" in key:
+        raise CommandError("error: key names or file paths cannot contain '='")
+    if equals and not key:
+        raise CommandError(f"error: key name for file path {path} missing")
+    if equals and not path:
+        raise CommandError(f"error: file path for key name {key} missing")
+    return key, equals, path
+
+
+def _from_env_files(session: Session, call: Call, found: _Data) -> dict[str, str]:
+    if call.given("from-file") or call.given("from-literal"):
+        text = "from-env-file cannot be combined with from-file or from-literal"
+        raise CommandError(f"error: {text}")
+    for path in _listed(call, "from-env-file"):
+        if home_relative(path) not in session.files:
+            raise CommandError(f"error: error reading {path}: no such file or directory")
+        for key, value in _variables(session.files[home_relative(path)]):
+            found.add(key, value)
+    return found.values
+
+
+def _variables(text: str) -> Iterator[tuple[str, str]]:
+    """Yield what a file of variables sets (processEnvFileLine of kubectl's pkg/util/env_file.go)."""
+    for line in text.removeprefix("\ufeff").splitlines():
+        key, _, value = line.lstrip().partition("=")
+        if not line.strip() or key.startswith("#"):
+            continue
+        if ENV_KEY.fullmatch(key) is None:
+            raise CommandError(f'error: "{key}" is not a valid key name: {ENV_KEY_TEXT}')
+        # A bare name takes its value from the user's environment, which is empty here.
+        yield key, value
+
+
+def build_configmap(world: "World", session: Session, call: Call) -> Content:
+    """Return the ConfigMap of `create configmap`."""
+    content = new_manifest("v1", "ConfigMap", name_from_args(call))
+    data = _literals(session, call)
+    return {**content, "data": data} if data else content
+
+
+def build_secret(world: "World", session: Session, call: Call) -> Content:
+    """Return the Secret of `create secret generic`, `tls` or `docker-registry`."""
+    sort = parse_subtype(call, ("generic", "tls", "docker-registry"))
+    if not sort:
+        listed = "  docker-registry\n  generic\n  tls\n"
+        raise CommandError(
+            f"Available Commands:\n{listed}\nUsage:\n  kubectl create secret (docker-registry | generic | tls) [options]"
+        )
+    if sort == "docker-registry" and not call.given("from-file"):
+        return build_registry_secret(call)
+    if sort == "tls":
+        return _tls_secret(session, call)
+    name = name_from_args(call, 1)
+    data = {
+        key: base64.b64encode(value.encode()).decode()
+        for key, value in _literals(session, call).items()
+    }
+    return {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {"name": name},
+        "data": data,
+        **({"type": call.flag("type")} if call.given("type") else {}),
+    }
+
+
+def _tls_secret(session: Session, call: Call) -> Content:
+    """Return the Secret of `create secret tls`: a certificate and the key that belongs to it."""
+    name = name_from_args(call, 1)
+    if not call.flag("key") or not call.flag("cert"):
+        raise CommandError("error: key and cert must be specified")
+    texts = {}
+    for key, flag in (("tls.crt", "cert"), ("tls.key", "key")):
+        path = call.flag(flag)
+        if home_relative(path) not in session.files:
+            why = f"open {path}: no such file or directory"
+            raise CommandError(f"error: Cannot read file {path}, {why}")
+        texts[key] = session.files[home_relative(path)]
+    try:
+        load_key_pair(texts["tls.crt"], texts["tls.key"])
+    except KeyPairError as problem:
+        raise CommandError(f"error: {problem}") from None
+    data = {key: base64.b64encode(text.encode()).decode() for key, text in texts.items()}
+    return new_manifest("v1", "Secret", name, data=data, type="kubernetes.io/tls")

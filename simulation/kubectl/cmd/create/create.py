@@ -1,0 +1,244 @@
+"""Entry point for the commands that generate a manifest, such as `create deployment`, `build_pod` and `build_expose_service`."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import RESOURCES, Resource, parse_targets, resolve_resource
+from simulation.kubectl.cmd.attach import attach_to, should_attach
+from simulation.kubectl.cmd.create.configmap_secret import build_configmap, build_secret
+from simulation.kubectl.cmd.create.errors import wrap_create_error
+from simulation.kubectl.cmd.create.generators import (
+    SIMPLE_GENERATORS,
+    Content,
+    build_autoscaler,
+    build_job,
+    name_from_args,
+    new_manifest,
+)
+from simulation.kubectl.cmd.create.ingress import build_ingress
+from simulation.kubectl.cmd.create.overrides import apply_overrides
+from simulation.kubectl.cmd.create.pods import build_deployment, build_pod
+from simulation.kubectl.cmd.create.rbac import RBAC_GENERATORS as ROLES
+from simulation.kubectl.cmd.create.rbac import nonstandard_verbs
+from simulation.kubectl.cmd.create.services import (
+    build_expose_service,
+    build_run_service,
+    build_service,
+)
+from simulation.kubectl.cmd.last_applied import get_by_name, with_last_applied
+from simulation.kubectl.cmd.util.manifests import admit_generated
+from simulation.kubectl.cmd.util.writes import dry_run_suffix, format_write_result, plan_write
+from simulation.kubectl.errors import NO_RESOURCES, CommandError, required_flags_error
+from simulation.kubectl.kustomize.name_hash import content_hash
+from simulation.kubectl.printers.field_order import EMPTY_STRUCT_FIELDS
+from simulation.kubectl.printers.output import Output, format_json, format_kyaml, format_value
+from simulation.kubectl.session import STDERR, STDOUT, Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def client_dry_run(world: "World", call: Call) -> Output:
+    """Print what the command would create, without sending a request (`--dry-run=client`)."""
+    session = Session("", (), {}, world.now)
+    plan_create(world, session, call)
+    out = "".join(f"{line.text}\n" for line in session.lines if line.stream == STDOUT)
+    err = "".join(f"{line.text}\n" for line in session.lines if line.stream != STDOUT)
+    return Output(out, err, 1 if session.failed else 0)
+
+
+TEMPLATED = ("go-template", "jsonpath", "jsonpath-as-json", "template")
+"""Forms that show a part of what would be sent."""
+
+
+def plan_create(world: "World", session: Session, call: Call) -> None:
+    """Plan to create the object that the command generates."""
+    content = GENERATORS[call.verb](world, session, call)
+    if call.given("overrides"):
+        content = apply_overrides(call, content)
+    if call.on("append-hash"):
+        name = content["metadata"]["name"]
+        content["metadata"]["name"] = f"{name}-{content_hash(content, name)}"
+    if call.on("save-config"):
+        content = with_last_applied(content)
+    resource = RESOURCES[content["kind"]]
+    if resource.namespaced:
+        content["metadata"]["namespace"] = call.namespace
+    dry = call.dry_run == "client"
+    word = {"expose": "exposed", "autoscale": "autoscaled"}.get(call.verb, "created")
+    if call.verb == "autoscale" and dry:
+        word = "created"
+    form = call.flag("output")
+    if dry and form in ("", "name"):
+        # What the server would refuse is not refused here: it is not asked.
+        _say_dry(world, session, call, resource, content, word)
+        return
+    if not dry:
+        _send(world, session, call, resource, content, word)
+        if call.verb == "run" and should_attach(call):
+            attach_to(session, call)
+        return
+    bare = {**content, **EMPTY_STRUCT_FIELDS.get(resource.kind, {})}
+    if not call.given("namespace"):
+        bare["metadata"] = {k: v for k, v in content["metadata"].items() if k != "namespace"}
+    if call.verb == "run" and call.on("expose"):
+        session.say(world.now, _dry_service(call, content, form))
+    text = _in_form(world, form, bare) or format_write_result(
+        world, session, call, resource, admit_generated(world, resource, content), "created"
+    )
+    session.say(world.now, text)
+
+
+def _send(
+    world: "World", session: Session, call: Call, resource: Resource, content: Content, word: str
+) -> None:
+    """Plan the write; what is refused before it is sent is printed as if the server had answered."""
+    try:
+        obj = admit_generated(world, resource, content)
+        if call.verb == "run" and call.on("expose"):
+            _expose_run(world, session, call, content)
+        plan_write(world, session, call, "create", resource, obj, word)
+    except CommandError as problem:
+        raise CommandError(
+            wrap_create_error(call, resource, problem.text), problem.exit_code
+        ) from None
+
+
+def _say_dry(
+    world: "World", session: Session, call: Call, resource: Resource, content: Content, word: str
+) -> None:
+    """Say what `--dry-run=client` would make."""
+    names = [f"{resource.typed}/{content['metadata']['name']}"]
+    if call.verb == "run" and call.on("expose"):
+        names.insert(0, f"service/{build_run_service(call, content)['metadata']['name']}")
+    for name in names:
+        session.say(
+            world.now, name if call.given("output") else f"{name} {word}{dry_run_suffix(call)}"
+        )
+
+
+def _in_form(world: "World", form: str, content: Content) -> str:
+    """Return a manifest, or the part of it that a template names, as it would be sent."""
+    name, _, template = form.partition("=")
+    if name in TEMPLATED and template:
+        return format_value(world, form, content).removesuffix("\n")
+    return _as(form, content)
+
+
+def _as(form: str, content: Content) -> str:
+    """Return a manifest as YAML, KYAML or JSON, and nothing in any other form."""
+    if form == "yaml":
+        return to_yaml(content)
+    printer = {"json": format_json, "kyaml": format_kyaml}.get(form)
+    return printer(content, is_declared=True) if printer else ""
+
+
+def _dry_service(call: Call, pod: Content, form: str) -> str:
+    """Return the Service of `run --expose` in a form of -o, with what kubectl puts between two."""
+    text = _as(form, {**build_run_service(call, pod), **EMPTY_STRUCT_FIELDS["Service"]})
+    return f"{text}---\n---\n" if form == "yaml" else text or f"service/{pod['metadata']['name']}"
+
+
+def _expose_run(world: "World", session: Session, call: Call, pod: Content) -> None:
+    """Plan the Service of `run --expose`."""
+    content = build_run_service(call, pod)
+    content["metadata"]["namespace"] = call.namespace
+    resource = RESOURCES["Service"]
+    plan_write(
+        world,
+        session,
+        call,
+        "create",
+        resource,
+        admit_generated(world, resource, content),
+        "created",
+    )
+
+
+def _namespace(world: "World", session: Session, call: Call) -> Content:
+    return new_manifest("v1", "Namespace", name_from_args(call))
+
+
+def _autoscale(world: "World", session: Session, call: Call) -> Content:
+    if not call.given("max"):
+        raise required_flags_error("max")
+    wanted = parse_targets(call, names_needed=True)
+    if not wanted:
+        raise CommandError(NO_RESOURCES)
+    obj = get_by_name(world, call, wanted[0].resource, wanted[0].name)
+    if not hasattr(getattr(obj, "spec", None), "replicas"):
+        found = wanted[0].resource
+        raise CommandError(
+            f"error: cannot autoscale a {found.kind}: could not find scale subresource for "
+            f"{found.group}/{found.version}, Resource={found.plural} in discovery information"
+        )
+    kind = wanted[0].resource
+    target = {"apiVersion": kind.api_version, "kind": kind.kind, "name": wanted[0].name}
+    return build_autoscaler(call, target, wanted[0].name)
+
+
+def _ingress(world: "World", session: Session, call: Call) -> Content:
+    return build_ingress(call)
+
+
+def _made(world: "World", session: Session, call: Call) -> Content:
+    return SIMPLE_GENERATORS[call.verb](call)
+
+
+def _role(world: "World", session: Session, call: Call) -> Content:
+    for verb in nonstandard_verbs(call):
+        session.say(world.now, f"Warning: '{verb}' is not a standard resource verb", STDERR)
+    return ROLES[call.verb](call)
+
+
+def _job(world: "World", session: Session, call: Call) -> Content:
+    """Return the Job of `create job`, from an image or from a CronJob."""
+    name = name_from_args(call)
+    if call.given("from") == call.given("image"):
+        raise CommandError("error: either --image or --from must be specified")
+    if call.given("image"):
+        return build_job(call)
+    kind, slash, source = call.flag("from").partition("/")
+    if not slash:
+        raise CommandError("error: from must be in the form of RESOURCE/NAME")
+    resource = resolve_resource(kind)
+    found = get_by_name(world, call, resource, source)
+    if resource.kind != "CronJob":
+        raise CommandError("error: from must be an existing cronjob")
+    cron = to_json(found, world.calendar)
+    made, template = cron["metadata"], cron["spec"]["jobTemplate"]
+    given = template.get("metadata") or {}
+    content = new_manifest("batch/v1", "Job", name, spec=template["spec"])
+    content["metadata"]["annotations"] = {
+        **(given.get("annotations") or {}),
+        "cronjob.kubernetes.io/instantiate": "manual",
+    }
+    if given.get("labels"):
+        content["metadata"]["labels"] = given["labels"]
+    content["metadata"]["ownerReferences"] = [
+        {
+            "apiVersion": "batch/v1",
+            "controller": True,
+            "kind": "CronJob",
+            "name": source,
+            "uid": made["uid"],
+        }
+    ]
+    return content
+
+
+GENERATORS = {
+    **dict.fromkeys(SIMPLE_GENERATORS, _made),
+    **dict.fromkeys(ROLES, _role),
+    "autoscale": _autoscale,
+    "create ingress": _ingress,
+    "create job": _job,
+    "create configmap": build_configmap,
+    "create deployment": build_deployment,
+    "create namespace": _namespace,
+    "create secret": build_secret,
+    "create service": build_service,
+    "expose": build_expose_service,
+    "run": build_pod,
+}

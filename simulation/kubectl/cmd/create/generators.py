@@ -1,0 +1,231 @@
+"""Manifest generators for the smaller `create` subcommands, and helpers that all generators share.
+
+A generator takes the parsed command and returns the manifest that kubectl would send. It makes no request.
+"""
+
+import base64
+import json
+import re
+from typing import Any
+
+from simulation.formats import quantities
+from simulation.formats.quantities import parse_quantity
+from simulation.kubectl.cli.integers import is_unsigned_int, parse_int
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.errors import CommandError, required_flags_error, usage_error
+
+Content = dict[str, Any]
+
+
+def name_from_args(call: Call, skip: int = 0) -> str:
+    """Return the NAME argument that follows `skip` words. Raise CommandError unless there is exactly one."""
+    names = call.args[skip:]
+    if len(names) != 1:
+        verb = " ".join((call.verb, *call.args[:skip]))
+        raise usage_error(f"exactly one NAME is required, got {len(names)}", verb)
+    return names[0]
+
+
+def new_manifest(api_version: str, kind: str, name: str, **rest: Any) -> Content:
+    """Return a manifest with its apiVersion, kind and name."""
+    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **rest}
+
+
+def backend_port(port: str) -> Content:
+    """Return the port of an Ingress backend, by number or by name."""
+    return {"number": int(port)} if is_unsigned_int(port) else {"name": port}
+
+
+def parse_key_values(call: Call, flag: str) -> dict[str, str]:
+    """Return a flag's KEY=VALUE pairs. Raise CommandError if one is malformed."""
+    found: dict[str, str] = {}
+    for each in call.every(flag):
+        key, equals, value = each.partition("=")
+        if not equals:
+            raise CommandError(f"error: unexpected {flag} spec: {each}")
+        found[key] = value
+    return found
+
+
+def _job_spec(call: Call, name: str) -> Content:
+    container: Content = {"image": call.flag("image"), "name": name, "resources": {}}
+    if call.after:
+        container["command"] = list(call.after)
+    restart = call.flag("restart") or ("Never" if call.verb == "create job" else "OnFailure")
+    return {
+        "template": {"metadata": {}, "spec": {"containers": [container], "restartPolicy": restart}}
+    }
+
+
+def build_job(call: Call) -> Content:
+    """Return the Job that `create job` makes from an image."""
+    name = name_from_args(call)
+    return new_manifest("batch/v1", "Job", name, spec=_job_spec(call, name))
+
+
+def cronjob(call: Call) -> Content:
+    """Return the CronJob of `create cronjob`."""
+    missing = [each for each in ("image", "schedule") if not call.given(each)]
+    if missing:
+        raise required_flags_error(*missing)
+    name = name_from_args(call)
+    template = {"metadata": {"name": name}, "spec": _job_spec(call, name)}
+    spec = {"jobTemplate": template, "schedule": call.flag("schedule")}
+    return new_manifest("batch/v1", "CronJob", name, spec=spec)
+
+
+def quota(call: Call) -> Content:
+    """Return the ResourceQuota of `create quota`."""
+    name = name_from_args(call)
+    hard: dict[str, str] = {}
+    for each in call.every("hard"):
+        key, equals, value = each.partition("=")
+        if not equals or not key:
+            raise CommandError(
+                f"error: Invalid argument syntax {each}, expected <resource>=<value>"
+            )
+        try:
+            parse_quantity(value)
+        except ValueError as problem:
+            # kubectl itself reads the amount, and does not say which one it could not.
+            words = str(problem).rpartition('": ')[2]
+            raise CommandError(f"error: {words}") from None
+        hard[key] = value
+    spec: Content = {"hard": hard} if hard else {}
+    if call.every("scopes"):
+        spec["scopes"] = list(call.every("scopes"))
+    return new_manifest("v1", "ResourceQuota", name, spec=spec)
+
+
+def service_account(call: Call) -> Content:
+    """Return the ServiceAccount of `create serviceaccount`."""
+    return new_manifest("v1", "ServiceAccount", name_from_args(call))
+
+
+def build_registry_secret(call: Call) -> Content:
+    """Return the Secret of `create secret docker-registry`: a ~/.docker/config.json."""
+    name = name_from_args(call, 1)
+    user, password = call.flag("docker-username"), call.flag("docker-password")
+    server = call.flag("docker-server", "https://index.docker.io/v1/")
+    if not (user and password and server):
+        raise CommandError(
+            "error: either --from-file or the combination of --docker-username, --docker-password "
+            "and --docker-server is required"
+        )
+    entry = {"username": user, "password": password}
+    if call.flag("docker-email"):
+        entry["email"] = call.flag("docker-email")
+    entry["auth"] = base64.b64encode(f"{user}:{password}".encode()).decode()
+    config = json.dumps({"auths": {server: entry}}, separators=(",", ":"), ensure_ascii=False)
+    data = {".dockerconfigjson": base64.b64encode(config.encode()).decode()}
+    return new_manifest("v1", "Secret", name, data=data, type="kubernetes.io/dockerconfigjson")
+
+
+def disruption_budget(call: Call) -> Content:
+    """Return the PodDisruptionBudget of `create poddisruptionbudget`."""
+    name = name_from_args(call)
+    if not call.given("selector"):
+        raise CommandError("error: a selector must be specified")
+    sides = [each for each in ("min-available", "max-unavailable") if call.given(each)]
+    if len(sides) != 1:
+        text = "one of min-available or max-unavailable must be specified"
+        if sides:
+            text = "min-available and max-unavailable cannot be both specified"
+        raise CommandError(f"error: {text}")
+    value = call.flag(sides[0])
+    if re.fullmatch(r"[0-9]+%?", value) is None:
+        raise CommandError(f"error: invalid format specified for {sides[0]}")
+    field = "minAvailable" if sides[0] == "min-available" else "maxUnavailable"
+    labels = dict(each.split("=", 1) for each in call.every("selector") if "=" in each)
+    spec = {
+        field: int(value) if is_unsigned_int(value) else value,
+        "selector": {"matchLabels": labels},
+    }
+    return new_manifest("policy/v1", "PodDisruptionBudget", name, spec=spec)
+
+
+def priority_class(call: Call) -> Content:
+    """Return the PriorityClass of `create priorityclass`."""
+    name = name_from_args(call)
+    content = new_manifest(
+        "scheduling.k8s.io/v1",
+        "PriorityClass",
+        name,
+        value=parse_int(call.flag("value", "0"), "--value"),
+        preemptionPolicy=call.flag("preemption-policy") or "PreemptLowerPriority",
+    )
+    if call.given("description"):
+        content["description"] = call.flag("description")
+    if call.on("global-default"):
+        content["globalDefault"] = True
+    return content
+
+
+def _metric(name: str, text: str) -> Content:
+    """Return what an autoscaler is to keep a resource at: 70% of the request, or an amount."""
+    goal: Content = {"averageValue": _amount(name, text), "type": "AverageValue"}
+    if text.endswith("%"):
+        percent = text.removesuffix("%")
+        if not is_unsigned_int(percent):
+            raise CommandError(f"error: invalid percentage value: {percent}")
+        goal = {"averageUtilization": int(percent), "type": "Utilization"}
+    return {"resource": {"name": name, "target": goal}, "type": "Resource"}
+
+
+def _amount(name: str, text: str) -> str:
+    """Return an amount; a bare number means thousandths of a core, or mebibytes."""
+    if text.endswith("%"):
+        return text
+    bare = re.fullmatch(r"[0-9]+(\.[0-9]+)?", text)
+    unit = ("m" if name == "cpu" else "Mi") if bare else ""
+    try:
+        return quantities.canonicalize(text + unit)
+    except ValueError:
+        raise CommandError(f"error: invalid resource {name} value: {text}") from None
+
+
+def build_autoscaler(call: Call, target: Content, name: str) -> Content:
+    """Return the HorizontalPodAutoscaler of `autoscale` for a workload."""
+    highest = parse_int(call.flag("max"), "--max")
+    lowest = parse_int(call.flag("min", "-1"), "--min")
+    if highest < 1:
+        raise CommandError(
+            f"error: --max=MAXPODS is required and must be at least 1, max: {highest}"
+        )
+    if highest < lowest:
+        raise CommandError(
+            f"error: --max=MAXPODS must be larger or equal to --min=MINPODS, max: {highest}, min: {lowest}"
+        )
+    if call.given("cpu-percent") and call.given("cpu"):
+        raise CommandError("error: --cpu-percent and --cpu are mutually exclusive")
+    spec: Content = {"maxReplicas": highest, "scaleTargetRef": target}
+    if lowest > 0:
+        spec["minReplicas"] = lowest
+    percent = parse_int(call.flag("cpu-percent", "-1"), "--cpu-percent")
+    wanted = {
+        "cpu": f"{percent}%" if percent > 0 else call.flag("cpu"),
+        "memory": call.flag("memory"),
+    }
+    metrics = [_metric(name, text) for name, text in wanted.items() if text]
+    if metrics:
+        spec["metrics"] = metrics
+    return new_manifest(
+        "autoscaling/v2", "HorizontalPodAutoscaler", call.flag("name") or name, spec=spec
+    )
+
+
+SIMPLE_GENERATORS = {
+    "create cronjob": cronjob,
+    "create poddisruptionbudget": disruption_budget,
+    "create priorityclass": priority_class,
+    "create quota": quota,
+    "create serviceaccount": service_account,
+}
+"""Verb to the function that writes its manifest."""
+
+SERVICE_TYPES = {
+    "clusterip": "ClusterIP",
+    "externalname": "ExternalName",
+    "loadbalancer": "LoadBalancer",
+    "nodeport": "NodePort",
+}

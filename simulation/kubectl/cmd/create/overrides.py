@@ -1,0 +1,31 @@
+"""`kubectl run --overrides='{…}'`: patches a generated manifest before it is sent."""
+
+import json
+from typing import Any
+
+from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
+from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.errors import CommandError
+
+WAYS = ("json", "merge", "strategic")
+
+
+def apply_overrides(call: Call, content: dict[str, Any]) -> dict[str, Any]:
+    """Return the manifest with --overrides applied. Raise CommandError if the value can't be parsed."""
+    way = call.flag("override-type", "merge")
+    if way not in WAYS:
+        raise CommandError(f"error: invalid merge type: {way}")
+    try:
+        patch = json.loads(call.flag("overrides"))
+        if way == "json":
+            changed = apply_json_patch(content, patch)
+        elif way == "strategic":
+            changed = apply_strategic_patch(content["kind"], content, patch)
+        else:
+            changed = apply_merge_patch(content, patch)
+    except (AttributeError, KeyError, RecursionError, TypeError, ValueError) as problem:
+        raise CommandError(f"error: invalid --overrides: {problem}") from None
+    if not isinstance(changed, dict) or changed.get("kind") != content["kind"]:
+        raise CommandError(f"error: --overrides must leave a {content['kind']}")
+    return changed

@@ -1,0 +1,121 @@
+"""Manifest generators for `kubectl run` and `create deployment`."""
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.containers.images.profiles import parse_reference
+from simulation.kube.rules.names import generate_suffix
+from simulation.kubectl.cli.integers import DECIMAL, parse_int
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cmd.attach import check_run_interactive
+from simulation.kubectl.cmd.create.generators import Content, name_from_args, parse_key_values
+from simulation.kubectl.errors import CommandError, required_flags_error, usage_error
+from simulation.kubectl.session import Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def labels_from_flag(call: Call, default: dict[str, str]) -> dict[str, str]:
+    """Return the labels from --labels, or the default without that flag."""
+    given = call.every("labels")
+    for each in given:
+        if "=" not in each:
+            raise CommandError(f"error: unexpected label spec: {each}")
+    return dict(each.split("=", 1) for each in given) if given else default
+
+
+def _containers(call: Call, name: str) -> list[Content]:
+    images = call.every("image")
+    if not images:
+        raise CommandError("error: --image is required")
+    containers: list[Content] = []
+    for image in images:
+        base = image.rpartition("/")[2].partition("@")[0].partition(":")[0]
+        container: Content = {"name": base if call.verb != "run" else name, "image": image}
+        container["resources"] = {}
+        if call.given("port") and not containers:
+            container["ports"] = [{"containerPort": parse_int(call.flag("port"), reader=DECIMAL)}]
+        if call.after:
+            container["command" if call.on("command") or call.verb != "run" else "args"] = list(
+                call.after
+            )
+        if call.given("env"):
+            for each in call.values("env"):
+                if "=" not in each.strip("="):
+                    raise CommandError(f"error: invalid env: {each}")
+            container["env"] = [
+                {"name": each.partition("=")[0], "value": each.partition("=")[2]}
+                for each in call.values("env")
+            ]
+        if call.verb == "run" and call.on("stdin"):
+            container |= {"stdin": True, "stdinOnce": True}
+        if call.verb == "run" and call.on("tty"):
+            container["tty"] = True
+        containers.append(container)
+    return containers
+
+
+def _named_well(world: "World", containers: list[Content]) -> list[Content]:
+    """Put dashes into names that images like serve_hostname give, and letters behind them, as kubectl does."""
+    for number, each in enumerate(containers):
+        if set("._") & set(each["name"]):
+            plain = each["name"].replace("_", "-").replace(".", "-")
+            each["name"] = f"{plain}-{generate_suffix(world.dice, each['image'], number)}"
+    return containers
+
+
+def build_deployment(world: "World", session: Session, call: Call) -> Content:
+    """Return the manifest of `create deployment`."""
+    if not call.every("image"):
+        raise required_flags_error("image")
+    name = name_from_args(call)
+    labels = {"app": name}
+    return {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": {"labels": dict(labels), "name": name},
+        "spec": {
+            "replicas": parse_int(call.flag("replicas", "1"), "--replicas"),
+            "selector": {"matchLabels": dict(labels)},
+            "strategy": {},
+            "template": {
+                "metadata": {"labels": dict(labels)},
+                "spec": {"containers": _named_well(world, _containers(call, name))},
+            },
+        },
+    }
+
+
+def build_pod(world: "World", session: Session, call: Call) -> Content:
+    """Return the manifest of `kubectl run`."""
+    if not call.values("image"):
+        raise required_flags_error("image")
+    if not call.args:
+        raise usage_error("NAME is required for run", "run")
+    name = call.args[0]
+    if len(call.args) > 1 and not call.after:
+        call = replace(call, after=call.args[1:])
+    for image in call.every("image"):
+        if parse_reference(image) is None:
+            raise CommandError(f'error: Invalid image name "{image}": invalid reference format')
+    restart = call.flag("restart", "Always")
+    if restart not in ("Always", "Never", "OnFailure"):
+        raise CommandError(
+            f"error: invalid restart policy: {restart}\nSee 'kubectl run -h' for help and examples"
+        )
+    spec: Content = {"containers": _containers(call, name), "dnsPolicy": "ClusterFirst"}
+    spec["restartPolicy"] = restart
+    check_run_interactive(session, call)
+    if call.given("image-pull-policy"):
+        spec["containers"][0]["imagePullPolicy"] = call.flag("image-pull-policy")
+    if call.on("privileged"):
+        spec["containers"][0]["securityContext"] = {"privileged": True}
+    meta: Content = {"labels": labels_from_flag(call, {"run": name}), "name": name}
+    if call.given("annotations"):
+        meta["annotations"] = parse_key_values(call, "annotations")
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
+
+
+replace = msgspec.structs.replace

@@ -1,0 +1,180 @@
+"""Service manifest generators for `create service`, `build_expose_service` and `run --expose`."""
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.objects.kinds import KINDS
+from simulation.kube.objects.service import Service
+from simulation.kubectl.cli.integers import DECIMAL, UNSIGNED, is_unsigned_int, parse_int
+from simulation.kubectl.cli.parser import Call, parse_subtype
+from simulation.kubectl.cli.resources import parse_targets
+from simulation.kubectl.cmd.create.generators import (
+    SERVICE_TYPES,
+    Content,
+    name_from_args,
+    new_manifest,
+)
+from simulation.kubectl.cmd.create.pods import labels_from_flag
+from simulation.kubectl.cmd.last_applied import get_by_name
+from simulation.kubectl.cmd.util.manifests import load_manifests
+from simulation.kubectl.errors import NO_RESOURCES, CommandError, required_flags_error, usage_error
+from simulation.kubectl.session import Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def build_service(world: "World", session: Session, call: Call) -> Content:
+    """Return the manifest of `create service`."""
+    sort = SERVICE_TYPES.get(parse_subtype(call, tuple(SERVICE_TYPES)))
+    if sort is None:
+        listed = "".join(f"  {each}\n" for each in sorted(SERVICE_TYPES))
+        raise CommandError(
+            f"Available Commands:\n{listed}\nUsage:\n  kubectl create service [flags] [options]"
+        )
+    name = name_from_args(call, 1)
+    spec: Content = {"selector": {"app": name}, "type": sort}
+    if sort == "ExternalName":
+        if not call.given("external-name"):
+            raise required_flags_error("external-name")
+        spec = {"externalName": call.flag("external-name"), "selector": {"app": name}, "type": sort}
+    ports = []
+    for each in call.every("tcp"):
+        # What follows a second colon is passed over (parsePorts).
+        port, colon, target = each.partition(":")
+        target = target.partition(":")[0]
+        parse_int(port, reader=UNSIGNED)
+        ports.append(_port(f"{port}-{target}" if colon else port, port, target if colon else port))
+    if ports:
+        spec["ports"] = ports
+    elif sort != "ExternalName" and call.flag("clusterip") != "None":
+        raise CommandError("error: at least one tcp port specifier must be provided")
+    if call.given("clusterip"):
+        spec["clusterIP"] = call.flag("clusterip")
+    if call.given("node-port") and ports:
+        ports[0]["nodePort"] = parse_int(call.flag("node-port"), "--node-port")
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"labels": {"app": name}, "name": name},
+        "spec": spec,
+    }
+
+
+def _port(name: str, port: str, target: str, protocol: str = "TCP") -> Content:
+    target_port: int | str = int(target) if is_unsigned_int(target) else target
+    content: Content = {
+        "port": parse_int(port, reader=DECIMAL),
+        "protocol": protocol,
+        "targetPort": target_port,
+    }
+    return {"name": name, **content} if name else content
+
+
+NOT_EXPOSED = ("DaemonSet", "Job", "StatefulSet")
+"""Kinds with a template that `kubectl expose` does not take (polymorphichelpers/canbeexposed.go)."""
+
+
+def build_expose_service(world: "World", session: Session, call: Call) -> Content:
+    """Return the manifest of `kubectl expose`."""
+    chosen = _exact_labels(call.flag("selector")) if call.given("selector") else {}
+    # Here the flag says what the Service chooses, not what is exposed.
+    others = {name: values for name, values in call.flags.items() if name != "selector"}
+    call = msgspec.structs.replace(call, flags=others)
+    if call.given("filename"):
+        given = load_manifests(session, call)[0]
+        resource, name = given.resource, given.name
+    else:
+        wanted = parse_targets(call, names_needed=True)
+        if not wanted:
+            raise CommandError(NO_RESOURCES)
+        resource, name = wanted[0].resource, wanted[0].name
+    obj = get_by_name(world, call, resource, name)
+    content = to_json(obj, world.calendar)
+    spec = content.get("spec", {})
+    if resource.kind == "Pod":
+        selector, pod_spec = obj.metadata.labels, spec
+    elif isinstance(obj, Service):
+        selector, pod_spec = spec.get("selector", {}), {}
+    elif KINDS[resource.kind].templated and resource.kind not in NOT_EXPOSED:
+        selector = spec.get("selector", {})
+        selector = selector.get("matchLabels", {}) if resource.group else selector
+        pod_spec = spec["template"]["spec"]
+    else:
+        kind = f"{resource.kind}.{resource.group}" if resource.group else resource.kind
+        raise CommandError(f"error: cannot expose a {kind}")
+    selector = chosen or selector
+    if not selector:
+        lacks = (
+            "service has no pod selector set"
+            if isinstance(obj, Service)
+            else "object has no labels"
+        )
+        raise CommandError(
+            f"error: couldn't retrieve selectors via --selector flag or introspection: the {lacks}"
+        )
+    ports = [
+        str(port["containerPort"])
+        for each in pod_spec.get("containers", [])
+        for port in each.get("ports", [])
+    ]
+    wanted_ports = [call.flag("port")] if call.given("port") else ports
+    if not wanted_ports:
+        raise CommandError("error: couldn't find port via --port flag or introspection")
+    made = [
+        _port(
+            f"port-{number}" if len(wanted_ports) > 1 else "",
+            port,
+            call.flag("target-port") or port,
+            call.flag("protocol") or "TCP",
+        )
+        for number, port in enumerate(wanted_ports, 1)
+    ]
+    service = _exposing(call, made, dict(selector))
+    meta: Content = {"name": call.flag("name") or name}
+    labels = labels_from_flag(call, dict(obj.metadata.labels))
+    if labels:
+        meta["labels"] = labels
+    return {"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": service}
+
+
+def _exact_labels(text: str) -> dict[str, str]:
+    """Return the labels of `--selector`, which may only be equal to something here."""
+    for each in text.split(","):
+        if each.count("=") != 1:
+            raise CommandError(f"error: unexpected label spec: {each}")
+        if each.startswith("="):
+            raise CommandError("error: unexpected empty label key")
+    return dict(each.split("=") for each in text.split(","))
+
+
+def _exposing(call: Call, made: list[Content], selector: dict[str, str]) -> Content:
+    """Return the specification of the Service that `build_expose_service` creates."""
+    service: Content = {"ports": made, "selector": selector}
+    if call.given("type"):
+        service["type"] = call.flag("type")
+    if call.given("cluster-ip"):
+        service["clusterIP"] = call.flag("cluster-ip")
+    if call.given("external-ip"):
+        service["externalIPs"] = [call.flag("external-ip")]
+    if call.given("load-balancer-ip") and service.get("type") == "LoadBalancer":
+        service["loadBalancerIP"] = call.flag("load-balancer-ip")
+    if call.given("session-affinity"):
+        service["sessionAffinity"] = call.flag("session-affinity")
+    return service
+
+
+def build_run_service(call: Call, pod: Content) -> Content:
+    """Return the manifest of the Service that `run --expose` adds."""
+    if not call.given("port"):
+        raise usage_error("--port must be set when exposing a service", "run")
+    spec = {
+        "ports": [_port("", call.flag("port"), call.flag("port"))],
+        "selector": pod["metadata"]["labels"],
+    }
+    service = new_manifest("v1", "Service", pod["metadata"]["name"], spec=spec)
+    if call.given("labels"):
+        service["metadata"]["labels"] = pod["metadata"]["labels"]
+    return service

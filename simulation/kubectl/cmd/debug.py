@@ -1,0 +1,259 @@
+"""`kubectl debug`: adds an ephemeral container, copies a pod, or creates a debugging pod on a node.
+
+Follows kubectl's pkg/cmd/debug/debug.go.
+"""
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from simulation.containers.images.profiles import parse_reference
+from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
+from simulation.kube.api.registry.subresources import EPHEMERAL
+from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.api.serialization.loader import LoadError, load_value
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.names import generate_suffix
+from simulation.kube.store.writes import Patch
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import RESOURCES, Resource, resolve_resource
+from simulation.kubectl.cmd.attach import attach_to, check_debug_interactive
+from simulation.kubectl.cmd.debug_profiles import (
+    LEGACY,
+    apply_to_container,
+    apply_to_copy,
+    apply_to_node_pod,
+    parse_profile,
+)
+from simulation.kubectl.cmd.last_applied import get_by_name
+from simulation.kubectl.cmd.util.manifests import admit_generated, load_manifests
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.session import STDERR, Session
+from simulation.terminal.hosts import workstation
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+Content = dict[str, Any]
+LABELS = {"app.kubernetes.io/managed-by": "kubectl-debug"}
+POLICIES = ("", "Always", "IfNotPresent", "Never")
+OLD = (
+    "--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly "
+    'specify a profile, for example "--profile=general".'
+)
+FIXED = ("name", "command", "image", "lifecycle", "volumeDevices")
+"""What --custom may not say of a container."""
+
+
+def plan_debug(world: "World", session: Session, call: Call) -> None:
+    """Plan the writes that create the debugging container."""
+    custom = _custom(session, call)
+    _check(call)
+    if call.given("target") and not call.on("quiet"):
+        text = (
+            f'Targeting container "{call.flag("target")}". If you don\'t see processes from this '
+            "container it may be because the container runtime doesn't support this feature."
+        )
+        session.say(world.now, text)
+    if set(custom) & set(FIXED):
+        text = "name, command, image, lifecycle and volume devices are not modifiable via custom profile"
+        raise CommandError(f"error: {text}")
+    if parse_profile(call) == LEGACY:
+        session.say(world.now, OLD, STDERR)
+    for resource, name in _meant(session, call):
+        target = get_by_name(world, call, resource, name)
+        if isinstance(target, Node):
+            entered = _beside(world, session, call, target, custom)
+        elif not isinstance(target, Pod):
+            text = f'"{resource.group}/{resource.version}, Kind={resource.kind}" not supported by debug'
+            raise CommandError(f"error: {text}")
+        elif call.given("copy-to"):
+            entered = _copy(world, session, call, target, custom)
+        else:
+            entered = _within(world, session, call, target, custom)
+        if entered and call.on("attach", default=call.on("stdin")):
+            attach_to(session, call, entered)
+
+
+def _meant(session: Session, call: Call) -> list[tuple[Resource, str]]:
+    """Return the objects that a line names, by files or by names; pods need no type."""
+    found = (
+        [(each.resource, each.name) for each in load_manifests(session, call)]
+        if call.has_files
+        else []
+    )
+    for each in call.args:
+        kind, slash, name = each.rpartition("/")
+        found.append((resolve_resource(kind) if slash else RESOURCES["Pod"], name))
+    return found
+
+
+def _custom(session: Session, call: Call) -> Content:
+    """Return the part of a container that a file describes (--custom)."""
+    path = call.flag("custom")
+    if not path:
+        return {}
+    if workstation.home_relative(path) not in session.files:
+        text = f"open {path}: no such file or directory"
+        raise CommandError(
+            f"error: must pass a container spec json file for custom profile: {text}"
+        )
+    try:
+        content = load_value(path, session.files[workstation.home_relative(path)])
+    except LoadError as problem:
+        content = str(problem)
+    if not isinstance(content, dict):
+        raise CommandError(f"error: {path} does not contain a valid container spec: {content}")
+    return content
+
+
+def _check(call: Call) -> None:
+    """Raise CommandError about flags that do not go together."""
+    parse_profile(call)
+    wrong = next((text for is_wrong, text in _mistakes(call) if is_wrong), "")
+    if wrong:
+        raise CommandError(f"error: {wrong}")
+
+
+def _mistakes(call: Call) -> Iterator[tuple[bool, str]]:
+    """Return what could be wrong with a line, in the order in which kubectl looks."""
+    image, copy, images = call.flag("image"), call.given("copy-to"), call.every("set-image")
+    named, policy = call.given("container"), call.flag("image-pull-policy")
+    yield (
+        call.on("attach") and not image and not named,
+        "you must specify --container or create a new container using --image in order to attach.",
+    )
+    if copy:
+        none = not image and not images and not call.after
+        yield none, "you must specify --image, --set-image or command arguments."
+        yield (
+            bool(call.after) and not named and not image,
+            "you must specify an existing container or a new image when specifying args.",
+        )
+    else:
+        for flag in ("replace", "same-node"):
+            yield call.on(flag), f"--{flag} may only be used with --copy-to."
+        yield bool(images), "--set-image may only be used with --copy-to."
+        yield not image, "you must specify --image when not using --copy-to."
+    malformed = bool(image) and parse_reference(image) is None
+    yield malformed, f'invalid image name "{image}": invalid reference format'
+    yield not call.args and not call.has_files, "NAME or filename is required for debug"
+    yield policy not in POLICIES, f"invalid image pull policy: {policy}"
+    yield (
+        copy and call.given("target"),
+        "--target is incompatible with --copy-to. Use --share-processes instead.",
+    )
+    yield (
+        call.on("tty") and not call.on("stdin"),
+        "-i/--stdin is required for containers with -t/--tty=true",
+    )
+
+
+def _asked(call: Call) -> Content:
+    """Return what the flags say of the container."""
+    asked: Content = {name: True for name in ("stdin", "tty") if call.on(name)}
+    if call.after:
+        asked["args" if call.on("arguments-only") else "command"] = list(call.after)
+    variables = [each.partition("=") for each in call.every("env")]
+    if variables:
+        asked["env"] = [{"name": name, "value": value} for name, _, value in variables]
+    for flag, field in (("image", "image"), ("image-pull-policy", "imagePullPolicy")):
+        if call.given(flag):
+            asked[field] = call.flag(flag)
+    return asked
+
+
+def _named(world: "World", session: Session, call: Call, pod: Pod) -> str:
+    """Return the name of a new container: the one that was asked for, or a generated one."""
+    taken = [each.name for each in pod.spec.every_container]
+    if call.given("container"):
+        return call.flag("container")
+    salt = world.now
+    while (name := f"debugger-{generate_suffix(world.dice, key_of(pod), salt)}") in taken:
+        salt += 1
+    if not call.on("quiet"):
+        session.say(world.now, f"Defaulting debug container name to {name}.")
+    return name
+
+
+def _within(world: "World", session: Session, call: Call, pod: Pod, custom: Content) -> str:
+    """Add an ephemeral container to a pod; return its name."""
+    name = _named(world, session, call, pod)
+    container: Content = {"name": name, **_asked(call)}
+    if call.given("target"):
+        container["targetContainerName"] = call.flag("target")
+    apply_to_container(call, container)
+    container = apply_strategic_patch("Container", container, custom)
+    check_debug_interactive(session, call, container)
+    order = [{"name": each.name} for each in pod.spec.ephemeral if each.name != name]
+    added = {
+        "$setElementOrder/ephemeralContainers": [*order, {"name": name}],
+        "ephemeralContainers": [container],
+    }
+    session.act("patch", pod, "", patch=Patch("strategic", {"spec": added}, subresource=EPHEMERAL))
+    return name
+
+
+def _beside(world: "World", session: Session, call: Call, node: Node, custom: Content) -> str:
+    """Create a pod that sees a node's processes, its network and its files; return its container."""
+    node_name = node.metadata.name
+    name = f"node-debugger-{node_name}-{generate_suffix(world.dice, node_name, world.now)}"
+    inside = call.flag("container") or "debugger"
+    if not call.on("quiet"):
+        text = f"Creating debugging pod {name} with container {inside} on node {node_name}."
+        session.say(world.now, text)
+    spec: Content = {
+        "containers": [{"name": inside, **_asked(call)}],
+        "nodeName": node_name,
+        "restartPolicy": "Never",
+        "tolerations": [{"operator": "Exists"}],
+    }
+    apply_to_node_pod(call, spec)
+    spec["containers"] = [apply_strategic_patch("Container", spec["containers"][0], custom)]
+    check_debug_interactive(session, call, spec["containers"][0])
+    _create(world, session, {"name": name, "namespace": call.namespace, "labels": LABELS}, spec)
+    return inside
+
+
+def _copy(world: "World", session: Session, call: Call, pod: Pod, custom: Content) -> str:
+    """Create a pod like another one, with what the flags change; return the container they are about."""
+    content = to_json(pod, world.calendar)
+    spec, known = content["spec"], content["metadata"]
+    spec.pop("ephemeralContainers", None)
+    if call.given("share-processes"):
+        spec["shareProcessNamespace"] = call.on("share-processes")
+    if not call.on("same-node"):
+        spec.pop("nodeName", None)
+    meta = {"name": call.flag("copy-to"), "namespace": pod.metadata.namespace}
+    meta |= {name: known[name] for name in ("labels", "annotations") if name in known}
+    images = dict(each.partition("=")[::2] for each in call.every("set-image"))
+    for container in spec["containers"]:
+        container["image"] = images.get(container["name"]) or images.get("*") or container["image"]
+    name = call.flag("container")
+    changed = next((each for each in spec["containers"] if each["name"] == name), None)
+    if changed is not None or call.given("image"):
+        if changed is None:
+            name = _named(world, session, call, pod)
+            changed = {"name": name}
+            spec["containers"].append(changed)
+        if call.after and not call.on("arguments-only"):
+            changed.pop("args", None)
+        changed |= _asked(call)
+        apply_to_copy(call, meta, spec, changed)
+        spec["containers"] = [
+            apply_strategic_patch("Container", each, custom) if each["name"] == name else each
+            for each in spec["containers"]
+        ]
+        check_debug_interactive(session, call, changed)
+    elif not call.every("set-image"):
+        raise CommandError("error: you must specify image when creating new container")
+    _create(world, session, meta, spec)
+    if call.on("replace"):
+        session.act("delete", pod, "", grace_seconds=0, if_gone="ignore")
+    return name
+
+
+def _create(world: "World", session: Session, meta: Content, spec: Content) -> None:
+    content = {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
+    session.act("create", admit_generated(world, RESOURCES["Pod"], content), "")

@@ -1,0 +1,124 @@
+"""`kubectl edit` and `apply edit-last-applied`: send the text saved in the page's editor as a patch."""
+
+from typing import TYPE_CHECKING
+
+from simulation.formats.jsonpath import compact_json
+from simulation.kernel.messages import phrase
+from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.api.serialization.loader import Document, LoadError, load_documents
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.resources import Resource, parse_targets
+from simulation.kubectl.client import fetch_targets
+from simulation.kubectl.cmd.last_applied import LAST_APPLIED, get_by_name
+from simulation.kubectl.cmd.util.manifests import RejectedError
+from simulation.kubectl.cmd.util.subresource import parse_subresource, subresource_replace_patch
+from simulation.kubectl.cmd.util.writes import (
+    compute_patch,
+    dry_run_patch,
+    make_merge_patch,
+    plan_patch,
+)
+from simulation.kubectl.errors import NO_RESOURCES, CommandError
+from simulation.kubectl.session import STDERR, Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+UNCHANGED = "Edit cancelled, no changes made."
+
+
+def edit(world: "World", session: Session, call: Call) -> None:
+    """Plan the change of an object to the text that the editor gave back."""
+    plan = part_edited if parse_subresource(call) else _edited
+    wanted = parse_targets(call, names_needed=True)
+    if not wanted:
+        raise CommandError(NO_RESOURCES)
+    found, problems = fetch_targets(world, call, wanted)
+    if problems:
+        raise CommandError(problems[0])
+    for (resource, live), document in zip(found, written(session), strict=False):
+        plan(world, session, call, resource, live, document)
+
+
+def written(session: Session) -> list[Document]:
+    """Return what the page's editor gave back; raise CommandError if there is none."""
+    if not session.files:
+        raise not_simulated_error(
+            phrase("edit-without-editor"),
+            phrase("either", first="kubectl patch", second="kubectl apply -f FILE"),
+        )
+    texts = [session.files[name] for name in sorted(session.files)]
+    try:
+        return [each for text in texts for each in load_documents("edit", text)]
+    except LoadError as unreadable:
+        session.problems.append(unreadable.problem)
+        raise CommandError(f"error: {unreadable.problem.text}") from None
+
+
+def edit_last_applied(world: "World", session: Session, call: Call) -> None:
+    """Plan the change of what apply remembers of an object to the text that the editor gave back."""
+    wanted = [each for each in parse_targets(call, names_needed=True) if each.name]
+    if not wanted:
+        raise CommandError(NO_RESOURCES)
+    live = get_by_name(world, call, wanted[0].resource, wanted[0].name)
+    if LAST_APPLIED not in live.metadata.annotations:
+        raise CommandError(
+            "error: no last-applied-configuration annotation found on resources, to create the "
+            "annotation, use command `kubectl apply set-last-applied --create-annotation`"
+        )
+    text = "".join(f"{compact_json(each.content)}\n" for each in written(session)[:1])
+    if text in ("", live.metadata.annotations[LAST_APPLIED]):
+        session.say(world.now, UNCHANGED, STDERR)
+        return
+    patch = make_merge_patch(live, {"metadata": {"annotations": {LAST_APPLIED: text}}})
+    plan_patch(world, session, call, live, patch, "edited")
+
+
+def _edited(
+    world: "World",
+    session: Session,
+    call: Call,
+    resource: Resource,
+    live: AnyObject,
+    document: Document,
+) -> None:
+    """Plan the change of one object; what its text leaves out of the status stays as it is."""
+    content = document.content
+    meta = content.get("metadata")
+    meta = meta if isinstance(meta, dict) else {}
+    same = content.get("apiVersion") == live.api_version and content.get("kind") == resource.kind
+    if not same or meta.get("name") != live.metadata.name:
+        raise CommandError("error: At least one of apiVersion, kind and name was changed")
+    given = {key: value for key, value in content.items() if key != "status"}
+    before = to_json(live, world.calendar)
+    kept = {**before["metadata"], **meta}
+    for name in ("labels", "annotations", "finalizers", "ownerReferences"):
+        if name not in meta:
+            kept.pop(name, None)
+    given = {**given, "metadata": kept, **{k: before[k] for k in ("status",) if k in before}}
+    patch = compute_patch(world, live, given, is_strict=True)
+    if not patch.body:
+        session.say(world.now, UNCHANGED, STDERR)
+        return
+    try:
+        plan_patch(world, session, call, live, patch, "edited", document=document)
+    except RejectedError as rejected:
+        session.problems += rejected.problems
+        raise CommandError(rejected.text) from None
+
+
+def part_edited(
+    world: "World",
+    session: Session,
+    call: Call,
+    resource: Resource,
+    live: AnyObject,
+    document: Document,
+) -> None:
+    """Plan the change of an object's status or scale to what a text says of it."""
+    patch = subresource_replace_patch(call, document)
+    if dry_run_patch(world, live, patch) == live:
+        session.say(world.now, UNCHANGED, STDERR)
+        return
+    plan_patch(world, session, call, live, patch, "edited", document=document)

@@ -1,0 +1,70 @@
+"""`kubectl events`: lists events, oldest first."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.api.reads import list_kind
+from simulation.kube.objects.config import Event
+from simulation.kube.rules.ages import format_age_since
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.impersonation import authorize
+from simulation.kubectl.printers.output import Output, format_objects
+from simulation.kubectl.printers.tables import render_table
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def list_events(world: "World", call: Call) -> list[Event]:
+    """Return the events that match the namespace, --for and --types."""
+    namespace = "" if call.on("all-namespaces") else call.namespace
+    authorize(world, call, "list", RESOURCES["Event"], namespace)
+    found = [each for each in list_kind(world, "Event") if isinstance(each, Event)]
+    if not call.on("all-namespaces"):
+        found = [each for each in found if each.metadata.namespace == call.namespace]
+    if call.given("for"):
+        kind, slash, name = call.flag("for").partition("/")
+        if not slash:
+            raise CommandError("error: --for must be in resource/name form")
+        wanted = resolve_resource(kind).kind
+        found = [
+            each
+            for each in found
+            if (each.involved_object.kind, each.involved_object.name) == (wanted, name)
+        ]
+    if call.given("types"):
+        types = [each.lower() for each in call.every("types")]
+        if not set(types) <= {"normal", "warning"}:
+            raise CommandError("error: valid --types are Normal or Warning")
+        found = [each for each in found if each.type.lower() in types]
+    return sorted(found, key=lambda each: each.last_timestamp or 0)
+
+
+def events(world: "World", call: Call) -> Output:
+    """Print the events."""
+    found = list_events(world, call)
+    if not found:
+        where = "" if call.on("all-namespaces") else f" in {call.namespace} namespace."
+        return Output("", f"No events found{where}\n")
+    form = call.flag("output")
+    if form not in ("", "wide"):
+        return Output(
+            format_objects(world, form, [(RESOURCES["Event"], each) for each in found], True)
+        )
+    everywhere = call.on("all-namespaces")
+    head = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]
+    rows = [] if call.on("no-headers") else [["NAMESPACE", *head] if everywhere else head]
+    for each in found:
+        row = event_row(each, world.now)
+        rows.append([each.metadata.namespace, *row] if everywhere else row)
+    return Output("".join(f"{line}\n" for line in render_table(rows)))
+
+
+def event_row(event: Event, now: int) -> list[str]:
+    """Return the cells of an event."""
+    seen = format_age_since(event.last_timestamp, now)
+    if event.count > 1:
+        seen = f"{seen} (x{event.count} over {format_age_since(event.first_timestamp, now)})"
+    about = event.involved_object
+    return [seen, event.type, event.reason, f"{about.kind}/{about.name}", event.message]

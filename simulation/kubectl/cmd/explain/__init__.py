@@ -1,0 +1,1 @@
+"""`kubectl explain` and its schema data."""

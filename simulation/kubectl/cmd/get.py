@@ -1,0 +1,102 @@
+"""`kubectl get`: prints objects as a table or in another output format."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import Resource, Target, parse_targets
+from simulation.kubectl.client import deprecation_warnings, fetch_targets
+from simulation.kubectl.cmd.util.subresource import get_subresources, reject_bulk_subresource
+from simulation.kubectl.cmd.util.writes import with_managed_fields
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.notes import object_notes
+from simulation.kubectl.printers.output import (
+    Output,
+    ResourceInfos,
+    format_objects,
+    sort_by_jsonpath,
+)
+from simulation.kubectl.printers.tables import build_table, render_table
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+NO_RESOURCE = (
+    'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list '
+    "of supported resources.\n\nerror: Required resource not specified.\n"
+    'Use "kubectl explain <resource>" for a detailed description of that resource '
+    "(e.g. kubectl explain pods).\nSee 'kubectl get -h' for help and examples"
+)
+
+
+def get(world: "World", call: Call) -> Output:
+    """Print the objects that a call asks for."""
+    wanted = parse_targets(call)
+    if not wanted:
+        raise CommandError(NO_RESOURCE)
+    reject_bulk_subresource(call, wanted)
+    found, problems = fetch_targets(world, call, wanted)
+    found = get_subresources(call, found)
+    if call.flag("output") not in ("", "wide", "name"):
+        found = [(resource, with_managed_fields(world, call, obj)) for resource, obj in found]
+    if call.on("ignore-not-found"):
+        problems = []
+    form = call.flag("output")
+    if call.given("sort-by"):
+        try:
+            found = sort_by_jsonpath(world, call.flag("sort-by"), found)
+        except CommandError:
+            if form not in ("", "wide"):
+                raise
+            # kubectl drops the rows of a table that it cannot sort; one alone needs no order.
+            found = found if len(found) == 1 else []
+    exit_code = 1 if problems else 0
+    stderr = "".join(f"{text}\n" for text in problems)
+    stderr = deprecation_warnings([each.resource for each in wanted]) + stderr
+    if form not in ("", "wide"):
+        if not found and (problems or (wanted[0].name and call.on("ignore-not-found"))):
+            return Output("", stderr, exit_code)
+        as_list = len(wanted) > 1 or not wanted[0].name
+        text = format_objects(world, form, found, as_list, not call.on("no-headers"))
+        return Output(text, stderr, exit_code)
+    if not found and not problems and not call.on("ignore-not-found"):
+        return Output("", stderr + nothing_found(call, wanted), 0)
+    notes = "".join(f"{note}\n" for note in object_notes(found))
+    return Output(tables_text(world, call, wanted, found), stderr + notes, exit_code)
+
+
+def nothing_found(call: Call, wanted: list[Target]) -> str:
+    """Return the words about an empty answer."""
+    if call.on("all-namespaces") or not all(each.resource.namespaced for each in wanted):
+        return "No resources found\n"
+    return f"No resources found in {call.namespace} namespace.\n"
+
+
+def tables_text(world: "World", call: Call, wanted: list[Target], found: ResourceInfos) -> str:
+    """Return a table for each kind, an empty line between them."""
+    groups: list[tuple[Resource, list[AnyObject]]] = []
+    for resource, obj in found:
+        if not groups or groups[-1][0] != resource:
+            groups.append((resource, []))
+        groups[-1][1].append(obj)
+    # A kind that was listed counts even if there is none of it; one of a name only if it was found.
+    kinds = {each.resource.kind for each in wanted if not each.name}
+    kinds |= {resource.kind for resource, _ in found}
+    several = len(kinds) > 1 or call.on("show-kind")
+    blocks = []
+    for resource, objects in groups:
+        with_namespace = call.on("all-namespaces") and resource.namespaced
+        rows = build_table(
+            resource,
+            objects,
+            world.now,
+            wide=call.flag("output") == "wide",
+            with_namespace=with_namespace,
+            with_labels=call.on("show-labels"),
+            label_columns=call.every("label-columns"),
+            with_kind=several,
+            no_headers=call.on("no-headers"),
+            calendar=world.calendar,
+        )
+        blocks.append("".join(f"{line}\n" for line in render_table(rows)))
+    return ("" if call.on("no-headers") else "\n").join(blocks)

@@ -1,0 +1,154 @@
+"""`kubectl port-forward`: forwards ports on the workstation to a pod.
+
+Traffic goes through kubectl, an API server and the pod's kubelet to the pod's 127.0.0.1. It bypasses Services,
+kube-proxy and NetworkPolicies. For a Service or a workload, one pod is chosen at the start, and the connection
+ends with that pod. Follows staging/src/k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
+"""
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from simulation.kube.controllers.endpointslice.controller import find_target_port
+from simulation.kube.kubelet.connectivity import dial_error
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.pods import is_finished
+from simulation.kubectl.cli.integers import is_unsigned_int
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
+from simulation.kubectl.cmd.remote_command import resolve_pod
+from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.impersonation import authorize
+from simulation.kubectl.session import DONE, Session, WaitTarget
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+GOAL = "forwarded"
+RANDOM_FIRST, RANDOM_LAST = 32_768, 60_999
+"""Where Linux takes a port from if none is named (ip_local_port_range)."""
+LAST_PORT = 65_535
+
+
+def start_port_forward(world: "World", session: Session, call: Call) -> None:
+    """Open the ports that a call specifies."""
+    if len(call.args) < 2:
+        raise usage_error(
+            "TYPE/NAME and list of ports are required for port-forward", "port-forward"
+        )
+    pod = resolve_pod(world, call)
+    meta = pod.metadata
+    authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, "portforward")
+    if pod.status.phase != "Running":
+        raise CommandError(
+            "error: unable to forward port because pod is not running. "
+            f"Current status={pod.status.phase}"
+        )
+    pairs = [_pair(world, call, pod, text) for text in call.args[1:]]
+    server = world.api.pick(world, "internet", session.server)
+    trouble = dial_error(world, server, pod.spec.node_name)
+    if trouble:
+        text = f"error: error upgrading connection: error dialing backend: {trouble}"
+        raise CommandError(text)
+    taken = {local for local, _ in world.sessions.forwarded()} | set(world.sessions.proxies())
+    for local, remote in pairs:
+        if local in taken:
+            session.complain(world.now, _in_use(local))
+            continue
+        session.aims.append(WaitTarget("Pod", key_of(pod), pod.metadata.uid, f"{local}:{remote}"))
+        for address in _addresses(call):
+            session.say(world.now, f"Forwarding from {address}:{local} -> {remote}")
+    if not session.aims:
+        wanted = " ".join(f"{{{local} {remote}}}" for local, remote in pairs)
+        raise CommandError(f"error: unable to listen on any of the requested ports: [{wanted}]")
+    session.failed = False
+    session.goal = GOAL
+
+
+def _in_use(port: int) -> str:
+    return (
+        f"Unable to listen on port {port}: Listeners failed to create with the following errors: "
+        f"[unable to create listener: Error listen tcp4 127.0.0.1:{port}: bind: address already in use "
+        f"unable to create listener: Error listen tcp6 [::1]:{port}: bind: address already in use]"
+    )
+
+
+def _addresses(call: Call) -> list[str]:
+    """Return where the computer listens; localhost is two addresses."""
+    asked = call.every("address") or ("localhost",)
+    known = {"localhost": ("127.0.0.1", "[::1]")}
+    return [
+        one for each in asked for one in known.get(each, (f"[{each}]" if ":" in each else each,))
+    ]
+
+
+def _pair(world: "World", call: Call, pod: Pod, text: str) -> tuple[int, int]:
+    """Return (local port, port of the pod) of 8080:80, 80, :80 or 8080:http."""
+    local, colon, remote = text.partition(":")
+    remote = remote if colon else local
+    number = _remote(world, call, pod, remote)
+    if not colon:
+        # A Service's port stays what it is on this side.
+        local = remote if is_unsigned_int(remote) else str(number)
+    if not local:
+        return world.dice.between(RANDOM_FIRST, RANDOM_LAST, "local port", text, world.now), number
+    if not is_unsigned_int(local) or int(local) > LAST_PORT:
+        raise CommandError(
+            f'error: error parsing local port "{local}": strconv.ParseUint: parsing "{local}": '
+            + ("value out of range" if is_unsigned_int(local) else "invalid syntax")
+        )
+    return int(local), number
+
+
+def _remote(world: "World", call: Call, pod: Pod, text: str) -> int:
+    """Return the port of a pod that a port of a Service, a name or a number means."""
+    kind, slash, name = call.args[0].rpartition("/")
+    service = (
+        world.store.get(Service, f"{call.namespace}/{name}")
+        if slash and resolve_resource(kind).kind == "Service"
+        else None
+    )
+    if service is not None:
+        for port in service.spec.ports:
+            if text in (port.name, str(port.port)):
+                return find_target_port(port, pod) or port.port
+        raise CommandError(f"error: Service {name} does not have a service port {text}")
+    if is_unsigned_int(text):
+        if not 0 < int(text) <= LAST_PORT:
+            raise CommandError("error: remote port must be > 0" if not int(text) else _range(text))
+        return int(text)
+    for container in pod.spec.containers:
+        for each in container.ports:
+            if each.name == text:
+                return each.container_port
+    raise CommandError(f"error: Pod '{pod.metadata.name}' does not have a named port '{text}'")
+
+
+def _range(text: str) -> str:
+    return (
+        f'error: error parsing remote port "{text}": strconv.ParseUint: parsing "{text}": '
+        "value out of range"
+    )
+
+
+def poll_port_forward(world: "World", session: Session, call: Call) -> bool:
+    """Return whether the connection to the pod is lost."""
+    aim = session.aims[0]
+    pod = world.store.get(Pod, aim.key)
+    is_there = pod is not None and pod.metadata.uid == aim.uid and not is_finished(pod)
+    if is_there and pod is not None and world.is_up(pod.spec.node_name):
+        return False
+    session.complain(world.now, "error: lost connection to pod")
+    return True
+
+
+def forwarded_ports(sessions: Iterable[Session]) -> dict[tuple[int, int], str]:
+    """Return the target pod for each (local port, pod port) pair."""
+    found = {}
+    for session in sessions:
+        if session.goal == GOAL and session.stage != DONE:
+            for aim in session.aims:
+                local, _, remote = aim.resource.partition(":")
+                found[int(local), int(remote)] = aim.key
+    return found

@@ -1,0 +1,55 @@
+"""`kubectl proxy`: serves the Kubernetes API on a port of the workstation.
+
+Clients need no token, because kubectl adds its credentials. Follows staging/src/k8s.io/kubectl/pkg/cmd/proxy.
+"""
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from simulation.kube.store.writes import Requester
+from simulation.kubectl.cli.integers import is_unsigned_int
+from simulation.kubectl.cli.parser import Call, not_simulated_error, parse
+from simulation.kubectl.cmd.port_forward import LAST_PORT, RANDOM_FIRST, RANDOM_LAST
+from simulation.kubectl.errors import CommandError, flag_error
+from simulation.kubectl.impersonation import LEARNER, impersonated_user
+from simulation.kubectl.session import DONE, Session, WaitTarget
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+GOAL = "proxied"
+USUAL_PORT = "8001"
+SIMULATED = ("as", "as-group", "address", "context", "disable-filter", "keepalive", "port")
+
+
+def start_proxy(world: "World", session: Session, call: Call) -> None:
+    """Open the port that a call specifies, 8001 by default."""
+    other = next((name for name in call.flags if name not in SIMULATED), None)
+    if other is not None:
+        raise not_simulated_error(f"kubectl proxy --{other}", "kubectl proxy --port=8080")
+    impersonated_user(call)
+    given, address = call.flag("port", USUAL_PORT), call.flag("address", "127.0.0.1")
+    if not is_unsigned_int(given) or int(given) > LAST_PORT:
+        why = "value out of range" if is_unsigned_int(given) else "invalid syntax"
+        problem = f'strconv.ParseInt: parsing "{given}": {why}'
+        raise flag_error(f'invalid argument "{given}" for "-p, --port" flag: {problem}', "proxy")
+    port = int(given) or world.dice.between(RANDOM_FIRST, RANDOM_LAST, "proxy port", world.now)
+    if port in world.sessions.proxies() or port in (each for each, _ in world.sessions.forwarded()):
+        raise CommandError(f"error: listen tcp {address}:{port}: bind: address already in use")
+    session.aims.append(WaitTarget("", str(port)))
+    session.say(world.now, f"Starting to serve on {address}:{port}")
+    session.goal = GOAL
+
+
+def poll_proxy(world: "World", session: Session, call: Call) -> bool:
+    """Return whether the proxy has stopped. It serves until it is interrupted."""
+    return False
+
+
+def proxy_identities(sessions: Iterable[Session]) -> dict[int, Requester]:
+    """Return the identity that each open proxy port forwards requests as."""
+    return {
+        int(session.aims[0].key): impersonated_user(parse(session.argv)) or LEARNER
+        for session in sessions
+        if session.goal == GOAL and session.stage != DONE
+    }

@@ -1,0 +1,163 @@
+"""Dispatch for read-only verbs.
+
+`needs_session` decides when such a verb must run as a session anyway, as `get -w` does. A read also waits
+while no API server can serve it.
+"""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.kubectl.cli.flags import DEPRECATED_FLAGS, KUBECTL_PID
+from simulation.kubectl.cli.help_pages import command_help
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.client import format_connection_error, resolve_server
+from simulation.kubectl.cmd import (
+    api_resources,
+    auth,
+    cluster_info,
+    cluster_info_dump,
+    config,
+    create_token,
+    events,
+    get,
+    logs,
+    raw,
+    remote_command,
+    rollout,
+    top,
+)
+from simulation.kubectl.cmd.create import create
+from simulation.kubectl.cmd.explain import explain
+from simulation.kubectl.describe import describe
+from simulation.kubectl.printers.output import Output
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+READ_HANDLERS: dict[str, Callable[["World", Call], Output]] = {
+    "api-resources": api_resources.api_resources,
+    "api-versions": api_resources.api_versions,
+    "cluster-info": cluster_info.cluster_info,
+    "cluster-info dump": cluster_info_dump.dump,
+    "auth can-i": auth.can_i,
+    "auth whoami": auth.who_am_i,
+    "completion": remote_command.run_completion,
+    "config current-context": config.print_names,
+    "config get-clusters": config.print_names,
+    "config get-contexts": config.get_contexts,
+    "config get-users": config.print_names,
+    "config view": config.view,
+    "cp": remote_command.run_cp,
+    "create token": create_token.create_token,
+    "describe": describe.describe,
+    "events": events.events,
+    "exec": remote_command.run_exec,
+    "explain": explain.explain,
+    "get": get.get,
+    "kustomize": remote_command.run_kustomize,
+    "logs": logs.logs,
+    "options": remote_command.run_options,
+    "plugin list": remote_command.run_plugin_list,
+    "rollout history": rollout.history,
+    "top node": top.top_node,
+    "top pod": top.top_pod,
+    "version": cluster_info.version,
+}
+"""Verbs that only read."""
+
+OFFLINE = (
+    "completion",
+    "config current-context",
+    "config get-clusters",
+    "config get-contexts",
+    "config get-users",
+    "config view",
+    "kustomize",
+    "options",
+    "plugin list",
+)
+"""Verbs that need no API server."""
+
+WITHOUT_ETCD = ("api-resources", "api-versions", "auth can-i", "auth whoami", "explain", "version")
+"""Verbs that an API server answers by itself."""
+
+READS_FILES = ("filename", "from-env-file", "from-file")
+"""Flags whose files come with a session."""
+
+BY_FILE = ("describe", "get")
+"""Reads that may be told what to look at by manifests."""
+
+
+def needs_session(call: Call) -> bool:
+    """Return whether a call must run as a session."""
+    if call.on("help") or call.verb == "help":
+        return False
+    if call.verb in READ_HANDLERS:
+        by_file = call.verb in BY_FILE and (call.given("filename") or call.given("kustomize"))
+        return by_file or call.on("watch") or call.on("watch-only") or call.on("follow")
+    if (
+        call.verb in create.GENERATORS
+        and call.verb not in ("autoscale", "expose")
+        and not call.given("from")
+    ):
+        return not (call.dry_run == "client" and not any(call.given(each) for each in READS_FILES))
+    return True
+
+
+def run_read(world: "World", call: Call, server: str = "") -> Output:
+    """Run a read-only call, printing any warnings about its flags first."""
+    output = dispatch_read(world, call, server)
+    said = "" if output.waits else "".join(f"{each}\n" for each in flag_warnings(world, call))
+    return msgspec.structs.replace(output, stderr=said + output.stderr)
+
+
+def flag_warnings(world: "World", call: Call) -> list[str]:
+    """Return the warnings that kubectl prints about deprecated flags before it runs a command."""
+    said = [text for name, text in DEPRECATED_FLAGS.items() if call.given(name)]
+    if call.flag("dry-run") == "unchanged":
+        date = world.calendar.date_of(world.now)
+        said.append(
+            f"W{date:%m%d %H:%M:%S}.{date.microsecond:06d} {KUBECTL_PID:>7} helpers.go:719] --dry-run is "
+            "deprecated and can be replaced with --dry-run=client."
+        )
+    return said
+
+
+def dispatch_read(world: "World", call: Call, server: str = "") -> Output:
+    """Run a read-only call without the flag warnings."""
+    if call.on("help") or call.verb == "help":
+        return Output(command_help(call.verb, call.args))
+    if needs_session(call):
+        return Output("", "", 0, waits=True)
+    call = config.apply_context(world, call)
+    if call.verb not in READ_HANDLERS:
+        return create.client_dry_run(world, call)
+    where = resolve_server(world, call) or server
+    client_only = call.verb == "version" and call.on("client")
+    if call.verb not in OFFLINE and not client_only:
+        picked = world.api.pick(world, "internet", where)
+        if not picked:
+            return Output(
+                _known_alone(world, call), f"{format_connection_error(world, where)}\n", 1
+            )
+        if call.verb == "get" and call.given("raw"):
+            return raw.get_raw(world, call, picked) or Output("", "", 0, waits=True)
+        if not can_read(world, where) and call.verb not in WITHOUT_ETCD:
+            return Output("", "", 0, waits=True)
+    return READ_HANDLERS[call.verb](world, call)
+
+
+def _known_alone(world: "World", call: Call) -> str:
+    """Return what some verbs print all the same when no API server answers."""
+    if call.verb == "version":
+        alone = msgspec.structs.replace(call, flags={**call.flags, "client": ("true",)})
+        return cluster_info.version(world, alone).stdout
+    return cluster_info.DUMP_HINT if call.verb == "cluster-info" else ""
+
+
+def can_read(world: "World", server: str) -> bool:
+    """Return whether an API server can serve a read, for which it needs etcd's current commit index."""
+    return world.can_write_from(server) if server else world.has_quorum()

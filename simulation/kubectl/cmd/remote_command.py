@@ -1,0 +1,233 @@
+"""`kubectl exec`, `plan_attach` and `cp`, plus the small verbs `run_kustomize`, `run_completion`, `plugin` and `run_options`.
+
+Only some programs are simulated in containers. Errors in the command line or the pod are reported first, in
+kubectl's words, and only then does the lab suggest an alternative.
+"""
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+from simulation.kernel.messages import message
+from simulation.kube.api.reads import lookup_object
+from simulation.kube.kubelet.connectivity import exec_error
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import is_finished
+from simulation.kubectl.cli import flag_help
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
+from simulation.kubectl.cli.verbs import GLOBAL_FLAGS
+from simulation.kubectl.client import get_object, lookup_error
+from simulation.kubectl.cmd.attach import ATTACHED, NO_PROMPT
+from simulation.kubectl.cmd.create_token import service_account_files
+from simulation.kubectl.cmd.logs import (
+    container_names,
+    default_container,
+    default_container_notice,
+    invalid_container_error,
+    select_pods,
+)
+from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.impersonation import authorize
+from simulation.kubectl.kustomize.build import build_kustomization
+from simulation.kubectl.printers.output import Output
+from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.machines.machine import process_key
+from simulation.shell.coreutils.ls import is_directory
+from simulation.terminal.hosts import container, workstation
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+SHELLS = ("bash", "fish", "powershell", "zsh")
+
+
+def run_exec(world: "World", call: Call, may_write: bool = False) -> Output:
+    """Run `kubectl exec`. `may_write` says whether the program can change files, which needs a session."""
+    if not call.args and not call.has_files:
+        raise CommandError("error: pod, type/name or --filename must be specified")
+    if len(call.args) > 1 and not call.after:
+        raise usage_error(
+            "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead",
+            "exec",
+        )
+    if not call.after:
+        raise CommandError("error: you must specify at least one command for the container")
+    pod = _entered(world, call)
+    name = call.flag("container") or default_container(pod)
+    entered = container.ContainerHost(world, pod, name, service_account_files(world, pod))
+    output = container.exec_in_container(entered, (*call.args[1:], *call.after), may_write)
+    if output.waits:
+        return output
+    said = "" if call.given("container") or call.on("quiet") else default_container_notice(pod)
+    if said:
+        output = Output(output.stdout, f"{said}\n{output.stderr}", output.exit_code)
+    if not output.exit_code:
+        return output
+    ended = f"command terminated with exit code {output.exit_code}\n"
+    return Output(output.stdout, output.stderr + ended, output.exit_code)
+
+
+def _entered(world: "World", call: Call) -> Pod:
+    """Return the pod whose container a call enters; raise CommandError if none can be."""
+    pod = _reached(world, call) if call.args else select_pods(world, call)[0]
+    if is_finished(pod):
+        raise CommandError(
+            "error: cannot exec into a container in a completed pod; "
+            f"current phase is {pod.status.phase}"
+        )
+    _running(world, call, pod)
+    return pod
+
+
+def _running(world: "World", call: Call, pod: Pod) -> str:
+    """Return the container that a call means; raise CommandError if it does not run."""
+    name = call.flag("container") or default_container(pod)
+    machine = world.machines.get(pod.spec.node_name)
+    key = process_key(pod.metadata.uid, name)
+    if not pod.spec.node_name:
+        raise CommandError(f"error: pod {pod.metadata.name} does not have a host assigned")
+    if machine is None or key not in machine.processes:
+        raise CommandError(f'error: unable to upgrade connection: container not found ("{name}")')
+    return name
+
+
+def plan_attach(world: "World", session: Session, call: Call) -> None:
+    """Plan `kubectl attach`: follow a program's output from now on, or open its shell for input."""
+    if not call.args:
+        raise CommandError("error: at least 1 argument is required for attach")
+    pod = _entered(world, call)
+    session.aims = [WaitTarget("Pod", key_of(pod), pod.metadata.uid)]
+    container = call.flag("container") or default_container(pod)
+    found = next(each for each in pod.spec.every_container if each.name == container)
+    session.shell_in = container
+    if call.on("stdin") and not found.rest.get("stdin"):
+        text = f"Unable to use a TTY - container {container} did not allocate one"
+        session.say(world.now, f"error: {text}" if call.on("tty") else NO_PROMPT, STDERR)
+    if call.on("stdin") and found.rest.get("stdin"):
+        session.goal, session.last_said = ATTACHED, NO_PROMPT if call.on("quiet") else ""
+    else:
+        session.goal = "followed"
+
+
+def _remote(call: Call) -> str:
+    """Return the argument of `kubectl cp` that is in a container; raise CommandError unless exactly one is."""
+    if len(call.args) != 2:
+        raise CommandError("error: source and destination are required")
+    remote = [each for each in call.args if ":" in each]
+    if len(remote) == 2:
+        raise CommandError("error: one of src or dest must be a local file specification")
+    if any(not each.rpartition(":")[2] for each in call.args):
+        raise CommandError("error: filepath can not be empty")
+    if not remote:
+        raise CommandError("error: one of src or dest must be a remote file specification")
+    return remote[0]
+
+
+def run_cp(world: "World", call: Call, may_write: bool = False) -> Output:
+    """Run `kubectl cp`. `may_write` says whether the container's files can change, which needs a session."""
+    remote = _remote(call)
+    here = workstation.Workstation(world, lambda *given: Output(), world.sessions.given)
+    local = {workstation.absolute_path(each): text for each, text in here.texts().items()}
+    if call.args[0] != remote and not _copied(local, workstation.absolute_path(call.args[0]), ""):
+        raise CommandError(f"error: {call.args[0]} doesn't exist in local filesystem")
+    where, _, path = remote.partition(":")
+    namespace, slash, name = where.rpartition("/")
+    namespace = namespace if slash else call.namespace
+    pod = lookup_object(world, "Pod", namespace, name)
+    if not isinstance(pod, Pod):
+        raise lookup_error(world, RESOURCES["Pod"], namespace, name)
+    authorize(world, call, "create", RESOURCES["Pod"], namespace, name, "exec")
+    running = _running(world, call, pod)
+    entered = container.ContainerHost(world, pod, running, service_account_files(world, pod))
+    said = "" if call.given("container") else default_container_notice(pod)
+    if call.args[0] == remote:
+        there = workstation.absolute_path(call.args[1]).rstrip("/")
+        name = path.rstrip("/").rpartition("/")[2] if is_directory(here.place(), there) else ""
+        there = f"{there}/{name}" if name else there
+        found = _copied(entered.place.files, entered.whole(path), there)
+        if not found:
+            raise CommandError(f"tar: {path}: Cannot stat: No such file or directory\n{NO_TAR}")
+        return Output("", f"{said}\n" if said else "", 0, written={**found})
+    target = entered.whole(path)
+    if is_directory(entered.place, target):
+        target = f"{target.rstrip('/')}/{call.args[0].rstrip('/').rpartition('/')[2]}"
+    found = _copied(local, workstation.absolute_path(call.args[0]), target)
+    if not may_write:
+        return Output(waits=True)
+    trouble = "".join(entered.put(each, text) for each, text in found.items())
+    entered.keep()
+    return Output("", (f"{said}\n" if said else "") + trouble, int(bool(trouble)))
+
+
+NO_TAR = "error: exit status 2"
+
+
+def _copied(files: Mapping[str, str], source: str, target: str) -> dict[str, str]:
+    """Return a file under its new name, or all files of a folder."""
+    source = source.rstrip("/")
+    if source in files:
+        return {target: files[source]}
+    return {
+        f"{target.rstrip('/')}{path.removeprefix(source)}": text
+        for path, text in files.items()
+        if path.startswith(f"{source}/")
+    }
+
+
+def resolve_pod(world: "World", call: Call) -> Pod:
+    """Return the pod that a call names, or the first pod of its workload or Service; raise CommandError."""
+    kind, slash, name = call.args[0].rpartition("/")
+    resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
+    found = get_object(world, call, resource, name)
+    if found is None:
+        raise lookup_error(world, resource, call.namespace, name)
+    return found if isinstance(found, Pod) else select_pods(world, call)[0]
+
+
+def _reached(world: "World", call: Call) -> Pod:
+    """Return the pod that a call names; raise CommandError if it or its kubelet cannot be reached."""
+    found = resolve_pod(world, call)
+    meta = found.metadata
+    authorize(world, call, "create", RESOURCES["Pod"], meta.namespace, meta.name, call.verb)
+    if call.given("container") and call.flag("container") not in container_names(found):
+        raise invalid_container_error(found, call.flag("container"))
+    # The API server passes the stream on to the node's kubelet, which may not answer.
+    server = world.api.pick(world, "internet")
+    trouble = exec_error(world, server, found.spec.node_name) if found.spec.node_name else ""
+    if trouble:
+        raise CommandError(trouble)
+    return found
+
+
+def run_kustomize(world: "World", call: Call) -> Output:
+    """Run `kubectl kustomize`."""
+    return Output(*build_kustomization(world.outside.files, call.args[0] if call.args else "."))
+
+
+def run_completion(world: "World", call: Call) -> Output:
+    """Run `kubectl completion`."""
+    if not call.args:
+        raise usage_error("Shell not specified.", "completion")
+    if len(call.args) > 1:
+        raise usage_error("Too many arguments. Expected only the shell type.", "completion")
+    if call.args[0] not in SHELLS:
+        raise usage_error(f'Unsupported shell type "{call.args[0]}".', "completion")
+    return Output(message("completion-built-in", shell=call.args[0]) + "\n")
+
+
+def run_plugin_list(world: "World", call: Call) -> Output:
+    """Run `kubectl plugin list`."""
+    raise CommandError("error: unable to find any kubectl plugins in your PATH")
+
+
+def run_options(world: "World", call: Call) -> Output:
+    """Print the global flags."""
+    told = "\n".join(
+        flag_help.format_flag_help("options", word) for word in sorted(GLOBAL_FLAGS.split())
+    )
+    return Output(f"The following options can be passed to any command:\n\n{told}")
+
+
+CONTAINER_WRITERS = {"cp": run_cp, "exec": run_exec}
+"""Verbs that may write files in a container, in which case they need a session."""

@@ -1,0 +1,54 @@
+"""`kubectl replace --raw /api/v1/namespaces/NAME/finalize -f FILE`: releases a stuck namespace.
+
+This doesn't delete the objects that remain in the namespace. It is the only path that `replace --raw`
+supports here.
+"""
+
+import re
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.formats.jsonpath import compact_json
+from simulation.kernel.reasons import Reason
+from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.api.serialization.loader import LoadError, load_documents
+from simulation.kube.objects.config import Namespace
+from simulation.kube.store.writes import Write
+from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.resources import RESOURCES
+from simulation.kubectl.cli.verbs import APPLY
+from simulation.kubectl.client import get_object, lookup_error
+from simulation.kubectl.cmd.util.manifests import read_files
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.session import PlannedWrite, Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+replace = msgspec.structs.replace
+PATH = re.compile(r"/?api/v1/namespaces/([^/?]+)/finalize/?")
+
+
+def finalize_namespace(world: "World", session: Session, call: Call) -> None:
+    """Plan to replace a namespace's finalizers with those in a file."""
+    path = PATH.fullmatch(call.flag("raw"))
+    if path is None:
+        raise not_simulated_error(f"kubectl replace --raw {call.flag('raw')}", APPLY)
+    kind, name = RESOURCES["Namespace"], path[1]
+    live = get_object(world, call, kind, name)
+    if not isinstance(live, Namespace):
+        raise lookup_error(world, kind, "", name)
+    texts = read_files(call, session.files)
+    if len(texts) != 1:
+        raise CommandError("error: --raw can only use a single local file or stdin")
+    try:
+        given = load_documents(*texts[0])
+    except LoadError as unreadable:
+        raise CommandError(f"error: {unreadable.problem.text}") from None
+    spec = (given[0].content.get("spec") if given else None) or {}
+    kept = tuple(str(each) for each in spec.get("finalizers") or ())
+    new = replace(live, spec=replace(live.spec, finalizers=kept))
+    because = Reason("written-as-asked", {"verb": "replace", "kind": "Namespace", "name": name})
+    write = Write("patch", new, because, ("spec.finalizers",), part="finalize")
+    session.acts.append(PlannedWrite(write, compact_json(to_json(new, world.calendar))))

@@ -1,0 +1,82 @@
+"""`kubectl rollout history` and `rollout undo` for StatefulSets and DaemonSets.
+
+Each revision is a ControllerRevision. Follows kubectl's pkg/polymorphichelpers (history.go, rollback.go).
+"""
+
+from typing import TYPE_CHECKING, Any
+
+from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.controllers.framework.history import (
+    RevisionOwner,
+    list_revisions,
+    revision_number,
+)
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.store.view import View
+from simulation.kube.store.writes import Patch
+from simulation.kubectl.cli.integers import parse_int
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, try_plan_patch
+from simulation.kubectl.describe.pods import describe_pod_template
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.session import Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def format_revision_table(rows: list[tuple[int, str]]) -> str:
+    """Format revisions and their change causes. `rollout history` has its own tab writer, which pads with two
+    spaces.
+    """
+    lines = [("REVISION", "CHANGE-CAUSE"), *((str(number), cause) for number, cause in rows)]
+    width = max(len(first) for first, _ in lines) + 2
+    return "\n".join(first.ljust(width) + second for first, second in lines)
+
+
+def _kind(obj: RevisionOwner) -> str:
+    return f"{type(obj).__name__.lower()}.apps"
+
+
+def _template_of(revision: Unsimulated) -> dict[str, Any]:
+    held = revision.rest["data"]["spec"]["template"]
+    return {name: value for name, value in held.items() if name != "$patch"}
+
+
+def format_history(world: "World", call: Call, obj: RevisionOwner) -> str:
+    """Return the output of `rollout history` for one workload."""
+    known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
+    if call.flag("revision", "0") == "0":
+        causes = [each.metadata.annotations.get(CHANGE_CAUSE, "<none>") for each in known]
+        rows = list(zip(map(revision_number, known), causes, strict=True))
+        return f"{name} \n{format_revision_table(rows)}\n\n"
+    wanted = parse_int(call.flag("revision"), "--revision")
+    for each in known:
+        if revision_number(each) == wanted:
+            lines = "\n".join(describe_pod_template(world, _template_of(each)))
+            return f"{name} with revision #{wanted}\n{lines}\n\n"
+    raise CommandError("error: unable to find the specified revision")
+
+
+def roll_back(
+    world: "World", session: Session, call: Call, obj: RevisionOwner, wanted: int
+) -> None:
+    """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
+    known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
+    chosen = [each for each in known if revision_number(each) == wanted] if wanted else known[-2:-1]
+    if not chosen:
+        none = f"unable to find specified revision {wanted} in history"
+        session.complain(
+            world.now, f"error: {none if wanted else 'no last revision to roll back to'}"
+        )
+        return
+    earlier, number = _template_of(chosen[0]), revision_number(chosen[0])
+    if earlier == to_json(obj, world.calendar)["spec"]["template"]:
+        text = f"skipped rollback (current template already matches revision {number})"
+        session.say(world.now, f"{name} {text}")
+    elif call.dry_run == "client":
+        lines = "\n".join(describe_pod_template(world, earlier))
+        session.say(world.now, f"{name} {lines}\n (dry run)")
+    else:
+        change = [{"op": "replace", "path": "/spec/template", "value": earlier}]
+        try_plan_patch(world, session, call, obj, Patch("json", change), "rolled back")

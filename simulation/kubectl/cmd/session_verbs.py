@@ -1,0 +1,121 @@
+"""Dispatch tables for verbs that run as a session: how each plans its writes and what it waits for."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from simulation.kube.objects.kinds import key_of
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cmd import (
+    apply,
+    attach,
+    auth_reconcile,
+    certificate,
+    config,
+    debug,
+    delete,
+    edit,
+    logs,
+    patch,
+    port_forward,
+    proxy,
+    remote_command,
+    rollout,
+    set_commands,
+    update,
+    wait,
+    watch,
+)
+from simulation.kubectl.cmd.create import create
+from simulation.kubectl.session import STDERR, Session, WaitTarget
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+Plan = Callable[["World", Session, Call], None]
+
+
+def _follow(world: "World", session: Session, call: Call) -> None:
+    output = logs.logs(world, call)
+    if output.stderr:
+        session.say(world.now, output.stderr, STDERR)
+    if output.stdout:
+        session.say(world.now, output.stdout)
+    session.aims = [
+        WaitTarget("Pod", key_of(each), each.metadata.uid) for each in logs.select_pods(world, call)
+    ]
+    session.goal = "followed"
+
+
+def _look_recreated(world: "World", session: Session, call: Call) -> bool:
+    """Tell whether what `replace --force` deleted is gone; then plan what comes in its place."""
+    if not wait.poll_deleted(world, session, call):
+        return False
+    session.goal = ""
+    apply.recreate(world, session, call)
+    return True
+
+
+PLANNERS: dict[str, Plan] = {
+    "annotate": update.annotate,
+    "apply": apply.apply,
+    "attach": remote_command.plan_attach,
+    "auth reconcile": auth_reconcile.reconcile,
+    "certificate approve": certificate.approve_or_deny,
+    "certificate deny": certificate.approve_or_deny,
+    "cordon": update.cordon,
+    "create": apply.create,
+    "debug": debug.plan_debug,
+    "delete": delete.delete,
+    "diff": set_commands.diff,
+    "drain": delete.drain,
+    "edit": edit.edit,
+    "events": watch.watch_events,
+    "get": watch.watch,
+    "label": update.label,
+    "logs": _follow,
+    "patch": patch.patch,
+    "port-forward": port_forward.start_port_forward,
+    "proxy": proxy.start_proxy,
+    "replace": apply.replace,
+    "rollout pause": rollout.pause_or_resume,
+    "rollout restart": rollout.restart,
+    "rollout resume": rollout.pause_or_resume,
+    "rollout status": wait.rollout_status,
+    "rollout undo": rollout.undo,
+    "scale": update.scale,
+    "set env": set_commands.set_env,
+    "set image": update.set_image,
+    "set resources": set_commands.set_resources,
+    "set selector": set_commands.set_selector,
+    "set serviceaccount": set_commands.set_service_account,
+    "set subject": set_commands.set_subject,
+    "taint": update.taint,
+    "uncordon": update.cordon,
+    "wait": wait.wait,
+    **dict.fromkeys(config.CONFIG_MODIFIERS, config.modify_config),
+    **dict.fromkeys(create.GENERATORS, create.plan_create),
+}
+
+READING_VERBS = (
+    "attach", "diff", "events", "get", "logs", "port-forward", "proxy", "rollout status", "wait", *config.CONFIG_MODIFIERS,
+)  # fmt: skip
+MUTATING_VERBS = tuple(verb for verb in PLANNERS if verb not in READING_VERBS)
+"""Verbs that request a change. The story reports when one is sent and when it fails."""
+
+WRITE_FIRST_VERBS = ("create", "delete", "run", "scale", "replace")
+"""Verbs whose first request is a write: without a quorum they fail after seconds instead of
+hanging for a minute."""
+
+CONTINUE_ON_ERROR_VERBS = ("apply", "create", "replace")
+"""Verbs that go through all manifests and print errors at the end (apply.go: Run,
+resource.ContinueOnErrorVisitor)."""
+
+GOALS = {
+    **wait.GOALS,
+    **watch.GOALS,
+    attach.ATTACHED: attach.poll_attached,
+    "drained": delete.poll_drain,
+    port_forward.GOAL: port_forward.poll_port_forward,
+    proxy.GOAL: proxy.poll_proxy,
+    "recreated": _look_recreated,
+}

@@ -1,0 +1,1 @@
+"""Helpers that kubectl's commands share: loading manifests, computing patches and planning writes."""

@@ -1,0 +1,60 @@
+"""`--subresource`: reads and updates a subresource of an object, such as its scale."""
+
+from simulation.kernel.messages import Text, phrase
+from simulation.kube.api.registry.subresources import SCALE, STATUS, subresource_view
+from simulation.kube.api.serialization.loader import Document
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.kind_info import KindInfo
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.store.writes import Patch, Refused
+from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.resources import Resource, Target
+from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.printers.output import ResourceInfos
+
+OF_SCALES = KindInfo("Scale", "autoscaling", "v1", "scales", "scale", (), True, (), Unsimulated)
+"""What messages call it: "scale.autoscaling/web"."""
+NOT_SIMULATED: dict[str, Text] = {
+    "binding": phrase("manifest-field", field="spec.nodeName"),
+    "ephemeralcontainers": "kubectl debug",
+    "eviction": "kubectl drain NODE",
+}
+"""Subresources that a real API server has besides, and what comes near."""
+
+
+def parse_subresource(call: Call) -> str:
+    """Return the requested subresource, or "" for the whole object. Raise CommandError if it isn't simulated."""
+    name = call.flag("subresource")
+    if name in NOT_SIMULATED:
+        raise not_simulated_error(f"kubectl {call.verb} --subresource={name}", NOT_SIMULATED[name])
+    return name
+
+
+def reject_bulk_subresource(call: Call, wanted: list[Target]) -> None:
+    """Raise CommandError if --subresource is used without naming each object."""
+    if parse_subresource(call) and any(not each.name for each in wanted):
+        raise CommandError("error: subresource cannot be used when bulk resources are specified")
+
+
+def get_subresource(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyObject]:
+    """Return the requested subresource of an object. Raise CommandError if the object doesn't have it."""
+    name = parse_subresource(call)
+    if not name:
+        return resource, obj
+    found = subresource_view(obj, name)
+    if isinstance(found, Refused):
+        raise CommandError(refusal_text(found))
+    return (OF_SCALES if name == SCALE else resource), found
+
+
+def get_subresources(call: Call, found: ResourceInfos) -> ResourceInfos:
+    """Return the requested subresource of each object."""
+    return [get_subresource(call, *each) for each in found]
+
+
+def subresource_replace_patch(call: Call, document: Document) -> Patch:
+    """Return the patch that replaces a subresource with the contents of a document."""
+    name = parse_subresource(call)
+    field = "status" if name == STATUS else "spec"
+    given = {"op": "add", "path": f"/{field}", "value": document.content.get(field) or {}}
+    return Patch("json", [given], subresource=name)

@@ -1,0 +1,251 @@
+"""Write requests: plans the creates, replaces and patches that a verb sends to the API server.
+
+Merging and validation are left to the server. A verb first tries its request as a server-side dry run, so it
+can report a rejection immediately and skip a request that changes nothing. The server validates the real
+request when it arrives, against the state at that time.
+"""
+
+from copy import deepcopy
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.api.patches.managed_fields import expose_managed_fields
+from simulation.kube.api.patches.patcher import apply_patch
+from simulation.kube.api.registry.create import dry_run_create
+from simulation.kube.api.registry.update import dry_run_update
+from simulation.kube.api.registry.warnings import collect_warnings
+from simulation.kube.api.serialization.codec import from_json, to_json
+from simulation.kube.api.serialization.loader import Document
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.store.writes import Patch, Refused, Write
+from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.resources import RESOURCES, Resource
+from simulation.kubectl.cmd.util.manifests import (
+    RejectedError,
+    load_manifests,
+    rejection_error,
+    resource_in_manifest_version,
+)
+from simulation.kubectl.cmd.util.strategic_patch import create_two_way_patch
+from simulation.kubectl.cmd.util.subresource import get_subresource
+from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.kustomize.objects import pod_specs
+from simulation.kubectl.printers.field_order import EMPTY_STRUCT_FIELDS, prints_typed_objects
+from simulation.kubectl.printers.output import format_objects, format_value
+from simulation.kubectl.session import Session
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+CHANGE_CAUSE = "kubernetes.io/change-cause"
+USER_REQUEST_REASON = Reason("written-as-asked", {})
+WRITTEN_FORMS = (
+    "go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,"
+    "templatefile,yaml"
+)
+"""Forms in which a verb shows what it wrote: no tables, unlike `get`."""
+SAY_NOTHING_OF_DRY_RUNS = ("patch", "taint")
+"""Verbs whose line is the same in a dry run."""
+replace = msgspec.structs.replace
+
+
+def with_managed_fields(world: "World", call: Call, obj: AnyObject) -> AnyObject:
+    """Return the object with its managedFields, unless the output format hides them."""
+    is_asked_for = call.on("show-managed-fields")
+    is_hidden = call.flag("output") in ("yaml", "json", "kyaml") and not is_asked_for
+    return obj if is_hidden else expose_managed_fields(obj, world.calendar)
+
+
+def dry_run_suffix(call: Call) -> str:
+    """Return the suffix for each line of output in a dry run."""
+    return {"": "", "client": " (dry run)", "server": " (server dry run)"}[call.dry_run]
+
+
+def format_write_result(
+    world: "World", session: Session, call: Call, resource: Resource, obj: AnyObject, word: str
+) -> str:
+    """Return the output for a completed write, in the format that -o selects."""
+    form = call.flag("output")
+    resource, obj = get_subresource(call, resource, obj)
+    obj = with_managed_fields(world, call, obj)
+    if form == "":
+        is_silent = call.verb in SAY_NOTHING_OF_DRY_RUNS or not call.given("dry-run")
+        note = "" if is_silent else dry_run_suffix(call)
+        return f"{resource.typed}/{obj.metadata.name} {word}{note}"
+    if form.partition("=")[0] not in WRITTEN_FORMS.split(","):
+        raise CommandError(
+            f'error: unable to match a printer suitable for the output format "{form}", allowed '
+            f"formats are: {WRITTEN_FORMS}"
+        )
+    found = [(resource_in_manifest_version(session, call, resource, obj.metadata.name), obj)]
+    text = format_objects(world, form, found, False, is_declared=prints_typed_objects(call))
+    return text.removesuffix("\n")
+
+
+def plan_write(
+    world: "World",
+    session: Session,
+    call: Call,
+    verb: str,
+    resource: Resource,
+    obj: AnyObject,
+    word: str,
+    context: str = "",
+    patch: Patch | None = None,
+) -> None:
+    """Plan to create or replace an object. In a dry run, only print the result."""
+    if call.on("record"):
+        meta = obj.metadata
+        annotations = {**meta.annotations, CHANGE_CAUSE: change_cause(session)}
+        obj = replace(obj, metadata=replace(meta, annotations=annotations))
+    if call.dry_run == "server" and verb == "create" and obj.metadata.name:
+        made = dry_run_create(world, obj)
+        if isinstance(made, Refused):
+            raise CommandError(refusal_text(made, context))
+        obj = made
+        _warn(world, session, made)
+    said = format_write_result(world, session, call, resource, obj, word)
+    if call.dry_run:
+        session.say(world.now, said)
+    else:
+        session.act(verb, obj, said, context, word=word, note=verb == "create", patch=patch)
+
+
+def plan_patch(
+    world: "World",
+    session: Session,
+    call: Call,
+    live: AnyObject,
+    patch: Patch,
+    word: str,
+    unchanged: str | None = None,
+    context: str = "",
+    document: Document | None = None,
+) -> None:
+    """Plan a patch. Raise RejectedError if the API server would reject it now.
+
+    `unchanged` is the word to print if nothing would change, or None to send the patch anyway. `document` is
+    the manifest behind the patch, used to locate errors.
+    """
+    resource = RESOURCES[kind_of(live)]
+    if call.on("local"):
+        content = apply_patch(resource.kind, _as_written(session, call, live), patch)
+        if isinstance(content, Refused):
+            raise rejection_error(content, context, document)
+        form = call.flag("output")
+        session.say(
+            world.now,
+            format_value(world, form, content, prints_typed_objects(call)).removesuffix("\n")
+            if form not in ("", "name")
+            else format_write_result(
+                world, session, call, resource, from_json(content, world.calendar), word
+            ),
+        )
+        return
+    if call.on("record"):
+        patch = _recorded(session, patch)
+    new = dry_run_patch(world, live, patch, context, document)
+    if new == live and unchanged is not None:
+        if unchanged:
+            session.say(
+                world.now, format_write_result(world, session, call, resource, live, unchanged)
+            )
+        return
+    said = format_write_result(world, session, call, resource, new, word)
+    if call.dry_run == "server":
+        _warn(world, session, new, live)
+    if call.dry_run:
+        session.say(world.now, said)
+    else:
+        session.act("patch", live, said, context, word=word, note=call.verb == "scale", patch=patch)
+
+
+def _as_written(session: Session, call: Call, live: AnyObject) -> dict[str, Any]:
+    """Return the manifest of --local of which an object was made: nobody has filled in what it lacks."""
+    kind = kind_of(live)
+    content = next(
+        each.document.content
+        for each in load_manifests(session, call)
+        if (each.resource.kind, each.name) == (kind, live.metadata.name)
+    )
+    if not prints_typed_objects(call):
+        return content
+    # Go prints these structures of a kind that it knows, though nothing is in them.
+    content = {**EMPTY_STRUCT_FIELDS.get(kind, {}), **deepcopy(content)}
+    for spec in pod_specs(content):
+        for container in spec.get("containers") or ():
+            container.setdefault("resources", {})
+    return content
+
+
+def _warn(
+    world: "World", session: Session, new: AnyObject, before: AnyObject | None = None
+) -> None:
+    """Say what the API server warns of, also in a dry run."""
+    for text in collect_warnings(new, world.store, world.calendar, before):
+        session.warn(world.now, text)
+
+
+def try_plan_patch(
+    world: "World",
+    session: Session,
+    call: Call,
+    live: AnyObject,
+    patch: Patch,
+    word: str,
+    **how: Any,
+) -> None:
+    """Plan a patch, or print the error so that the command can continue with its other objects."""
+    try:
+        plan_patch(world, session, call, live, patch, word, **how)
+    except RejectedError as rejected:
+        session.complain(world.now, rejected.text)
+
+
+def dry_run_patch(
+    world: "World",
+    live: AnyObject,
+    patch: Patch,
+    context: str = "",
+    document: Document | None = None,
+) -> AnyObject:
+    """Return the object as the API server would store it after a patch. Raise RejectedError if it wouldn't."""
+    _, new = dry_run_update(world, Write("patch", live, USER_REQUEST_REASON, patch=patch))
+    if isinstance(new, Refused):
+        raise rejection_error(new, context, document)
+    return new
+
+
+def compute_patch(
+    world: "World", live: AnyObject, wanted: AnyObject | dict[str, Any], is_strict: bool = False
+) -> Patch:
+    """Return the patch that turns the live object into the desired one."""
+    after = wanted if isinstance(wanted, dict) else to_json(wanted, world.calendar)
+    return make_merge_patch(
+        live, create_two_way_patch(kind_of(live), to_json(live, world.calendar), after), is_strict
+    )
+
+
+def make_merge_patch(live: AnyObject, body: dict[str, Any], is_strict: bool = False) -> Patch:
+    """Return a strategic merge patch, or a JSON merge patch for a custom resource."""
+    return Patch("merge" if KINDS[kind_of(live)].custom else "strategic", body, is_strict)
+
+
+def _recorded(session: Session, patch: Patch) -> Patch:
+    """Return a patch that also notes the line that was typed."""
+    if not isinstance(patch.body, dict):
+        path = f"/metadata/annotations/{CHANGE_CAUSE.replace('/', '~1')}"
+        noted = {"op": "add", "path": path, "value": change_cause(session)}
+        return replace(patch, body=[*patch.body, noted])
+    meta = patch.body.get("metadata") or {}
+    annotations = {**(meta.get("annotations") or {}), CHANGE_CAUSE: change_cause(session)}
+    return replace(patch, body={**patch.body, "metadata": {**meta, "annotations": annotations}})
+
+
+def change_cause(session: Session) -> str:
+    """Return the line that is typed, as --record notes it: the flags in full and at its end."""
+    call = parse(session.argv)
+    flags = "".join(f" --{name}={value}" for name in call.flags for value in call.values(name))
+    return " ".join(["kubectl", call.verb, *call.args]) + flags

@@ -1,0 +1,148 @@
+"""Commands that stream output until Ctrl-C: `get -w`, `events -w` and `logs -f`."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from simulation.kernel.units import SECOND
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import parse_targets
+from simulation.kubectl.cli.selectors import filter_by_selectors
+from simulation.kubectl.client import fetch_targets, namespace_of
+from simulation.kubectl.cmd.events import event_row
+from simulation.kubectl.cmd.events import list_events as events_chosen
+from simulation.kubectl.cmd.wait import poll_deleted
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import format_objects
+from simulation.kubectl.printers.tables import column_headers, render_table, row_cells
+from simulation.kubectl.session import Session
+from simulation.machines.cables import INTERNET
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+PING_UNANSWERED = 45 * SECOND
+"""A connection is pinged after 30 s of silence and given up 15 s later (apimachinery, util/net)."""
+
+
+def watch(world: "World", session: Session, call: Call) -> None:
+    """Print what is there, and begin to follow it."""
+    wanted = parse_targets(call)
+    if len({each.resource.kind for each in wanted}) != 1:
+        raise CommandError(
+            "error: you may only specify a single resource type"
+            if wanted
+            else "error: Required resource not specified."
+        )
+    resource = wanted[0].resource
+    found, problems = fetch_targets(world, call, wanted)
+    if problems:
+        raise CommandError(problems[0])
+    session.seen = world.store.version
+    session.fed_by = world.api.pick(world, INTERNET, session.server)
+    session.goal = "watched"
+    if not call.on("watch-only"):
+        _print(world, session, call, [obj for _, obj in found], not call.on("no-headers"))
+    if resource.kind == "Event":
+        session.seen = len(world.events.rows(world.now))
+
+
+def _print(
+    world: "World", session: Session, call: Call, objects: list[AnyObject], head: bool = False
+) -> None:
+    form = call.flag("output")
+    resource = parse_targets(call)[0].resource
+    if form not in ("", "wide"):
+        for each in objects:
+            session.say(world.now, format_objects(world, form, [(resource, each)], False))
+        return
+    everywhere = call.on("all-namespaces") and resource.namespaced
+    rows = []
+    if head and objects:
+        names = column_headers(resource.kind, form == "wide")
+        rows.append(["NAMESPACE", *names] if everywhere else names)
+    for each in objects:
+        row = row_cells(each, world.now, form == "wide", world.calendar)
+        rows.append([each.metadata.namespace, *row] if everywhere else row)
+    for line in render_table(rows, session.widths):
+        session.say(world.now, line)
+
+
+def look_watched(world: "World", session: Session, call: Call) -> bool:
+    """Print every change that its API server has sent since the last look.
+
+    Tell whether the watch has ended: with its connection, or closed by a server without its etcd.
+    kubectl says nothing then (kubectl/pkg/cmd/get/get.go).
+    """
+    server = world.api.state.servers.get(session.fed_by)
+    if server is None or not _is_connected(world, session):
+        return True
+    if session.silent_since >= 0:
+        return False
+    target = parse_targets(call)[0]
+    changes = world.store.changes_since(session.seen) or ()
+    first = not session.widths and not call.on("no-headers")
+    for change in changes:
+        if change.version > server.seen:
+            break
+        session.seen = change.version
+        obj = change.new or change.old
+        if change.kind != target.resource.kind or obj is None:
+            continue
+        if target.name and obj.metadata.name not in [each.name for each in parse_targets(call)]:
+            continue
+        namespace = namespace_of(target.resource, call)
+        if namespace and not call.on("all-namespaces") and obj.metadata.namespace != namespace:
+            continue
+        chosen_ones = filter_by_selectors(call, target.resource.kind, [obj])
+        _print(world, session, call, chosen_ones, first)
+        first = first and not chosen_ones
+    return not world.server_health.has_cache(session.fed_by)
+
+
+def _is_connected(world: "World", session: Session) -> bool:
+    """Tell whether a watch still believes in its connection.
+
+    A process that ended resets it; a machine that is merely silent is believed in until an HTTP/2
+    ping has gone unanswered.
+    """
+    name = session.fed_by
+    machine = world.machines[name]
+    if machine.is_on and world.links.both_ways(INTERNET, name):
+        session.silent_since = -1
+        return world.api.state.servers[name].alive and machine.since <= session.started
+    if session.silent_since < 0:
+        session.silent_since = world.now
+    return world.now < session.silent_since + PING_UNANSWERED
+
+
+def watch_events(world: "World", session: Session, call: Call) -> None:
+    """Print the events there are, and begin to follow them."""
+    session.goal = "events"
+    session.last_said = ""
+    rows = [["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]]
+    rows += [event_row(each, world.now) for each in events_chosen(world, call)]
+    for line in render_table(rows, session.widths):
+        session.say(world.now, line)
+    session.seen = world.now
+
+
+def look_events(world: "World", session: Session, call: Call) -> bool:
+    """Print the events since the last look."""
+    new = [each for each in events_chosen(world, call) if (each.last_timestamp or 0) > session.seen]
+    session.seen = world.now
+    for line in render_table([event_row(each, world.now) for each in new], session.widths):
+        session.say(world.now, line)
+    return False
+
+
+def look_log(world: "World", session: Session, call: Call) -> bool:
+    """Follow logs until their pods are gone."""
+    return poll_deleted(world, session, call)
+
+
+GOALS: dict[str, Callable[["World", Session, Call], bool]] = {
+    "events": look_events,
+    "followed": look_log,
+    "watched": look_watched,
+}

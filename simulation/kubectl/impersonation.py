@@ -1,0 +1,103 @@
+"""Impersonation (`--as`) and the authorization checks for the impersonated user."""
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.kube.api.rbac.authorizer import (
+    SERVICE_ACCOUNT_PREFIX,
+    check_access,
+    request_attributes,
+)
+from simulation.kube.rules.rbac import RequestAttributes
+from simulation.kube.store.writes import Requester, Write
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import Resource
+from simulation.kubectl.errors import CommandError, refusal_text
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+LEARNER = Requester("learner", ("system:masters", "system:authenticated"))
+"""The learner's identity at the API server: a cluster administrator."""
+AUTHENTICATED, ANONYMOUS = "system:authenticated", "system:anonymous"
+
+
+class ForbiddenError(CommandError):
+    """The API server denied a read."""
+
+
+def impersonated_user(call: Call) -> Requester | None:
+    """Return the user that `--as` names, or None without it. Raise CommandError if only groups are given."""
+    name, groups = call.flag("as"), call.every("as-group")
+    if not name:
+        if groups:
+            raise CommandError(
+                "error: requesting uid, groups or user-extra for learner without "
+                "impersonating a user"
+            )
+        return None
+    if name == ANONYMOUS:
+        return Requester(name, groups or ("system:unauthenticated",))
+    if name.startswith(SERVICE_ACCOUNT_PREFIX) and not groups:
+        return service_account_user(*name.removeprefix(SERVICE_ACCOUNT_PREFIX).partition(":")[::2])
+    return Requester(name, tuple(dict.fromkeys((*groups, AUTHENTICATED))))
+
+
+def service_account_user(namespace: str, name: str) -> Requester:
+    """Return the user name and groups that a ServiceAccount authenticates as."""
+    groups = ("system:serviceaccounts", f"system:serviceaccounts:{namespace}", AUTHENTICATED)
+    return Requester(f"{SERVICE_ACCOUNT_PREFIX}{namespace}:{name}", groups)
+
+
+def authorize(
+    world: "World",
+    call: Call,
+    verb: str,
+    resource: Resource,
+    namespace: str = "",
+    name: str = "",
+    part: str = "",
+    context: str = "",
+) -> None:
+    """Raise ForbiddenError if the impersonated user may not perform the action.
+
+    `part` is a subresource, such as "log". `context` describes what kubectl was doing.
+    """
+    who = impersonated_user(call)
+    if who is not None:
+        _raise(world, who, request_attributes(verb, resource.kind, namespace, name, part), context)
+
+
+def authorize_url(world: "World", call: Call, url: str) -> None:
+    """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
+    who = impersonated_user(call)
+    if who is not None:
+        _raise(world, who, RequestAttributes("get", url=url), "")
+
+
+def _raise(world: "World", who: Requester, asked: RequestAttributes, context: str) -> None:
+    refused = check_access(world, who, asked)
+    if refused is not None:
+        raise ForbiddenError(refusal_text(refused, context))
+
+
+MANAGERS = {"apply": "kubectl-client-side-apply", "scale": "kubectl"}
+"""As whom kubectl manages the fields that it sets, if not by the name of its verb."""
+
+
+def with_field_manager(call: Call, write: Write) -> Write:
+    """Return the write with its field manager set."""
+    verb = call.verb.partition(" ")[0]
+    name = call.flag("field-manager") or MANAGERS.get(verb, f"kubectl-{verb}")
+    part = "scale" if verb == "scale" else write.part
+    return msgspec.structs.replace(write, manager=name, part=part)
+
+
+def with_impersonation(call: Call, write: Write) -> Write:
+    """Return the write with the impersonated user as its requester."""
+    who = impersonated_user(call)
+    if who is None:
+        return write
+    part = "scale" if call.verb == "scale" else ""
+    return msgspec.structs.replace(write, requester=who, part=part)

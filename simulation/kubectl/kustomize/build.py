@@ -1,0 +1,344 @@
+"""Kustomize build: renders the manifests that a kustomization.yaml describes.
+
+Reads the terminal's files. Follows kustomize 5 for generators and their hashes, patches, namespace, names,
+labels, annotations, images, replicas, replacements, components and output order. Any other field is
+reported by name.
+"""
+
+import base64
+from collections.abc import Iterator, Mapping
+from copy import deepcopy
+from typing import Any
+
+from simulation.kernel.budget import charge, charge_each, charge_text, charge_value
+from simulation.kernel.messages import phrase
+from simulation.kube.api.serialization.codec import to_yaml
+from simulation.kube.api.serialization.loader import LoadError, load_values
+from simulation.kube.objects.kinds import KINDS
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.kustomize.name_hash import content_hash
+from simulation.kubectl.kustomize.name_references import update_name_references
+from simulation.kubectl.kustomize.objects import Json, object_name
+from simulation.kubectl.kustomize.patches import apply_patch
+from simulation.kubectl.kustomize.replacements import apply_replacements
+from simulation.kubectl.kustomize.transformers import add_annotations, add_labels, set_image
+from simulation.kubectl.limits import KUSTOMIZE_DEPTH_MAX
+from simulation.terminal.hosts.workstation import HOME_DIR, home_relative
+
+Files = Mapping[str, str]
+NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+FIRST = (
+    "Namespace", "ResourceQuota", "StorageClass", "CustomResourceDefinition", "ServiceAccount",
+    "PodSecurityPolicy", "Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding", "ConfigMap", "Secret",
+    "Endpoints", "Service", "LimitRange", "PriorityClass", "PersistentVolume", "PersistentVolumeClaim",
+    "Deployment", "StatefulSet", "CronJob", "PodDisruptionBudget",
+)  # fmt: skip
+LAST = ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
+KNOWN = (
+    "apiVersion", "kind", "metadata", "resources", "bases", "components", "namespace", "namePrefix", "nameSuffix",
+    "commonLabels", "commonAnnotations", "labels", "images", "replicas", "configMapGenerator", "secretGenerator",
+    "generatorOptions", "patches", "patchesStrategicMerge", "patchesJson6902", "replacements",
+)  # fmt: skip
+ELSEWHERE = (
+    "buildMetadata", "configurations", "crds", "generators", "helmCharts", "helmChartInflationGenerator",
+    "helmGlobals", "imageTags", "inventory", "openapi", "sortOptions", "transformers", "validators", "vars",
+)  # fmt: skip
+"""Fields that kustomize has, too."""
+DEPRECATED = {
+    "bases": "resources",
+    "commonLabels": "labels",
+    "patchesJson6902": "patches",
+    "patchesStrategicMerge": "patches",
+}
+"""Fields that kustomize warns of, and what takes their place."""
+
+
+def build_kustomization(files: Files, folder: str) -> tuple[str, str]:
+    """Return a folder's rendered manifests and any warnings. Raise CommandError with kustomize's message."""
+    if not folder:
+        raise CommandError("error: must build at directory: directory path cannot be empty")
+    build = _Build(files, _plain(folder), 0)
+    text = "---\n".join(to_yaml(each) for each in sorted(build.objects(), key=_place))
+    return text, "".join(
+        f"# Warning: '{old}' is deprecated. Please use '{new}' instead. Run 'kustomize edit fix' to "
+        "update your Kustomization automatically.\n"
+        for old, new in build.deprecated
+    )
+
+
+def _plain(folder: str) -> str:
+    """Return a folder as names of files begin, empty for the one in which the terminal stands."""
+    parts: list[str] = []
+    for each in home_relative(folder.rstrip("/") + "/").split("/"):
+        if each == ".." and parts:
+            parts.pop()
+        elif each not in ("", ".", ".."):
+            parts.append(each)
+    return "/".join(parts)
+
+
+def _place(each: Json) -> tuple[int, str, str]:
+    kind = str(each.get("kind"))
+    place = (
+        FIRST.index(kind) - len(FIRST)
+        if kind in FIRST
+        else 1 + LAST.index(kind)
+        if kind in LAST
+        else 0
+    )
+    meta = each.get("metadata") or {}
+    return place, kind, f"{meta.get('namespace', '')}/{meta.get('name', '')}"
+
+
+class _Build:
+    def __init__(self, files: Files, folder: str, depth: int) -> None:
+        charge(100)
+        self.files, self.folder, self.depth = files, folder, depth
+        if depth > KUSTOMIZE_DEPTH_MAX:
+            raise CommandError(f"error: cycle not allowed: candidate root '{HOME_DIR}/{folder}'")
+        paths = [f"{folder}/{name}" if folder else name for name in NAMES]
+        found = next((path for path in paths if path in files), None)
+        if found is None and folder and not any(path.startswith(f"{folder}/") for path in files):
+            where = f"evalsymlink failure on '{folder}' : lstat {HOME_DIR}/{folder}"
+            text = f"not a valid directory: {where}: no such file or directory"
+            raise CommandError(f"error: must build at directory: {text}")
+        if found is None:
+            listed = f"'{NAMES[0]}', '{NAMES[1]}' or '{NAMES[2]}'"
+            where = f"{HOME_DIR}/{folder}".rstrip("/")
+            raise CommandError(f"error: unable to find one of {listed} in directory '{where}'")
+        content = self.read(files[found], found)
+        self.said: Json = content[0] if content and isinstance(content[0], dict) else {}
+        self.deprecated = [each for each in DEPRECATED.items() if self.said.get(each[0])]
+        other = next((key for key, value in self.said.items() if value and key not in KNOWN), None)
+        if other in ELSEWHERE:
+            raise not_simulated_error(
+                phrase("with", command="kustomize", option=other),
+                "resources, patches, images, labels",
+            )
+        if other is not None:
+            raise CommandError(f'error: invalid Kustomization: json: unknown field "{other}"')
+
+    def read(self, text: str, name: str) -> list[Any]:
+        """Return the values of a file."""
+        try:
+            return [each for each in load_values(text) if each is not None]
+        except LoadError as unreadable:
+            raise CommandError(f"error: {name}: {unreadable.problem.text}") from None
+
+    def text(self, name: str) -> str:
+        """Return a file beside the kustomization."""
+        path = _plain(f"{self.folder}/{name}")
+        if path not in self.files:
+            where = f"{HOME_DIR}/{self.folder}".rstrip("/")
+            link = f"evalsymlink failure on '{where}/{name}' : lstat {where}/{name}: no such file or directory"
+            why = f"accumulation err='accumulating resources from '{name}': {link}'"
+            raise CommandError(
+                f"error: accumulating resources: {why}: must build at directory: not a valid directory: {link}"
+            )
+        charge_text(self.files[path], self.files[path].count("\n"))
+        return self.files[path]
+
+    def beside(self, name: str) -> list[Any]:
+        """Return the values of a file that the kustomization names, whatever they are."""
+        path = _plain(f"{self.folder}/{name}")
+        if path not in self.files:
+            where = f"{HOME_DIR}/{path}"
+            text = f"evalsymlink failure on '{where}' : lstat {where}: no such file or directory"
+            raise CommandError(text)
+        return self.read(self.files[path], name)
+
+    def inner(self, name: str, found: list[Json]) -> list[Json] | None:
+        """Return what another folder's kustomization makes, None if the name is no such folder."""
+        folder = _plain(f"{self.folder}/{name}")
+        if not any(f"{folder}/{each}" in self.files for each in NAMES):
+            return None
+        build = _Build(self.files, folder, self.depth + 1)
+        made = build.objects(found)
+        self.deprecated += build.deprecated
+        return made
+
+    def objects(self, outer: list[Json] | None = None) -> list[Json]:
+        """Return all objects, changed as the kustomization says.
+
+        outer: those of the kustomization that has this one among its components.
+        """
+        found: list[Json] = outer or []
+        for name in self.listed("resources") + self.listed("bases"):
+            added = self.inner(name, [])
+            if added is None:
+                added = [deepcopy(each) for each in self.read(self.text(name), name)]
+            self.refuse_twins(found, added, name)
+            found += added
+        for name in self.listed("components"):
+            found = self.inner(name, found) or found
+        renamed: dict[tuple[str, str], str] = {}
+        for kind, field in (("ConfigMap", "configMapGenerator"), ("Secret", "secretGenerator")):
+            for given in self.listed(field):
+                self.generate(found, kind, given)
+        for body, target in self.patches():
+            charge_value(found)
+            apply_patch(found, body, target)
+        charge_value(found, 2)
+        self.transform(found)
+        before = [object_name(each) for each in found]
+        self.rename(found, renamed)
+        apply_replacements(
+            list(zip(found, before, strict=True)), self.said.get("replacements"), self.beside
+        )
+        for each in charge_each(found, 50):
+            update_name_references(each, renamed)
+        return found
+
+    def refuse_twins(self, found: list[Json], added: list[Json], name: str) -> None:
+        """Raise CommandError if a resource is there already."""
+        known = {_id_of(each) for each in charge_each(found, 2)}
+        twin = next((_id_of(each) for each in added if _id_of(each) in known), None)
+        if twin is None:
+            return
+        why = f"may not add resource with an already registered id: {twin}"
+        where = f"{HOME_DIR}/{self.folder}".rstrip("/")
+        raise CommandError(
+            f"error: accumulating resources: accumulation err='merging resources from '{name}': {why}': "
+            f"must build at directory: '{where}/{name}': file is not directory"
+        )
+
+    def listed(self, field: str) -> list[Any]:
+        """Return a list of the kustomization."""
+        value = self.said.get(field) or []
+        if not isinstance(value, list):
+            raise CommandError(
+                f"error: invalid Kustomization: json: cannot unmarshal into field Kustomization.{field}"
+            )
+        return value
+
+    # --- generators
+
+    def generate(self, found: list[Json], kind: str, given: Json) -> None:
+        """Add the ConfigMap or Secret of a generator, or merge it with one that is there."""
+        charge(50 + len(found))
+        data: dict[str, str] = {}
+        for each in given.get("literals") or ():
+            key, _, value = str(each).partition("=")
+            data[key] = value.strip("'\"")
+        for each in given.get("files") or ():
+            key, equals, path = str(each).rpartition("=")
+            data[key if equals else path.rpartition("/")[2]] = self.text(path)
+        for path in [*(given.get("envs") or ()), *([given["env"]] if given.get("env") else [])]:
+            lines = [
+                line for line in self.text(path).splitlines() if "=" in line and line[:1] != "#"
+            ]
+            data |= {
+                key.strip(): value for key, _, value in (line.partition("=") for line in lines)
+            }
+        if kind == "Secret":
+            data = {key: base64.b64encode(value.encode()).decode() for key, value in data.items()}
+        options = {**(self.said.get("generatorOptions") or {}), **(given.get("options") or {})}
+        old = next(
+            (
+                each
+                for each in found
+                if each["kind"] == kind and object_name(each) == given.get("name")
+            ),
+            None,
+        )
+        if given.get("behavior") in ("merge", "replace") and old is not None:
+            before = old.get("data") or {} if given["behavior"] == "merge" else {}
+            old["data"] = {**before, **data}
+            made = old
+        else:
+            made = {
+                "apiVersion": "v1",
+                "kind": kind,
+                "metadata": {"name": given.get("name")},
+                "data": data,
+            }
+            if kind == "Secret":
+                made["type"] = given.get("type") or "Opaque"
+            found.append(made)
+        _finish(made, options, given)
+
+    # --- patches
+
+    def patches(self) -> Iterator[tuple[Any, Json]]:
+        """Return the bodies of all patches, and what each is about."""
+        for each in self.listed("patchesStrategicMerge"):
+            yield from (
+                (body, {})
+                for body in self.read(each if "\n" in each else self.text(each), str(each))
+            )
+        for each in [*self.listed("patches"), *self.listed("patchesJson6902")]:
+            text = each.get("patch") or self.text(each.get("path", ""))
+            yield from ((body, each.get("target") or {}) for body in self.read(text, "patch"))
+
+    # --- what goes to all
+
+    def transform(self, found: list[Json]) -> None:
+        """Change namespaces, labels, annotations, images and replicas."""
+        said = self.said
+        labels = [(said.get("commonLabels") or {}, True, True)]
+        labels += [
+            (
+                each.get("pairs") or {},
+                bool(each.get("includeSelectors")),
+                bool(each.get("includeTemplates")),
+            )
+            for each in self.listed("labels")
+        ]
+        settings = [said.get(each) for each in ("commonAnnotations", "images", "replicas")]
+        for each in found:
+            charge_value([labels, settings], 4)
+            info = KINDS.get(each["kind"])
+            if said.get("namespace") and (info is None or info.namespaced):
+                each["metadata"]["namespace"] = said["namespace"]
+            for pairs, in_selectors, in_templates in labels:
+                add_labels(each, pairs, in_selectors, in_templates)
+            add_annotations(each, said.get("commonAnnotations") or {})
+            for image in self.listed("images"):
+                set_image(each, image)
+            for replicas in self.listed("replicas"):
+                if object_name(each) == replicas.get("name") and each["kind"] in (
+                    "Deployment",
+                    "ReplicaSet",
+                    "StatefulSet",
+                ):
+                    each["spec"]["replicas"] = replicas.get("count")
+
+    def rename(self, found: list[Json], renamed: dict[tuple[str, str], str]) -> None:
+        """Put prefix, suffix and hash into the names; a hash comes last, when all is said."""
+        before, after = self.said.get("namePrefix") or "", self.said.get("nameSuffix") or ""
+        for each in found:
+            old = each.get("origin") or object_name(each)
+            new = object_name(each)
+            if each["kind"] not in ("Namespace", "CustomResourceDefinition"):
+                new = f"{before}{new}{after}"
+            each["metadata"]["name"] = new
+            each["origin"] = new
+            charge_text(new, 5)
+            if self.depth == 0 and each.pop("hashed", False):
+                # The name that is hashed is the one without the hash.
+                new = f"{new}-{content_hash(each)}"
+                each["metadata"]["name"] = new
+            if self.depth == 0:
+                each.pop("origin")
+            renamed[each["kind"], old] = new
+
+
+def _finish(made: Json, options: Json, given: Json) -> None:
+    """Give a generated object what its options say."""
+    for field in ("labels", "annotations"):
+        if options.get(field):
+            made["metadata"][field] = {**made["metadata"].get(field, {}), **options[field]}
+    if given.get("namespace"):
+        made["metadata"]["namespace"] = given["namespace"]
+    if options.get("immutable"):
+        made["immutable"] = True
+    made["hashed"] = not options.get("disableNameSuffixHash")
+
+
+def _id_of(each: Json) -> str:
+    """Return the name by which kustomize knows a resource."""
+    group, _, version = str(each.get("apiVersion")).rpartition("/")
+    namespace = (each.get("metadata") or {}).get("namespace") or "[noNs]"
+    kind = ".".join((str(each.get("kind")), version, group or "[noGrp]"))
+    return f"{kind}/{object_name(each)}.{namespace}"

@@ -1,0 +1,83 @@
+"""KYAML printer, for `-o kyaml`.
+
+KYAML is YAML with braces, brackets, trailing commas and double-quoted strings. A key is quoted only if it
+would otherwise parse as something else (sigs.k8s.io/yaml/kyaml).
+"""
+
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from simulation.formats.yaml_emitter import escape_character, parses_as_string
+
+NAME = re.compile(r"\w([\w./-]*\w)?")
+TRUTHS = ("t", "f", "T", "F")
+"""Letters that Go, unlike YAML, takes for truth values."""
+INDENT = "  "
+
+
+def encode_kyaml(value: Any) -> Iterator[str]:
+    """Yield a JSON value as chunks of KYAML."""
+    yield "---\n"
+    yield from _value(value, 0)
+    yield "\n"
+
+
+def _value(value: Any, depth: int) -> Iterator[str]:
+    if isinstance(value, dict) and value:
+        yield "{\n"
+        for key, each in value.items():
+            yield f"{INDENT * (depth + 1)}{_name(key)}: "
+            yield from _value(each, depth + 1)
+            yield ",\n"
+        yield f"{INDENT * depth}}}"
+    elif isinstance(value, list) and value:
+        yield from _list(value, depth)
+    elif isinstance(value, str):
+        yield _text(value, depth + 1)
+    else:
+        yield json.dumps(value)
+
+
+def _list(items: list[Any], depth: int) -> Iterator[str]:
+    """Yield a list. Adjacent maps and lists share a line for their brackets, and other items get one line each."""
+    yield "["
+    if all(isinstance(each, dict | list) for each in items):
+        for number, each in enumerate(items):
+            yield ", " if number else ""
+            yield from _value(each, depth)
+        yield "]"
+        return
+    for each in items:
+        yield f"\n{INDENT * (depth + 1)}"
+        yield from _value(each, depth + 1)
+        yield ","
+    yield f"\n{INDENT * depth}]"
+
+
+def _name(text: str) -> str:
+    is_plain = NAME.fullmatch(text) and parses_as_string(text) and text not in TRUTHS
+    return text if is_plain else f'"{_signs(text)}"'
+
+
+def _text(text: str, depth: int) -> str:
+    """Return a quoted string, with one output line for each line in it."""
+    if "\n" not in text:
+        return f'"{_signs(text)}"'
+    margin = INDENT * depth
+    lines = text.split("\n")
+    last = lines.pop()
+    folded = [f"{_margin(margin, line)}{_signs(line)}\\n\\\n" for line in lines]
+    if last:
+        folded.append(f"{_margin(margin, last)}{_signs(last)}\\\n")
+    return f'"\\\n{"".join(folded)}{margin}"'
+
+
+def _margin(margin: str, line: str) -> str:
+    """Return what stands before a line: a backslash keeps the spaces that it begins with."""
+    return f"{margin}\\" if line[:1].isspace() else f"{margin} "
+
+
+def _signs(text: str) -> str:
+    return "".join(escape_character(sign) for sign in text)

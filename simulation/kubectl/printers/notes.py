@@ -1,0 +1,101 @@
+"""ClusterLab's notes about objects and fields that are stored but not simulated.
+
+Without a note, such an object looks pending in kubectl, and a learner would keep waiting for it.
+"""
+
+from typing import TYPE_CHECKING
+
+from simulation.kernel.messages import message
+from simulation.kube.api.admission.lab_quota import QUOTA_NAME, pod_usage
+from simulation.kube.api.registry.custom_resources import CRD_KIND
+from simulation.kube.api.schema.cel_rules import unsupported_rules
+from simulation.kube.api.serialization.loader import ManifestProblem
+from simulation.kube.network.ingress.annotations.support import check_annotations
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.objects.policy import ResourceQuota
+from simulation.kube.objects.service import Ingress
+from simulation.kubectl.cli.resources import Resource
+from simulation.kubectl.printers.ignored_fields import ignored_field_notes
+from simulation.kubectl.printers.output import ResourceInfos
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def object_note(resource: Resource, obj: AnyObject, name: str = "") -> str:
+    """Return the note for an object, or "". `name` is used if the object has no name yet."""
+    what = f"{resource.typed}/{name or obj.metadata.name}"
+    if _is_only_stored(resource, obj):
+        return _stored_only(resource, what)
+    said = check_annotations(obj) if isinstance(obj, Ingress) else ignored_field_notes(obj)
+    if isinstance(obj, Unsimulated) and obj.actual_kind == CRD_KIND:
+        said = _about_definition(obj)
+    return "\n".join(said)
+
+
+def object_notes(found: ResourceInfos) -> list[str]:
+    """Return the notes for a list of objects, once for each kind."""
+    concerned: dict[str, ResourceInfos] = {}
+    for resource, obj in found:
+        if _is_only_stored(resource, obj):
+            concerned.setdefault(resource.kind, []).append((resource, obj))
+    return [_note_about_all(each) for each in concerned.values()]
+
+
+def _is_only_stored(resource: Resource, obj: AnyObject) -> bool:
+    """Tell whether nothing comes of an object; the quota that every namespace has is enforced."""
+    is_enforced = isinstance(obj, ResourceQuota) and obj.metadata.name == QUOTA_NAME
+    return not resource.simulated and not is_enforced
+
+
+def _note_about_all(those: ResourceInfos) -> str:
+    """Return one note about objects of one kind."""
+    resource, first = those[0]
+    if len(those) == 1:
+        return object_note(resource, first)
+    return _stored_only(resource, resource.full)
+
+
+def _stored_only(resource: Resource, what: str) -> str:
+    key = "note-no-controller" if resource.definition else "note-stored-only"
+    return message(key, what=what, kind=resource.kind)
+
+
+def _about_definition(obj: Unsimulated) -> list[str]:
+    """Return what is not as a CustomResourceDefinition says."""
+    spec = obj.rest.get("spec") or {}
+    kind = str((spec.get("names") or {}).get("kind"))
+    if kind in KINDS and KINDS[kind].group != spec.get("group"):
+        return [message("note-kind-taken", kind=kind)]
+    return [
+        message("note-rule-skipped", rule=rule)
+        for rule in dict.fromkeys(unsupported_rules(spec.get("versions")))
+    ]
+
+
+def quota_note(world: "World", resource: Resource, obj: AnyObject) -> str:
+    """Return the note for a workload that has more replicas than its namespace's pod quota allows."""
+    wanted = getattr(getattr(obj, "spec", None), "replicas", 0)
+    _, limit = pod_usage(world, obj.metadata.namespace)
+    what = f"{resource.typed}/{obj.metadata.name}"
+    return (
+        message(
+            "note-over-quota",
+            what=what,
+            wanted=wanted,
+            limit=limit,
+            namespace=obj.metadata.namespace,
+        )
+        if wanted > limit
+        else ""
+    )
+
+
+def format_problem_locations(problems: list[ManifestProblem]) -> list[str]:
+    """Return a note with file:line:column for each invalid field."""
+    named = [each for each in problems if each.file and each.path]
+    return [
+        message("note-field", field=f"{each.file}:{each.line}:{each.column}", remark=each.path)
+        for each in named
+    ]

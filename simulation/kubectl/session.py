@@ -1,0 +1,261 @@
+"""Session state: the record of a command that changes something or takes lab time.
+
+It is plain data, so a checkpoint can be taken in the middle of a drain. The terminal's session manager drives it,
+and each verb's module defines what the verb does.
+"""
+
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from simulation.docker.invocation import Invocation
+from simulation.kernel.budget import charge
+from simulation.kernel.messages import Message
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Record, State
+from simulation.kernel.units import Instant
+from simulation.kube.api.serialization.loader import ManifestProblem
+from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.store.writes import Patch, Write
+from simulation.kubectl.limits import (
+    LINE_BYTES_MAX,
+    OUTPUT_LINES_MAX,
+    SESSION_BYTES_MAX,
+    STORY_COMMAND_MAX,
+)
+from simulation.kubectl.printers.message_size import encoded_size, truncate_to_bytes
+from simulation.shell import filters
+from simulation.shell.command_line import BASH_C, without_status
+from simulation.shell.interpreter import Env
+from simulation.shell.stepper import ScriptState
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+READING = "reading"
+"""It waits for an API server that can answer its first read."""
+WRITING = "writing"
+WAITING = "waiting"
+DONE = "done"
+
+STDOUT, STDERR = "stdout", "stderr"
+INTERRUPTED = 130
+
+
+class OutputLine(Record):
+    """One line of output."""
+
+    at: Instant
+    stream: str
+    text: str
+
+
+class PlannedWrite(Record):
+    """A write, and the message to print once it is committed."""
+
+    write: Write
+    said: str
+    context: str = ""
+    """What kubectl says it was doing, if the write is refused."""
+    if_gone: str = "error"
+    """What a NotFound means: "error", or "ignore"."""
+    word: str = ""
+    """What was done, for verbs that print the object as the API server gives it back."""
+    note: bool = False
+    """Whether ClusterLab itself may have something to say when it has been committed."""
+
+
+class WaitTarget(Record):
+    """An object that the session waits for."""
+
+    kind: str
+    key: str
+    uid: str = ""
+    resource: str = ""
+    """As messages name it: "pods"."""
+    said: str = ""
+
+
+class Session(State):
+    """The state of one running command."""
+
+    id: str
+    argv: tuple[str, ...]
+    files: dict[str, str]
+    started: Instant
+    pipes: list[tuple[str, ...]] = []
+    """Filters that what it prints goes through."""
+    upstream: list[tuple[str, ...]] = msgspec.field(name="givers", default_factory=list)
+    """Commands whose output it reads as its file "-", until it has read it."""
+    work: int = 0
+    """How much of its work budget the line has used, including the commands that it waits for."""
+    resting_since: Instant = -1
+    """Since when the line has been waiting, which earns some of that work back."""
+    server: str = ""
+    cause: int = 0
+    """Its number in the ledger; 0 until it asks the cluster for a change."""
+    trouble: str = ""
+    """What it complained of first, in one line."""
+    stage: str = READING
+    exit_code: int | None = None
+    ended: Instant = 0
+    lines: list[OutputLine] = []
+    held_bytes: int = 0
+    """What the lines take in a message."""
+    dropped: int = 0
+    """Lines that were left out because there were too many."""
+    problems: list[ManifestProblem] = []
+    acts: list[PlannedWrite] = []
+    acted: int = 0
+    goal: str = ""
+    """Whom to ask whether the waiting is over: a key of `waiting.GOALS`."""
+    aims: list[WaitTarget] = []
+    deadline: Instant | None = None
+    looked: int = 0
+    """Looks that have been scheduled; an older one is stale."""
+    seen: int = 0
+    """resourceVersion up to which a watch has printed."""
+    fed_by: str = ""
+    """The API server whose connection a watch hangs on."""
+    silent_since: Instant = -1
+    """Since when that server has been out of reach; -1 while it is not."""
+    last_said: str = ""
+    shown_at: Instant = 0
+    """When the answers of an attached program were last printed …"""
+    answers: int = 0
+    """… and how many it had got by then."""
+    shell: str = ""
+    """That which a pod of `run -it` runs, while lines are typed into it …"""
+    shell_in: str = ""
+    """… and the container that runs it."""
+    widths: list[int] = []
+    tried: dict[str, Instant] = {}
+    """Pod to when its eviction is tried again; -1 while an answer is on its way."""
+    undrained: dict[str, list[str]] = {}
+    """Node that a drain gave up to what was wrong."""
+    complaints: list[tuple[int, str]] = []
+    """Errors about manifests, in the order of the manifests' writes: they are printed last."""
+    failed: bool = False
+    mistyped: bool = False
+    """Whether it ended because the line itself is wrong."""
+    fault: str = ""
+    """The bug of ours that ended it, for the host's log; empty if none did."""
+    without_quorum: bool = False
+    """Whether there was none when it last looked or wrote: then that is what it waits for."""
+    invocation: Invocation | None = None
+    """Of a docker command: what it has still to do."""
+    status: int = 0
+    """With which exit code that will end."""
+    script: ScriptState | None = None
+    """For a shell script: its execution state."""
+    namespace: str = ""
+    """Which one kubectl's context meant when it began, if that is not the usual one."""
+    parent: str = ""
+    """The session of the line that it belongs to."""
+    messages: list[Message] = []
+    """ClusterLab's own messages in its output, for the page to translate."""
+
+    @property
+    def typed(self) -> str:
+        """Return what was typed."""
+        is_line = self.argv[:2] == BASH_C and len(self.argv) == 3
+        return without_status(self.argv[2]) if is_line else " ".join(self.argv)
+
+    def say(self, now: Instant, text: str, stream: str = STDOUT) -> None:
+        """Print; the oldest lines go when there are too many."""
+        for part in self.pipes if stream == STDOUT else ():
+            text = filters.run_filter(list(part), text)[0]
+        if self.pipes and not text:
+            return
+        skipped, *lines = text.removesuffix("\n").rsplit("\n", OUTPUT_LINES_MAX)
+        charge(len(lines) * 4)
+        self.dropped += skipped.count("\n")
+        for line in (skipped.rpartition("\n")[2], *lines):
+            line = truncate_to_bytes(line, LINE_BYTES_MAX)
+            self.lines.append(OutputLine(now, stream, line))
+            self.held_bytes += encoded_size(line)
+        extra = 0
+        while len(self.lines) - extra > OUTPUT_LINES_MAX or self.held_bytes > SESSION_BYTES_MAX:
+            self.held_bytes -= encoded_size(self.lines[extra].text)
+            extra += 1
+        del self.lines[:extra]
+        self.dropped += extra
+
+    def warn(self, now: Instant, text: str) -> None:
+        """Pass on what the API server warns of, the same words once."""
+        line = f"Warning: {text}"
+        if all(each.text != line for each in self.lines):
+            self.say(now, line, STDERR)
+
+    def complain(self, now: Instant, text: str) -> None:
+        """Print an error; the command will end with status 1."""
+        self.say(now, text, STDERR)
+        self.failed = True
+        self.trouble = self.trouble or truncate_command(" ".join(text.split()))
+
+    def asks(self, world: "World") -> int:
+        """Return the ledger's number of what was asked for: the story has it when the first write is sent."""
+        if not self.cause:
+            command = truncate_command(self.typed)
+            self.cause = world.story("asked", f"Session/{self.id}", command=command)
+        return self.cause
+
+    def complain_at_end(self, place: int, text: str) -> None:
+        """Keep an error for the end; place: how many of the planned writes come before it."""
+        self.complaints.append((place, text))
+        self.failed = True
+
+    def tell_complaints(self, now: Instant) -> None:
+        """Print the errors that were kept for the end."""
+        for _, text in sorted(self.complaints, key=lambda each: each[0]):
+            self.complain(now, text)
+        self.complaints = []
+
+    def act(
+        self,
+        verb: str,
+        obj: AnyObject,
+        said: str,
+        context: str = "",
+        grace_seconds: int | None = None,
+        propagation: str = "Background",
+        if_gone: str = "error",
+        word: str = "",
+        note: bool = False,
+        patch: Patch | None = None,
+    ) -> None:
+        """Plan a write."""
+        kind, meta = kind_of(obj), obj.metadata
+        because = Reason("written-as-asked", {"verb": verb, "kind": kind, "name": meta.name})
+        write = Write(
+            verb,
+            obj,
+            because,
+            grace_seconds=grace_seconds,
+            propagation=propagation,
+            patch=patch,
+        )
+        self.acts.append(PlannedWrite(write, said, context, if_gone, word, note))
+
+
+class WorkstationState(State):
+    """The state of the learner's workstation, apart from its files."""
+
+    env: Env
+    config: dict[str, Any] = {}
+    """~/.kube/config, once somebody has changed it."""
+    folders: list[str] = []
+    """Folders that were made, by their whole paths: they may be empty."""
+
+
+class SessionsState(State):
+    """What a checkpoint keeps of the terminal's sessions."""
+
+    sessions: dict[str, Session] = {}
+    home: WorkstationState | None = None
+    """None until somebody has set something."""
+
+
+def truncate_command(text: str) -> str:
+    """Shorten a command for the story, where a patch of several kilobytes would fill the page."""
+    return text if len(text) <= STORY_COMMAND_MAX else f"{text[: STORY_COMMAND_MAX - 1]}…"

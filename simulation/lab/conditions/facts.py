@@ -1,0 +1,383 @@
+"""Cluster facts that conditions can read, named with Kubernetes terms.
+
+`machine` is the actual state. `node`, `pod`, `deployment`, `service` and `ingress` are what the API reports.
+Each is a small map in which only the fields that the condition names are computed (all of them, if it names
+none). A missing object has `exists` false, zero counts and empty strings. A name is either in the default
+namespace or written as "namespace/name".
+
+Nothing here changes the lab. Time-dependent values are computed for the instant `at`, which may be ahead of
+the lab's clock as long as no event is due before it.
+"""
+
+import shlex
+from collections.abc import Callable
+from typing import Any
+
+from simulation.kernel.units import SECOND, Instant
+from simulation.kube.api.printing.tables import pod_status
+from simulation.kube.controllers.deployment.revisions import INTEGER_PATTERN, REVISION
+from simulation.kube.network.metrics.server import current_cpu_usage
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Ingress, Service
+from simulation.kube.objects.workload import Deployment
+from simulation.kube.rules import pods as rules
+from simulation.kube.scheduler.conversion import requests_of
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICES_BY_SERVICE
+from simulation.lab.conditions import totals
+from simulation.lab.conditions.fields import Fact, Facts, Field
+from simulation.lab.conditions.scaling_facts import AUTOSCALER
+from simulation.machines import machine as machines_machine
+from simulation.machines.cables import INTERNET
+from simulation.machines.machine import Machine
+from simulation.terminal.programs import curl as client
+from simulation.terminal.programs.curl_options import parse_curl_options
+
+SYSTEM_NAMESPACES = ("kube-system", "ingress-nginx")
+"""Their pods are not counted among a node's pods."""
+
+
+def key_of(name: str) -> str:
+    """Return the key of a namespaced object."""
+    return name if "/" in name else f"default/{name}"
+
+
+# --- reality
+
+
+def _is_cut(facts: Facts, machine: Machine) -> bool:
+    world = facts.world
+    others = [name for name in world.control_plane() if name != machine.name]
+    return bool(others) and not any(world.links.both_ways(machine.name, name) for name in others)
+
+
+MACHINE: dict[str, Field] = {
+    "name": ("", lambda facts, machine: machine.name),
+    "exists": (False, lambda facts, machine: True),
+    "role": ("", lambda facts, machine: machine.role),
+    "on": (False, lambda facts, machine: machine.is_on),
+    "booting": (False, lambda facts, machine: machine.power == machines_machine.BOOTING),
+    "cut": (False, _is_cut),
+    "stopped": ([], lambda facts, machine: sorted(machine.stopped)),
+    "filled": (0, lambda facts, machine: machine.filled * 100 // machine.disk),
+}
+"""cut: no cable to the control plane works. stopped: processes of the machine that do not run.
+filled: how much of its disk files take that belong to no image, in percent."""
+
+
+def machine(facts: Facts, name: str) -> Fact:
+    """Return a machine."""
+    return facts.of(MACHINE, facts.world.machines.get(name), name)
+
+
+def machines_of(facts: Facts, role: str) -> list[Fact]:
+    """Return the machines of a role: "worker" or "control-plane"."""
+    named = sorted(facts.world.machines.items())
+    return [facts.of(MACHINE, each) for _, each in named if each.role == role]
+
+
+def reaches(facts: Facts, a: str, b: str) -> bool:
+    """Tell whether two machines can talk to each other; "internet" is where the users are."""
+    world = facts.world
+    known = all(name in world.machines or name == INTERNET for name in (a, b))
+    return known and world.is_up(a) and world.is_up(b) and world.links.both_ways(a, b)
+
+
+# --- belief
+
+
+def _is_ready(node: Node) -> bool:
+    found = rules.get_condition(node, "Ready")
+    return found is not None and found.status == "True"
+
+
+def _pods_on(facts: Facts, node: Node) -> int:
+    pods = facts.world.store.by(PODS_BY_NODE, node.metadata.name)
+    return sum(pod.metadata.namespace not in SYSTEM_NAMESPACES for _, pod in pods)
+
+
+def _pressure(facts: Facts, node: Node) -> list[str]:
+    found = (each for each in node.status.conditions if each.type.endswith("Pressure"))
+    return sorted(each.type for each in found if each.status == "True")
+
+
+NODE: dict[str, Field] = {
+    "name": ("", lambda facts, node: node.metadata.name),
+    "exists": (False, lambda facts, node: True),
+    "status": ("", lambda facts, node: "Ready" if _is_ready(node) else "NotReady"),
+    "cordoned": (False, lambda facts, node: node.spec.unschedulable),
+    "pods": (0, _pods_on),
+    "pressure": ([], _pressure),
+}
+"""pressure: what it is short of, such as DiskPressure."""
+
+
+def node(facts: Facts, name: str) -> Fact:
+    """Return a node."""
+    return facts.of(NODE, facts.world.store.get(Node, name), name)
+
+
+def nodes(facts: Facts) -> list[Fact]:
+    """Return all nodes."""
+    return [facts.of(NODE, each) for each in facts.world.store.list(Node)]
+
+
+def _created(pod: Pod) -> Instant:
+    return pod.metadata.creation_timestamp or 0
+
+
+def _runs(facts: Facts, pod: Pod) -> bool:
+    there = facts.world.machines.get(pod.spec.node_name)
+    return there is not None and bool(machines_machine.processes_of(there, pod.metadata.uid))
+
+
+def _used(facts: Facts, pod: Pod) -> int:
+    return current_cpu_usage(facts.world, pod) * 100 // max(requests_of(pod).get("cpu", 0), 1)
+
+
+POD: dict[str, Field] = {
+    "name": ("", lambda facts, pod: pod.metadata.name),
+    "exists": (False, lambda facts, pod: True),
+    "node": ("", lambda facts, pod: pod.spec.node_name),
+    "status": ("", lambda facts, pod: pod_status(pod)),
+    "ready": (False, lambda facts, pod: rules.is_ready(pod)),
+    "restarts": (0, lambda facts, pod: rules.max_container_restarts(pod)),
+    "ip": ("", lambda facts, pod: pod.status.pod_ip),
+    "image": ("", lambda facts, pod: pod.spec.containers[0].image),
+    "running": (False, _runs),
+    "age": (0, lambda facts, pod: (facts.at - _created(pod)) // SECOND),
+    "reserved": (0, lambda facts, pod: requests_of(pod).get("cpu", 0)),
+    "used": (0, _used),
+}
+"""status: as kubectl prints it. running: in reality, whatever the API says. age: in seconds.
+reserved: the CPU that it requests, in thousandths. used: what it uses of that now, in percent."""
+
+
+def pod(facts: Facts, name: str) -> Fact:
+    """Return a pod by its own name."""
+    return facts.of(POD, facts.world.store.get(Pod, key_of(name)), name)
+
+
+def _pods_of(facts: Facts, app: str) -> list[Pod]:
+    namespace, _, name = key_of(app).partition("/")
+    found = (
+        each
+        for _, each in facts.world.store.by(PODS_BY_NAMESPACE, namespace)
+        if name in totals.app_names(each)
+    )
+    return sorted(found, key=lambda each: (_created(each), each.metadata.name))
+
+
+def pods(facts: Facts, app: str) -> list[Fact]:
+    """Return the pods of a workload or with a label app, the oldest first."""
+    return [facts.of(POD, each) for each in _pods_of(facts, app)]
+
+
+def _is_stuck(facts: Facts, deployment: Deployment) -> bool:
+    found = rules.get_condition(deployment, "Progressing")
+    return found is not None and found.status == "False"
+
+
+def _revision(facts: Facts, deployment: Deployment) -> int:
+    text = deployment.metadata.annotations.get(REVISION, "")
+    return int(text) if INTEGER_PATTERN.fullmatch(text) else 0
+
+
+def _images(facts: Facts, deployment: Deployment) -> list[str]:
+    return [each.image for each in deployment.spec.template.spec.containers]
+
+
+DEPLOYMENT: dict[str, Field] = {
+    "name": ("", lambda facts, found: found.metadata.name),
+    "exists": (False, lambda facts, found: True),
+    "replicas": (0, lambda facts, found: found.spec.replicas),
+    "ready": (0, lambda facts, found: found.status.ready_replicas),
+    "available": (0, lambda facts, found: found.status.available_replicas),
+    "updated": (0, lambda facts, found: found.status.updated_replicas),
+    "image": ("", lambda facts, found: _images(facts, found)[0]),
+    "images": ([], _images),
+    "stuck": (False, _is_stuck),
+    "revision": (0, _revision),
+}
+"""replicas: as many as are wanted. stuck: its rollout has exceeded its deadline."""
+
+
+def deployment(facts: Facts, name: str) -> Fact:
+    """Return a Deployment."""
+    return facts.of(DEPLOYMENT, facts.world.store.get(Deployment, key_of(name)), name)
+
+
+def _endpoints(facts: Facts, service: Service) -> int:
+    key = f"{service.metadata.namespace}/{service.metadata.name}"
+    slices = facts.world.store.by(SLICES_BY_SERVICE, key)
+    return sum(bool(each.conditions.ready) for _, slice in slices for each in slice.endpoints)
+
+
+SERVICE: dict[str, Field] = {
+    "name": ("", lambda facts, service: service.metadata.name),
+    "exists": (False, lambda facts, service: True),
+    "endpoints": (0, _endpoints),
+    "type": ("", lambda facts, service: service.spec.type),
+    "selector": ({}, lambda facts, service: dict(service.spec.selector or {})),
+}
+"""endpoints: those that are ready."""
+
+
+def service(facts: Facts, name: str) -> Fact:
+    """Return a Service."""
+    return facts.of(SERVICE, facts.world.store.get(Service, key_of(name)), name)
+
+
+def _paths(facts: Facts, ingress: Ingress) -> dict[str, str]:
+    return {
+        f"{rule.host}{each.path}": each.backend.service.name if each.backend.service else ""
+        for rule in ingress.spec.rules
+        for each in (rule.http.paths if rule.http is not None else ())
+    }
+
+
+INGRESS: dict[str, Field] = {
+    "name": ("", lambda facts, ingress: ingress.metadata.name),
+    "exists": (False, lambda facts, ingress: True),
+    "paths": ({}, _paths),
+}
+"""paths: from "shop.local/pay" to the Service that it leads to."""
+
+
+def ingress(facts: Facts, name: str) -> Fact:
+    """Return an Ingress."""
+    return facts.of(INGRESS, facts.world.store.get(Ingress, key_of(name)), name)
+
+
+def autoscaler(facts: Facts, name: str) -> Fact:
+    """Return a HorizontalPodAutoscaler."""
+    found = facts.world.store.get(HorizontalPodAutoscaler, key_of(name))
+    return facts.of(AUTOSCALER, found, name)
+
+
+# --- the control plane
+
+
+def curl(facts: Facts, sender: str, url: str) -> list[str]:
+    """Return which pods answer `curl URL` now, one name for each request, "" where none does.
+
+    The sender is a workload, whose first pod asks, or "" for a user outside the cluster.
+    """
+    from_pod = next((each for each in _pods_of(facts, sender) if _runs(facts, each)), None)
+    if sender and from_pod is None:
+        return []
+    options = parse_curl_options(shlex.split(url))
+    return client.responding_pods(facts.world, options, from_pod)
+
+
+def writes(facts: Facts) -> bool:
+    """Tell whether a quorum is there and the API accepts changes."""
+    return facts.world.has_quorum()
+
+
+def leader(facts: Facts) -> str:
+    """Return etcd's leader, an empty text if there is none."""
+    return facts.world.consensus.leader()
+
+
+def members(facts: Facts) -> list[Fact]:
+    """Return the members of etcd."""
+    world, leading = facts.world, leader(facts)
+    membership = world.consensus.membership()
+    return [
+        {
+            "name": name,
+            "up": world.etcd_runs(name),
+            "voter": membership.is_voter(name),
+            "leader": name == leading,
+        }
+        for name in membership.everyone()
+    ]
+
+
+def holder(facts: Facts, name: str) -> str:
+    """Return on which node the elected process works: "scheduler" or "controller-manager"."""
+    leases = facts.world.leader_election.state.leases
+    found = leases.get(name) or leases.get(f"kube-{name}")
+    return found.holder if found is not None else ""
+
+
+# --- the users, and time
+
+
+def answers(facts: Facts, what: str) -> bool:
+    """Tell whether there are requests to a route or Service, and all are answered now."""
+    rates = [each.rates for each in totals.matching_routes(facts.world, facts.marks, what)]
+    return any(each.total() for each in rates) and not any(each.failed for each in rates)
+
+
+def asked(facts: Facts, what: str) -> int:
+    """Return how many requests a second users ask for, of a route or Service."""
+    return sum(each.rps for each in totals.matching_routes(facts.world, facts.marks, what))
+
+
+def failing(facts: Facts, what: str) -> int:
+    """Return how many requests a second fail now; less than one is one."""
+    rates = [each.rates for each in totals.matching_routes(facts.world, facts.marks, what)]
+    return -(-sum(sum(each.failed.values()) for each in rates) // 1_000)
+
+
+def answered(facts: Facts, what: str, mark: str = "") -> int:
+    """Return how many requests were answered since a mark, slow ones too."""
+    return totals.requests_since(facts.world, facts.marks, what, mark, facts.at).answered
+
+
+def slow(facts: Facts, what: str, mark: str = "") -> int:
+    """Return how many requests were answered late since a mark."""
+    return totals.requests_since(facts.world, facts.marks, what, mark, facts.at).slow
+
+
+def failed(facts: Facts, what: str, mark: str = "") -> int:
+    """Return how many requests failed since a mark."""
+    return totals.requests_since(facts.world, facts.marks, what, mark, facts.at).failed
+
+
+def seconds(facts: Facts, mark: str = "") -> int:
+    """Return how many seconds of the lab have passed since a mark, 0 if it was not reached."""
+    found = facts.marks.get(mark)
+    return (facts.at - found.at) // SECOND if found is not None else 0
+
+
+def recovered(facts: Facts, app: str, mark: str = "") -> bool:
+    """Tell whether as many pods of a workload are ready as at a mark."""
+    found = facts.marks.get(mark)
+    ready = totals.ready_pods(facts.world).get(key_of(app), 0)
+    return found is not None and ready >= found.ready.get(key_of(app), 0)
+
+
+FUNCTIONS: dict[str, Callable[..., Any]] = {
+    "answered": answered,
+    "answers": answers,
+    "asked": asked,
+    "autoscaler": autoscaler,
+    "curl": curl,
+    "deployment": deployment,
+    "failed": failed,
+    "failing": failing,
+    "ingress": ingress,
+    "leader": leader,
+    "machine": machine,
+    "machines": machines_of,
+    "members": members,
+    "node": node,
+    "nodes": nodes,
+    "office": holder,
+    "pod": pod,
+    "pods": pods,
+    "reaches": reaches,
+    "recovered": recovered,
+    "seconds": seconds,
+    "service": service,
+    "slow": slow,
+    "writes": writes,
+}
+"""What a condition can call, by the name that it has there."""
+
+MEMBER = ("leader", "name", "up", "voter")
+FIELDS = frozenset({*MACHINE, *NODE, *POD, *DEPLOYMENT, *SERVICE, *INGRESS, *AUTOSCALER, *MEMBER})

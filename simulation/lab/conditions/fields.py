@@ -1,0 +1,37 @@
+"""Field access for conditions, which see each object of a lab as a small map.
+
+The tables in `facts` and `scaling_facts` define the objects and their fields.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING, Any
+
+from simulation.kernel.units import Instant
+from simulation.lab.conditions.totals import Mark
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+Fact = dict[str, Any]
+Field = tuple[Any, Callable[["Facts", Any], Any]]
+"""A field's value for a missing object, and the function that reads it from an existing one."""
+
+
+class Facts:
+    """One lab, as conditions read it."""
+
+    __slots__ = ("at", "marks", "wanted", "world")
+
+    def __init__(self, world: "World", marks: dict[str, Mark]) -> None:
+        self.world = world
+        self.marks = marks
+        self.at: Instant = world.now
+        self.wanted: frozenset[str] = frozenset()
+        """Fields that the present condition names."""
+
+    def of(self, fields: Mapping[str, Field], thing: Any, name: str = "") -> Fact:
+        """Return the requested fields of an object, or their defaults if the named object doesn't exist."""
+        wanted = [each for each in fields if each in self.wanted] or fields
+        if thing is None:
+            return {each: name if each == "name" else fields[each][0] for each in wanted}
+        return {each: fields[each][1](self, thing) for each in wanted}

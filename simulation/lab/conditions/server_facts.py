@@ -1,0 +1,151 @@
+"""Facts that conditions can read about servers without an orchestrator, named with Docker terms.
+
+`status` is what an engine reports about a container. `running` is its actual state.
+"""
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from simulation.containers import engine, published_ports, virtual_machines
+from simulation.docker.lookup import find_image
+from simulation.kernel.units import MIB, SECOND
+from simulation.lab.conditions.fields import Fact, Facts, Field
+from simulation.machines import memory
+from simulation.machines.engine_state import Container, EngineState, Image, ImageOperation
+from simulation.machines.machine import Machine
+
+Placed = tuple[Machine, Container]
+
+
+def _servers(facts: Facts) -> list[Machine]:
+    return [facts.world.machines[name] for name in facts.world.servers()]
+
+
+def _engine(facts: Facts, name: str) -> EngineState | None:
+    machine = facts.world.machines.get(name)
+    return machine.docker if machine is not None else None
+
+
+def _requests(facts: Facts, it: Placed) -> int:
+    """Return how many requests of users come to a container each second."""
+    key = f"{it[0].name}/{it[1].spec.name}"
+    routes = facts.world.traffic.state.routes.values()
+    return sum(rate for each in routes for name, rate in each.rates.pods if name == key) // 1_000
+
+
+CONTAINER: dict[str, Field] = {
+    "name": ("", lambda facts, it: it[1].spec.name),
+    "exists": (False, lambda facts, it: True),
+    "server": ("", lambda facts, it: it[0].name),
+    "status": ("", lambda facts, it: it[1].state),
+    "running": (False, lambda facts, it: engine.process_of(*it) is not None),
+    "serves": (False, lambda facts, it: published_ports.is_container_serving(facts.world, *it)),
+    "exit_code": (0, lambda facts, it: it[1].exit_code),
+    "image": ("", lambda facts, it: it[1].spec.image),
+    "restarts": (0, lambda facts, it: it[1].restarts),
+    "oom": (False, lambda facts, it: it[1].out_of_memory),
+    "age": (0, lambda facts, it: (facts.at - it[1].created) // SECOND),
+    "ports": ([], lambda facts, it: [outer for outer, _ in it[1].spec.ports]),
+    "files": ([], lambda facts, it: sorted(it[1].files)),
+    "answer": ("", lambda facts, it: engine.process_model_of(facts.world, *it).answer),
+    "requests": (0, _requests),
+}
+"""ports: those of the server. files: what was written in its own layer. answer: its response to requests.
+age: in seconds. requests: of users, a second."""
+
+
+def _containers(facts: Facts, server: str) -> Iterator[Placed]:
+    for machine in _servers(facts):
+        if server in ("", machine.name):
+            yield from ((machine, each) for each in engine.engine_of(machine).containers.values())
+
+
+def container(facts: Facts, name: str) -> Fact:
+    """Return a container by its name: "web" on whichever server, or "server-a/web"."""
+    server, _, wanted = name.rpartition("/")
+    found = (it for it in _containers(facts, server) if it[1].spec.name == wanted)
+    return facts.of(CONTAINER, next(found, None), wanted)
+
+
+def containers(facts: Facts, server: str) -> list[Fact]:
+    """Return the containers of a server, of all servers if it is empty."""
+    return [facts.of(CONTAINER, it) for it in _containers(facts, server)]
+
+
+IMAGE: dict[str, Field] = {
+    "name": ("", lambda facts, it: it[1].config.program),
+    "exists": (False, lambda facts, it: True),
+    "id": ("", lambda facts, it: it[1].id[:12]),
+    "size": (0, lambda facts, it: it[1].size // 1_000_000),
+    "layers": (0, lambda facts, it: len(it[1].layers)),
+}
+"""size: in MB."""
+
+
+def image(facts: Facts, name: str) -> Fact:
+    """Return an image on a server: "server-a/shop:2"."""
+    server, _, wanted = name.partition("/")
+    machine = facts.world.machines.get(server)
+    there = machine is not None and machine.docker is not None
+    found: Image | None = find_image(machine, wanted) if machine is not None and there else None
+    return facts.of(IMAGE, (server, found) if found is not None else None, name)
+
+
+SERVER: dict[str, Field] = {
+    "name": ("", lambda facts, it: it.name),
+    "exists": (False, lambda facts, it: True),
+    "on": (False, lambda facts, it: it.is_on),
+    "containers": (0, lambda facts, it: sum(engine.process_of(it, e) is not None for e in it.docker.containers.values())),
+    "vms": (0, lambda facts, it: sum(each.is_on for each in facts.world.virtual_on(it.name))),
+    "serving_vms": (0, lambda facts, it: sum(virtual_machines.is_serving(facts.world, each) for each in facts.world.virtual_on(it.name))),
+    "free": (0, lambda facts, it: max(0, memory.free_bytes(it)) // MIB),
+    "full": (False, lambda facts, it: it.docker.filling is not None and it.docker.filling.is_full),
+}  # fmt: skip
+"""containers and vms: those that run. serving_vms: those whose program answers. free: memory in MiB. full: somebody filled it until the next had no room."""
+
+
+def server(facts: Facts, name: str) -> Fact:
+    """Return a server."""
+    there = _engine(facts, name) is not None
+    return facts.of(SERVER, facts.world.machines[name] if there else None, name)
+
+
+def _moved(facts: Facts, work: ImageOperation) -> int:
+    return work.size("done", "moving") // 1_000_000
+
+
+WORK: dict[str, Field] = {
+    "exists": (False, lambda facts, it: True),
+    "done": (False, lambda facts, it: it.is_done),
+    "failed": (False, lambda facts, it: it.has_failed),
+    "image": ("", lambda facts, it: it.image),
+    "moved": (0, _moved),
+    "layers": (0, lambda facts, it: it.count("done", "moving")),
+    "cached": (0, lambda facts, it: it.count("exists", "cached")),
+    "age": (0, lambda facts, it: (facts.at - it.since) // SECOND),
+}
+"""moved: MB of layers that had to be sent or made. layers: how many; cached: how many were there.
+age: seconds since it began."""
+
+
+def work(facts: Facts, name: str) -> Fact:
+    """Return the latest build, pull or push of a server: "server-a/build"."""
+    server_name, _, kind = name.partition("/")
+    store = _engine(facts, server_name)
+    return facts.of(WORK, store.works.get(kind) if store is not None else None, name)
+
+
+def file(facts: Facts, name: str) -> str:
+    """Return the text of a file of the terminal."""
+    return facts.world.outside.files.get(name, "")
+
+
+FUNCTIONS: dict[str, Callable[..., Any]] = {
+    "container": container,
+    "containers": containers,
+    "file": file,
+    "image": image,
+    "server": server,
+    "work": work,
+}
+FIELDS = frozenset({*CONTAINER, *IMAGE, *SERVER, *WORK})

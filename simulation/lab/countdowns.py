@@ -1,0 +1,280 @@
+"""Countdowns: the next thing that will happen in the cluster just because time passes.
+
+The Auto pace fast-forwards to it and shows why. Only waits that make sense to a learner count: a lease
+expiring, a toleration, a leader change, a machine booting, a back-off, an autoscaler that wants to scale
+down, a Job with a failed pod, and a CronJob.
+
+A long back-off counts as a repeat, because the learner has already seen its outcome several times. It is
+still shown, but the lab doesn't fast-forward or step to it.
+"""
+
+from typing import TYPE_CHECKING
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Record
+from simulation.kernel.timeline import Event
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.controllers.job import backoff
+from simulation.kube.controllers.taint_eviction.timers import EvictionTimer
+from simulation.kube.kubelet.pod_state import ContainerRun, crash_delay, pull_delay
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.workload import CronJob, Job
+from simulation.kube.rules.autoscaling.behavior import DOWNSCALE_WINDOW
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.rules.taints import NO_EXECUTE
+from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.lab import autoscaler_preview
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+POD_WAITS = {
+    "kubelet/pull-again": "waiting-for-pull-again",
+    "kubelet/pulled": "waiting-for-image",
+    "kubelet/ready": "waiting-for-ready",
+    "kubelet/restart": "waiting-for-restart",
+}
+"""Events of kubelets that a learner waits for, and the words for the wait."""
+
+TIMERS = (
+    "kubelet/exited",
+    "kubelet/probe-failed",
+    "kubelet/process-ends",
+    "kubelet/process-killed",
+    "kubelet/pull-again",
+    "kubelet/ready",
+    "kubelet/restart",
+    "kubelet/started",
+    "kubelet/unready",
+)
+"""Events that carry pod, container and attempt."""
+LONG_START = 20 * SECOND
+REPEAT_FROM: Duration = 60 * SECOND
+"""A back-off that long comes after 10, 20 and 40 s: what it ends in has been seen four times."""
+
+
+class Countdown(Record):
+    """A wait, with its end, its start and its reason."""
+
+    due: Instant
+    since: Instant
+    reason: Reason
+    is_repeat: bool = False
+    """It ends in what has been seen several times."""
+
+
+def next_countdown(world: "World") -> Countdown | None:
+    """Return the countdown that ends first, or None. Return a repeat only if there is no other countdown."""
+    waits = [
+        *_silent_nodes(world),
+        *_tolerations(world),
+        *_boots(world),
+        *_leases(world),
+        *_pods(world),
+        *_autoscalers(world),
+        *_jobs(world),
+        *_schedules(world),
+    ]
+    ahead = [wait for wait in waits if wait.due > world.now]
+    return min(ahead, key=lambda wait: (wait.is_repeat, wait.due, wait.reason.key), default=None)
+
+
+def not_ready_at(world: "World", node: str) -> Instant | None:
+    """Return when a silent node will be marked NotReady, or None if no controller is monitoring nodes.
+
+    Without a quorum no lease can be renewed, so there is nothing to wait for.
+    """
+    lease = world.heartbeats.state.leases.get(node)
+    if lease is None or lease.renewing or not is_monitoring_nodes(world):
+        return None
+    return _judged_at(world, node)
+
+
+def is_monitoring_nodes(world: "World") -> bool:
+    """Return whether a controller is timing silent nodes, which requires that it runs and can write."""
+    return bool(world.manager.state.holder) and world.has_quorum()
+
+
+def _judged_at(world: "World", node: str) -> Instant | None:
+    found = world.store.get(Node, node)
+    ready = get_condition(found, "Ready") if found is not None else None
+    if ready is None or ready.status == "Unknown":
+        return None
+    return world.heartbeats.judged_at(world, node)
+
+
+def next_eviction_at(world: "World", node: str) -> Instant | None:
+    """Return when pods will next be evicted from a node, or None if no eviction timer is running.
+
+    This reads the controller's per-pod timers, not the time of its next sync. Between the taint and the first
+    sync, a sync is pending but no eviction is due yet.
+    """
+    queue = world.manager.state.queues.get("taint-eviction")
+    found = world.store.get(Node, node)
+    if queue is None or node not in queue.queued or found is None:
+        return None
+    if not any(taint.effect == NO_EXECUTE for taint in found.spec.taints):
+        return None
+    pods = [pod.metadata.uid for _, pod in world.store.by(PODS_BY_NODE, node)]
+    notes = [queue.notes.get(f"{node}/{uid}") for uid in pods]
+    dues = [EvictionTimer(*note).due for note in notes if note is not None]
+    return min((due for due in dues if due > world.now), default=None)
+
+
+def _silent_nodes(world: "World") -> list[Countdown]:
+    waits: list[Countdown] = []
+    leases = world.heartbeats.state.leases
+    silent = [node for node, lease in leases.items() if not lease.renewing]
+    if not silent or not is_monitoring_nodes(world):
+        return waits
+    for node in sorted(silent):
+        due = _judged_at(world, node)
+        if due is None:
+            continue
+        limit = world.settings.node_monitor_grace // SECOND
+        reason = Reason("waiting-for-lease", {"node": node, "limit": limit})
+        waits.append(Countdown(due, world.heartbeats.noticed_at(world, node), reason))
+    return waits
+
+
+def _tolerations(world: "World") -> list[Countdown]:
+    queue = world.manager.state.queues.get("taint-eviction")
+    waits = []
+    for node in sorted(queue.queued) if queue is not None else ():
+        due, found = next_eviction_at(world, node), world.store.get(Node, node)
+        if due is None or found is None or due <= world.now + SECOND:
+            continue
+        taints = [taint for taint in found.spec.taints if taint.effect == NO_EXECUTE]
+        since = max(taint.time_added or 0 for taint in taints)
+        total = (due - since) // SECOND
+        reason = Reason("waiting-for-toleration", {"node": node, "limit": total})
+        waits.append(Countdown(due, since, reason))
+    return waits
+
+
+def _boots(world: "World") -> list[Countdown]:
+    return [
+        Countdown(
+            machine.ready_at, machine.since, Reason("waiting-for-boot", {"node": machine.name})
+        )
+        for _, machine in sorted(world.machines.items())
+        if machine.power == "booting"
+    ]
+
+
+def _pods(world: "World") -> list[Countdown]:
+    """Return waits for containers: until one is ready, restarted or its image is there."""
+    return [
+        Countdown(
+            event.due,
+            event.due - LONG_START,
+            Reason(POD_WAITS[event.purpose], {"node": event.subject}),
+            is_repeat(world, event),
+        )
+        for event in world.timeline.events()
+        if event.purpose in POD_WAITS
+        and event.due > world.now + SECOND
+        and not is_stale(world, event)
+    ]
+
+
+def _autoscalers(world: "World") -> list[Countdown]:
+    """Return waits for pods that are needed no more: until the high recommendations are outdated."""
+    waits = []
+    for autoscaler in world.store.list(HorizontalPodAutoscaler):
+        decision, look = (
+            autoscaler_preview.latest_decision(world, autoscaler),
+            autoscaler_preview.next_sync_at(world, autoscaler),
+        )
+        if decision is None or decision.held_until is None or look is None:
+            continue
+        # It acts when it looks, not at the very instant.
+        period = world.settings.autoscaler_period
+        due = look + -(-max(0, decision.held_until - look) // period) * period
+        target = autoscaler.spec.scale_target_ref.name
+        reason = Reason("waiting-for-scale-down", {"target": target})
+        waits.append(Countdown(due, due - DOWNSCALE_WINDOW, reason))
+    return waits
+
+
+def _jobs(world: "World") -> list[Countdown]:
+    """Return waits of Jobs whose pods failed, until the next pod may try."""
+    queue = world.manager.state.queues.get("job")
+    waits: list[Countdown] = []
+    if queue is None:
+        return waits
+    for key in sorted(queue.queued):
+        job = world.store.get(Job, key)
+        note = queue.notes.get(job.metadata.uid) if job is not None else None
+        if job is None or note is None or job.status.active:
+            continue
+        failures = backoff.BackoffRecord(*note)
+        due = backoff.next_retry_at(failures.in_a_row, failures.latest)
+        reason = Reason("waiting-for-replacement", {"job": job.metadata.name})
+        is_long = due - failures.latest >= REPEAT_FROM
+        waits.append(Countdown(due, failures.latest, reason, is_long))
+    return waits
+
+
+def _schedules(world: "World") -> list[Countdown]:
+    """Return when CronJobs are due; after the first time it is a repeat."""
+    queue = world.manager.state.queues.get("cronjob")
+    waits: list[Countdown] = []
+    for key, waiting in sorted(queue.queued.items()) if queue is not None else ():
+        found = world.store.get(CronJob, key)
+        if found is None or found.spec.suspend:
+            continue
+        last = found.status.last_schedule_time
+        since = found.metadata.creation_timestamp or 0 if last is None else last
+        reason = Reason("waiting-for-schedule", {"cronjob": found.metadata.name})
+        waits.append(Countdown(waiting.due, since, reason, last is not None))
+    return waits
+
+
+def is_stale(world: "World", event: Event) -> bool:
+    """Tell whether a container's timer has been overtaken: its pod is gone, or it has gone on."""
+    if event.purpose not in TIMERS:
+        return False
+    each = _container_of(world, event)
+    return each is None or each.attempt != event.data[2]
+
+
+def is_repeat(world: "World", event: Event) -> bool:
+    """Tell whether an event ends a back-off that has become long."""
+    each = _container_of(world, event) if event.purpose in TIMERS else None
+    if each is None:
+        return False
+    if event.purpose == "kubelet/pull-again":
+        return pull_delay(max(1, each.pull_failures)) >= REPEAT_FROM
+    if event.purpose != "kubelet/restart":
+        return False
+    ended = each.ended or each.last
+    return ended is not None and crash_delay(each, ended.finished) >= REPEAT_FROM
+
+
+def _container_of(world: "World", event: Event) -> ContainerRun | None:
+    """Return the container that a timer was set for."""
+    kubelet = world.kubelets.state.kubelets.get(event.subject)
+    run = kubelet.pods.get(str(event.data[0])) if kubelet is not None else None
+    return run.container(str(event.data[1])) if run is not None else None
+
+
+def _leases(world: "World") -> list[Countdown]:
+    waits = []
+    for name, lease in sorted(world.leader_election.state.leases.items()):
+        if lease.renewing or not world.has_quorum():
+            continue
+        due = min(
+            (
+                event.due
+                for event in world.timeline.events()
+                if event.purpose == "offices/takeover" and event.subject == name
+            ),
+            default=None,
+        )
+        if due is not None:
+            reason = Reason("waiting-for-office", {"office": name})
+            waits.append(Countdown(due, lease.last_renewal, reason))
+    return waits

@@ -1,0 +1,1 @@
+"""Setup of a new lab from its scenario."""

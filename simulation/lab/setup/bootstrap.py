@@ -1,0 +1,62 @@
+"""Bootstrap objects of every new cluster: those that the API servers create, and the StorageClasses.
+
+The two priority classes come from pkg/apis/scheduling/helpers.go. The StorageClasses are those that ship
+with kind and csi-driver-nfs.
+"""
+
+from collections.abc import Sequence
+
+from simulation.kube.api.admission.mutation import SYSTEM_PRIORITY_CLASSES
+from simulation.kube.api.kubernetes_service import build_endpoint_slice
+from simulation.kube.objects.kinds import AnyObject, Unsimulated
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.rules.volumes import DEFAULT_CLASS
+
+DESCRIPTIONS = {
+    "system-cluster-critical": "Used for system critical pods that must run in the cluster, but "
+    "can be moved to another node if necessary.",
+    "system-node-critical": "Used for system critical pods that must not be moved from their "
+    "current node.",
+}
+"""Upstream's words, though "moved" is not what happens."""
+
+
+def system_objects(addresses: Sequence[str]) -> list[AnyObject]:
+    """Return the objects, for API servers at these addresses."""
+    found: list[AnyObject] = [
+        Unsimulated(
+            ObjectMeta(name=name),
+            "scheduling.k8s.io/v1",
+            {
+                "value": SYSTEM_PRIORITY_CLASSES[name],
+                "description": DESCRIPTIONS[name],
+                "preemptionPolicy": "PreemptLowerPriority",
+            },
+            "PriorityClass",
+        )
+        for name in sorted(DESCRIPTIONS)
+    ]
+    found.append(build_endpoint_slice(list(addresses)))
+    return found
+
+
+def storage_classes() -> list[AnyObject]:
+    """Return the classes: one whose volumes stay on their node, and one whose volumes follow the pod."""
+    local = {
+        "provisioner": "rancher.io/local-path",
+        "reclaimPolicy": "Delete",
+        "volumeBindingMode": "WaitForFirstConsumer",
+    }
+    shared = {
+        "provisioner": "nfs.csi.k8s.io",
+        "parameters": {"server": "nfs.example.com", "share": "/volumes"},
+        "reclaimPolicy": "Delete",
+        "volumeBindingMode": "Immediate",
+        "allowVolumeExpansion": True,
+        "mountOptions": ["nfsvers=4.1"],
+    }
+    default = ObjectMeta(name="standard", annotations={DEFAULT_CLASS: "true"})
+    return [
+        Unsimulated(default, "storage.k8s.io/v1", local, "StorageClass"),
+        Unsimulated(ObjectMeta(name="nfs-csi"), "storage.k8s.io/v1", shared, "StorageClass"),
+    ]

@@ -1,0 +1,179 @@
+"""World creation: machines, an elected control plane and a cluster in a steady state.
+
+The scenario's objects are committed together, and then the cluster runs for a while before the lab opens.
+The learner therefore starts with a cluster that came up by its own rules.
+"""
+
+from typing import Any
+
+import msgspec
+import yaml
+
+from simulation.formats import quantities
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.dice import Dice
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import MINUTE, Instant
+from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.api.registry.manifests import decode_manifest
+from simulation.kube.api.server import Server
+from simulation.kube.controllers.framework import history
+from simulation.kube.faults.inventory import addresses_of_worker, plug_in
+from simulation.kube.kubelet.bootstrap import add_running_pod
+from simulation.kube.kubelet.static_pods.kubeadm import make_control_plane_pods
+from simulation.kube.kubelet.status.node_status import make_initial_node, record_starting_event
+from simulation.kube.objects.config import Namespace
+from simulation.kube.objects.kinds import KINDS, AnyObject
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.workload import DaemonSet
+from simulation.kube.rules.zones import POOL_LABEL
+from simulation.kube.settings import Settings
+from simulation.kube.store.writes import Committed, Refused, Write
+from simulation.kube.world import World, WorldState
+from simulation.lab.setup import initial_pods, servers
+from simulation.lab.setup.bootstrap import storage_classes, system_objects
+from simulation.machines.machine import CONTROL_PLANE, WORKER, Machine
+from simulation.raft.limits import MEMBERS_MAX
+
+START: Instant = 0
+OPENS_AT: Instant = 2 * MINUTE
+"""The cluster runs for two minutes before the lab opens; the learner's clock counts from there."""
+
+NAMESPACES = ("default", "kube-node-lease", "kube-public", "kube-system")
+IN_SCENARIO = Reason("lab-born")
+
+replace = msgspec.structs.replace
+
+
+def create_world(seed: int, content: str, calendar: Calendar) -> World:
+    """Return a new world as a scenario describes it, at instant START."""
+    scenario = yaml.safe_load(content)
+    dice = Dice(seed)
+    settings = msgspec.convert(scenario.get("settings", {}), Settings)
+    world = World(dice, calendar, WorldState(now=START, settings=settings))
+    world.traffic.state.solved_at = START
+    if "servers" in scenario:
+        servers.set_up_servers(world, scenario)
+    else:
+        _found(world, scenario, calendar)
+    for route, rps in scenario.get("load", {}).items():
+        world.set_load(str(route), int(rps))
+    return world
+
+
+def _found(world: World, scenario: dict[str, Any], calendar: Calendar) -> None:
+    """Set up a cluster: its machines, its consensus, and the objects that are there from the first."""
+    members = len(scenario["controlPlane"])
+    assert 1 <= members <= MEMBERS_MAX, f"a scenario with {members} control plane nodes"
+    world.quota.update({str(name): int(pods) for name, pods in scenario.get("quota", {}).items()})
+    _plug_in(world, scenario)
+    _elect(world)
+    for name in NAMESPACES:
+        _commit(world, with_defaults(Namespace(metadata=ObjectMeta(name=name))))
+    pools = [str(each.get("pool", "")) for each in workers_of(scenario)]
+    pool_of = {f"worker-{number}": pool for number, pool in enumerate(pools, 1)}
+    for name in sorted(world.machines):
+        _register(world, world.machines[name], pool_of.get(name, ""))
+    for obj in system_objects([world.machines[name].address for name in world.control_plane()]):
+        _commit(world, obj)
+    for obj in (*_objects_of(world, scenario.get("manifests", "")), *storage_classes()):
+        _commit(world, obj)
+    for daemonset in world.store.list(DaemonSet):
+        for write in history.ensure_update_revision(daemonset, [], world.calendar)[1]:
+            _commit(world, write.object)
+    if scenario.get("settled"):
+        initial_pods.create_initial_pods(world)
+    world.placement = {key: list(nodes) for key, nodes in scenario.get("placement", {}).items()}
+    for server in world.api.state.servers.values():
+        server.seen = world.store.version
+    _elect_processes(world)
+
+
+def _plug_in(world: World, scenario: dict[str, Any]) -> None:
+    for number, member in enumerate(scenario["controlPlane"], 1):
+        size = {**scenario.get("controlPlaneNode", {}), **member}
+        address, pods = f"10.0.0.{10 + number}", f"10.244.{number}.0/24"
+        machine = _machine(f"cp-{number}", CONTROL_PLANE, size, address, pods)
+        plug_in(world, machine)
+        world.api.state.servers[machine.name] = Server(machine.name)
+    for number, member in enumerate(workers_of(scenario), 1):
+        size = {**scenario.get("worker", {}), **member}
+        plug_in(world, _machine(f"worker-{number}", WORKER, size, *addresses_of_worker(number)))
+        world.workers_made = number
+
+
+def _machine(name: str, role: str, size: dict[str, Any], address: str, pods: str) -> Machine:
+    return Machine(
+        name=name,
+        role=role,
+        zone=str(size.get("zone", "")),
+        cpu=quantities.milli_value(size.get("cpu", "2")),
+        memory=quantities.int_value(size.get("memory", "4Gi")),
+        since=START,
+        address=address,
+        pod_cidr=pods,
+    )
+
+
+def workers_of(scenario: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the workers of a scenario one by one; an entry with a `count` stands for so many."""
+    return [each for each in scenario["workers"] for _ in range(int(each.get("count", 1)))]
+
+
+def _elect(world: World) -> None:
+    names = world.control_plane()
+    first = world.dice.below(len(names), "first leader of etcd")
+    world.consensus.start(names, world.now, leader=names[first])
+
+
+def _elect_processes(world: World) -> None:
+    """Let etcd and the two elected processes have leaders on different nodes, if there are three."""
+    names = world.control_plane()
+    first = names.index(world.consensus.leader() or names[0])
+    for step, process in enumerate(sorted(world.leader_election.state.leases), 1):
+        holder = names[(first + step) % len(names)]
+        world.leader_election.take(world, process, holder)
+
+
+def _register(world: World, machine: Machine, pool: str) -> None:
+    node = make_initial_node(machine, world.now, world.settings.max_pods_per_node)
+    if pool:
+        # The provisioner labels the nodes, as cloud providers do. The kubelet keeps existing labels.
+        labels = {**node.metadata.labels, POOL_LABEL: pool}
+        node = replace(node, metadata=replace(node.metadata, labels=labels))
+    _commit(world, node)
+    world.kubelets.add(world, machine.name)
+    record_starting_event(world, machine.name)
+    world.watches.add(world, machine.name, machine.name)
+    if machine.role == CONTROL_PLANE:
+        for static in make_control_plane_pods(machine):
+            pod = _commit(world, with_defaults(static))
+            assert isinstance(pod, Pod)
+            _replace_silently(world, add_running_pod(world, pod, world.now))
+
+
+def _objects_of(world: World, text: str) -> list[AnyObject]:
+    """Read the manifests of a scenario as the API server does."""
+    found = []
+    for content in filter(None, yaml.safe_load_all(text)):
+        meta = content["metadata"]
+        if KINDS[content["kind"]].namespaced:
+            meta = {"namespace": "default", **meta}
+        obj = decode_manifest(world, content["kind"], {**content, "metadata": meta})
+        assert not isinstance(obj, Refused), f"{meta['name']}: {obj}"
+        found.append(obj)
+    return found
+
+
+def _commit(world: World, obj: AnyObject) -> AnyObject:
+    result = commit(world, Write("create", obj, IN_SCENARIO), "lab", ())
+    assert isinstance(result, Committed), f"{obj.metadata.name}: {result}"
+    return result.object
+
+
+def _replace_silently(world: World, pod: Pod) -> None:
+    write = Write("patch", pod, IN_SCENARIO, ("status",))
+    result = commit(world, write, "lab", ())
+    assert isinstance(result, Committed), f"{pod.metadata.name}: {result}"

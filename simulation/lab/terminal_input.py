@@ -1,0 +1,187 @@
+"""Handling of lines typed into the browser terminal.
+
+A read-only line returns its output. A line that changes something is returned in parsed form: as lab
+commands, as the arguments for a session, or as an object to open in the editor. The page therefore needs
+no parser.
+"""
+
+import re
+from typing import Any
+
+import msgspec
+
+from simulation.docker import workdir
+from simulation.kubectl.cli.parser import parse
+from simulation.kubectl.cli.resources import resolve_resource
+from simulation.kubectl.cmd import config
+from simulation.kubectl.cmd.last_applied import LAST_APPLIED
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import split_stderr
+from simulation.lab.commands import to_json
+from simulation.lab.commands.words import VERBS, parse_action, to_commands
+from simulation.lab.lab import Lab
+from simulation.shell import parser
+from simulation.shell.command_line import (
+    BASH_C,
+    may_be_incomplete,
+    redirected_manifest,
+    with_status,
+)
+from simulation.terminal import pipelines, terminal
+from simulation.terminal.hosts import ssh
+from simulation.terminal.hosts.workstation import current_directory, home_relative, is_edit_command
+from simulation.terminal.programs.network import SHELLS
+
+REMEMBERED = re.compile(
+    r"(?:cd|export|alias|unset)\b[^;&|]*|[A-Za-z_]\w*=\S*|chroot +\S+(?: +(?:/bin/)?(?:ba)?sh)?"
+)
+"""Lines that the shell in a container remembers."""
+GOES = re.compile(r"\b(?:cd|pushd|popd)\b")
+"""Lines that write where the terminal does not stand yet."""
+BOTH = 'eval "$1"; eval "$2"'
+
+
+def handle_line(
+    lab: Lab, line: str, server: str = "", inside: tuple[str, ...] = (), status: int = 0
+) -> dict[str, Any]:
+    """Return a line's output and what the page should do next.
+
+    status: the exit status of the previous line, for $?.
+
+    Result keys: `before` is stderr output that precedes the rest. `waits` means send `argv` as a session.
+    `to_commands` lists commands to send. `edit` is an object to open. `behind` means that the next line needn't wait
+    for this one. `opens` is a manifest to open once it has been written. `more` means that the input is
+    incomplete and continues on the next line. `enters` means that later lines are typed in a container, and the
+    page passes its value back as `inside`.
+    """
+    line = with_status(line, status)
+    missing = parser.find_incomplete(line) if may_be_incomplete(line) else None
+    if missing is not None:
+        return _said("", f"{missing.text}\n", missing.exit_code) | {"more": missing.quote or "line"}
+    if inside:
+        return _typed_inside(lab, inside, line, server)
+    try:
+        typed, is_behind = pipelines.split_background(pipelines.split_line(line))
+        words = list(typed)
+        if words == ["help"]:
+            return _said(terminal.help_text(lab.world))
+        if words[:1] == ["help"] and words[1:2] and words[1] in VERBS:
+            return _said(f"{VERBS[words[1]].usage}\n")
+        if words and words[0] in VERBS:
+            given = to_commands(lab.world, parse_action(words))
+            return _said() | {"orders": [to_json(each) for each in given]}  # type: ignore[arg-type]
+        edited = _file(lab, words) or _edited(lab, words)
+    except CommandError as problem:
+        return _said("", f"{problem.text}\n", problem.exit_code)
+    if edited:
+        return _said() | {"edit": edited}
+    entered = _logged_in(lab, words) or _entered(lab, words, server)
+    if entered is not None:
+        return entered
+    said = _read(lab, words, server)
+    opened = redirected_manifest(line) if said["waits"] and tuple(words[:2]) == BASH_C else ""
+    if opened and GOES.search(line) is None:
+        said |= {"opens": home_relative(opened, current_directory(lab.world))}
+    return said | {"behind": True} if is_behind else said
+
+
+def _typed_inside(lab: Lab, inside: tuple[str, ...], line: str, server: str) -> dict[str, Any]:
+    """Return what a line in a container prints; a folder and variables stay for the lines after it."""
+    said = _read(lab, [*inside, line], server)
+    if REMEMBERED.fullmatch(line.strip()) is None or said["status"] or said["waits"]:
+        return said
+    if inside[0] == "ssh":
+        # ssh takes a single string, which contains all earlier lines separated by newlines.
+        return said | {"enters": _on_node(lab, (*inside[:2], "".join((*inside[2:], line, "\n"))))}
+    first = inside[: inside.index("-c", inside.index("--")) + 1]
+    before = f"{inside[-1]}\n" if len(inside) > len(first) else ""
+    argv = (*first, BOTH, "sh", f"{before}{line}")
+    folder = _read(lab, [*argv, "pwd"], server)["stdout"].strip()
+    return said | {"enters": {"argv": argv, "prompt": f"{folder} # "}}
+
+
+def _read(lab: Lab, words: list[str], server: str) -> dict[str, Any]:
+    """Return what is printed of words that only read, or that they have to be a session."""
+    output = terminal.run_read_only(lab.world, words, server)
+    before, after = split_stderr(output)
+    said = _said(output.stdout, after, output.exit_code)
+    return said | {"before": before, "waits": output.waits, "argv": words}
+
+
+def _entered(lab: Lab, words: list[str], server: str) -> dict[str, Any] | None:
+    """Return what comes of `kubectl exec -it POD -- sh`, None if a line is no such thing."""
+    if len(words) < 4 or words[0] not in pipelines.KUBECTL_NAMES or words[1] != "exec":
+        return None
+    try:
+        call = parse(tuple(words))
+    except CommandError:
+        return None
+    shell = call.after
+    if len(shell) != 1 or shell[0] not in SHELLS or not call.on("stdin"):
+        return None
+    # Whether there is a way in is found out by a program that does nothing.
+    first = [*words[: words.index("--") + 1], shell[0], "-c"]
+    said = _read(lab, [*first, "hostname"], server)
+    if said["status"] or said["waits"]:
+        return said | {"argv": words}
+    return _said() | {"before": said["before"], "enters": {"argv": first, "prompt": "/ # "}}
+
+
+def _logged_in(lab: Lab, words: list[str]) -> dict[str, Any] | None:
+    """Return what comes of `ssh NODE` without a command, None if the line is no such thing."""
+    if words[:1] != ["ssh"]:
+        return None
+    try:
+        host, command = ssh.parse_ssh_args(words)
+        if command:
+            return None
+        machine = ssh.resolve_host(lab.world, host)
+    except CommandError as problem:
+        return _said("", f"{problem.text}\n", problem.exit_code)
+    return _said() | {"enters": _on_node(lab, ("ssh", machine.name))}
+
+
+def _on_node(lab: Lab, argv: tuple[str, ...]) -> dict[str, Any]:
+    """Return with which words lines are typed on a machine, and its prompt."""
+    folder = _read(lab, [*argv, "pwd"], "")["stdout"].strip()
+    shown = re.sub("^/root(?=/|$)", "~", folder)
+    return {"argv": argv, "prompt": f"root@{argv[1]}:{shown}# "}
+
+
+def _said(stdout: str = "", stderr: str = "", status: int = 0) -> dict[str, Any]:
+    return {"stdout": stdout, "stderr": stderr, "status": status, "waits": False}
+
+
+def _file(lab: Lab, words: list[str]) -> dict[str, str] | None:
+    """Return the file that `nano FILE` opens; a new one is empty."""
+    if words[:1] == [] or words[0] not in workdir.EDITORS:
+        return None
+    plain = [word for word in words[1:] if not word.startswith(("-", "+"))]
+    return (
+        {"kind": "File", "key": home_relative(plain[0], current_directory(lab.world))}
+        if plain
+        else None
+    )
+
+
+def _edited(lab: Lab, words: list[str]) -> dict[str, str] | None:
+    """Return the object that `kubectl edit` opens, None if the line is no such thing."""
+    if len(words) < 2 or words[0] not in pipelines.KUBECTL_NAMES or not is_edit_command(words):
+        return None
+    call = config.apply_context(lab.world, parse(tuple(words)))
+    part = call.args[0] if call.verb == "apply" else ""
+    call = msgspec.structs.replace(call, args=call.args[bool(part) :])
+    if call.given("filename") or call.on("help") or not call.args:
+        return None
+    kind, slash, name = call.args[0].partition("/")
+    resource = resolve_resource(kind)
+    name = name if slash else (call.args[1] if len(call.args) > 1 else "")
+    if not name:
+        return None
+    key = f"{call.namespace}/{name}" if resource.namespaced else name
+    if not part:
+        return {"kind": resource.kind, "key": key}
+    live = lab.world.store.get(resource.kind, key)
+    # Without an annotation there is nothing to open, and kubectl says so.
+    is_noted = live is not None and LAST_APPLIED in live.metadata.annotations
+    return {"kind": f"{resource.kind}/{part}", "key": key} if is_noted else None

@@ -1,0 +1,33 @@
+"""Upgrade of a lab from an earlier release, so that it keeps working under the current rules."""
+
+import msgspec
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules import volumes
+from simulation.kube.store.writes import Write
+from simulation.kube.world import World
+from simulation.lab.setup.bootstrap import storage_classes
+
+replace = msgspec.structs.replace
+
+BECAUSE = Reason("lab-born")
+"""As what is there from the first in a new lab: the story tells of the update once."""
+
+
+def upgrade_world(world: World) -> None:
+    """Add the StorageClasses, and pin the claims of already scheduled pods to those pods' nodes."""
+    if not world.control_plane() or world.store.list("StorageClass"):
+        return
+    for each in storage_classes():
+        commit(world, Write("create", each, BECAUSE), "lab", ())
+    for pod in world.store.list(Pod):
+        for name in volumes.claim_names(pod) if pod.spec.node_name else ():
+            claim = world.store.get(PersistentVolumeClaim, f"{pod.metadata.namespace}/{name}")
+            if claim is None or volumes.SELECTED_NODE in claim.metadata.annotations:
+                continue
+            notes = {**claim.metadata.annotations, volumes.SELECTED_NODE: pod.spec.node_name}
+            placed = replace(claim, metadata=replace(claim.metadata, annotations=notes))
+            commit(world, Write("patch", placed, BECAUSE, ("metadata.annotations",)), "lab", ())

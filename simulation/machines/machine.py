@@ -1,0 +1,202 @@
+"""Machines: their power state and the processes that actually run on them.
+
+The cluster knows none of this until it is reported. A running container is a process on its machine,
+whatever the API server believes about its pod. When the power fails, all processes stop without notice.
+"""
+
+import msgspec
+
+from simulation.kernel.dice import Dice
+from simulation.kernel.records import Record, State
+from simulation.kernel.units import GIB, MIB, Bytes, Duration, Instant, MilliCpu
+from simulation.machines.engine_state import EngineState
+
+ON = "on"
+OFF = "off"
+BOOTING = "booting"
+CONTROL_PLANE = "control-plane"
+WORKER = "worker"
+SERVER = "server"
+"""Runs containers and virtual machines, and nobody looks after it."""
+VIRTUAL = "vm"
+
+SYSTEM_MEMORY: Bytes = 350 * MIB
+"""What the operating system and the kubelet take for themselves."""
+SYSTEM_CPU: MilliCpu = 40
+BOOT_JITTER_PERCENT = 15
+"""No two machines start equally fast."""
+
+
+class Process(State):
+    """A container that really runs."""
+
+    owner: str = msgspec.field(name="pod_uid")
+    """What containers with one address have in common, such as the uid of a pod."""
+    owner_name: str = msgspec.field(name="pod_key")
+    """How people call that, such as namespace/name."""
+    container: str
+    image: str
+    ip: str = msgspec.field(name="pod_ip")
+    started: Instant
+    serves_from: Instant
+    """When the program inside answers requests."""
+    ports: tuple[int, ...] | None = None
+    """Where it listens; None is wherever asked."""
+    idle_cpu: MilliCpu = 1
+    memory: Bytes = 24 * MIB
+    stopping: bool = False
+
+
+class Machine(State):
+    """A computer, virtual or not."""
+
+    name: str
+    role: str = WORKER
+    zone: str = ""
+    cpu: MilliCpu = 2_000
+    memory: Bytes = 4 * GIB
+    disk: Bytes = 40 * GIB
+    power: str = ON
+    boots: int = 1
+    since: Instant = 0
+    """When the power last changed."""
+    ready_at: Instant = 0
+    """While it is booting: when that will be done."""
+    address: str = ""
+    pod_cidr: str = ""
+    addresses_given: int = 0
+    images: dict[str, Bytes] = {}
+    """What is on its disk; survives a power cut."""
+    processes: dict[str, Process] = {}
+    """By "pod uid/container"."""
+    filled: Bytes = 0
+    """What files that belong to no image and no container take of its disk."""
+    written: dict[str, str] = {}
+    """Files that containers wrote into folders of its disk."""
+    stopped: dict[str, Instant] = {}
+    """Services of the machine itself that do not run, such as its kubelet, and since when."""
+    host: str = ""
+    """The server that hosts this virtual machine."""
+    program: str = ""
+    """What a virtual machine was made to run, by the name of its image."""
+    docker: EngineState | None = None
+    """The container engine of a server without an orchestrator."""
+
+    @property
+    def is_on(self) -> bool:
+        """Tell whether programs can run."""
+        return self.power == ON
+
+
+class Usage(Record):
+    """What a machine's processes take."""
+
+    cpu: MilliCpu
+    memory: Bytes
+
+
+def switch_off(machine: Machine, now: Instant) -> list[Process]:
+    """Cut the power, which kills every process immediately. Return those processes."""
+    ended = [machine.processes[key] for key in sorted(machine.processes)]
+    machine.power = OFF
+    machine.since = now
+    machine.processes = {}
+    return ended
+
+
+def switch_on(machine: Machine, now: Instant, boot_duration: Duration, dice: Dice) -> Instant:
+    """Give power: the machine boots. Return when it will have done so."""
+    jitter = boot_duration * BOOT_JITTER_PERCENT // 100
+    shift = dice.between(-jitter, jitter, "boot", machine.name, machine.boots)
+    machine.power = BOOTING
+    machine.since = now
+    machine.ready_at = now + boot_duration + shift
+    return machine.ready_at
+
+
+def finish_boot(machine: Machine, now: Instant) -> None:
+    """The operating system runs; its services start now."""
+    machine.power = ON
+    machine.since = now
+    machine.boots += 1
+    machine.ready_at = now
+    machine.stopped = {}
+
+
+def process_key(owner: str, container: str) -> str:
+    """Return the key of a container's process."""
+    return f"{owner}/{container}"
+
+
+def processes_of(machine: Machine, owner: str) -> list[Process]:
+    """Return the processes of a pod, in the order of their names."""
+    prefix = f"{owner}/"
+    return [machine.processes[key] for key in sorted(machine.processes) if key.startswith(prefix)]
+
+
+def rename_owner(machine: Machine, old: str, new: str) -> None:
+    """Let the processes of a pod belong to it under another uid."""
+    for process in processes_of(machine, old):
+        del machine.processes[process_key(old, process.container)]
+        process.owner = new
+        machine.processes[process_key(new, process.container)] = process
+
+
+def process_of(machine: Machine, container: str) -> Process | None:
+    """Return the running process of a machine's container of that name, if there is one."""
+    named = (machine.processes[key] for key in sorted(machine.processes))
+    return next((each for each in named if each.container == container), None)
+
+
+def process_pod_ip(machine: Machine, owner: str) -> str:
+    """Return a pod's actual IP address, as its processes see it."""
+    running = processes_of(machine, owner)
+    return running[0].ip if running else ""
+
+
+def is_serving(machine: Machine, owner: str, now: Instant, port: int | None = None) -> bool:
+    """Tell whether a process of the pod really answers, on that port if one is named."""
+    for process in machine.processes.values() if machine.is_on else ():
+        if process.owner == owner and process.serves_from <= now:
+            ports = process.ports
+            if port is None or ports is None or port in ports:
+                return True
+    return False
+
+
+def find_listener(machine: Machine, ip: str, port: int, now: Instant) -> str:
+    """Return the pod known to listen on a machine's address and port, or an empty string."""
+    for key in sorted(machine.processes):
+        each = machine.processes[key]
+        if each.ip == ip and port in (each.ports or ()) and each.serves_from <= now:
+            return each.owner_name
+    return ""
+
+
+def resource_usage(machine: Machine, load: dict[str, MilliCpu]) -> Usage:
+    """Return what is used: the idle needs of every process plus the load of each pod by uid."""
+    if not machine.is_on:
+        return Usage(0, 0)
+    cpu, memory = SYSTEM_CPU, SYSTEM_MEMORY
+    seen: list[str] = []
+    for key in sorted(machine.processes):
+        process = machine.processes[key]
+        cpu += process.idle_cpu
+        memory += process.memory
+        if process.owner not in seen:
+            seen.append(process.owner)
+            cpu += load.get(process.owner, 0)
+    return Usage(min(cpu, machine.cpu), min(memory, machine.memory))
+
+
+def next_pod_ip(machine: Machine) -> str:
+    """Hand out the next free address of the machine's pod network, round and round."""
+    network, _, _ = (machine.pod_cidr or "10.244.0.0/24").partition("/")
+    prefix = network.rsplit(".", 1)[0]
+    taken = [process.ip for process in machine.processes.values()]
+    for _ in range(253):
+        machine.addresses_given = machine.addresses_given % 253 + 1
+        address = f"{prefix}.{machine.addresses_given + 1}"
+        if address not in taken:
+            return address
+    raise AssertionError(f"{machine.name} has no free address among 253")

@@ -1,0 +1,89 @@
+"""Autoscaler rows: the latest decision with its calculation, and a preview based on current usage."""
+
+from typing import TYPE_CHECKING, Any
+
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.rules.autoscaling import behavior
+from simulation.kube.rules.autoscaling.decision import Decision, MetricResult
+from simulation.kube.rules.autoscaling.explanation import is_utilization_metric, metric_name
+from simulation.lab import autoscaler_preview
+from simulation.lab.limits import PRESENT_SUMS_MAX
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+Row = dict[str, Any]
+
+UNDECIDED: Row = {
+    "looked_at": None,
+    "pods": 0,
+    "wanted": 0,
+    "sums": [],
+    "recommended": None,
+    "stabilized": None,
+    "stabilized_by": "",
+    "limited_by": "",
+    "held_until": None,
+    "trouble": "",
+}
+
+
+def autoscaler_rows(world: "World") -> dict[str, Row]:
+    """Return the autoscalers."""
+    rows = {}
+    for number, each in enumerate(world.store.list(HorizontalPodAutoscaler)):
+        meta, spec, target = each.metadata, each.spec, each.spec.scale_target_ref
+        decision = autoscaler_preview.latest_decision(world, each)
+        now = (
+            autoscaler_preview.preview_decision(world, each) if number < PRESENT_SUMS_MAX else None
+        )
+        rows[f"{meta.namespace}/{meta.name}"] = {
+            "name": meta.name,
+            "ns": meta.namespace,
+            "workload": f"{meta.namespace}/{target.kind}/{target.name}",
+            "min": 1 if spec.min_replicas is None else spec.min_replicas,
+            "max": spec.max_replicas,
+            "next_at": autoscaler_preview.next_sync_at(world, each),
+            **(_decided(decision) if decision is not None else UNDECIDED),
+            "live": [_sum(one) for one in now.sums] if now is not None else [],
+        }
+    return rows
+
+
+def _decided(decision: Decision) -> Row:
+    stabilized, limited = decision.stabilized, decision.limited
+    return {
+        "looked_at": decision.at,
+        "pods": decision.current,
+        "wanted": decision.wanted,
+        "sums": [_sum(each) for each in decision.sums],
+        "recommended": decision.recommended,
+        "stabilized": stabilized.replicas if stabilized is not None else None,
+        "stabilized_by": _unless(stabilized, behavior.READY_FOR_NEW_SCALE),
+        "limited_by": _unless(limited, behavior.DESIRED_WITHIN_RANGE),
+        "held_until": decision.held_until,
+        "trouble": decision.trouble,
+    }
+
+
+def _unless(verdict: behavior.NormalizedReplicas | None, usual: str) -> str:
+    return verdict.reason if verdict is not None and verdict.reason != usual else ""
+
+
+def _sum(each: MetricResult) -> Row:
+    """Return pods × used ÷ target = exact / 1000, rounded up to replicas."""
+    found = each.recommendation
+    return {
+        "metric": metric_name(each.metric),
+        "type": each.metric.get("type", ""),
+        "percent": is_utilization_metric(each.metric),
+        "pods": found.pods if found else 0,
+        "used": found.used if found else 0,
+        "target": found.target if found else 0,
+        "exact": found.exact if found else 0,
+        "replicas": found.replicas if found else 0,
+        "kept": found.kept if found else "",
+        "unready": len(found.groups.unready) if found else 0,
+        "missing": len(found.groups.missing) if found else 0,
+        "trouble": each.trouble,
+    }

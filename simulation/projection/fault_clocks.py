@@ -1,0 +1,98 @@
+"""The three clocks of a fault: the machine, the cluster's view of it, and the users.
+
+They describe the latest fault that silenced a node. They record when each change first happened, so every
+viewer sees the same values, whenever and wherever they connect.
+"""
+
+from typing import TYPE_CHECKING, Any
+
+from simulation.kernel.units import SECOND
+from simulation.kube.faults.impact import FaultImpact, can_send_heartbeats, count_affected_requests
+from simulation.kube.objects.node import Node
+from simulation.kube.rules.pods import get_condition
+from simulation.lab.countdowns import next_eviction_at, not_ready_at
+from simulation.machines.machine import OFF
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+MOMENTS = {
+    "node-not-ready": "not_ready_at",
+    "endpoints-lost": "endpoints_gone_at",
+    "pod-evicted": "evicted_at",
+    "pod-scheduled": "scheduled_at",
+}
+"""Consequences of a fault to the field that says when the first of their kind came."""
+
+
+def clocks_row(world: "World") -> dict[str, Any] | None:
+    """Return the row of the three clocks, or None if no fault is remembered."""
+    mark = world.aftermath
+    fault = world.ledger.entries.get(mark.fault) if mark is not None else None
+    if mark is None or fault is None:
+        return None
+    name = mark.node
+    machine = world.machines.get(name)
+    node = world.store.get(Node, name)
+    ready = get_condition(node, "Ready") if node is not None else None
+    lease = world.heartbeats.state.leases.get(name)
+    silent = lease is not None and not lease.renewing
+    judged = not_ready_at(world, name)
+    return {
+        "id": fault.id,
+        "fault_at": fault.at,
+        "fault": fault.reason.key,
+        "process": fault.reason.params.get("process", ""),
+        "machine": name,
+        "role": machine.role if machine else "",
+        "off": machine is not None and machine.power == OFF,
+        "well": can_send_heartbeats(world, name),
+        "back_at": mark.back_at,
+        "believed": ready.status if ready else None,
+        "believed_since": ready.last_transition_time if ready else None,
+        "silent": silent,
+        "heartbeat_at": mark.heartbeat_at,
+        "noticed": world.heartbeats.noticed_at(world, name) if judged is not None else None,
+        "judged_at": judged,
+        "limit_s": world.settings.node_monitor_grace // SECOND,
+        "looks_s": world.settings.node_monitor_period // SECOND,
+        "evicts_at": next_eviction_at(world, name),
+        "users_at": mark.users_at,
+        **_moments(world, mark),
+        "over_at": mark.over_at,
+        "users": _users(world, mark),
+    }
+
+
+def _moments(world: "World", mark: FaultImpact) -> dict[str, int | None]:
+    """Follow what the fault caused, and what that caused, and note what came first of each kind."""
+    found: dict[str, int | None] = dict.fromkeys(MOMENTS.values())
+    missing = len(found)
+    caused = {mark.fault: True}
+    for entry in world.ledger.since(mark.fault):
+        if not missing:
+            break
+        if not any(cause in caused for cause in entry.causes):
+            continue
+        caused[entry.id] = True
+        field = MOMENTS.get(entry.reason.key)
+        if field is not None and found[field] is None:
+            found[field] = entry.at
+            missing -= 1
+    return found
+
+
+def _users(world: "World", mark: FaultImpact) -> dict[str, Any]:
+    """Return the fault's impact on users so far, and its current rate per second.
+
+    Both values freeze when the fault ends, because later failures have another cause.
+    """
+    now = world.now if mark.over_at is None else mark.counted_at
+    slow, failed = count_affected_requests(mark, now)
+    return {
+        "slow": slow // 1_000_000,
+        "failed": failed // 1_000_000,
+        "slowing": mark.hurt.all - mark.hurt.failing,
+        "failing": mark.hurt.failing,
+        "bare": {name: [each.had, each.until] for name, each in sorted(mark.bare.items())},
+    }

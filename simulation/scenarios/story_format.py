@@ -1,0 +1,26 @@
+"""Story formatting: instants as clock times, and reasons as English sentences."""
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import MIB, SECOND, Instant
+from simulation.kube.reasons import REASONS
+from simulation.lab.setup.initial_world import OPENS_AT
+
+
+def format_clock(at: Instant) -> str:
+    """Return an instant as the lab's clock shows it: 00:06:12."""
+    seconds = max(at - OPENS_AT, 0) // SECOND
+    return f"{seconds // 3600:02}:{seconds // 60 % 60:02}:{seconds % 60:02}"
+
+
+def format_reason(reason: Reason) -> str:
+    """Return a reason in English."""
+    params = {key: _said(key, value) for key, value in reason.params.items()}
+    return REASONS[reason.key].format_map(params)
+
+
+def _said(name: str, value: object) -> object:
+    if name == "since" and isinstance(value, int):
+        return format_clock(value)
+    if name.endswith("bytes") and isinstance(value, int):
+        return f"{value // MIB}Mi"
+    return value

@@ -1,0 +1,88 @@
+"""Working directory builtins: cd, pwd, pushd, popd and dirs."""
+
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.streams import Streams
+
+STACK = "DIRSTACK"
+"""The variable in which a shell remembers where it came from, the latest first."""
+
+
+def cd(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Change directory: home with no argument, the previous directory with a dash."""
+    names = [word for word in words if word not in ("--", "-L", "-P")]
+    if len(names) > 1 and shell.host.name == "bash":
+        streams.err.write("bash: cd: too many arguments\n")
+        return 1
+    name = names[0] if names else shell.value("HOME")
+    if name == "-":
+        name = shell.value("OLDPWD")
+        if not name:
+            streams.err.write(f"{shell.host.name}: cd: OLDPWD not set\n")
+            return 1
+    if not _gone(shell, "cd", name, streams):
+        return 1
+    if names == ["-"]:
+        streams.out.write(f"{shell.host.folder}\n")
+    return 0
+
+
+def _gone(shell: Interpreter, program: str, name: str, streams: Streams) -> bool:
+    """Go to a folder if it is there; tell whether it is."""
+    path = shell.whole(name).rstrip("/") or "/"
+    if name and path != "/" and f"{path}/" not in shell.names():
+        why = "Not a directory" if path in shell.names() else "No such file or directory"
+        said = f"{program}: {name}: {why}"
+        if shell.host.name != "bash":
+            said = f"{program}: can't cd to {name}: {why}"
+        streams.err.write(f"{shell.host.name}: {said}\n")
+        return False
+    before = shell.host.folder
+    if name and path != before:
+        shell.host.enter(path)
+        shell.set("PWD", path)
+    shell.set("OLDPWD", before)
+    return True
+
+
+def pwd(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print the working directory."""
+    streams.out.write(f"{shell.host.folder}\n")
+    return 0
+
+
+def pushd(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Push the working directory and change to another. With no argument, swap the top two."""
+    kept, before = _stack(shell), shell.host.folder
+    if not words and not kept:
+        streams.err.write("bash: pushd: no other directory\n")
+        return 1
+    name, kept = (words[0], kept) if words else (kept[0], kept[1:])
+    if not _gone(shell, "pushd", name, streams):
+        return 1
+    shell.set(STACK, "\n".join([before, *kept]))
+    return dirs(shell, [], streams)
+
+
+def popd(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Return to the directory saved by the last pushd."""
+    kept = _stack(shell)
+    if not kept:
+        streams.err.write("bash: popd: directory stack empty\n")
+        return 1
+    shell.set(STACK, "\n".join(kept[1:]))
+    return dirs(shell, [], streams) if _gone(shell, "popd", kept[0], streams) else 1
+
+
+def dirs(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print the directory stack."""
+    home = shell.value("HOME")
+    shown = (
+        f"~{each.removeprefix(home)}" if f"{each}/".startswith(f"{home}/") else each
+        for each in (shell.host.folder, *_stack(shell))
+    )
+    streams.out.write(f"{' '.join(shown)}\n")
+    return 0
+
+
+def _stack(shell: Interpreter) -> list[str]:
+    return [each for each in shell.value(STACK).split("\n") if each]

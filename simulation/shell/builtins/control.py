@@ -1,0 +1,56 @@
+"""Control builtins: source, eval and bash run more code; exit, return, break and continue leave it."""
+
+import re
+from collections.abc import Sequence
+
+from simulation.shell.interpreter import Builtin, ControlFlow, Interpreter
+from simulation.shell.streams import Streams
+
+
+def source(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Run a file in the current shell, keeping what it sets."""
+    text = shell.read(words[0]) if words else None
+    if text is None:
+        streams.err.write(f"bash: {words[0] if words else 'source'}: No such file or directory\n")
+        return 1
+    return _given(shell, text, words[1:] or shell.given, streams)
+
+
+def _given(shell: Interpreter, text: str, arguments: Sequence[str], streams: Streams) -> int:
+    """Run a script with the given positional parameters."""
+    kept, shell.given = shell.given, tuple(arguments)
+    try:
+        return shell.eval(text, streams)
+    finally:
+        shell.given = kept
+
+
+def evaluate(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Run words as if they had been typed."""
+    return shell.eval(" ".join(words), streams)
+
+
+def bash(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Run `bash -c TEXT` or `bash FILE`. An interactive bash just stays in the current shell."""
+    if words[:1] in (["-c"], ["-ec"], ["-xc"]) and len(words) > 1:
+        return shell.apart(lambda: _given(shell, words[1], words[3:], streams))
+    if words and not words[0].startswith("-"):
+        text = shell.read(words[0])
+        if text is None:
+            streams.err.write(f"bash: {words[0]}: No such file or directory\n")
+            return 127
+        return shell.apart(lambda: _given(shell, text, words[1:], streams))
+    if streams.stdin.is_given:
+        return shell.apart(lambda: shell.eval(streams.stdin.rest(), streams))
+    return 0
+
+
+def control_builtin(how: str) -> Builtin:
+    """Return the builtin that leaves a script, a function or a loop."""
+
+    def leave(shell: Interpreter, words: list[str], streams: Streams) -> int:
+        usual = 1 if how in ("break", "continue") else shell.status
+        number = int(words[0]) if words and re.fullmatch(r"[0-9]{1,3}", words[0]) else usual
+        raise ControlFlow(how, number)
+
+    return leave

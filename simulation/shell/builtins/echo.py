@@ -1,0 +1,73 @@
+"""Output builtins: echo and printf."""
+
+import re
+
+from simulation.kernel.budget import charge, charge_text
+from simulation.kernel.messages import message
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.streams import Streams
+from simulation.shell.words import unescape
+
+PLACE = re.compile(
+    r"%(?P<flags>[-0+ ]*)(?P<width>[0-9]{0,3})(?:\.(?P<exact>[0-9]{0,3}))?(?P<sort>[sdibcqxf%])"
+)
+
+
+def echo(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print words."""
+    end, is_escaped = "\n", False
+    while words and re.fullmatch(r"-[neE]+", words[0]):
+        end = "" if "n" in words[0] else end
+        is_escaped = is_escaped or "e" in words[0]
+        words = words[1:]
+    text = " ".join(words)
+    streams.out.write((unescape(text) if is_escaped else text) + end)
+    return 0
+
+
+def printf(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print formatted arguments, reusing the format until all are consumed."""
+    if words[:1] == ["-v"]:
+        raise not_simulated_error("printf -v", "NAME=$(printf …)")
+    if not words:
+        streams.err.write("printf: usage: printf [-v var] format [arguments]\n")
+        return 2
+    form, given = unescape(words[0]), words[1:]
+    printed = ""
+    while True:
+        before = len(given)
+
+        def filled(found: re.Match[str]) -> str:
+            charge(5 + int(found["width"] or 0) // 8 + int(found["exact"] or 0) // 8)
+            if found["sort"] == "%":
+                return "%"
+            text = given.pop(0) if given else ""
+            if found["sort"] in "di":
+                text = str(int(text)) if re.fullmatch(r"[-+]?[0-9]{1,19}", text) else "0"
+            elif found["sort"] == "f":
+                number = (
+                    float(text)
+                    if re.fullmatch(r"[-+]?(?=\.?[0-9])[0-9]{0,19}\.?[0-9]{0,19}", text)
+                    else 0.0
+                )
+                text = f"{number:.{found['exact'] or 6}f}"
+            elif found["sort"] == "b":
+                text = unescape(text)
+            if found["exact"] and found["sort"] == "s":
+                text = text[: int(found["exact"])]
+            width = int(found["width"] or 0)
+            if "-" in found["flags"]:
+                return text.ljust(width)
+            return text.rjust(width, "0" if "0" in found["flags"] else " ")
+
+        charge_text(form, 2)
+        printed += PLACE.sub(filled, form)
+        if len(printed) > SHELL_VALUE_CHARACTERS_MAX:
+            raise CommandError(message("output-too-large", program="printf"))
+        if not given or len(given) == before:
+            break
+    streams.out.write(printed)
+    return 0

@@ -1,0 +1,57 @@
+"""Command lookup builtins: type, command and which."""
+
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.streams import Streams
+from simulation.terminal.hosts.workstation import PROGRAMS, Workstation
+
+OF_CLUSTERS = ("curl", "etcdctl", "k", "kubectl", "watch")
+"""Programs of the learner's computer that ask a cluster."""
+
+
+def type_builtin(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print what kind of command each name is."""
+    names, status = [word for word in words if not word.startswith("-")], 0
+    for name in names:
+        if name in shell.env.aliases:
+            streams.out.write(f"{name} is aliased to `{shell.env.aliases[name]}'\n")
+        elif name in shell.env.functions:
+            streams.out.write(f"{name} is a function\n")
+        elif name in shell.builtins:
+            streams.out.write(f"{name} is a shell builtin\n")
+        elif is_installed(shell, name):
+            streams.out.write(f"{name} is /usr/bin/{name}\n")
+        else:
+            streams.err.write(f"bash: type: {name}: not found\n")
+            status = 1
+    return status
+
+
+def is_installed(shell: Interpreter, name: str) -> bool:
+    """Return whether a program exists. An image's programs aren't all known, so any name counts there."""
+    return not isinstance(shell.host, Workstation) or name in (
+        *shell.builtins,
+        *PROGRAMS,
+        *OF_CLUSTERS,
+    )
+
+
+def command(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Run a command, bypassing functions, or report whether it exists."""
+    if words[:1] == ["-V"]:
+        return type_builtin(shell, words[1:], streams)
+    if words[:1] == ["-v"]:
+        own = shell.env.functions
+        here = [word for word in words[1:] if word in own or is_installed(shell, word)]
+        streams.out.write(
+            "".join(f"{word}\n" if word in own else f"/usr/bin/{word}\n" for word in here)
+        )
+        return int(not here)
+    return shell.call(words, streams) if words else 0
+
+
+def which(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print the paths of programs."""
+    names = [word for word in words if not word.startswith("-")]
+    here = [name for name in names if is_installed(shell, name)]
+    streams.out.write("".join(f"/usr/bin/{name}\n" for name in here))
+    return int(len(here) < len(names) or not names)

@@ -1,0 +1,58 @@
+"""The `read` builtin: reads a line and splits it on IFS."""
+
+import re
+
+from simulation.kubectl.limits import SHELL_WORDS_MAX
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.streams import Streams
+
+
+def read(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Assign the fields of the next input line to variables."""
+    options, names = _read_options(words)
+    end = options.get("d", "\n")
+    line = streams.stdin.line(end) if end else streams.stdin.rest() or None
+    if line is None:
+        return 1
+    signs = shell.value("IFS") if shell.is_set("IFS") else " \t\n"
+    if "a" in options:
+        name = options["a"]
+        for each in [each for each in shell.env.variables if each.startswith(f"{name}[")]:
+            del shell.env.variables[each]
+        fields = _split(line, signs, SHELL_WORDS_MAX)
+        # A trailing separator doesn't start another field.
+        fields = fields if fields[-1] else fields[:-1]
+        shell.set(name, fields[0] if fields else "")
+        for number, field in enumerate(fields):
+            shell.set(f"{name}[{number}]", field)
+        return 0
+    fields = _split(line, signs, len(names))
+    for number, name in enumerate(names):
+        shell.set(name, fields[number] if number < len(fields) else "")
+    return 0
+
+
+def _read_options(words: list[str]) -> tuple[dict[str, str], list[str]]:
+    """Return the options of `read`, such as -ra NAME, and the variables that it sets."""
+    options: dict[str, str] = {}
+    while words and re.fullmatch(r"-[a-zA-Z].*", words[0], re.S):
+        word, *words = words
+        found = re.search(r"[adinNptu]", word)
+        if found is not None:
+            value = word[found.end() :]
+            if not value and words:
+                value, *words = words
+            options[found[0]] = value
+    return options, words or ["REPLY"]
+
+
+def _split(line: str, signs: str, most: int) -> list[str]:
+    """Return a line in so many pieces at most: blanks count as one sign, others each."""
+    blanks = "".join(each for each in signs if each in " \t\n")
+    others = "".join(each for each in signs if each not in " \t\n")
+    line = line.strip(blanks) if blanks else line
+    if most == 1 or not signs:
+        return [line]
+    blank = f"[{blanks}]" if blanks else "(?!)"
+    between = f"{blank}*[{re.escape(others)}]{blank}*|{blank}+" if others else f"{blank}+"
+    return re.split(between, line, maxsplit=most - 1)

@@ -1,0 +1,117 @@
+"""Table of the commands that the shell runs itself, by name."""
+
+from collections.abc import Mapping
+from functools import partial
+
+from simulation.shell.builtins import (
+    cd,
+    control,
+    diff,
+    echo,
+    find,
+    lookup,
+    predicates,
+    read,
+    script_utils,
+    timeout,
+    variables,
+    xargs,
+)
+from simulation.shell.interpreter import Builtin, Interpreter
+from simulation.shell.streams import Streams
+
+
+def _tee(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    text = streams.stdin.rest()
+    adds = "-a" in words
+    for path in (word for word in words if not word.startswith("-")):
+        ran = shell.once(partial(shell.host.write, path, text, adds))
+        shell.say(ran, streams)
+    streams.out.write(text)
+    return 0
+
+
+def _chmod(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Let everybody run every script: files here have no modes."""
+    status = 0
+    for path in [word for word in words if not word.startswith("-")][1:]:
+        if shell.read(path) is None:
+            streams.err.write(f"chmod: cannot access '{path}': No such file or directory\n")
+            status = 1
+    return status
+
+
+def _nothing(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    return 0
+
+
+BUILTINS: Mapping[str, Builtin] = {
+    ".": control.source,
+    ":": _nothing,
+    "[": predicates.bracket,
+    "[[": predicates.bracket,
+    "alias": variables.alias,
+    "basename": script_utils.basename,
+    "bash": control.bash,
+    "break": control.control_builtin("break"),
+    "cd": cd.cd,
+    "chmod": _chmod,
+    "command": lookup.command,
+    "complete": _nothing,
+    "continue": control.control_builtin("continue"),
+    "declare": variables.export,
+    "comm": diff.comm,
+    "diff": diff.diff,
+    "find": find.find,
+    "dirname": script_utils.dirname,
+    "dirs": cd.dirs,
+    "echo": echo.echo,
+    "eval": control.evaluate,
+    "exit": control.control_builtin("exit"),
+    "export": variables.export,
+    "expr": script_utils.expr,
+    "false": lambda shell, words, streams: 1,
+    "local": variables.export,
+    "popd": cd.popd,
+    "printenv": variables.env,
+    "printf": echo.printf,
+    "pushd": cd.pushd,
+    "pwd": cd.pwd,
+    "read": read.read,
+    "return": control.control_builtin("return"),
+    "seq": script_utils.seq,
+    "set": _nothing,
+    "sh": control.bash,
+    "shift": variables.shift,
+    "shopt": _nothing,
+    "source": control.source,
+    "tee": _tee,
+    "time": timeout.time,
+    "timeout": timeout.timeout,
+    "test": predicates.test,
+    "true": _nothing,
+    "type": lookup.type_builtin,
+    "unalias": variables.unalias,
+    "unset": variables.unset,
+    "wait": _nothing,
+    "which": lookup.which,
+    "xargs": xargs.xargs,
+    "env": variables.env,
+    "envsubst": variables.envsubst,
+    "let": variables.let,
+}
+"""The names of what a shell does by itself."""
+
+WORKSTATION_ONLY = (
+    "chmod",
+    "comm",
+    "dirs",
+    "envsubst",
+    "find",
+    "popd",
+    "pushd",
+    "time",
+    "timeout",
+    "which",
+)
+"""Available only on the workstation: the lab doesn't know which of them, or which files, an image has."""

@@ -1,0 +1,102 @@
+"""Variable and alias builtins: export, unset, alias, env, let, envsubst and shift."""
+
+import re
+
+from simulation.kernel.messages import message
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
+from simulation.shell import expansion
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.parser import ASSIGNMENT, NAME
+from simulation.shell.streams import Streams
+
+FILLED = re.compile(r"\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})")
+
+
+def export(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Set variables, or list them."""
+    plain = [word for word in words if not word.startswith("-")]
+    if not plain:
+        for name, value in sorted(shell.env.variables.items()):
+            streams.out.write(f'declare -x {name}="{value}"\n')
+    for word in plain:
+        name, equals, value = word.partition("=")
+        if NAME.fullmatch(name) is None:
+            streams.err.write(f"bash: export: `{word}': not a valid identifier\n")
+            return 1
+        if equals:
+            shell.set(name, value)
+    return 0
+
+
+def unset(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Remove variables and functions."""
+    for word in words:
+        shell.env.variables.pop(word, None)
+        shell.env.functions.pop(word, None)
+    return 0
+
+
+def alias(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Define or list aliases."""
+    status = 0
+    for word in words or sorted(shell.env.aliases):
+        name, equals, text = word.partition("=")
+        if equals:
+            shell.env.aliases[name] = expansion.check_length(text)
+        elif name in shell.env.aliases:
+            streams.out.write(f"alias {name}='{shell.env.aliases[name]}'\n")
+        else:
+            streams.err.write(f"bash: alias: {name}: not found\n")
+            status = 1
+    return status
+
+
+def unalias(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Remove aliases."""
+    for word in list(shell.env.aliases) if "-a" in words else words:
+        shell.env.aliases.pop(word, None)
+    return 0
+
+
+def env(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Print the environment, or run a command with extra variables."""
+    known = {**shell.host.defaults(), **shell.env.variables}
+    if words and ASSIGNMENT.match(words[0]) is None:
+        values = [known[word] for word in words if word in known]
+        streams.out.write("".join(f"{value}\n" for value in values))
+        return 0 if len(values) == len(words) else 1
+    streams.out.write("".join(f"{name}={value}\n" for name, value in known.items()))
+    return 0
+
+
+def let(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Evaluate arithmetic expressions, returning 0 if the last one is nonzero."""
+    found = 0
+    for word in words:
+        found = expansion.expand_arithmetic(shell, word)
+    return int(not found)
+
+
+def envsubst(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Substitute variables in the input: all of them, or only the named ones."""
+    wanted = set(NAME.findall(" ".join(words)))
+    filled = 0
+
+    def value(found: re.Match[str]) -> str:
+        nonlocal filled
+        name = found[1] or found[2]
+        text = found[0] if wanted and name not in wanted else shell.value(name)
+        filled += len(text)
+        if filled > SHELL_VALUE_CHARACTERS_MAX:
+            raise CommandError(message("output-too-large", program="envsubst"))
+        return text
+
+    streams.out.write(FILLED.sub(value, streams.stdin.rest()))
+    return 0
+
+
+def shift(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Drop the first argument."""
+    shell.given = shell.given[1:]
+    return 0

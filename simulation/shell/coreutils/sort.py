@@ -1,0 +1,96 @@
+"""Sort keys and ordering for `sort`. Keys are applied from the last to the first."""
+
+import re
+from typing import Any
+
+from simulation.kernel.budget import charge
+from simulation.kernel.records import Record
+from simulation.kubectl.cli.integers import is_unsigned_int
+from simulation.kubectl.errors import CommandError
+
+KEY = re.compile(
+    r"([0-9]{1,4})(?:\.([0-9]{1,4}))?([a-zA-Z]*)(?:,([0-9]{1,4})(?:\.[0-9]+)?([a-zA-Z]*))?"
+)
+SIZES = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
+SIZE = re.compile(r"\s*([0-9]{1,18}(?:\.[0-9]{1,6})?)([KMGT]?)")
+NUMBER = re.compile(r"\s*(-?[0-9]{1,300}(?:\.[0-9]{1,20})?)")
+
+
+class Key(Record):
+    """A part of each line by which they are ordered."""
+
+    first: int
+    last: int | None
+    skipped: int
+    """Signs of its first field that do not count."""
+    letters: str
+
+
+def parse_sort_keys(words: list[str]) -> tuple[list[Key], list[str]]:
+    """Return the sort keys and the remaining arguments; raise CommandError."""
+    keys: list[Key] = []
+    others: list[str] = []
+    words = list(words)
+    while words:
+        word = words.pop(0)
+        if word.startswith("--key="):
+            keys.append(_key(word.partition("=")[2]))
+            continue
+        # The key follows -k directly or is the next word. Other flags can come first: -rk2.
+        flags, letter, text = word.partition("k")
+        if not letter or re.fullmatch(r"-[a-su-zA-Z]*", flags) is None:
+            others.append(word)
+            continue
+        others += [flags] if flags != "-" else []
+        keys.append(_key(text or (words.pop(0) if words else "")))
+    return keys, others
+
+
+def _key(text: str) -> Key:
+    found = KEY.fullmatch(text)
+    if found is None or found[1] == "0":
+        why = f"invalid count at start of ‘{text}’"
+        raise CommandError(f"sort: invalid number at field start: {why}", 2)
+    last = int(found[4]) if found[4] else None
+    return Key(int(found[1]), last, int(found[2] or 1) - 1, found[3] + (found[5] or ""))
+
+
+def sort_lines(lines: list[str], keys: list[Key], letters: str, sign: str | None) -> list[str]:
+    """Return the sorted lines. `letters` holds the options for keys that specify none."""
+    is_backwards = "r" in letters
+    ordered = lines if "u" in letters and keys else sorted(lines, reverse=is_backwards)
+    for key in reversed(keys or [Key(1, None, 0, "")]):
+        own = key.letters.replace("b", "") or letters
+
+        def value(line: str, key: Key = key, own: str = own) -> Any:
+            return _value(_field(line, key, sign) if keys else line, own)
+
+        ordered = sorted(ordered, key=value, reverse="r" in own)
+    if "u" not in letters:
+        return ordered
+    seen: dict[Any, str] = {}
+    for line in ordered:
+        same = [_value(_field(line, key, sign), key.letters or letters) for key in keys]
+        seen.setdefault(str(same) if keys else str(_value(line, letters)), line)
+    return list(seen.values())
+
+
+def _field(line: str, key: Key, sign: str | None) -> str:
+    fields = line.split(sign)[key.first - 1 : key.last]
+    charge(1 + len(line) // 8)
+    return (sign or " ").join(fields)[key.skipped :]
+
+
+def _value(text: str, letters: str) -> Any:
+    """Return what a part of a line is compared by."""
+    charge(2 + (len(text) * 2 if "V" in letters else 0))
+    if "h" in letters:
+        size = SIZE.match(text)
+        return float(size[1]) * SIZES[size[2]] if size is not None else 0.0
+    if "V" in letters:
+        parts = re.split(r"([0-9]{1,18})", text)
+        return [(int(part), "") if is_unsigned_int(part) else (-1, part) for part in parts]
+    if {"n", "g"} & set(letters):
+        found = NUMBER.match(text)
+        return float(found[1]) if found else 0.0
+    return text.lower() if "f" in letters else text

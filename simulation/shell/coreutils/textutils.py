@@ -1,0 +1,225 @@
+"""Small text filters: cut, tr, base64, column, paste, rev, tac, nl and fold."""
+
+import base64
+import binascii
+import re
+from collections.abc import Callable
+from itertools import zip_longest
+
+from simulation.kernel.budget import charge, charge_characters, charge_each
+from simulation.kernel.messages import message
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
+from simulation.shell.binary import bytes_to_text, text_to_bytes
+from simulation.shell.words import unescape
+
+LINE = 76
+"""Letters of a line that base64 prints."""
+RANGE = re.compile(r"([0-9]{1,6})?(-)?([0-9]{1,6})?")
+CLASSES = {
+    "[:upper:]": "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
+    "[:lower:]": "abcdefghijklmnopqrstuvwxyz",
+    "[:digit:]": "0123456789",
+    "[:space:]": " \t\n\r\v\f",
+    "[:blank:]": " \t",
+    "[:alpha:]": "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz",
+    "[:alnum:]": "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz",
+    "[:punct:]": "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~",
+}
+
+
+def getopt(
+    name: str, words: list[str], plain: str, valued: str, long: dict[str, str] | None = None
+) -> tuple[dict[str, str], list[str]]:
+    """Return the short options with their values, and the operands; raise CommandError."""
+    options: dict[str, str] = {}
+    rest: list[str] = []
+    words = list(words)
+    while words:
+        word = words.pop(0)
+        if word == "--":
+            rest += words
+            break
+        if word.startswith("--"):
+            known, equals, value = word.partition("=")
+            if known not in (long or {}):
+                raise CommandError(f"{name}: unrecognized option '{known}'", 1)
+            word = f"-{(long or {})[known]}{value if equals else ''}"
+        if not word.startswith("-") or word == "-":
+            rest.append(word)
+            continue
+        letters = word[1:]
+        while letters:
+            letter, letters = letters[0], letters[1:]
+            if letter in valued:
+                if not letters and not words:
+                    raise CommandError(f"{name}: option requires an argument -- '{letter}'", 1)
+                options[letter] = letters or words.pop(0)
+                break
+            if letter not in plain:
+                raise CommandError(f"{name}: invalid option -- '{letter}'", 1)
+            options[letter] = "yes"
+    return options, rest
+
+
+def run_base64(words: list[str], text: str) -> tuple[str, int]:
+    """Run base64, which encodes or decodes."""
+    long = {"--decode": "d", "--wrap": "w", "--ignore-garbage": "i"}
+    options, _ = getopt("base64", words, "dDi", "w", long)
+    if "d" in options or "D" in options:
+        whole = re.sub(r"\s", "", text)
+        # Padding may be missing, as in the parts of a token (coreutils 9.5).
+        whole += "=" * (-len(whole) % 4) if not whole.endswith("=") else ""
+        try:
+            return bytes_to_text(base64.b64decode(whole, validate=True)), 0
+        except binascii.Error:
+            raise CommandError("base64: invalid input", 1) from None
+    encoded = base64.b64encode(text_to_bytes(text)).decode()
+    width = int(options["w"]) if options.get("w", "").isdigit() else LINE
+    if not width:
+        return encoded, 0
+    charge(len(encoded) // width * 3)
+    lines = [encoded[at : at + width] for at in range(0, len(encoded), width)]
+    return "".join(f"{line}\n" for line in lines), 0
+
+
+def _places(text: str) -> Callable[[int], bool]:
+    """Return what tells whether 1,3-5,7- means a number."""
+    spans = []
+    for each in text.split(","):
+        found = RANGE.fullmatch(each)
+        if found is None or not (found[1] or found[3]):
+            raise CommandError("cut: invalid field value ‘" + each + "’", 1)
+        low = int(found[1] or 1)
+        spans.append((low, int(found[3]) if found[3] else low if not found[2] else 10**9))
+    return lambda number: any(low <= number <= high for low, high in spans)
+
+
+def cut(words: list[str], text: str) -> tuple[str, int]:
+    """Run cut."""
+    long = {"--delimiter": "d", "--fields": "f", "--characters": "c", "--only-delimited": "s", "--complement": "v", "--output-delimiter": "o"}  # fmt: skip
+    options, _ = getopt("cut", words, "sv", "dfcbo", long)
+    wanted = options.get("f") or options.get("c") or options.get("b")
+    if not wanted:
+        raise CommandError("cut: you must specify a list of bytes, characters, or fields", 1)
+    sign = options.get("d", "\t")
+    if len(sign) != 1:
+        raise CommandError("cut: the delimiter must be a single character", 1)
+    is_meant = _places(wanted)
+    lines = []
+    for line in text.splitlines():
+        if "f" not in options:
+            parts, between = list(line), ""
+        elif sign in line:
+            parts, between = line.split(sign), options.get("o", sign)
+        else:
+            lines += [] if "s" in options else [line]
+            continue
+        numbered = enumerate(charge_each(parts, 1 + len(wanted) // 16), 1)
+        kept = [each for n, each in numbered if is_meant(n) != ("v" in options)]
+        charge_characters(len(between) * len(kept))
+        lines.append(between.join(kept))
+    return "".join(f"{line}\n" for line in lines), 0
+
+
+def _signs(text: str) -> str:
+    """Return the signs that a set of tr means."""
+    for name, signs in CLASSES.items():
+        text = text.replace(name, signs)
+    text = unescape(text)
+    return re.sub(
+        r"([^\\])-(.)",
+        lambda found: "".join(
+            map(chr, range(ord(found[1]), min(ord(found[2]), ord(found[1]) + 300) + 1))
+        ),
+        text,
+    )
+
+
+def tr(words: list[str], text: str) -> tuple[str, int]:
+    """Run tr."""
+    options, sets = getopt("tr", words, "dsc", "", {"--delete": "d", "--squeeze-repeats": "s"})
+    if not sets or (len(sets) < 2 and not {"d", "s"} & set(options)):
+        raise CommandError("tr: missing operand", 1)
+    charge(len(text) // 3 + sum(map(len, sets)) * 10)
+    first = _signs(sets[0])
+    charge(len(text) * len(first) // 5_000)
+    if "d" in options:
+        keep = "c" in options
+        return "".join(sign for sign in text if (sign in first) == keep), 0
+    second = _signs(sets[1]) if len(sets) > 1 else ""
+    if second:
+        if "c" in options:
+            text = "".join(sign if sign in first else second[-1] for sign in text)
+        else:
+            table = dict(zip(first, second.ljust(len(first), second[-1]), strict=False))
+            text = "".join(table.get(sign, sign) for sign in text)
+    if "s" in options:
+        squeezed = second or first
+        text = "".join(
+            sign
+            for at, sign in enumerate(text)
+            if not (at and sign == text[at - 1] and sign in squeezed)
+        )
+    return text, 0
+
+
+def column(words: list[str], text: str) -> tuple[str, int]:
+    """Run column -t."""
+    long = {"--output-separator": "o", "--separator": "s", "--table": "t", "--table-columns": "N"}
+    options, _ = getopt("column", words, "t", "soN", long)
+    if "t" not in options:
+        return text, 0
+    between = options.get("o", "  ")
+    charge(len(text) // 2)
+    rows = [line.split(options.get("s")) for line in text.splitlines() if line.strip()]
+    rows = [*([options["N"].split(",")] if "N" in options else []), *rows]
+    charge(len(rows) * max(map(len, rows), default=0) * (1 + len(between) // 8))
+    widths = [max(map(len, cells)) for cells in zip_longest(*rows, fillvalue="")]
+    if sum(widths) * len(rows) > RENDER_CHARACTERS_MAX:
+        raise CommandError(message("output-too-large", program="column"), 1)
+    lines = (
+        between.join(cell.ljust(width) for cell, width in zip(row, widths, strict=False)).rstrip()
+        for row in rows
+    )
+    return "".join(f"{line}\n" for line in lines), 0
+
+
+def paste(words: list[str], text: str) -> tuple[str, int]:
+    """Run paste -s."""
+    options, _ = getopt("paste", words, "s", "d", {"--serial": "s", "--delimiters": "d"})
+    if "s" not in options:
+        return text, 0
+    return unescape(options.get("d", "\t"))[:1].join(text.splitlines()) + "\n", 0
+
+
+def rev(words: list[str], text: str) -> tuple[str, int]:
+    """Run rev."""
+    return "".join(f"{line[::-1]}\n" for line in text.splitlines()), 0
+
+
+def tac(words: list[str], text: str) -> tuple[str, int]:
+    """Run tac."""
+    return "".join(f"{line}\n" for line in reversed(text.splitlines())), 0
+
+
+def nl(words: list[str], text: str) -> tuple[str, int]:
+    """Run nl."""
+    lines, number = "", 0
+    for line in text.splitlines():
+        number += bool(line)
+        lines += f"{number:>6}\t{line}\n" if line else "       \n"
+    return lines, 0
+
+
+def fold(words: list[str], text: str) -> tuple[str, int]:
+    """Run fold -w."""
+    options, _ = getopt("fold", words, "sb", "w", {"--width": "w"})
+    width = int(options["w"]) if options.get("w", "").isdigit() and int(options["w"]) else 80
+    charge(len(text) // width * 3)
+    lines = [
+        line[at : at + width]
+        for line in text.splitlines()
+        for at in range(0, len(line) or 1, width)
+    ]
+    return "".join(f"{line}\n" for line in lines), 0

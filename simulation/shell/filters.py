@@ -1,0 +1,376 @@
+"""Pipeline filters: the table of all filters, plus grep, wc, head, sort and uniq."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from functools import partial
+
+from simulation.kernel.budget import charge, charge_each, charge_text, use_budget
+from simulation.kernel.messages import message, not_simulated, phrase
+from simulation.kernel.records import Record
+from simulation.kubectl.cli.integers import INT64_MAX, is_unsigned_int, parse_int
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.limits import PATTERN_CHARACTERS_MAX
+from simulation.shell.awk.command import awk
+from simulation.shell.binary import text_to_bytes
+from simulation.shell.coreutils import checksums, gzip, hexdump, operands, textutils
+from simulation.shell.coreutils.multifile import PER_FILE_FILTERS, split_operands
+from simulation.shell.coreutils.sort import parse_sort_keys, sort_lines
+from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.jq.command import jq, yq
+from simulation.shell.regex_matcher import InvalidPattern, Pattern, UnsupportedPattern, to_extended
+from simulation.shell.sed import sed
+
+LINES_DEFAULT = 10
+LINE_WORK = {"column": 8, "nl": 2, "sort": 4, "uniq": 3}
+"""What a line of input costs in the filters that do more than pass it on."""
+
+
+def run_filter(words: list[str], text: str, files: Mapping[str, str] = {}) -> tuple[str, int]:
+    """Return a filter's output and exit status; raise CommandError.
+
+    files: the files that it can be told to read instead of stdin.
+    """
+    with use_budget():
+        printed, status = _apply(words, text, files)
+        charge_text(printed)
+        return printed, status
+
+
+def _apply(words: list[str], text: str, files: Mapping[str, str]) -> tuple[str, int]:
+    name = words[0]
+    if name not in NAMES:
+        raise CommandError(f"bash: {name}: command not found", 127)
+    if name in checksums.NAMES:
+        charge_text(text)
+        output = checksums.checksum(words, text, files)
+        if output.stderr and not output.stdout:
+            raise CommandError(output.stderr.rstrip("\n"), output.exit_code)
+        return output.stdout, output.exit_code
+    apart = split_operands(words, files)
+    if apart is not None:
+        others, held = apart
+        return PER_FILE_FILTERS[name](
+            others, held, lambda asked, each: run_filter([name, *asked], each)
+        )
+    words, text = _given(list(words), text, files)
+    charge_text(text, 20 + text.count("\n") * LINE_WORK.get(name, 1))
+    if name in TEXTS:
+        return TEXTS[name](words[1:], text)
+    return _FILTERS[name](words[1:], text.splitlines())
+
+
+def _given(words: list[str], text: str, files: Mapping[str, str]) -> tuple[list[str], str]:
+    """Return a filter's words without the files at their end, and what these hold."""
+    least = 2 if words[0] in WITH_PROGRAM else 1
+    texts: list[str] = []
+    while len(words) > least and words[-1].removeprefix("./") in files:
+        texts.insert(0, files[words.pop().removeprefix("./")])
+        charge_text(texts[0])
+    left = [word for word in words[1:] if not word.startswith("-")]
+    if words[0] in ("cat", "less", "more") and left:
+        raise CommandError(f"{words[0]}: {left[0]}: No such file or directory", 1)
+    trouble = operands.missing_file_error(words, files)
+    if trouble:
+        raise CommandError(trouble, 2 if words[0] in operands.EXIT_2_FILTERS else 1)
+    return words, "".join(texts) if texts else text
+
+
+def _joined(lines: list[str]) -> str:
+    return "".join(f"{line}\n" for line in lines)
+
+
+class _Search(Record):
+    """What the words behind grep mean."""
+
+    letters: str = ""
+    patterns: tuple[str, ...] = ()
+    before: int = 0
+    after: int = 0
+    most: int = -1
+
+
+LONG = {
+    "--after-context": "A",
+    "--before-context": "B",
+    "--context": "C",
+    "--count": "c",
+    "--extended-regexp": "E",
+    "--fixed-strings": "F",
+    "--ignore-case": "i",
+    "--invert-match": "v",
+    "--line-number": "n",
+    "--line-regexp": "x",
+    "--max-count": "m",
+    "--only-matching": "o",
+    "--perl-regexp": "P",
+    "--quiet": "q",
+    "--regexp": "e",
+    "--silent": "q",
+    "--word-regexp": "w",
+}
+WITH_VALUE = "ABCem"
+
+
+def _asked(words: list[str]) -> _Search:
+    """Read the words behind grep; raise CommandError where grep would."""
+    letters, patterns, numbers, plain = "", [], {}, []
+    for letter, value in _options(list(words)):
+        if not letter:
+            plain.append(value)
+        elif letter == "e":
+            patterns.append(value)
+        elif letter in WITH_VALUE and COUNT.fullmatch(value) is None:
+            raise CommandError(f"grep: {value}: invalid context length argument", 2)
+        elif letter in WITH_VALUE:
+            # As grep does: what no number of lines can be is the largest that can.
+            numbers[letter] = int(value) if is_unsigned_int(value) else INT64_MAX
+        elif letter not in GREP_LETTERS:
+            raise CommandError(f"grep: invalid option -- '{letter}'\n{GREP_USAGE}", 2)
+        else:
+            letters += letter
+    if not patterns:
+        patterns, plain = plain[:1], plain[1:]
+    if not patterns:
+        raise CommandError(GREP_USAGE, 2)
+    if plain:
+        raise CommandError(f"grep: {plain[0]}: No such file or directory", 2)
+    around = numbers.get("C", 0)
+    return _Search(
+        letters,
+        tuple(patterns),
+        numbers.get("B", around),
+        numbers.get("A", around),
+        numbers.get("m", -1),
+    )
+
+
+def _options(words: list[str]) -> Iterator[tuple[str, str]]:
+    """Yield (letter, value) of each option, and ("", word) of what is none."""
+    while words:
+        word = words.pop(0)
+        if word.startswith("--") and len(word) > 2:
+            name, equals, value = word.partition("=")
+            if name in ("--color", "--colour"):
+                continue
+            if name not in LONG:
+                raise CommandError(f"grep: unrecognized option '{name}'\n{GREP_USAGE}", 2)
+            word = f"-{LONG[name]}{value if equals else ''}"
+        if not word.startswith("-") or word == "-":
+            yield "", word
+            continue
+        rest = f"C{word[1:]}" if COUNT.fullmatch(word[1:]) else word[1:]
+        while rest:
+            letter, rest = rest[0], rest[1:]
+            if letter in WITH_VALUE:
+                if not rest and not words:
+                    raise CommandError(
+                        f"grep: option requires an argument -- '{letter}'\n{GREP_USAGE}", 2
+                    )
+                yield letter, rest or words.pop(0)
+                break
+            yield letter, ""
+
+
+GREP_USAGE = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information."
+GREP_LETTERS = "EFGPchilnoqsvwxy"
+COUNT = re.compile(r"[0-9]+")
+
+
+def _grep(words: list[str], lines: list[str]) -> tuple[str, int]:
+    asked = _asked(words)
+    try:
+        return _grepped(asked, _pattern(asked), lines)
+    except UnsupportedPattern:
+        raise CommandError(
+            not_simulated(phrase("this-pattern", program="grep"), phrase("simpler-pattern")), 2
+        ) from None
+
+
+def _grepped(asked: _Search, wanted: Pattern, lines: list[str]) -> tuple[str, int]:
+    letters = asked.letters
+    hits = [number for number, line in enumerate(lines) if wanted.matches(line) != ("v" in letters)]
+    if asked.most >= 0:
+        hits = hits[: asked.most]
+    status = 0 if hits else 1
+    if "q" in letters:
+        return "", status
+    if "c" in letters:
+        return f"{len(hits)}\n", status
+    if "l" in letters:
+        return "(standard input)\n" if hits else "", status
+    if "o" in letters:
+        found = [
+            f"{number + 1}:{each}" if "n" in letters else each
+            for number in hits
+            if "v" not in letters
+            for each in wanted.found(lines[number])
+        ]
+        return _joined(found), status
+    return _joined(_shown(asked, lines, hits)), status
+
+
+def _shown(asked: _Search, lines: list[str], hits: list[int]) -> list[str]:
+    """Return the hits with the lines around them, a rule between what is not adjacent."""
+    near: list[int] = []
+    for hit in hits:
+        # No line twice: a thousand hits with a thousand lines around each are not a million.
+        first = max(near[-1] + 1 if near else 0, hit - asked.before)
+        near += range(first, min(len(lines), hit + asked.after + 1))
+    found, shown = set(hits), []
+    for place, number in enumerate(charge_each(near)):
+        if place and near[place - 1] != number - 1 and (asked.before or asked.after):
+            shown.append("--")
+        sign = ":" if number in found else "-"
+        shown.append(
+            f"{number + 1}{sign}{lines[number]}" if "n" in asked.letters else lines[number]
+        )
+    return shown
+
+
+def _pattern(asked: _Search) -> Pattern:
+    letters = asked.letters
+    each_way = [
+        re.escape(each) if "F" in letters else to_extended(each, bool({"E", "P"} & set(letters)))
+        for each in asked.patterns
+    ]
+    pattern = "|".join(each_way)
+    if len(pattern) > PATTERN_CHARACTERS_MAX:
+        raise CommandError(message("pattern-too-long", program="grep"), 2)
+    whole = "line" if "x" in letters else "word" if "w" in letters else ""
+    try:
+        return Pattern(pattern, "i" in letters or "y" in letters, whole)
+    except InvalidPattern as problem:
+        raise CommandError(f"grep: {problem}", 2) from None
+
+
+def _wc(words: list[str], text: str) -> tuple[str, int]:
+    options, _ = getopt(
+        "wc", words, "lwcm", "", {"--lines": "l", "--words": "w", "--bytes": "c", "--chars": "m"}
+    )
+    charge(len(text) * 2 if "w" in options or not options else 0)
+    counts = {
+        "l": text.count("\n"),
+        "w": len(text.split()) if "w" in options or not options else 0,
+        "m": len(text),
+        "c": len(text_to_bytes(text)),
+    }
+    wanted = [letter for letter in counts if letter in options] or ["l", "w", "c"]
+    if len(wanted) == 1:
+        return f"{counts[wanted[0]]}\n", 0
+    return " ".join(f"{counts[letter]:>7}" for letter in wanted) + "\n", 0
+
+
+def _count(words: list[str]) -> int:
+    text = "".join(words).removeprefix("--lines=").removeprefix("-n").removeprefix("-")
+    try:
+        return parse_int(text) if text else LINES_DEFAULT
+    except CommandError:
+        raise CommandError(f"head: invalid number of lines: ‘{text}’") from None
+
+
+def _head(words: list[str], text: str) -> tuple[str, int]:
+    if words and words[0].startswith("-c"):
+        return text[: _count(["".join(words)[2:]])], 0
+    lines = text.splitlines(keepends=True)
+    if "".join(words).startswith("-n-"):
+        return "".join(lines[: max(0, len(lines) - _count(["".join(words)[3:]]))]), 0
+    return "".join(lines[: max(0, _count(words))]), 0
+
+
+def _tail(words: list[str], text: str) -> tuple[str, int]:
+    words = [word for word in words if word != "-f"]
+    asked = "".join(words)
+    if asked.startswith("-c"):
+        return text[max(0, len(text) - _count([asked[2:]])) :], 0
+    lines = text.splitlines(keepends=True)
+    if "+" in asked:
+        return "".join(lines[max(0, _count([asked.replace("+", "")]) - 1) :]), 0
+    count = _count(words)
+    return "".join(lines[len(lines) - min(count, len(lines)) :]), 0
+
+
+LONG_OF_SORT = {
+    "--field-separator": "t", "--human-numeric-sort": "h", "--ignore-case": "f", "--key": "k",
+    "--numeric-sort": "n", "--reverse": "r", "--unique": "u", "--version-sort": "V",
+}  # fmt: skip
+
+
+def _sort(words: list[str], lines: list[str]) -> tuple[str, int]:
+    keys, others = parse_sort_keys(words)
+    options, _ = getopt("sort", others, "nrufhVbgds", "t", LONG_OF_SORT)
+    letters = "".join(each for each in options if each != "t")
+    return _joined(sort_lines(lines, keys, letters, options.get("t"))), 0
+
+
+def _uniq(words: list[str], lines: list[str]) -> tuple[str, int]:
+    options, _ = getopt(
+        "uniq", words, "cdui", "", {"--count": "c", "--repeated": "d", "--unique": "u"}
+    )
+    runs: list[tuple[int, str]] = []
+    for line in lines:
+        if runs and runs[-1][1] == line:
+            runs[-1] = (runs[-1][0] + 1, line)
+        else:
+            runs.append((1, line))
+    runs = [
+        each
+        for each in runs
+        if not ("d" in options and each[0] < 2) and not ("u" in options and each[0] > 1)
+    ]
+    return _joined([f"{count:>7} {line}" if "c" in options else line for count, line in runs]), 0
+
+
+def _cat(words: list[str], text: str) -> tuple[str, int]:
+    letters = "".join(word[1:] for word in words if word.startswith("-"))
+    if "A" in letters:
+        text = text.replace("\t", "^I")
+    if {"A", "E", "e"} & set(letters):
+        text = text.replace("\n", "$\n")
+    if "n" in letters:
+        lines = text.splitlines(keepends=True)
+        text = "".join(f"{number:>6}\t{line}" for number, line in enumerate(lines, 1))
+    return text, 0
+
+
+LINE_FILTERS = ("cat", "egrep", "grep", "less", "more")
+"""Filters that work line by line, so they can follow a command that keeps printing."""
+
+WITH_PROGRAM = ("awk", "egrep", "grep", "jq", "sed", "yq")
+"""Filters whose first word is no file."""
+
+_FILTERS: dict[str, Callable[[list[str], list[str]], tuple[str, int]]] = {
+    "egrep": lambda words, lines: _grep(["-E", *words], lines),
+    "fgrep": lambda words, lines: _grep(["-F", *words], lines),
+    "grep": _grep,
+    "sort": _sort,
+    "uniq": _uniq,
+}
+TEXTS: dict[str, Callable[[list[str], str], tuple[str, int]]] = {
+    "awk": awk,
+    "base64": textutils.run_base64,
+    "cat": _cat,
+    "column": textutils.column,
+    "cut": textutils.cut,
+    "fold": textutils.fold,
+    "gunzip": partial(gzip.run_on_stdin, "gunzip"),
+    "gzip": partial(gzip.run_on_stdin, "gzip"),
+    "head": _head,
+    "hexdump": hexdump.hexdump,
+    "jq": jq,
+    "less": _cat,
+    "more": _cat,
+    "nl": textutils.nl,
+    "od": hexdump.od,
+    "paste": textutils.paste,
+    "rev": textutils.rev,
+    "sed": sed,
+    "tac": textutils.tac,
+    "tail": _tail,
+    "tr": textutils.tr,
+    "wc": _wc,
+    "xxd": hexdump.xxd,
+    "yq": yq,
+    "zcat": partial(gzip.run_on_stdin, "zcat"),
+}
+NAMES = (*_FILTERS, *TEXTS, *checksums.NAMES)
+"""Every command that can follow a pipe, apart from shell builtins."""

@@ -1,0 +1,570 @@
+"""Shell interpreter: expands words, runs commands in order and applies redirections.
+
+A command that takes lab time raises `WouldBlock`, and the line is replayed later. The results of its finished
+commands are recorded (`CommandResult`), so each command runs only once and the replay is deterministic.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+from functools import partial
+from zlib import crc32
+
+import msgspec
+
+from simulation.kernel.budget import charge, charge_text
+from simulation.kernel.messages import message
+from simulation.kernel.records import State
+from simulation.kernel.units import Instant
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.limits import (
+    PROGRAM_WORK,
+    SHELL_COMMANDS_MAX,
+    SHELL_DEPTH_MAX,
+    SHELL_ENV_CHARACTERS_MAX,
+    SHELL_OUTPUT_CHARACTERS_MAX,
+    SHELL_VARIABLES_MAX,
+)
+from simulation.shell import expansion
+from simulation.shell.ast import (
+    CaseClause,
+    Command,
+    FunctionDefinition,
+    Group,
+    IfClause,
+    Loop,
+    Pipeline,
+    Redirect,
+    Script,
+    SimpleCommand,
+    Statement,
+)
+from simulation.shell.coreutils.exec_context import resolve_path
+from simulation.shell.glob import expand_glob
+from simulation.shell.host import CommandResult, Host
+from simulation.shell.lexer import nesting_error
+from simulation.shell.parser import parse_script
+from simulation.shell.streams import STDERR, STDOUT, Chunk, Input, Sink, Streams
+
+
+class FatalError(CommandError):
+    """The line exceeds what the terminal supports, so the whole line is aborted."""
+
+
+class ControlFlow(Exception):
+    """Raised by exit, return, break and continue."""
+
+    def __init__(self, how: str, number: int) -> None:
+        super().__init__(how)
+        self.how, self.number = how, number
+
+
+class TimedOut(Exception):
+    """A command was stopped by its timeout."""
+
+
+PROGRAMS = ("/bin/", "/usr/")
+"""Where programs are that are no scripts of the learner's."""
+ENDED = -1
+"""What a step left to read that was ended so."""
+
+
+class Env(State):
+    """The variables, aliases and functions that carry over from one line to the next."""
+
+    variables: dict[str, str] = {}
+    aliases: dict[str, str] = {}
+    functions: dict[str, str] = {}
+
+
+Builtin = Callable[["Interpreter", list[str], Streams], int]
+"""Takes the words behind its name, and returns the exit status."""
+
+
+class Interpreter:
+    """Runs statements in one environment."""
+
+    def __init__(
+        self,
+        host: Host,
+        env: Env,
+        steps: list[CommandResult],
+        builtins: Mapping[str, Builtin],
+        status: int = 0,
+    ) -> None:
+        self.host, self.env, self.steps, self.builtins = host, env, steps, builtins
+        self.status, self.taken, self.count, self.depth = status, 0, 0, 0
+        self.calls = 0
+        self.given: tuple[str, ...] = ()
+        self.fed: dict[str, str] = {}
+        """Files that <(…) stands for."""
+        self.aliased: tuple[str, ...] = ()
+        self.errors = Sink([], STDERR)
+        """Where errors of commands within $(…) go."""
+        self.printed = 0
+        self.substituted = 0
+        """The status of the latest $(…): that of a line which only sets variables."""
+
+    def once(self, do: Callable[[], CommandResult]) -> CommandResult:
+        """Do something that is not done again when the line is gone through again."""
+        if self.taken == len(self.steps):
+            if len(self.steps) >= SHELL_COMMANDS_MAX:
+                raise FatalError(message("too-many-commands", limit=SHELL_COMMANDS_MAX), 1)
+            self.steps.append(do())
+        self.taken += 1
+        charge(5)
+        ran = self.steps[self.taken - 1]
+        if ran.left == ENDED:
+            raise TimedOut
+        return ran
+
+    def moment(self) -> Instant:
+        """Return when a command began: the same each time that the line is gone through."""
+        return int(self.asked(lambda: str(self.host.moment())) or 0)
+
+    def end_at(self, at: Instant) -> None:
+        """End the command that runs when its time is up; raise Waiting until then."""
+        self.host.end_at(at)
+        self.steps.append(CommandResult(left=ENDED))
+        self.taken += 1
+
+    def asked(self, do: Callable[[], str | None]) -> str | None:
+        """Return an answer of the host that may be another one later."""
+
+        def answer() -> CommandResult:
+            text = do()
+            charge_text(text or "", 30)
+            return CommandResult(exit_code=1) if text is None else CommandResult(((STDOUT, text),))
+
+        ran = self.once(answer)
+        return None if ran.exit_code else "".join(text for _, text in ran.said)
+
+    # --- what expansion asks for
+
+    def value(self, name: str) -> str:
+        """Return a variable."""
+        if name.isdigit():
+            number = int(name)
+            return (
+                self.given[number - 1] if 0 < number <= len(self.given) else "bash" * (not number)
+            )
+        if name == "RANDOM" and name not in self.env.variables:
+            # Drawn once, like all that a line asks: gone through again it means the same.
+            return str(crc32(f"{self.moment()}/{self.taken}".encode()) % 32_768)
+        special = {
+            "?": str(self.status),
+            "#": str(len(self.given)),
+            "$": "4710",
+            "!": "",
+            "-": "himBH",
+        }
+        if name in special:
+            return special[name]
+        return self.env.variables.get(name, self.host.defaults().get(name, ""))
+
+    def is_set(self, name: str) -> bool:
+        """Tell whether a variable is set."""
+        return name in self.env.variables or bool(self.value(name))
+
+    def set(self, name: str, value: str) -> None:
+        """Set a variable."""
+        if name not in self.env.variables and len(self.env.variables) >= SHELL_VARIABLES_MAX:
+            raise FatalError(message("too-many-variables", limit=SHELL_VARIABLES_MAX), 1)
+        charge(2 + len(self.env.variables) // 16)
+        self.env.variables[name] = expansion.check_length(value)
+        if sum(map(len, self.env.variables.values())) > SHELL_ENV_CHARACTERS_MAX:
+            raise FatalError(message("variables-too-large"), 1)
+
+    def arguments(self) -> tuple[str, ...]:
+        """Return what the function that runs was called with."""
+        return self.given
+
+    def output(self, script: Script) -> str:
+        """Run commands and return what they print; their errors go to the screen."""
+        chunks: list[Chunk] = []
+        streams = Streams(Input(), Sink(chunks, STDOUT), self.errors)
+        self.substituted = self.apart(lambda: self.script(script, streams))
+        return "".join(text for _, text in chunks)
+
+    def output_file(self, script: Script) -> str:
+        """Run commands and return the name of a file with what they print."""
+        path = f"/dev/fd/{63 - len(self.fed)}"
+        self.fed[path] = self.output(script)
+        self.host.lend(path, self.fed[path])
+        return path
+
+    def names(self) -> Collection[str]:
+        """Return the whole paths of all files, and of all folders with a slash at their end."""
+        names = (self.asked(lambda: "\n".join(self.host.names())) or "").split("\n")
+        charge(len(names) * 5)
+        return names
+
+    def whole(self, path: str) -> str:
+        """Return the whole path of what is named from where the shell stands."""
+        return resolve_path(self.host.folder, path)
+
+    def matching(self, pattern: str) -> list[str]:
+        """Return the files and folders that a pattern means."""
+        return expand_glob(pattern, self.host.folder, self.names())
+
+    def read(self, path: str) -> str | None:
+        """Return what a file holds."""
+        if path in self.fed:
+            return self.fed[path]
+        return "" if path == "/dev/null" else self.asked(lambda: self.host.read(path))
+
+    # --- statements
+
+    def script(self, script: Script, streams: Streams) -> int:
+        """Run statements; return the status of the last."""
+        self.errors = streams.err
+        for statement in script:
+            self.statement(statement, streams)
+        return self.status
+
+    def guarded(self, run: Callable[[], int]) -> int:
+        """Run what exit ends, and nothing around it."""
+        try:
+            return run()
+        except ControlFlow as leaving:
+            self.status = leaving.number
+            return self.status
+
+    def apart(self, run: Callable[[], int]) -> int:
+        """Run in a subshell: changes to variables and the working directory are discarded."""
+        env, folder = self.env, self.host.folder
+        self.env = copy_env(env)
+        try:
+            return self.guarded(run)
+        finally:
+            self.env, self.host.folder = env, folder
+
+    def statement(self, statement: Statement, streams: Streams) -> None:
+        """Run pipelines as && and || say."""
+        for between, pipeline in statement.chain:
+            if (between == "&&" and self.status) or (between == "||" and not self.status):
+                continue
+            if statement.behind and len(pipeline.commands) == 1:
+                self.behind(pipeline.commands[0], streams)
+            else:
+                self.pipeline(pipeline, streams)
+
+    def behind(self, command: Command, streams: Streams) -> None:
+        """Start a command that nobody waits for."""
+        if not isinstance(command, SimpleCommand):
+            self.command(command, streams)
+            return
+        words = tuple(expansion.expand_words(self, command.words))
+        if words:
+            self.say(self.once(lambda: self.host.start(words)), streams)
+        self.status = 0
+
+    def pipeline(self, pipeline: Pipeline, streams: Streams) -> None:
+        """Run commands, each with what the one before it has printed."""
+        stdin = streams.stdin
+        run = self.part if len(pipeline.commands) > 1 else self.command
+        for number, command in enumerate(pipeline.commands, 1):
+            if number == len(pipeline.commands):
+                run(command, Streams(stdin, streams.out, streams.err))
+                break
+            chunks: list[Chunk] = []
+            self.part(command, Streams(stdin, Sink(chunks, STDOUT), streams.err))
+            stdin = Input("".join(text for _, text in chunks), True)
+        if pipeline.negated:
+            self.status = int(not self.status)
+
+    def part(self, command: Command, streams: Streams) -> None:
+        """Run one command of a pipeline in a subshell."""
+
+        def run() -> int:
+            self.command(command, streams)
+            return self.status
+
+        self.status = self.apart(run)
+
+    def command(self, command: Command, streams: Streams) -> None:
+        """Run one command of any sort."""
+        self.depth += 1
+        if self.depth > SHELL_DEPTH_MAX:
+            raise FatalError(message("line-too-complex"), 1)
+        try:
+            self.of_any_sort(command, streams)
+        finally:
+            self.depth -= 1
+
+    def of_any_sort(self, command: Command, streams: Streams) -> None:
+        """Run a command as its sort wants it."""
+        if isinstance(command, SimpleCommand):
+            self.simple(command, streams)
+        elif isinstance(command, Loop):
+            self.loop(command, streams)
+        elif isinstance(command, IfClause):
+            self.choice(command, streams)
+        elif isinstance(command, CaseClause):
+            self.cases(command, streams)
+        elif isinstance(command, FunctionDefinition):
+            charge_text(command.text)
+            self.env.functions[command.name] = command.text
+            self.status = 0
+        else:
+            self.group(command, streams)
+
+    def group(self, group: Group, streams: Streams) -> None:
+        """Run a { …; } or ( … ) group."""
+        with_files = self.redirected(group.redirects, streams)
+        if with_files is not None:
+            inner, written = with_files
+            run = lambda: self.script(group.body, inner)  # noqa: E731
+            self.status = self.apart(run) if group.apart else run()
+            self.status = self.written(written, streams) or self.status
+
+    def loop(self, loop: Loop, streams: Streams) -> None:
+        """Go round for each word, or while a condition holds."""
+        words = expansion.expand_words(self, loop.words) if loop.condition is None else None
+        number = 0
+        while self.round(loop, words, number, streams):
+            number += 1
+
+    def round(self, loop: Loop, words: list[str] | None, number: int, streams: Streams) -> bool:
+        """Go round once; tell whether there may be another round."""
+        self.counted()
+        if words is not None:
+            if number >= len(words):
+                return False
+            self.set(loop.name, words[number])
+        else:
+            assert loop.condition is not None
+            before = self.status if number else 0
+            self.script(loop.step if number else loop.begin, streams)
+            if bool(self.script(loop.condition, streams)) != loop.until:
+                self.status = before
+                return False
+        try:
+            self.script(loop.body, streams)
+        except ControlFlow as leaving:
+            if leaving.how not in ("break", "continue"):
+                raise
+            if leaving.number > 1:
+                raise ControlFlow(leaving.how, leaving.number - 1) from None
+            self.status = 0
+            return leaving.how == "continue"
+        return True
+
+    def choice(self, choice: IfClause, streams: Streams) -> None:
+        """Run the first branch whose condition holds."""
+        for condition, body in choice.branches:
+            if self.script(condition, streams) == 0:
+                self.script(body, streams)
+                return
+        self.status = 0
+        if choice.otherwise is not None:
+            self.script(choice.otherwise, streams)
+
+    def cases(self, cases: CaseClause, streams: Streams) -> None:
+        """Run the branch of the first pattern that matches."""
+        text = expansion.expand_word(self, cases.word)
+        self.status = 0
+        for patterns, body in cases.arms:
+            if any(
+                expansion.fnmatchcase(text, expansion.expand_word(self, each)) for each in patterns
+            ):
+                self.script(body, streams)
+                return
+
+    def counted(self) -> None:
+        """Count a step; raise GivenUp if a line does nothing but go round."""
+        charge(20)
+        self.count += 1
+        if self.count > SHELL_COMMANDS_MAX * 10:
+            raise FatalError(message("too-many-steps", limit=SHELL_COMMANDS_MAX * 10), 1)
+
+    # --- plain commands
+
+    def simple(self, command: SimpleCommand, streams: Streams) -> None:
+        """Run a command with its words, or set variables."""
+        self.counted()
+        if self.alias(command, streams):
+            return
+        try:
+            self.status = self._simple(command, streams)
+        except FatalError:
+            raise
+        except CommandError as problem:
+            streams.err.write(f"{problem.text}\n")
+            self.status = problem.exit_code
+
+    def alias(self, command: SimpleCommand, streams: Streams) -> bool:
+        """Run what an alias stands for; tell whether the first word is one."""
+        first = command.words[0] if command.words else ()
+        name = (
+            first[0].text
+            if len(first) == 1 and first[0].sort == "text" and not first[0].quoted
+            else ""
+        )
+        if name not in self.env.aliases or name in self.aliased:
+            return False
+        before, self.aliased = self.aliased, (*self.aliased, name)
+        try:
+            self.eval(f"{self.env.aliases[name]} {command.tail}", streams)
+        finally:
+            self.aliased = before
+        return True
+
+    def eval(self, text: str, streams: Streams) -> int:
+        """Run a text as if it had been typed."""
+        charge(len(text) * 2)
+        try:
+            script = parse_script(text)
+        except CommandError as problem:
+            streams.err.write(f"{problem.text}\n")
+            self.status = problem.exit_code
+            return self.status
+        return self.script(script, streams)
+
+    def _simple(self, command: SimpleCommand, streams: Streams) -> int:
+        self.errors = streams.err
+        before, self.substituted = self.status, 0
+        words = expansion.expand_words(self, command.words)
+        set_here = [
+            (name, expansion.expand_word(self, value)) for name, value in command.assignments
+        ]
+        self.status = before
+        if not words:
+            self.status = self.substituted
+            for name, value in set_here:
+                self.set(name, value)
+            found = self.redirected(command.redirects, streams)
+            if found is None:
+                return 1
+            return self.written(found[1], streams) or self.status
+        found = self.redirected(command.redirects, streams)
+        if found is None:
+            return 1
+        inner, written = found
+        if set_here:
+            kept, self.env = self.env, copy_env(self.env)
+            for name, value in set_here:
+                self.set(name, value)
+            try:
+                status = self.call(words, inner)
+            finally:
+                made, self.env = self.env.variables, kept
+            if words[0] == "read":
+                # What it reads stays, unlike `IFS=,` before it.
+                here = dict(set_here)
+                before_it = {k: v for k, v in kept.variables.items() if k in here}
+                kept.variables = {k: v for k, v in made.items() if k not in here} | before_it
+        else:
+            status = self.call(words, inner)
+        return self.written(written, streams) or status
+
+    def call(self, words: list[str], streams: Streams) -> int:
+        """Run a function, a command of the shell's own, or a program; return its status."""
+        # Commands such as time and xargs run other commands without going through `command`.
+        self.calls += 1
+        if self.calls > SHELL_DEPTH_MAX * 2:
+            raise FatalError(nesting_error().text, 1)
+        try:
+            return self._call(words, streams)
+        finally:
+            self.calls -= 1
+
+    def _call(self, words: list[str], streams: Streams) -> int:
+        charge(5 + len(words) + sum(map(len, words)) // 16)
+        name = words[0]
+        if name in self.env.functions:
+            return self.function(name, words, streams)
+        if name in self.builtins:
+            return self.builtins[name](self, words[1:], streams)
+        script = self.read(name) if "/" in name and not name.startswith(PROGRAMS) else None
+        if script is not None:
+            return self.builtins["bash"](self, ["-c", script, *words], streams)
+        return self.program(words, streams)
+
+    def program(self, words: list[str], streams: Streams) -> int:
+        """Run a program of the host."""
+        is_direct = streams.out.is_screen and streams.err.is_screen
+        env = {**self.host.defaults(), **self.env.variables}
+
+        stdin = streams.stdin
+
+        def run() -> CommandResult:
+            charge(PROGRAM_WORK)
+            try:
+                ran = self.host.run(tuple(words), stdin, env, is_direct)
+            except FatalError:
+                raise
+            except CommandError as problem:
+                ran = CommandResult(((STDERR, f"{problem.text}\n"),), problem.exit_code)
+            return msgspec.structs.replace(ran, left=len(stdin.text))
+
+        ran = self.once(run)
+        stdin.text = stdin.text[len(stdin.text) - ran.left :]
+        self.say(ran, streams)
+        return ran.exit_code
+
+    def function(self, name: str, words: list[str], streams: Streams) -> int:
+        """Run a function with its arguments."""
+        before, self.given = self.given, tuple(words[1:])
+        try:
+            self.eval(self.env.functions[name], streams)
+        except ControlFlow as leaving:
+            if leaving.how != "return":
+                raise
+            self.status = leaving.number
+        finally:
+            self.given = before
+        return self.status
+
+    def say(self, ran: CommandResult, streams: Streams) -> None:
+        """Print what a command has printed."""
+        for name, text in ran.said:
+            (streams.err if name == STDERR else streams.out).write(text)
+            self.printed += len(text)
+        if self.printed > SHELL_OUTPUT_CHARACTERS_MAX:
+            raise FatalError(message("output-too-large", program="bash"), 1)
+
+    # --- redirects
+
+    def redirected(
+        self, redirects: tuple[Redirect, ...], streams: Streams
+    ) -> tuple[Streams, list[tuple[str, bool, list[Chunk]]]] | None:
+        """Return the streams of a command and the files it writes; None if one cannot be read."""
+        stdin, out, err = streams.stdin, streams.out, streams.err
+        written: list[tuple[str, bool, list[Chunk]]] = []
+        for each in redirects:
+            target = expansion.expand_word(self, each.target)
+            if each.sign == "<<":
+                stdin = Input(target, True)
+            elif each.sign == "<":
+                text = self.read(target)
+                if text is None:
+                    streams.err.write(f"bash: {target}: No such file or directory\n")
+                    return None
+                stdin = Input(text, True)
+            elif each.sign == ">&":
+                other = {"1": out, "2": err}.get(target)
+                out, err = (out, other or err) if each.stream == STDERR else (other or out, err)
+            else:
+                chunks: list[Chunk] = []
+                written.append((target, each.sign == ">>", chunks))
+                sink = Sink(chunks, STDOUT)
+                out, err = (out, sink) if each.stream == STDERR else (sink, err)
+        return Streams(stdin, out, err), written
+
+    def written(self, files: list[tuple[str, bool, list[Chunk]]], streams: Streams) -> int:
+        """Write what a command has printed into its files; return 1 if that cannot be done."""
+        status = 0
+        for path, adds, chunks in files:
+            if path == "/dev/null":
+                continue
+            text = "".join(text for _, text in chunks)
+            charge(PROGRAM_WORK)
+            ran = self.once(partial(self.host.write, path, text, adds))
+            self.say(ran, streams)
+            status = ran.exit_code or status
+        return status
+
+
+def copy_env(env: Env) -> Env:
+    """Return an independent copy of an environment."""
+    charge(2 + (len(env.variables) + len(env.aliases) + len(env.functions)) // 32)
+    return Env(dict(env.variables), dict(env.aliases), dict(env.functions))

@@ -1,0 +1,526 @@
+"""The common jq builtins, by name and arity."""
+
+import base64
+import binascii
+import json
+import re
+from collections.abc import Callable, Iterator
+from typing import Any
+from urllib.parse import quote
+
+from simulation.kernel.budget import charge, charge_characters, charge_each
+from simulation.kernel.messages import message
+from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
+from simulation.shell.jq.interpreter import (
+    Call,
+    Env,
+    Interpreter,
+    JqError,
+    JqLimitError,
+    Pair,
+    apply_operator,
+    charge_allocation,
+    delete_paths,
+    entries_of,
+    extend_path,
+    get_path,
+    is_truthy,
+    json_preview,
+    require_string,
+    set_path,
+    sort_key,
+    to_json,
+    to_string,
+    type_name,
+)
+from simulation.shell.jq.parser import Node
+from simulation.shell.jq.regex import find_matches, make_sub, match, scan, split
+
+NUMBER = re.compile(r"\s*-?[0-9]{1,300}(\.[0-9]{1,300})?([eE][-+]?[0-9]{1,3})?\s*")
+
+
+def _plain(function: Callable[[Any], Any]) -> Call:
+    """Return a function without arguments."""
+
+    def call(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+        yield None, charge_allocation(function(pair[1]))
+
+    return call
+
+
+def _given(function: Callable[..., Any]) -> Call:
+    """Return a function whose arguments are values."""
+
+    def call(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+        yield from _each_given(machine, pair[1], given, env, (), function)
+
+    return call
+
+
+def _each_given(
+    machine: Interpreter,
+    value: Any,
+    given: tuple[Node, ...],
+    env: Env,
+    so_far: tuple[Any, ...],
+    function: Callable[..., Any],
+) -> Iterator[Pair]:
+    if not given:
+        charge(len(value) >> 6 if isinstance(value, str) else 0)
+        yield None, charge_allocation(function(value, *so_far))
+        return
+    for each in machine.values(given[0], value, env):
+        yield from _each_given(machine, value, given[1:], env, (*so_far, each), function)
+
+
+def _by(function: Callable[[list[tuple[Any, Any]]], Any]) -> Call:
+    """Return a function of a list and of what is worked out for each of its values."""
+
+    def call(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+        if not isinstance(pair[1], list):
+            raise JqError(f"Cannot index {type_name(pair[1])} with number")
+        keyed = [(sort_key(list(machine.values(given[0], each, env))), each) for each in pair[1]]
+        yield None, function(sorted(keyed, key=lambda each: each[0]))
+
+    return call
+
+
+def _grouped(keyed: list[tuple[Any, Any]]) -> list[list[Any]]:
+    groups: list[tuple[Any, list[Any]]] = []
+    for key, each in keyed:
+        if groups and groups[-1][0] == key:
+            groups[-1][1].append(each)
+        else:
+            groups.append((key, [each]))
+    return [group for _, group in groups]
+
+
+def _length(value: Any) -> Any:
+    if isinstance(value, bool):
+        raise JqError(f"boolean ({json_preview(value)}) has no length")
+    return 0 if value is None else abs(value) if isinstance(value, int | float) else len(value)
+
+
+def _keys(value: Any) -> list[Any]:
+    if not isinstance(value, dict | list):
+        raise JqError(f"{type_name(value)} ({json_preview(value)}) has no keys")
+    charge(len(value) * 2)
+    return sorted(value) if isinstance(value, dict) else list(range(len(value)))
+
+
+def _sum(value: Any) -> Any:
+    total: Any = None
+    for _, each in entries_of(value):
+        charge(3)
+        total = apply_operator("+", total, each)
+    return total
+
+
+def _number(value: Any) -> Any:
+    if type_name(value) == "number":
+        return value
+    if isinstance(value, str) and NUMBER.fullmatch(value):
+        found = float(value)
+        return int(value) if value.strip().lstrip("-").isdigit() else found
+    raise JqError(f"{type_name(value)} ({json_preview(value)}) cannot be parsed as a number")
+
+
+def _entries(value: Any) -> list[dict[str, Any]]:
+    return [{"key": key, "value": each} for key, each in charge_each(entries_of(value), 6)]
+
+
+def _from_entries(value: Any) -> dict[str, Any]:
+    result = {}
+    for _, each in charge_each(entries_of(value), 3):
+        key = next(
+            (
+                each[name]
+                for name in ("key", "k", "name", "Name", "Key", "K")
+                if each.get(name) is not None
+            ),
+            None,
+        )
+        result[to_string(key)] = next(
+            (each[name] for name in ("value", "v", "Value", "V") if name in each), None
+        )
+    return result
+
+
+def _with_entries(
+    machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env
+) -> Iterator[Pair]:
+    entries = [one for each in _entries(pair[1]) for one in machine.values(given[0], each, env)]
+    yield None, _from_entries(entries)
+
+
+def _select(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    for each in machine.values(given[0], pair[1], env):
+        if is_truthy(each):
+            yield pair
+
+
+def _map(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    yield (
+        None,
+        [one for _, each in entries_of(pair[1]) for one in machine.values(given[0], each, env)],
+    )
+
+
+def _map_values(
+    machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env
+) -> Iterator[Pair]:
+    results = [
+        (key, list(machine.values(given[0], each, env))[:1]) for key, each in entries_of(pair[1])
+    ]
+    if isinstance(pair[1], dict):
+        yield None, {key: found[0] for key, found in results if found}
+    else:
+        yield None, [found[0] for _, found in results if found]
+
+
+def _recurse(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    waiting = [pair]
+    while waiting:
+        path, value = waiting.pop()
+        charge(3)
+        yield path, value
+        if given:
+            below = list(machine.run(given[0], (path, value), env))
+        elif isinstance(value, dict | list):
+            below = [(extend_path(path, key), each) for key, each in entries_of(value)]
+        else:
+            below = []
+        waiting += reversed(below)
+
+
+def _paths(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    for path, value in _recurse(machine, ((), pair[1]), (), env):
+        if path and (not given or any(map(is_truthy, machine.values(given[0], value, env)))):
+            yield None, list(path)
+
+
+def _leaves(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    for path, value in _recurse(machine, ((), pair[1]), (), env):
+        if path and not isinstance(value, dict | list):
+            yield None, list(path)
+
+
+def _path(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    for path, _ in machine.run(given[0], ((), pair[1]), env):
+        if path is None:
+            raise JqError("Invalid path expression")
+        yield None, list(path)
+
+
+def _del(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    yield (
+        None,
+        delete_paths(pair[1], [path for path, _ in machine.run(given[0], ((), pair[1]), env)]),
+    )
+
+
+def _getpath(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    for keys in machine.values(given[0], pair[1], env):
+        charge(len(keys))
+        yield (None if pair[0] is None else (*pair[0], *keys)), get_path(pair[1], tuple(keys))
+
+
+def _setpath(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    keys, new = (machine.first(each, pair[1], env) for each in given)
+    yield None, set_path(machine, pair[1], tuple(keys), new)
+
+
+def _limit(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    most = machine.first(given[0], pair[1], env)
+    for number, each in enumerate(machine.run(given[1], pair, env), 1):
+        if number > most:
+            return
+        yield each
+        if number == most:
+            return
+
+
+def _first(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    for each in machine.run(given[0], pair, env):
+        yield each
+        return
+
+
+def _last(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    found = None
+    for each in machine.run(given[0], pair, env):
+        found = each
+    if found is not None:
+        yield found
+
+
+def _range(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    numbers = [machine.first(each, pair[1], env) for each in given]
+    begin, end = (0, numbers[0]) if len(numbers) == 1 else numbers[:2]
+    step = numbers[2] if len(numbers) > 2 else 1
+    while step and (begin < end if step > 0 else begin > end):
+        charge(3)
+        yield None, begin
+        begin += step
+
+
+def _any(wanted: bool) -> Call:
+    def call(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+        values = (each for _, each in entries_of(pair[1]))
+        if given:
+            values = (one for each in values for one in machine.values(given[0], each, env))
+        yield None, wanted if any(is_truthy(each) == wanted for each in values) else not wanted
+
+    return call
+
+
+def _error(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    value = machine.first(given[0], pair[1], env) if given else pair[1]
+    raise JqError(to_string(value), value)
+
+
+def _while(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    value = pair[1]
+    while is_truthy(machine.first(given[0], value, env)):
+        yield None, value
+        value = machine.first(given[1], value, env)
+
+
+def _until(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+    value = pair[1]
+    while not is_truthy(machine.first(given[0], value, env)):
+        value = machine.first(given[1], value, env)
+    yield None, value
+
+
+def contains(value: Any, other: Any) -> bool:
+    """Tell whether a value has all that another one has."""
+    charge(3 + (len(value) >> 6 if isinstance(value, str) else 0))
+    if isinstance(value, dict) and isinstance(other, dict):
+        return all(key in value and contains(value[key], each) for key, each in other.items())
+    if isinstance(value, list) and isinstance(other, list):
+        return all(any(contains(one, each) for one in value) for each in other)
+    if isinstance(value, str) and isinstance(other, str):
+        return other in value
+    if type_name(value) != type_name(other):
+        shown = f"{type_name(value)} ({json_preview(value)}) and {type_name(other)} ({json_preview(other)})"
+        raise JqError(f"{shown} cannot have their containment checked")
+    return bool(value == other)
+
+
+def _has(value: Any, key: Any) -> bool:
+    if isinstance(value, dict) and isinstance(key, str):
+        return key in value
+    if isinstance(value, list) and isinstance(key, int):
+        return 0 <= key < len(value)
+    raise JqError(f"Cannot check whether {type_name(value)} has a {type_name(key)} key")
+
+
+def _flat(value: Any, depth: Any = 60) -> list[Any]:
+    items: list[Any] = []
+    for _, each in entries_of(value):
+        items += _flat(each, depth - 1) if isinstance(each, list) and depth > 0 else [each]
+    charge(2 + len(items) // 16)
+    return items
+
+
+def _joined(value: Any, between: Any) -> str:
+    separator, items = to_string(between), entries_of(value)
+    charge_characters(len(separator) * len(items))
+    text = separator.join("" if each is None else to_string(each) for _, each in items)
+    if len(text) > SHELL_VALUE_CHARACTERS_MAX:
+        raise JqLimitError(message("value-too-large", program="jq"), 5)
+    return text
+
+
+def _decoded(value: Any) -> str:
+    text = to_string(value)
+    try:
+        return base64.b64decode(text + "=" * (-len(text) % 4)).decode("utf-8", "replace")
+    except binascii.Error:
+        raise JqError(f"string ({json_preview(text)}) is not valid base64 data") from None
+
+
+def _cells(value: Any, sign: str) -> str:
+    if not isinstance(value, list):
+        raise JqError(
+            f"{type_name(value)} ({json_preview(value)}) cannot be {'csv' if sign == ',' else 'tsv'}-formatted, only an array can be"
+        )
+    cells = []
+    for each in charge_each(value, 2):
+        if isinstance(each, dict | list):
+            raise JqError(f"{type_name(each)} ({json_preview(each)}) is not valid in a csv row")
+        text = "" if each is None else to_string(each)
+        if isinstance(each, str):
+            text = (
+                f'"{each.replace(chr(34), chr(34) * 2)}"'
+                if sign == ","
+                else each.replace("\t", "\\t").replace("\n", "\\n")
+            )
+        cells.append(text)
+    return sign.join(cells)
+
+
+def _of_kind(*kinds: str) -> Call:
+    def call(machine: Interpreter, pair: Pair, given: tuple[Node, ...], env: Env) -> Iterator[Pair]:
+        if type_name(pair[1]) in kinds:
+            yield pair
+
+    return call
+
+
+def _loaded(value: Any) -> Any:
+    try:
+        charge(len(require_string(value, "fromjson")))
+        return json.loads(value)
+    except (ValueError, RecursionError):
+        raise JqError(f"{json_preview(value)} (while parsing '{str(value)[:40]}')") from None
+
+
+def _extreme(largest: bool) -> Callable[[list[tuple[Any, Any]]], Any]:
+    return lambda keyed: (keyed[-1 if largest else 0][1]) if keyed else None
+
+
+def _listed(value: Any, name: str) -> list[Any]:
+    if not isinstance(value, list):
+        raise JqError(
+            f"{type_name(value)} ({json_preview(value)}) cannot be {name}, as it is not an array"
+        )
+    return value
+
+
+ALL = ("null", "boolean", "number", "string", "array", "object")
+FUNCTIONS: dict[str, Call] = {
+    "@base64": _plain(lambda value: base64.b64encode(to_string(value).encode()).decode()),
+    "@base64d": _plain(_decoded),
+    "@csv": _plain(lambda value: _cells(value, ",")),
+    "@html": _plain(
+        lambda value: to_string(value)
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+    ),
+    "@json": _plain(to_json),
+    "@sh": _plain(
+        lambda value: " ".join(
+            f"'{to_string(each)}'" for each in (value if isinstance(value, list) else [value])
+        )
+    ),
+    "@text": _plain(to_string),
+    "@tsv": _plain(lambda value: _cells(value, "\t")),
+    "@uri": _plain(
+        lambda value: "".join(quote(each, safe="~") for each in charge_each(to_string(value)))
+    ),
+    "add/0": _plain(_sum),
+    "all/0": _any(False),
+    "all/1": _any(False),
+    "any/0": _any(True),
+    "any/1": _any(True),
+    "arrays/0": _of_kind("array"),
+    "ascii_downcase/0": _plain(lambda value: require_string(value, "ascii_downcase").lower()),
+    "ascii_upcase/0": _plain(lambda value: require_string(value, "ascii_upcase").upper()),
+    "booleans/0": _of_kind("boolean"),
+    "ceil/0": _plain(lambda value: -int(-value // 1)),
+    "contains/1": _given(contains),
+    "del/1": _del,
+    "delpaths/1": _given(lambda value, paths: delete_paths(value, [tuple(each) for each in paths])),
+    "empty/0": lambda machine, pair, given, env: iter(()),
+    "endswith/1": _given(lambda value, end: require_string(value, "endswith()").endswith(end)),
+    "env/0": _plain(lambda value: {}),
+    "error/0": _error,
+    "error/1": _error,
+    "first/0": _plain(lambda value: value[0] if value else None),
+    "first/1": _first,
+    "flatten/0": _plain(_flat),
+    "flatten/1": _given(_flat),
+    "floor/0": _plain(lambda value: int(value // 1)),
+    "from_entries/0": _plain(_from_entries),
+    "fromjson/0": _plain(_loaded),
+    "getpath/1": _getpath,
+    "group_by/1": _by(_grouped),
+    "gsub/2": _given(make_sub(True)),
+    "gsub/3": _given(make_sub(True)),
+    "has/1": _given(_has),
+    "in/1": _given(lambda key, value: _has(value, key)),
+    "index/1": _given(lambda value, part: index if (index := value.find(part)) >= 0 else None),
+    "inside/1": _given(lambda value, other: contains(other, value)),
+    "isvalid/1": _any(True),
+    "iterables/0": _of_kind("array", "object"),
+    "join/1": _given(_joined),
+    "keys/0": _plain(_keys),
+    "keys_unsorted/0": _plain(
+        lambda value: list(value) if isinstance(value, dict) else _keys(value)
+    ),
+    "last/0": _plain(lambda value: value[-1] if value else None),
+    "last/1": _last,
+    "leaf_paths/0": _leaves,
+    "length/0": _plain(_length),
+    "limit/2": _limit,
+    "ltrimstr/1": _given(
+        lambda value, start: value.removeprefix(start) if isinstance(value, str) else value
+    ),
+    "map/1": _map,
+    "map_values/1": _map_values,
+    "match/1": match,
+    "match/2": match,
+    "max/0": _plain(lambda value: max(_listed(value, "compared"), key=sort_key, default=None)),
+    "max_by/1": _by(_extreme(True)),
+    "min/0": _plain(lambda value: min(_listed(value, "compared"), key=sort_key, default=None)),
+    "min_by/1": _by(_extreme(False)),
+    "not/0": _plain(lambda value: not is_truthy(value)),
+    "nulls/0": _of_kind("null"),
+    "numbers/0": _of_kind("number"),
+    "objects/0": _of_kind("object"),
+    "path/1": _path,
+    "paths/0": _paths,
+    "paths/1": _paths,
+    "range/1": _range,
+    "range/2": _range,
+    "range/3": _range,
+    "recurse/0": _recurse,
+    "recurse/1": _recurse,
+    "reverse/0": _plain(lambda value: value[::-1] if value is not None else []),
+    "round/0": _plain(lambda value: int(value + 0.5)),
+    "rtrimstr/1": _given(
+        lambda value, end: value.removesuffix(end) if isinstance(value, str) else value
+    ),
+    "scalars/0": _of_kind("null", "boolean", "number", "string"),
+    "scan/1": scan,
+    "select/1": _select,
+    "setpath/2": _setpath,
+    "sort/0": _plain(lambda value: sorted(_listed(value, "sorted"), key=sort_key)),
+    "sort_by/1": _by(lambda keyed: [each for _, each in keyed]),
+    "split/1": _given(split),
+    "split/2": _given(split),
+    "startswith/1": _given(
+        lambda value, start: require_string(value, "startswith()").startswith(start)
+    ),
+    "strings/0": _of_kind("string"),
+    "sub/2": _given(make_sub(False)),
+    "sub/3": _given(make_sub(False)),
+    "test/1": _given(lambda value, pattern: bool(find_matches(value, pattern))),
+    "test/2": _given(lambda value, pattern, flags: bool(find_matches(value, pattern, flags))),
+    "to_entries/0": _plain(_entries),
+    "tojson/0": _plain(to_json),
+    "tonumber/0": _plain(_number),
+    "tostring/0": _plain(to_string),
+    "trim/0": _plain(lambda value: require_string(value, "trim").strip()),
+    "type/0": _plain(type_name),
+    "unique/0": _plain(
+        lambda value: [
+            group[0]
+            for group in _grouped(
+                sorted(
+                    ((sort_key(each), each) for each in _listed(value, "sorted")),
+                    key=lambda each: each[0],
+                )
+            )
+        ]
+    ),
+    "unique_by/1": _by(lambda keyed: [group[0] for group in _grouped(keyed)]),
+    "until/2": _until,
+    "values/0": _of_kind(*ALL[1:]),
+    "while/2": _while,
+    "with_entries/1": _with_entries,
+}
+"""By the name of a function and the number of its arguments, or by the name of a format."""

@@ -1,0 +1,311 @@
+"""A container as a shell host: its files, environment variables and programs."""
+
+import shlex
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.containers import exec_commands as machines
+from simulation.containers.images.busybox import PROGRAMS_BY_IMAGE
+from simulation.kernel.budget import allow_slice, charge_text
+from simulation.kernel.messages import Text, message, phrase
+from simulation.kube.faults.processes import kill_container
+from simulation.kube.kubelet import recovery, security_context
+from simulation.kube.kubelet.pod_state import effective_spec
+from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH
+from simulation.kube.kubelet.volumes import filesystem
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.container_process import infer_process
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import Output
+from simulation.shell import filters
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.streams import Input, Streams
+from simulation.terminal import node_files, static_pods
+from simulation.terminal.hosts import remote
+from simulation.terminal.hosts.remote import NeedsSession, RemoteHost, run_line
+from simulation.terminal.programs import dns_tools, kill, network
+from simulation.terminal.programs.node.registry import NODE_PROGRAMS
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+SHELLS = ("ash", "bash", "sh")
+NOT_HERE = (
+    *machines.UNKNOWN, "mongosh", "mysql", "netstat", "openssl", "ss", "traceroute",
+)  # fmt: skip
+"""Programs that images have and that are not simulated."""
+ON_NODES: dict[str, Text] = {
+    "crictl": "ssh NODE crictl ps",
+    "ctr": "ssh NODE crictl ps",
+    "journalctl": "ssh NODE journalctl -u kubelet",
+    "kubeadm": phrase("page-buttons"),
+    "systemctl": "ssh NODE systemctl status kubelet",
+}
+"""Programs of a node, and where they are to be had; `chroot` into its files leads to some, too."""
+ACCOUNTS = {
+    "alpine": "root:x:0:0:root:/root:/bin/sh\ndaemon:x:1:1:daemon:/usr/sbin:/bin/false\n"
+    "nobody:x:65534:65534:nobody:/home:/bin/false\n",
+    "debian": "root:x:0:0:root:/root:/bin/bash\ndaemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin\n"
+    "nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
+}
+"""/etc/passwd of an image, as far as people look for it."""
+
+
+class ContainerHost(RemoteHost):
+    """A container with a shell open in it. Writes are buffered here until they are requested."""
+
+    def __init__(
+        self, world: "World", pod: Pod, name: str, mounted: Mapping[str, str] = {}
+    ) -> None:
+        """Enter a container.
+
+        mounted: files of its ServiceAccount.
+        """
+        allow_slice(500)
+        kubelet = world.kubelets.get(pod.spec.node_name)
+        self.pod, self.kubelet = pod, kubelet
+        self.machine = world.machines[kubelet.node]
+        self.run_of_pod = kubelet.pods[pod.metadata.uid]
+        found = self.run_of_pod.container(name)
+        if found is None:
+            raise CommandError(
+                f'error: unable to upgrade connection: container not found ("{name}")'
+            )
+        self.own = found
+        super().__init__(
+            world, filesystem.make_exec_context(world, kubelet, self.run_of_pod, found, True)
+        )
+        self.place = msgspec.structs.replace(
+            self.place,
+            files={**self._made(), **mounted, **self._of_node(), **self.place.files},
+        )
+        self.written: dict[str, str | None] = {}
+        self.ended: tuple[kill.Termination, ...] = ()
+        """Containers whose process was killed from here."""
+        self.root = ""
+        """Which folder is its root since a `chroot`."""
+        self.may_write = False
+        """Whether writes take effect immediately, including for a web server running alongside."""
+        self.asked = 0
+
+    def _made(self) -> dict[str, str]:
+        """Return the files that the kubelet and the image bring."""
+        made = self._of_script() | {
+            path: network.run_network_program(self.world, self.pod, ("cat", path)).stdout
+            for path in ("/etc/hosts", "/etc/resolv.conf", "/etc/hostname")
+        }
+        if self.place.system and "busybox" not in effective_spec(self.run_of_pod, self.own).image:
+            made["/etc/os-release"] = machines.release_of(self.place.system)
+        accounts = ACCOUNTS.get(self.place.system)
+        return made | ({"/etc/passwd": accounts} if accounts else {})
+
+    def _of_script(self) -> dict[str, str]:
+        """Return the files that its own command has made by now, as far as its text tells."""
+        program = infer_process(effective_spec(self.run_of_pod, self.own), self.world.dice)
+        age = self.world.now - self.own.started
+        return {
+            each.path: ""
+            for each in program.files or ()
+            if each.path not in self.own.written
+            and each.since < age
+            and (each.until is None or age < each.until)
+        }
+
+    def _of_node(self) -> dict[str, str]:
+        """Return the files of the node, where one of its folders is mounted."""
+        node, found = self.kubelet.node, dict[str, str]()
+        there = filesystem.list_mounts(self.world, self.kubelet, self.run_of_pod, self.own)
+        there = [each for each in there if each.files is self.machine.written]
+        known = node_files.files_of(self.world, node) if there else {}
+        for mount in there:
+            found |= msgspec.structs.replace(mount, files={}, given=known).seen()
+        self.of_node = there
+        self.kept = tuple(each for mount in there for each in node_files.mounted_paths(mount))
+        return found
+
+    def _on_node(self, path: str) -> str:
+        """Return the node's path for a file in a mounted node directory, or "" for any other file."""
+        mount = next((e for e in self.of_node if f"{path}/".startswith(f"{e.path}/")), None)
+        return f"{mount.below}{path.removeprefix(mount.path)}" if mount is not None else ""
+
+    def act(self) -> None:
+        """Make sure that something may change."""
+        if not self.may_write:
+            raise NeedsSession
+
+    def program(self, words: tuple[str, ...], stdin: Input) -> Output:
+        """Return what a program prints; raise CommandError if there is none."""
+        name = words[0].rpartition("/")[2]
+        if name in network.NETWORK_PROGRAMS and not self._lacks(name):
+            self.asked += 1
+            if self.may_write:
+                self.keep()
+            with self.world.sessions.repeats.counted(self.asked - 1):
+                output = network.run_network_program(self.world, self.pod, words)
+            written = {self.whole(path): text for path, text in output.written.items()}
+            return self.changed(msgspec.structs.replace(output, written=written))
+        if name == "tail" and {"-f", "-F", "--follow"} & set(words):
+            raise not_simulated_error(
+                phrase("in-container", command="tail -f"), "kubectl logs -f POD"
+            )
+        if name in filters.NAMES:
+            return self.filtered((name, *words[1:]), stdin)
+        if name in kill.NAMES:
+            output, ended = kill.send_signal(
+                self.run_of_pod, self.own, (name, *words[1:]), self.world.dice
+            )
+            self.ended += ended
+            return output
+        if name in ("id", "whoami"):
+            return self._identity(list(words))
+        said = machines.run(self.place, (name, *words[1:]))
+        if said is None and self.root and name in NODE_PROGRAMS:
+            return NODE_PROGRAMS[name](self, [name, *words[1:]])
+        if said is None:
+            raise self._missing(words[0])
+        return self.changed(Output(said.stdout, said.stderr, said.exit_code, written=said.written))
+
+    def _lacks(self, name: str) -> bool:
+        """Tell whether a small image has no program for names beside nslookup."""
+        image = effective_spec(self.run_of_pod, self.own).image.partition(":")[0]
+        return name in dns_tools.PROGRAMS and name not in PROGRAMS_BY_IMAGE.get(
+            image, dns_tools.PROGRAMS
+        )
+
+    def _identity(self, words: list[str]) -> Output:
+        """Return whom its processes run as: `id`, `id -u`, `whoami`."""
+        told = security_context.format_id_output(
+            self.pod, effective_spec(self.run_of_pod, self.own)
+        )
+        number = told.removeprefix("uid=").partition(" ")[0].partition("(")[0]
+        if words[0].endswith("whoami"):
+            unknown = Output("", f"whoami: unknown uid {number}\n", 1)
+            return Output("root\n") if number == "0" else unknown
+        group = told.partition(" gid=")[2].partition(" ")[0].partition("(")[0]
+        chosen = {"-u": number, "-g": group}.get(words[1] if len(words) > 1 else "", told)
+        return Output(f"{chosen}\n")
+
+    def _missing(self, name: str) -> CommandError:
+        if name.rpartition("/")[2] in ON_NODES:
+            return not_simulated_error(name, ON_NODES[name.rpartition("/")[2]])
+        if name.rpartition("/")[2] in NOT_HERE:
+            return not_simulated_error(f"kubectl exec -- {name}", network.SUPPORTED_COMMANDS)
+        return CommandError(f"sh: {name}: not found", 127)
+
+    def put(self, path: str, text: str | None) -> str:
+        """Write or remove a file; return what a shell says if that cannot be done."""
+        real = f"{self.root}{path}"
+        trouble = filesystem.check_write(
+            self.world, self.kubelet, self.run_of_pod, self.own, real, text
+        )
+        if real.startswith(self.kept) and not self._on_node(real).startswith(f"{STATIC_POD_PATH}/"):
+            trouble = message("node-file-read-only", shell="sh", path=path) + "\n"
+        charge_text(text or "", 50 + len(self.place.files) // 4)
+        if not trouble:
+            self.written[real] = text
+            known = {**self.place.files, path: text}
+            kept = {name: held for name, held in known.items() if held is not None}
+            self.place = msgspec.structs.replace(self.place, files=kept)
+        return trouble
+
+    def keep(self) -> None:
+        """Let what was written stay in the container, or in the volume that is mounted there."""
+        written, self.written = self.written, {}
+        if written:
+            self._lay_manifests(written)
+            filesystem.write_files(self.world, self.kubelet, self.run_of_pod, self.own, written)
+            recovery.on_files_written(self.world, self.kubelet, self.run_of_pod, self.own, written)
+        ended, self.ended = self.ended, ()
+        for each in ended:
+            kill_container(self.world, self.run_of_pod.key, each.name, each.code)
+
+    def _lay_manifests(self, written: Mapping[str, str | None]) -> None:
+        """Let the node's kubelet follow what was written into its folder of static pods."""
+        for path, text in written.items():
+            there = self._on_node(path)
+            if there.startswith(f"{STATIC_POD_PATH}/"):
+                static_pods.write_manifest(self.world, self.kubelet.node, there, text)
+
+    def rooted(self, path: str) -> bool:
+        """Take a folder for the root of all files; tell whether there is one."""
+        whole = self.whole(path).rstrip("/")
+        inner = {
+            name.removeprefix(whole): text
+            for name, text in self.place.files.items()
+            if name.startswith(f"{whole}/")
+        }
+        if inner and whole:
+            self.root += whole
+            self.place = msgspec.structs.replace(
+                self.place, files=inner, workdir="/", system="debian"
+            )
+        return bool(inner)
+
+
+def _chroot(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Go into another root folder, for one command or for all that follow."""
+    host = shell.host
+    assert isinstance(host, ContainerHost)
+    outer, root = host.place, host.root
+    if not words or not host.rooted(words[0]):
+        why = "No such file or directory"
+        text = f"can't change root directory to '{words[0]}': {why}" if words else "missing operand"
+        streams.err.write(f"chroot: {text}\n")
+        return 1
+    shell.set("PWD", "/")
+    command = [words[1].rpartition("/")[2], *words[2:]] if len(words) > 1 else ["sh"]
+    if command[0] in SHELLS and len(command) == 1:
+        return 0
+    status = shell.call(command, streams)
+    entered = host.root.removeprefix(root)
+    beside = {
+        path: text for path, text in outer.files.items() if not path.startswith(f"{entered}/")
+    }
+    inner = {f"{entered}{path}": text for path, text in host.place.files.items()}
+    host.place, host.root = msgspec.structs.replace(outer, files={**beside, **inner}), root
+    shell.set("PWD", outer.workdir)
+    return status
+
+
+CONTAINER_BUILTINS = {**remote.REMOTE_BUILTINS, "chroot": _chroot}
+"""What a shell in a container does by itself."""
+
+
+def exec_in_container(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
+    """Run a command in a container. The output waits if the command writes and `may_write` is false."""
+    try:
+        return _ran(entered, words, may_write)
+    except NeedsSession:
+        return Output(waits=True)
+
+
+def _ran(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
+    program = words[0].rpartition("/")[2]
+    entered.may_write = may_write
+    if program in SHELLS and not entered.place.has(program):
+        raise CommandError(_no_such_program(entered.pod, words[0]))
+    if program in SHELLS or program in CONTAINER_BUILTINS:
+        output = run_line(entered, shlex.join((program, *words[1:])), CONTAINER_BUILTINS)
+    else:
+        try:
+            output = entered.program(words, Input())
+        except CommandError as problem:
+            if problem.exit_code != machines.NOT_FOUND:
+                raise
+            raise CommandError(_no_such_program(entered.pod, words[0])) from None
+    if (entered.written or entered.ended) and not may_write:
+        return Output(waits=True)
+    entered.keep()
+    return output
+
+
+def _no_such_program(pod: Pod, name: str) -> str:
+    identity = pod.metadata.uid.replace("-", "") * 2
+    return (
+        "error: Internal error occurred: error executing command in container: failed to exec in "
+        f'container: failed to start exec "{identity}": OCI runtime exec failed: exec failed: unable '
+        f'to start container process: exec: "{name}": executable file not found in $PATH: unknown'
+    )

@@ -1,0 +1,224 @@
+"""A node as a shell host: its files, services and containers."""
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.containers import exec_commands as machines
+from simulation.kernel.messages import Text, message, phrase
+from simulation.kernel.reasons import Refused
+from simulation.kube.faults import power
+from simulation.kube.kubelet.pid_namespace import node_processes
+from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH
+from simulation.kube.kubelet.volumes import filesystem, setup_retry
+from simulation.kube.reasons import REASONS
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import Output
+from simulation.machines.machine import CONTROL_PLANE, OFF, Machine, resource_usage
+from simulation.shell import filters
+from simulation.shell.coreutils.exec_context import ExecContext
+from simulation.shell.interpreter import Interpreter
+from simulation.shell.streams import Input, Streams
+from simulation.terminal import node_files, static_pods
+from simulation.terminal.hosts.remote import REMOTE_BUILTINS, NeedsSession, RemoteHost
+from simulation.terminal.hosts.workstation import ProgramRunner
+from simulation.terminal.programs import network
+from simulation.terminal.programs.node.registry import NODE_PROGRAMS
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+OF_CLUSTER = ("etcdctl", "k", "kubectl")
+"""Programs that ask the cluster's own servers."""
+ENDING = ("halt", "poweroff", "reboot", "shutdown")
+LOCALHOST = "The connection to the server localhost:8080 was refused - did you specify the right host or port?"
+NOT_HERE: dict[str, Text] = {
+    "ctr": "crictl",
+    "docker": "crictl",
+    "kubeadm": phrase("page-buttons"),
+    "nerdctl": "crictl",
+    "top": phrase("either", first="free", second="kubectl top node"),
+    "iptables": "kubectl get endpointslices",
+    "netstat": "crictl ps",
+    "ss": "crictl ps",
+    "su": phrase("already-root"),
+    "uptime": "systemctl status",
+    **dict.fromkeys(
+        ("vi", "vim", "nano"), phrase("either", first="sed -i", second="cat > FILE <<END")
+    ),
+}
+"""Programs of a node that are not simulated, and what comes near."""
+
+
+class NodeHost(RemoteHost):
+    """A node that the learner has logged in to."""
+
+    where = "on-node"
+
+    def __init__(
+        self, world: "World", machine: Machine, answer: ProgramRunner, given: str | None
+    ) -> None:
+        """Log in; given: what came through a pipe, None while nothing may change."""
+        self.machine, self.answer, self.given, self.asked = machine, answer, given, 0
+        own = node_files.files_of(world, machine.name)
+        self.own = frozenset(own)
+        """Files that the node's own programs keep, by their paths."""
+        super().__init__(world, _place(world, machine, own))
+
+    def act(self) -> None:
+        """Make sure that something may change."""
+        if self.given is None:
+            raise NeedsSession
+
+    def program(self, words: tuple[str, ...], stdin: Input) -> Output:
+        """Return what a program prints; raise CommandError if there is none."""
+        name = words[0].rpartition("/")[2]
+        words = (name, *words[1:])
+        if name in NODE_PROGRAMS:
+            return NODE_PROGRAMS[name](self, list(words))
+        if name in OF_CLUSTER:
+            return self._asks_cluster(words)
+        if name in network.NETWORK_PROGRAMS:
+            return self._asks_network(words)
+        if name in ENDING:
+            return self._ends(words)
+        if name in filters.NAMES:
+            if not stdin.text and not any(self.read(word) is not None for word in words[1:]):
+                # It reads what came through a pipe, and only a session has that.
+                self.act()
+            return self.filtered(words, stdin)
+        return self._small(words)
+
+    def _ends(self, words: tuple[str, ...]) -> Output:
+        """Shut the machine down, and start it again if that is asked for."""
+        world, name = self.world, self.machine.name
+        if any((word.startswith("+") and word != "+0") or ":" in word for word in words[1:]):
+            raise not_simulated_error(
+                phrase("scheduled-shutdown", command=words[0]), f"{words[0]} now"
+            )
+        self.act()
+        power.shut_down(world, name)
+        if words[0] == "reboot" or "-r" in words or "--reboot" in words:
+            if self.machine.power != OFF:
+                raise not_simulated_error(phrase("graceful-reboot"), phrase("power-on-later"))
+            power.power_on(world, name)
+        return Output()
+
+    def _small(self, words: tuple[str, ...]) -> Output:
+        said = machines.run(self.place, words)
+        if said is None and words[0] in (*NOT_HERE, *machines.UNKNOWN):
+            known = "systemctl, journalctl, crictl, df, ps"
+            raise not_simulated_error(words[0], NOT_HERE.get(words[0], known))
+        if said is None:
+            raise CommandError(f"bash: {words[0]}: command not found", machines.NOT_FOUND)
+        return self.changed(Output(said.stdout, said.stderr, said.exit_code, written=said.written))
+
+    def _asks_cluster(self, words: tuple[str, ...]) -> Output:
+        if self.machine.role != CONTROL_PLANE:
+            # A worker has no kubeconfig of an administrator.
+            return Output("", f"{LOCALHOST}\n", 1)
+        self.asked += 1
+        output = self.answer(self.world, without_kubeconfig(list(words)), self.asked)
+        if output.waits or output.written:
+            # A line that consists of only this command is delegated to a separate session.
+            self.act()
+            verb = " ".join(words[:2])
+            raise not_simulated_error(
+                phrase("in-longer-line", command=phrase(self.where, command=verb)),
+                phrase("own-line", command=verb),
+            )
+        return output
+
+    def _asks_network(self, words: tuple[str, ...]) -> Output:
+        """Ask as a pod in the machine's own network does."""
+        pods = (run.pod for run in self.world.kubelets.get(self.machine.name).pods.values())
+        pod = next((each for each in pods if each.spec.host_network), None)
+        if pod is None:
+            raise not_simulated_error(
+                phrase(self.where, command=words[0]), phrase("in-pod", command=words[0])
+            )
+        return network.run_network_program(self.world, pod, words)
+
+    def refusal(self, path: str) -> str:
+        """Return what a shell says of a file that stays as it is; empty if it may change."""
+        if path not in self.own or path.startswith(f"{STATIC_POD_PATH}/"):
+            return ""
+        return message("node-file-read-only", shell="bash", path=path) + "\n"
+
+    def put(self, path: str, text: str | None) -> str:
+        """Write or remove a file; return what a shell says if that cannot be done."""
+        world, name = self.world, self.machine.name
+        refused = self.refusal(path)
+        if refused:
+            return refused
+        self.act()
+        if filesystem.exceeds_write_limit(world, text):
+            return f"bash: {path}: No space left on device\n"
+        if path.startswith(f"{STATIC_POD_PATH}/"):
+            static_pods.write_manifest(world, name, path, text)
+        elif text is None:
+            self.machine.written.pop(path, None)
+        else:
+            self.machine.written[path] = text
+        setup_retry.schedule_setup_retries(world, world.kubelets.get(name))
+        known = {**self.place.files, path: text}
+        kept = {each: held_text for each, held_text in known.items() if held_text is not None}
+        self.place = msgspec.structs.replace(self.place, files=kept)
+        return ""
+
+    def stdin(self) -> str:
+        """Return what came through a pipe."""
+        return self.given or ""
+
+    def explained(self, refused: Refused) -> str:
+        """Return why something could not be done to the machine."""
+        reason = refused.reason
+        return REASONS.get(reason.key, reason.key).format_map(reason.params)
+
+
+def without_kubeconfig(words: list[str]) -> list[str]:
+    """Return kubectl's words without the admin kubeconfig, which is the default on these nodes."""
+    kept = list(words)
+    while "--kubeconfig" in kept:
+        place = kept.index("--kubeconfig")
+        del kept[place : place + 2]
+    return [word for word in kept if not word.startswith("--kubeconfig=")]
+
+
+def _sudo(shell: Interpreter, words: list[str], streams: Streams) -> int:
+    """Run a command as root, which everybody is here already."""
+    rest = list(words)
+    while rest and rest[0].startswith("-"):
+        option = rest.pop(0)
+        if option in ("-u", "--user", "-g") and rest:
+            rest.pop(0)
+    return shell.call(rest, streams) if rest else 0
+
+
+NODE_BUILTINS = {**REMOTE_BUILTINS, "sudo": _sudo}
+"""What a shell on a node does by itself."""
+
+
+def _place(world: "World", machine: Machine, own: Mapping[str, str]) -> ExecContext:
+    known = {
+        **filesystem.system_files(world, machine.name),
+        **own,
+        **machine.written,
+    }
+    started = world.calendar.date_of(machine.since)
+    return ExecContext(
+        hostname=machine.name,
+        system="debian",
+        files=known,
+        env=("HOME=/root", "USER=root", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"),
+        workdir="/root",
+        processes=node_processes(machine, world.kubelets.get(machine.name)),
+        ip=machine.address,
+        cpu=machine.cpu,
+        memory=machine.memory,
+        used=resource_usage(machine, {}).memory,
+        since=f"{started:%b %e %H:%M}",
+        date=world.calendar.date_of(world.now).strftime("%a %b %e %H:%M:%S UTC %Y"),
+    )

@@ -1,0 +1,70 @@
+"""`ssh NODE`: opens a shell or runs one command on a node."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kernel.messages import message
+from simulation.kernel.reasons import Refused
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import Output
+from simulation.machines.machine import OFF, ON, SERVER, VIRTUAL, Machine
+from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost
+from simulation.terminal.hosts.remote import NeedsSession, run_line
+from simulation.terminal.hosts.workstation import ProgramRunner
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+WITH_VALUE = "BbcDEeFIiJLlmOopQRSWw"
+"""Letters of options that take a value."""
+USAGE = "usage: ssh [-options] destination [command [argument ...]]"
+FAILED = 255
+"""Every failure of ssh itself; else the status is that of the command."""
+
+
+def parse_ssh_args(words: list[str]) -> tuple[str, tuple[str, ...]]:
+    """Return the host and the remote command; raise CommandError if there is no host."""
+    rest = list(words[1:])
+    while rest and rest[0].startswith("-") and rest[0] != "--":
+        option = rest.pop(0)
+        if len(option) == 2 and option[1] in WITH_VALUE and rest:
+            rest.pop(0)
+    rest = rest[1:] if rest[:1] == ["--"] else rest
+    if not rest:
+        raise CommandError(USAGE, FAILED)
+    return rest[0].rpartition("@")[2], tuple(rest[1:])
+
+
+def resolve_host(world: "World", host: str) -> Machine:
+    """Return the machine that a host name refers to; raise CommandError if it is unreachable."""
+    known = (each for each in world.machines.values() if host in (each.name, each.address))
+    found = next(known, None)
+    if found is None:
+        text = f"ssh: Could not resolve hostname {host}: Name or service not known"
+        raise CommandError(text, FAILED)
+    if found.role in (SERVER, VIRTUAL):
+        raise not_simulated_error(f"ssh {host}", "docker -c SERVER ps")
+    if found.power != ON:
+        why = "No route to host" if found.power == OFF else "Connection refused"
+        raise CommandError(f"ssh: connect to host {host} port 22: {why}", FAILED)
+    return found
+
+
+def ssh(
+    world: "World", words: list[str], answer: ProgramRunner, given: str | None = None
+) -> Output:
+    """Run a line on a machine. The output waits if the line changes something and isn't yet allowed to.
+
+    answer: runs programs that the machine doesn't implement, such as kubectl. given: standard input, or None
+    while changes aren't allowed.
+    """
+    host, command = parse_ssh_args(words)
+    node = NodeHost(world, resolve_host(world, host), answer, given)
+    if not command:
+        raise CommandError(message("ssh-needs-own-line"), FAILED)
+    try:
+        return run_line(node, " ".join(command), NODE_BUILTINS)
+    except NeedsSession:
+        return Output(waits=True)
+    except Refused as refused:
+        raise CommandError(node.explained(refused), 1) from None

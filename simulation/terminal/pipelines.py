@@ -1,0 +1,179 @@
+"""Splits a typed line into words and pipeline stages.
+
+Nothing is executed here. A line that needs the shell's parser stays whole, as the argument of `bash -c`.
+"""
+
+import shlex
+from collections.abc import Sequence
+
+from simulation.kernel.messages import message, phrase
+from simulation.kubectl.cli.parser import not_simulated_error, parse
+from simulation.kubectl.cmd.read_verbs import READ_HANDLERS, needs_session
+from simulation.kubectl.errors import CommandError, NotSimulatedError
+from simulation.kubectl.limits import (
+    ARGV_WORDS_MAX,
+    LINE_CHARACTERS_MAX,
+    PIPES_MAX,
+    SCRIPT_CHARACTERS_MAX,
+)
+from simulation.shell import command_line, filters, parser
+from simulation.shell.builtins.registry import BUILTINS
+from simulation.terminal.alternatives import ALTERNATIVES
+from simulation.terminal.hosts import workstation
+
+KUBECTL_NAMES = ("kubectl", "k")
+"""What kubectl is called here."""
+
+ENDLESS = ("events", "get", "logs")
+"""Verbs that print as long as one lets them: behind them a filter works line by line."""
+
+
+def split_line(line: str) -> list[str]:
+    """Return the words of a line; raise CommandError where a shell would.
+
+    A line that needs the shell becomes a single word after `bash -c`.
+    """
+    if len(line) > (SCRIPT_CHARACTERS_MAX if "\n" in line.strip() else LINE_CHARACTERS_MAX):
+        raise CommandError(message("line-too-long"), 1)
+    if command_line.needs_shell(line):
+        parser.parse_script(line)
+        return [*command_line.BASH_C, line]
+    scanner = shlex.shlex(line, posix=True, punctuation_chars="|;&<>")
+    scanner.whitespace_split = True
+    scanner.commenters = "#"
+    try:
+        words = list(scanner)
+    except ValueError:
+        quote = "'" if line.count("'") % 2 else '"'
+        raise CommandError(
+            f"bash: unexpected EOF while looking for matching `{quote}'", 2
+        ) from None
+    if len(words) > ARGV_WORDS_MAX:
+        raise CommandError(message("too-many-arguments"), 1)
+    return words if _stands_alone(words) else [*command_line.BASH_C, line]
+
+
+def to_argv(given: str | list[str] | tuple[str, ...]) -> list[str]:
+    """Return the words of a line or an argv; raise CommandError if there are too many."""
+    if isinstance(given, str):
+        return split_line(given)
+    is_script = tuple(given[:2]) == command_line.BASH_C
+    if sum(map(len, given)) > (SCRIPT_CHARACTERS_MAX if is_script else LINE_CHARACTERS_MAX):
+        raise CommandError(message("line-too-long"), 1)
+    if len(given) > ARGV_WORDS_MAX:
+        raise CommandError(message("too-many-arguments"), 1)
+    return list(given)
+
+
+def _stands_alone(words: list[str]) -> bool:
+    """Tell whether a line is one command with filters behind it, or one that reads from a pipe."""
+    if "|" not in words:
+        return True
+    try:
+        parts = split_pipeline(words)
+        if any(part[0] in BUILTINS or part[0] in workstation.NON_FILTERS for part in parts[1:]):
+            return False
+        place = stdin_reader_index(parts)
+        check_upstream(parts[:place])
+        call = parse(tuple(parts[place])) if parts[place][0] in KUBECTL_NAMES else None
+    except NotSimulatedError:
+        return False
+    except CommandError:
+        return True
+    takes_time = call is not None and needs_session(call) and call.verb not in ENDLESS
+    known = filters.LINE_FILTERS if takes_time else filters.NAMES
+    return all(part[0] in known for part in parts[place + 1 :])
+
+
+def split_background(words: Sequence[str]) -> tuple[tuple[str, ...], bool]:
+    """Return the words without a trailing &, and whether there was one."""
+    is_behind = len(words) > 1 and words[-1] == "&"
+    return tuple(words[:-1] if is_behind else words), is_behind
+
+
+def split_pipeline(words: list[str]) -> list[list[str]]:
+    """Return the stages of a pipeline; raise CommandError for unsupported syntax."""
+    parts: list[list[str]] = [[]]
+    if words[-1:] == ["&"] and {"port-forward", "proxy"} & set(words):
+        # It leaves the prompt free anyway.
+        words = words[:-1]
+    for word in words:
+        if word == "|":
+            parts.append([])
+        elif word in ("||", "&&", ";", "&", ">", ">>", "<", "<<", "|&"):
+            raise CommandError(f"bash: syntax error near unexpected token `{word}'", 2)
+        else:
+            parts[-1].append(word)
+    if len(parts) > PIPES_MAX:
+        raise CommandError(message("too-many-pipes"))
+    if any(not part for part in parts) and len(parts) > 1:
+        raise CommandError("bash: syntax error near unexpected token `|'", 2)
+    return parts
+
+
+def stdin_reader_index(parts: list[list[str]]) -> int:
+    """Return the index of the kubectl stage that reads the pipe with `-f -`, or 0 if there is none."""
+    for place in range(len(parts) - 1, 0, -1):
+        if parts[place][0] in KUBECTL_NAMES:
+            call = parse(tuple(parts[place]))
+            if "-" in (*call.every("filename"), call.flag("patch-file")):
+                return place
+            raise not_simulated_error(
+                phrase("without", command=f"| kubectl {call.verb}", option="-f -"),
+                phrase("own-line", command=f"kubectl {call.verb}"),
+            )
+    return 0
+
+
+def check_upstream(parts: list[list[str]]) -> None:
+    """Raise CommandError if a stage that feeds kubectl is neither a read nor a dry run."""
+    for place, part in enumerate(parts):
+        if part[0] not in KUBECTL_NAMES:
+            _refuse_program(place, part)
+            continue
+        call = parse(tuple(part))
+        if call.verb in READ_HANDLERS and needs_session(call):
+            raise not_simulated_error(
+                phrase("piped-to-kubectl", command=f"kubectl {call.verb} -w"),
+                phrase("without", command=f"kubectl {call.verb}", option="-w"),
+            )
+        if needs_session(call) and not call.dry_run:
+            instead = phrase(
+                "either",
+                first=phrase("own-line", command=f"kubectl {call.verb}"),
+                second="--dry-run=client -o yaml",
+            )
+            raise not_simulated_error(
+                phrase("piped-to-kubectl", command=f"kubectl {call.verb}"), instead
+            )
+
+
+def _refuse_program(place: int, part: list[str]) -> None:
+    """Raise CommandError about a command before a pipe into kubectl that is real and not here."""
+    name = part[0]
+    if name == "cat":
+        return
+    if place:
+        filters.run_filter(part, "")
+    elif name == "watch":
+        raise not_simulated_error(phrase("piped-to-kubectl", command="watch"), "kubectl get")
+    elif name in ALTERNATIVES:
+        raise not_simulated_error(name, ALTERNATIVES[name])
+
+
+def is_session(given: str | list[str] | tuple[str, ...]) -> bool:
+    """Return whether a line changes something or takes lab time."""
+    try:
+        words = to_argv(given)
+        if tuple(words[:2]) == command_line.BASH_C:
+            return False
+        parts = split_pipeline(words)
+        first = parts[0]
+        if first[:1] == ["watch"] or stdin_reader_index(parts):
+            return True
+        if not first or first[0] not in KUBECTL_NAMES:
+            return False
+        call = parse(tuple(first))
+    except CommandError:
+        return False
+    return needs_session(call)

@@ -1,0 +1,152 @@
+"""Connectivity tools in a container: `nc -z`, `ping`, `telnet` and `ip`."""
+
+import re
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from simulation.kube.network.hops import (
+    EMPTY_REPLY,
+    NO_RESPONSE,
+    NO_TLS,
+    REFUSED,
+    UNRESOLVED_HOST,
+    Request,
+    Trace,
+)
+from simulation.kube.network.proxy_cache import get_service_map
+from simulation.kube.network.trace import trace_from_pod
+from simulation.kube.objects.field_errors import PORT_MAX
+from simulation.kube.objects.pod import Pod
+from simulation.kubectl.cli.integers import is_unsigned_int
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.limits import PINGS_MAX
+from simulation.kubectl.printers.output import Output
+from simulation.machines.machine import process_pod_ip
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+DISCARD = 9
+"""A port at which nobody listens: who refuses there is alive."""
+ANSWERED = (EMPTY_REPLY, NO_TLS)
+"""What goes wrong after a connection was made."""
+
+
+def actual_pod_ip(world: "World", pod: Pod) -> str:
+    """Return a pod's real IP address, as its processes see it."""
+    return process_pod_ip(world.machines[pod.spec.node_name], pod.metadata.uid)
+
+
+def _tried(world: "World", pod: Pod, host: str, port: int) -> Trace:
+    return trace_from_pod(world, pod, Request(host, port=port))
+
+
+def _no_port(program: str, port: str) -> Output | None:
+    """Return what BusyBox says of a number that is no port (bb_lookup_port), None if it is one."""
+    if is_unsigned_int(port) and int(port) <= PORT_MAX:
+        return None
+    return Output("", f"{program}: bad port '{port}'\n", 1)
+
+
+def nc(world: "World", pod: Pod, words: list[str]) -> Output:
+    """Try whether somebody listens, as BusyBox does it: nc -zv HOST PORT."""
+    flags = "".join(word[1:] for word in words[1:] if word.startswith("-"))
+    plain = [word for word in words[1:] if not word.startswith("-")]
+    if "w" in flags and len(plain) > 2:
+        # What follows -w is how long it waits.
+        plain = plain[1:] if plain[0].isdecimal() else plain
+    if "z" not in flags or len(plain) != 2 or not plain[1].isdecimal():
+        raise not_simulated_error(" ".join(words), "nc -zv HOST PORT")
+    host, port = plain
+    if refused := _no_port("nc", port):
+        return refused
+    done = _tried(world, pod, host, int(port))
+    if done.trouble == UNRESOLVED_HOST and not done.code:
+        return Output("", f"nc: bad address '{host}'\n", 1, took_ms=done.duration_ms)
+    where = f"{host} ({done.address or host}:{port})"
+    if done.code or done.trouble in ANSWERED:
+        return Output("", f"{where} open\n" if "v" in flags else "", 0, took_ms=done.duration_ms)
+    return Output("", f"nc: {where}: {_why(done)}\n", 1, took_ms=done.duration_ms)
+
+
+def _why(done: Trace) -> str:
+    return "Connection refused" if done.trouble == REFUSED else "Connection timed out"
+
+
+def telnet(world: "World", pod: Pod, words: list[str]) -> Output:
+    """Open a connection and end it, since nobody types into it."""
+    plain = [word for word in words[1:] if not word.startswith("-")]
+    host, port = (*plain, "23")[:2] if plain else ("", "")
+    if not port.isdecimal():
+        raise not_simulated_error(" ".join(words), "telnet HOST PORT")
+    if refused := _no_port("telnet", port):
+        return refused
+    done = _tried(world, pod, host, int(port))
+    if done.trouble == UNRESOLVED_HOST and not done.code:
+        return Output("", f"telnet: bad address '{host}'\n", 1, took_ms=done.duration_ms)
+    if done.code or done.trouble in ANSWERED:
+        return Output(f"Connected to {host}\nConnection closed by foreign host\n", "", 1)
+    text = f"telnet: can't connect to remote host ({done.address or host}): {_why(done)}\n"
+    return Output("", text, 1, took_ms=done.duration_ms)
+
+
+def ping(world: "World", pod: Pod, words: list[str]) -> Output:
+    """Ask whether an address is alive; that of a Service answers only on its ports."""
+    count = re.search(r" -c ?([0-9]{1,9})\b", " ".join(words))
+    plain = re.sub(r" -[cwWis] ?[0-9.]+", "", " ".join(words)).split()[1:]
+    names = [each for each in plain if not each.startswith("-")]
+    if count is None or len(names) != 1:
+        raise not_simulated_error(" ".join(words), "ping -c 3 HOST")
+    host, sent = names[0], min(int(count[1]), PINGS_MAX)
+    done = _tried(world, pod, host, DISCARD)
+    if done.trouble == UNRESOLVED_HOST and not done.code:
+        return Output("", f"ping: bad address '{host}'\n", 1, took_ms=done.duration_ms)
+    address = done.address or host
+    is_service = get_service_map(world, pod.spec.node_name).at(address) is not None
+    is_alive = not is_service and done.trouble != NO_RESPONSE
+    lines = [f"PING {host} ({address}): 56 data bytes"]
+    if is_alive:
+        lines += [f"64 bytes from {address}: seq={n} ttl=62 time=0.5 ms" for n in range(sent)]
+    received, lost = (sent, 0) if is_alive else (0, 100)
+    lines += [
+        f"\n--- {host} ping statistics ---",
+        f"{sent} packets transmitted, {received} packets received, {lost}% packet loss",
+    ]
+    if is_alive:
+        lines.append("round-trip min/avg/max = 0.5/0.5/0.5 ms")
+    return Output("\n".join(lines) + "\n", "", int(not is_alive))
+
+
+def ip(world: "World", pod: Pod, words: list[str]) -> Output:
+    """Show the address of a pod and its way out: `ip addr`, `ip route`."""
+    asked = next((word for word in words[1:] if not word.startswith("-")), "")
+    address = actual_pod_ip(world, pod)
+    if pod.spec.host_network or not asked or not address:
+        raise not_simulated_error(" ".join(words), "ip addr, ip route")
+    network = address.rpartition(".")[0]
+    if "route".startswith(asked):
+        way = f"{network}.0/24 dev eth0 scope link  src {address} "
+        return Output(f"default via {network}.1 dev eth0 \n{way}\n")
+    if not "address".startswith(asked):
+        raise not_simulated_error(" ".join(words), "ip addr, ip route")
+    hardware = ":".join(f"{int(part):02x}" for part in address.split("."))
+    lasts = "       valid_lft forever preferred_lft forever\n"
+    loopback = (
+        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN qlen 1000\n"
+        "    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
+        f"    inet 127.0.0.1/8 scope host lo\n{lasts}"
+    )
+    return Output(
+        ("" if "eth0" in words else loopback)
+        + "2: eth0@if3: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP \n"
+        f"    link/ether 0a:58:{hardware} brd ff:ff:ff:ff:ff:ff\n"
+        f"    inet {address}/24 brd {network}.255 scope global eth0\n{lasts}"
+    )
+
+
+PROGRAMS: dict[str, Callable[["World", Pod, list[str]], Output]] = {
+    "ip": ip,
+    "nc": nc,
+    "ping": ping,
+    "telnet": telnet,
+}

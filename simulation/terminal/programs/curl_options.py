@@ -1,0 +1,177 @@
+"""curl option parser."""
+
+import base64
+
+from simulation.kernel.records import Record
+from simulation.kernel.units import SECOND, Duration
+from simulation.kubectl.errors import CommandError
+
+LONG = {
+    "cacert": "cacert",
+    "connect-timeout": "m",
+    "cookie": "b",
+    "data": "d",
+    "data-raw": "d",
+    "fail": "f",
+    "head": "I",
+    "header": "H",
+    "include": "i",
+    "insecure": "k",
+    "location": "L",
+    "max-time": "m",
+    "output": "o",
+    "request": "X",
+    "show-error": "S",
+    "silent": "s",
+    "url": "url",
+    "user": "u",
+    "user-agent": "A",
+    "verbose": "v",
+    "write-out": "w",
+}
+"""Long options by the short ones that mean the same here."""
+
+WITH_VALUE = ("H", "b", "d", "m", "o", "u", "w", "X", "A", "cacert", "url")
+PLAIN = ("I", "L", "O", "S", "f", "i", "k", "s", "v")
+WITHOUT_EFFECT = (
+    *"46Ngq#0",
+    *("compressed", "globoff", "http1.0", "http1.1", "http2", "ipv4", "no-buffer"),
+)
+WITHOUT_EFFECT_VALUE = ("max-redirs", "retry", "retry-delay", "retry-max-time", "resolve")
+"""What changes nothing in a lab: where a name leads is the same for everybody."""
+
+ALL = (*WITH_VALUE, *PLAIN, *WITHOUT_EFFECT, *WITHOUT_EFFECT_VALUE)
+
+
+class CurlOptions(Record):
+    """A parsed curl command line."""
+
+    url: str = ""
+    host_header: str = ""
+    closes: bool = False
+    """Each request opens a new connection."""
+    is_verbose: bool = False
+    head_only: bool = False
+    with_head: bool = False
+    is_silent: bool = False
+    headers: dict[str, str] = {}
+    """By names in small letters."""
+    follows: bool = False
+    """Redirects are followed."""
+    trusts: bool = False
+    """Any certificate will do."""
+    authority: str = ""
+    """A file with certificates that are trusted."""
+    hides_body: bool = False
+    fails: bool = False
+    """An answer of 400 or more is an error, and is not printed."""
+    written: str = ""
+    """What is printed after each answer."""
+    wait_max: Duration = 0
+    saved: str = ""
+    """The file that the answer is written to."""
+    method: str = "GET"
+
+
+def parse_curl_options(words: list[str]) -> CurlOptions:
+    """Parse curl's arguments; raise CommandError for an unknown option."""
+    given: dict[str, list[str]] = {}
+    waiting = list(words)
+    while waiting:
+        word = waiting.pop(0)
+        if word.startswith("--") and word != "--":
+            _take(given, LONG.get(word[2:], word[2:]), "", waiting, word)
+        elif word.startswith("-") and word != "-":
+            _cluster(given, word, waiting)
+        else:
+            given.setdefault("url", []).append(word)
+    return _understood(given)
+
+
+def curl_output_path(words: list[str]) -> str:
+    """Return the file that curl saves the response to, or "" if it prints it."""
+    name = parse_curl_options(words[1:]).saved
+    return "" if name == "-" else name
+
+
+def _cluster(given: dict[str, list[str]], word: str, waiting: list[str]) -> None:
+    """Read short options that are written together, as in -sSo FILE."""
+    rest = word[1:]
+    while rest:
+        sign, rest = rest[0], rest[1:]
+        if _take(given, sign, rest, waiting, word):
+            return
+
+
+def _take(given: dict[str, list[str]], name: str, rest: str, waiting: list[str], word: str) -> bool:
+    """Note one option; tell whether it has used up the rest of its word as a value."""
+    if name not in ALL:
+        raise CommandError(
+            f"curl: option {word}: is unknown\ncurl: try 'curl --help' for more information", 2
+        )
+    if name not in (*WITH_VALUE, *WITHOUT_EFFECT_VALUE):
+        given.setdefault(name, []).append("")
+        return False
+    if not rest and not waiting:
+        raise CommandError(
+            f"curl: option {word}: requires parameter\ncurl: try 'curl --help' for more information",
+            2,
+        )
+    given.setdefault(name, []).append(rest or waiting.pop(0))
+    return True
+
+
+def _understood(given: dict[str, list[str]]) -> CurlOptions:
+    headers = {}
+    for each in given.get("H", ()):
+        name, _, value = each.partition(":")
+        headers[name.strip().lower()] = value.strip()
+    host = headers.pop("host", "")
+    if "b" in given:
+        headers["cookie"] = "; ".join(given["b"])
+    if "u" in given:
+        user = given["u"][-1]
+        encoded = base64.b64encode((user if ":" in user else f"{user}:").encode()).decode()
+        headers["authorization"] = f"Basic {encoded}"
+    return CurlOptions(
+        given.get("url", [""])[-1],
+        host,
+        headers.get("connection", "").lower() == "close",
+        "v" in given,
+        "I" in given,
+        "i" in given,
+        "s" in given and "S" not in given,
+        headers,
+        "L" in given,
+        "k" in given,
+        given.get("cacert", [""])[-1],
+        "o" in given or "O" in given,
+        "f" in given,
+        given.get("w", [""])[-1],
+        min((_seconds(each) for each in given.get("m", ())), default=0),
+        given["o"][-1]
+        if "o" in given
+        else given["url"][-1].rpartition("/")[2]
+        if "O" in given and "url" in given
+        else "",
+        _method(given),
+    )
+
+
+def _method(given: dict[str, list[str]]) -> str:
+    usual = "HEAD" if "I" in given else "POST" if "d" in given else "GET"
+    return given.get("X", [usual])[-1]
+
+
+def _seconds(text: str) -> Duration:
+    try:
+        found = round(float(text) * SECOND)
+    except (OverflowError, ValueError):
+        found = -1
+    if found < 0:
+        raise CommandError(
+            "curl: option -m: expected a proper numerical parameter\n"
+            "curl: try 'curl --help' for more information",
+            2,
+        )
+    return found

@@ -1,0 +1,74 @@
+"""`kill` in a container, where PID 1 receives only the signals that it handles (pid_namespaces(7)).
+
+A shell or `sleep` survives any signal. A server exits, and the kubelet restarts it.
+"""
+
+from simulation.containers.runtime import SIGKILL_EXIT_CODE
+from simulation.kernel.dice import Dice
+from simulation.kernel.records import Record
+from simulation.kube.kubelet.pid_namespace import command_line_of
+from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec
+from simulation.kube.rules.container_process import infer_process
+from simulation.kubectl.printers.output import Output
+
+NAMES = ("kill", "killall", "pkill")
+ENDING = {"1": "HUP", "2": "INT", "3": "QUIT", "9": "KILL", "15": "TERM"}
+"""Signals that end a process which does not handle them."""
+TERMINATED = 143
+MISSED = {
+    "kill": "sh: can't kill pid {}: No such process\n",
+    "killall": "{}: no process found\n",
+}
+"""Each command's error for a missing process. pkill prints nothing."""
+
+
+class Termination(Record):
+    """A container whose process was killed, and its exit code."""
+
+    name: str
+    code: int
+
+
+def send_signal(
+    run: PodRun, own: ContainerRun, words: tuple[str, ...], dice: Dice
+) -> tuple[Output, tuple[Termination, ...]]:
+    """Return the output of `kill` and the containers that it terminates."""
+    signal, targets = _read(words)
+    shared = bool(run.pod.spec.rest.get("shareProcessNamespace"))
+    there = [each for each in run.runs() if each.stage in ("running", "stopping")]
+    # The pause container is the first process of all that share their processes.
+    known = dict(enumerate(there, 2)) if shared else {1: own}
+    stderr, ended, is_missed = "", [], False
+    for target in targets:
+        found = [
+            each
+            for number, each in known.items()
+            if (
+                str(number) == target
+                if words[0] == "kill"
+                else target in command_line_of(effective_spec(run, each))
+            )
+        ]
+        if not found and not (shared and target == "1"):
+            is_missed = True
+            stderr += MISSED.get(words[0], "").format(target)
+        for each in found:
+            program = infer_process(effective_spec(run, each), dice)
+            if signal in ("INT", "QUIT", "TERM") and program.stops_after is not None:
+                ended.append(Termination(each.name, 0))
+            elif shared and signal in ENDING.values():
+                ended.append(
+                    Termination(each.name, SIGKILL_EXIT_CODE if signal == "KILL" else TERMINATED)
+                )
+    return Output("", stderr, int(is_missed)), tuple(ended)
+
+
+def _read(words: tuple[str, ...]) -> tuple[str, tuple[str, ...]]:
+    """Return the signal and whom it is for: kill -9 1, kill -s KILL 1, kill -SIGKILL 1."""
+    rest, signal = list(words[1:]), "15"
+    if rest and rest[0] in ("-s", "-n") and len(rest) > 1:
+        signal, rest = rest[1], rest[2:]
+    elif rest and rest[0].startswith("-") and rest[0] not in ("-f", "-x", "--"):
+        signal, rest = rest[0][1:], rest[1:]
+    signal = signal.upper().removeprefix("SIG")
+    return ENDING.get(signal, signal), tuple(each for each in rest if not each.startswith("-"))

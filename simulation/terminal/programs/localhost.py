@@ -1,0 +1,36 @@
+"""Requests to the workstation's local ports, which kubectl forwards to a pod or an API server."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kernel.messages import phrase
+from simulation.kube.kubelet.connectivity import exec_error
+from simulation.kube.network.hops import EMPTY_REPLY, REFUSED, Hop, Request, Trace
+from simulation.kube.network.trace import trace_via_kubelet
+from simulation.kube.objects.pod import Pod
+from simulation.kubectl.api_http import trace_proxy_request
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+LOCAL_HOSTS = ("localhost", "127.0.0.1")
+
+
+def trace_local_request(world: "World", request: Request) -> Trace:
+    """Trace a request to a port on the workstation."""
+    who = world.sessions.proxies().get(request.port)
+    if who is not None:
+        return trace_proxy_request(world, request, who)
+    for (local, remote), key in world.sessions.forwarded().items():
+        pod = world.store.get(Pod, key)
+        if local != request.port or pod is None:
+            continue
+        first = Hop(0, f"localhost:{local}", phrase("hop-port-forward", pod=key))
+        server = world.api.pick(world, "internet")
+        trouble = (
+            exec_error(world, server, pod.spec.node_name) if server else phrase("hop-no-api-server")
+        )
+        if trouble:
+            return Trace(0, "", 1, (first, Hop(1, "kubectl", trouble)), EMPTY_REPLY)
+        return trace_via_kubelet(world, pod, remote, request.path, first)
+    hop = Hop(0, f"localhost:{request.port}", phrase("hop-no-forward"))
+    return Trace(0, "", 0, (hop,), REFUSED)

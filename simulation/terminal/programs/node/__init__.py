@@ -1,0 +1,1 @@
+"""Administration tools on a node: crictl, systemctl, journalctl and df."""

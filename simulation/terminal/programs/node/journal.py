@@ -1,0 +1,174 @@
+"""The systemd journal of a node's services.
+
+Entries are generated on each read, from the actions taken on the services, the kubelet's pods and the kubelet's
+errors. An old entry may be missing, but none is invented.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING
+
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.records import Record
+from simulation.kernel.units import HOUR, MINUTE, SECOND, Instant
+from simulation.kube.kubelet.pod_state import KubeletState, PodRun
+from simulation.kube.kubelet.state import KUBELET, RUNTIME
+from simulation.kube.kubelet.status.pod_status import container_id
+from simulation.kube.store.events import EventRow
+from simulation.kubectl.errors import API_ENDPOINT
+from simulation.machines.machine import Machine
+from simulation.terminal import static_pods
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+SYSTEMD = "systemd[1]"
+LATEST = 10
+"""How many of the lines are kept that a kubelet writes again and again."""
+SPANS = {
+    "s": SECOND,
+    "sec": SECOND,
+    "m": MINUTE,
+    "min": MINUTE,
+    "h": HOUR,
+    "hour": HOUR,
+    "day": 24 * HOUR,
+}
+AGO = re.compile(r"-?\s*(\d+)\s*([a-z]+?)s?(?:\s+ago)?")
+TITLES = {
+    "kubelet": "kubelet: The Kubernetes Node Agent",
+    "containerd": "containerd container runtime",
+}
+COMPLAINTS = {
+    "BackOff": 'pod_workers.go:1324] "Error syncing pod, skipping" err="{message}" pod="{pod}" podUID="{uid}"',
+    "Evicted": 'eviction_manager.go:627] "Eviction manager: pod is evicted successfully" pod="{pod}"',
+    "Failed": 'pod_workers.go:1324] "Error syncing pod, skipping" err="{message}" pod="{pod}" podUID="{uid}"',
+    "FailedMount": 'nestedpendingoperations.go:348] Operation for pod "{pod}" failed: {message}',
+    "Unhealthy": 'prober.go:120] "Probe failed" pod="{pod}" podUID="{uid}" output="{message}"',
+}
+"""What a kubelet logs where it also tells the API of it."""
+
+
+class JournalEntry(Record):
+    """One journal entry."""
+
+    at: Instant
+    program: str
+    text: str
+
+
+def unit_entries(world: "World", machine: Machine, unit: str) -> list[JournalEntry]:
+    """Return a service's entries, oldest first."""
+    found = [*_of_systemd(world, machine, unit)]
+    if unit == "kubelet":
+        found += _of_kubelet(world, machine)
+    ended = machine.stopped.get(KUBELET if unit == "kubelet" else RUNTIME)
+    return sort_entries(each for each in found if ended is None or each.at <= ended)
+
+
+def sort_entries(lines: Iterable[JournalEntry]) -> list[JournalEntry]:
+    """Sort entries by time, keeping the order of those written at the same instant."""
+    return sorted(lines, key=lambda each: each.at)
+
+
+def _of_systemd(world: "World", machine: Machine, unit: str) -> Iterator[JournalEntry]:
+    process, title = (KUBELET if unit == "kubelet" else RUNTIME), TITLES[unit]
+    started = f"Started {unit}.service - {title}."
+    yield JournalEntry(max(0, machine.since), SYSTEMD, started)
+    for entry in world.ledger.entries.values():
+        params = entry.reason.params
+        if params.get("node") != machine.name or params.get("process") != process:
+            continue
+        if entry.reason.key == "process-killed":
+            yield JournalEntry(entry.at, SYSTEMD, f"Stopping {unit}.service - {title}...")
+            yield JournalEntry(entry.at, SYSTEMD, f"{unit}.service: Deactivated successfully.")
+            yield JournalEntry(entry.at, SYSTEMD, f"Stopped {unit}.service - {title}.")
+        elif entry.reason.key == "process-started":
+            yield JournalEntry(entry.at, SYSTEMD, started)
+
+
+def _of_kubelet(world: "World", machine: Machine) -> Iterator[JournalEntry]:
+    kubelet = world.kubelets.get(machine.name)
+    for run in kubelet.pods.values():
+        yield from _of_pod(world, run)
+    for row in world.events.rows(world.now):
+        if row.host == machine.name and row.type == "Warning" and row.reason in COMPLAINTS:
+            yield _complaint(world, row)
+    for path, why in _unreadable(world, machine):
+        said = f'file.go:187] "Could not process manifest file" err="{path}: {why}" path="{path}"'
+        yield _klog(world, world.now, "E", said)
+    yield from _of_silence(world, machine)
+    if _is_cut_off(world, kubelet):
+        lease = (
+            f"https://{API_ENDPOINT}/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/"
+        )
+        why = f"dial tcp {API_ENDPOINT}: connect: connection refused"
+        text = f'err="Put \\"{lease}{machine.name}?timeout=10s\\": {why}"'
+        yield _klog(world, world.now, "E", f'controller.go:195] "Failed to update lease" {text}')
+
+
+def _of_silence(world: "World", machine: Machine) -> Iterator[JournalEntry]:
+    """The container runtime does not answer: the kubelet says so every five seconds."""
+    ended = machine.stopped.get(RUNTIME)
+    if ended is None or not world.kubelets.is_alive(world, machine.name):
+        return
+    text = 'kubelet.go:2451] "Skipping pod synchronization" err="container runtime is down"'
+    for number in range(LATEST - 1, -1, -1):
+        at = world.now - number * 5 * SECOND
+        if at > ended:
+            yield _klog(world, at, "E", text)
+
+
+def _of_pod(world: "World", run: PodRun) -> Iterator[JournalEntry]:
+    source = "file" if run.is_static else "api"
+    text = f'kubelet.go:2537] "SyncLoop ADD" source="{source}" pods=["{run.key}"]'
+    yield _klog(world, run.admitted, "I", text)
+    for each in run.runs():
+        if each.started:
+            number = container_id(run, each).rpartition("/")[2]
+            event = f'{{"ID":"{run.uid}","Type":"ContainerStarted","Data":"{number}"}}'
+            text = (
+                f'kubelet.go:2569] "SyncLoop (PLEG): event for pod" pod="{run.key}" event={event}'
+            )
+            yield _klog(world, each.started, "I", text)
+
+
+def _complaint(world: "World", row: EventRow) -> JournalEntry:
+    message = row.message.replace('"', '\\"')
+    text = COMPLAINTS[row.reason].format(
+        message=message, pod=f"{row.namespace}/{row.name}", uid=row.uid
+    )
+    return _klog(world, row.last, "I" if row.reason in ("Unhealthy", "Evicted") else "E", text)
+
+
+def _unreadable(world: "World", machine: Machine) -> Iterator[tuple[str, str]]:
+    """Return the files that describe no pod, and what is wrong with them."""
+    for path, text in static_pods.list_manifests(world, machine.name).items():
+        why = static_pods.parse_static_pod(world, machine.name, path, text)
+        if isinstance(why, str) and why:
+            yield path, why
+
+
+def _is_cut_off(world: "World", kubelet: KubeletState) -> bool:
+    return not kubelet.connected and world.kubelets.is_alive(world, kubelet.node)
+
+
+def _klog(world: "World", at: Instant, level: str, text: str) -> JournalEntry:
+    """Return a line as Kubernetes' programs write it: level and date, the process, where in the code."""
+    date = world.calendar.date_of(at)
+    return JournalEntry(at, "kubelet[1104]", f"{level}{date:%m%d %H:%M:%S.%f}    1104 {text}")
+
+
+def format_entries(calendar: Calendar, machine: Machine, lines: list[JournalEntry]) -> list[str]:
+    """Format entries as journalctl prints them."""
+    return [
+        f"{calendar.date_of(each.at):%b %d %H:%M:%S} {machine.name} {each.program}: {each.text}"
+        for each in lines
+    ]
+
+
+def parse_since(world: "World", text: str) -> Instant:
+    """Return the instant for a --since value such as "10 min ago" or "-1h", or 0 if it names none."""
+    found = AGO.fullmatch(text.strip())
+    unit = SPANS.get(found[2]) if found is not None else None
+    return world.now - int(found[1]) * unit if found is not None and unit else 0

@@ -1,0 +1,51 @@
+"""Option parser for the node tools."""
+
+from collections.abc import Mapping
+
+from simulation.kernel.messages import phrase
+from simulation.kernel.records import Record
+from simulation.kubectl.cli.parser import not_simulated_error
+
+
+class ParsedArgs(Record):
+    """A parsed command line."""
+
+    options: Mapping[str, str]
+    """Values by the long names of options; those that take none have an empty one."""
+    words: tuple[str, ...]
+
+    def on(self, name: str) -> bool:
+        """Tell whether an option is there."""
+        return name in self.options
+
+
+def parse_args(program: str, words: list[str], known: Mapping[str, str]) -> ParsedArgs:
+    """Parse a command line; raise CommandError for an unsupported option.
+
+    known: maps each short or long spelling to the option's long name. A trailing "=" means that it takes a
+    value.
+    """
+    options, plain, rest = dict[str, str](), list[str](), list(words)
+    while rest:
+        word = rest.pop(0)
+        if not word.startswith("-") or word == "-":
+            plain.append(word)
+            continue
+        name, sign, value = word.partition("=")
+        letters = [name] if name.startswith("--") else [f"-{each}" for each in name[1:]]
+        while letters:
+            letter = letters.pop(0)
+            meant = known.get(letter)
+            if meant is None:
+                raise not_simulated_error(
+                    f"{program} {letter}", phrase("without", command=program, option=letter)
+                )
+            if not meant.endswith("="):
+                options[meant] = ""
+                continue
+            # For a short option that takes a value, the rest of the word is the value: -n20.
+            behind = "".join(each[1:] for each in letters)
+            value = value if sign else behind or (rest.pop(0) if rest else "")
+            options[meant.removesuffix("=")] = value
+            letters = []
+    return ParsedArgs(options, tuple(plain))

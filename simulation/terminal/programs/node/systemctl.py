@@ -1,0 +1,225 @@
+"""`systemctl` and `journalctl` for a node's services: the kubelet and the container runtime."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Protocol
+
+from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.faults import processes
+from simulation.kube.kubelet.pid_namespace import SYSTEM_PROCESSES
+from simulation.kube.kubelet.state import KUBELET, RUNTIME
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import Output
+from simulation.machines.machine import Machine
+from simulation.terminal.programs.node.journal import (
+    JournalEntry,
+    format_entries,
+    parse_since,
+    sort_entries,
+    unit_entries,
+)
+from simulation.terminal.programs.node.options import parse_args
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+UNITS = {
+    "kubelet": (
+        KUBELET, 1104, "kubelet: The Kubernetes Node Agent", "https://kubernetes.io/docs/",
+    ),
+    "containerd": (RUNTIME, 812, "containerd container runtime", "https://containerd.io"),
+}  # fmt: skip
+"""By the name of the unit: its process, the number of that, what it is called, its documentation."""
+NO_UNIT, NOT_RUNNING, NOT_FOUND = 4, 3, 5
+"""Exit statuses of systemctl."""
+LOG_LINES = 10
+"""What `status` shows of the log."""
+
+
+class ServiceHost(Protocol):
+    """The node that the command runs on."""
+
+    world: "World"
+    machine: Machine
+
+    def act(self) -> None:
+        """Make sure that something may change."""
+
+
+def systemctl(node: ServiceHost, words: list[str]) -> Output:
+    """Run systemctl."""
+    line = parse_args("systemctl", words[1:], OPTIONS)
+    verb, names = (line.words[0] if line.words else "list-units"), line.words[1:]
+    if verb in ("daemon-reload", "reset-failed"):
+        return Output()
+    if verb == "list-units":
+        return Output("".join(_row(node, name) for name in UNITS))
+    if verb not in _VERBS:
+        raise not_simulated_error(
+            f"systemctl {verb}", "systemctl status|start|stop|restart|is-active"
+        )
+    if not names and verb == "status":
+        began = node.world.calendar.date_of(max(0, node.machine.since))
+        name = node.machine.name
+        return Output(
+            f"● {name}\n    State: running\n    Since: {began:%a %Y-%m-%d %H:%M:%S} UTC\n"
+        )
+    if not names:
+        raise CommandError("Too few arguments.", 1)
+    said = [_VERBS[verb](node, name.removesuffix(".service"), verb) for name in names]
+    if verb == "enable" and line.on("now"):
+        said = [_switch(node, name.removesuffix(".service"), "start") for name in names]
+    text = "\n" if verb == "status" else ""
+    return Output(
+        text.join(each.stdout for each in said),
+        "".join(each.stderr for each in said),
+        max(each.exit_code for each in said),
+    )
+
+
+def service(node: ServiceHost, words: list[str]) -> Output:
+    """Run `service NAME ACTION`."""
+    if len(words) < 3:
+        return Output(
+            "", "Usage: service < option > | --status-all | [ service_name [ command ]]\n", 1
+        )
+    return systemctl(node, ["systemctl", words[2], words[1]])
+
+
+OPTIONS = {
+    "--full": "full", "-l": "full", "--lines": "lines=", "-n": "lines=", "--no-pager": "plain", "--now": "now",
+    "--quiet": "quiet", "-q": "quiet", "--all": "all", "-a": "all", "--type": "type=", "-t": "type=",
+}  # fmt: skip
+
+
+def is_running(node: ServiceHost, name: str) -> bool:
+    """Tell whether the process of a unit runs."""
+    return UNITS[name][0] not in node.machine.stopped
+
+
+def _row(node: ServiceHost, name: str) -> str:
+    state = "active   running" if is_running(node, name) else "inactive dead   "
+    return f"  {name + '.service':<20} loaded {state} {UNITS[name][2]}\n"
+
+
+def _status(node: ServiceHost, name: str, verb: str) -> Output:
+    if name not in UNITS:
+        return Output("", f"Unit {name}.service could not be found.\n", NO_UNIT)
+    process, number, title, page = UNITS[name]
+    runs, calendar, now = is_running(node, name), node.world.calendar, node.world.now
+    lines = unit_entries(node.world, node.machine, name)
+    changed = node.machine.stopped.get(process, _started(lines, node.machine.since))
+    state = "active (running)" if runs else "inactive (dead)"
+    unit = "/usr/lib/systemd/system"
+    text = [
+        f"{'●' if runs else '○'} {name}.service - {title}",
+        f"     Loaded: loaded ({unit}/{name}.service; enabled; preset: enabled)",
+    ]
+    if name == "kubelet":
+        text += [f"    Drop-In: {unit}/kubelet.service.d", "             └─10-kubeadm.conf"]
+    text += [
+        f"     Active: {state} since {calendar.date_of(changed):%a %Y-%m-%d %H:%M:%S} UTC; "
+        f"{_span(now - changed)} ago",
+        f"       Docs: {page}",
+    ]
+    if runs:
+        text += [
+            f"   Main PID: {number} ({name})",
+            f"     CGroup: /system.slice/{name}.service",
+            f"             └─{number} {SYSTEM_PROCESSES[process]}",
+        ]
+    else:
+        text += [f"   Main PID: {number} (code=exited, status=0/SUCCESS)"]
+    log = format_entries(node.world.calendar, node.machine, lines[-LOG_LINES:])
+    return Output(
+        "".join(f"{line}\n" for line in (*text, "", *log)), "", 0 if runs else NOT_RUNNING
+    )
+
+
+def _started(lines: list[JournalEntry], boot: Instant) -> Instant:
+    begun = (each.at for each in reversed(lines) if each.text.startswith("Started "))
+    return next(begun, max(0, boot))
+
+
+def _span(span: Duration) -> str:
+    """Return a span as systemd has it: 2min 5s, 1h 3min."""
+    seconds = max(0, span) // SECOND
+    parts = [
+        (seconds // 86_400, " days" if seconds >= 2 * 86_400 else " day"),
+        (seconds // 3_600 % 24, "h"),
+        (seconds // 60 % 60, "min"),
+        (seconds % 60, "s"),
+    ]
+    known = [f"{count}{unit}" for count, unit in parts if count]
+    return " ".join(known[:2]) if known else "0s"
+
+
+def _switch(node: ServiceHost, name: str, verb: str) -> Output:
+    """Start or stop a unit; what is so already is no mistake."""
+    if name not in UNITS:
+        return Output(
+            "", f"Failed to {verb} {name}.service: Unit {name}.service not found.\n", NOT_FOUND
+        )
+    node.act()
+    if verb in ("stop", "restart") and is_running(node, name):
+        processes.kill_process(node.world, node.machine.name, UNITS[name][0])
+    if verb in ("start", "restart", "reload-or-restart") and not is_running(node, name):
+        processes.start_process(node.world, node.machine.name, UNITS[name][0])
+    return Output()
+
+
+def _is_active(node: ServiceHost, name: str, verb: str) -> Output:
+    runs = name in UNITS and is_running(node, name)
+    return Output("active\n" if runs else "inactive\n", "", 0 if runs else NOT_RUNNING)
+
+
+def _enable(node: ServiceHost, name: str, verb: str) -> Output:
+    """Enable a unit, as both are; `is-enabled` says so."""
+    if name not in UNITS:
+        return Output("", f"Failed to {verb} unit: Unit {name}.service does not exist\n", 1)
+    return Output("enabled\n" if verb == "is-enabled" else "")
+
+
+_VERBS: dict[str, Callable[[ServiceHost, str, str], Output]] = {
+    "enable": _enable,
+    "is-active": _is_active,
+    "is-enabled": _enable,
+    "restart": _switch,
+    "start": _switch,
+    "status": _status,
+    "stop": _switch,
+}
+
+
+JOURNAL_OPTIONS = {
+    "--unit": "unit=", "-u": "unit=", "--lines": "lines=", "-n": "lines=", "--since": "since=", "-S": "since=",
+    "--reverse": "reverse", "-r": "reverse", "--grep": "grep=", "-g": "grep=", "--priority": "priority=",
+    "-p": "priority=", "--no-pager": "plain", "-x": "plain", "-e": "plain", "--pager-end": "plain", "-b": "plain",
+    "--boot": "plain", "-l": "plain", "--output": "output=", "-o": "output=",
+}  # fmt: skip
+ERRORS = ("3", "err", "error")
+"""Priorities of which only errors are left."""
+
+
+def journalctl(node: ServiceHost, words: list[str]) -> Output:
+    """Run journalctl for one unit or all, showing the last lines or those since a given time."""
+    line = parse_args("journalctl", words[1:], JOURNAL_OPTIONS)
+    unit, given = line.options.get("unit", "").removesuffix(".service"), line.options
+    lines = [
+        each
+        for name in ((unit,) if unit else UNITS)
+        for each in (unit_entries(node.world, node.machine, name) if name in UNITS else ())
+    ]
+    begin = parse_since(node.world, given.get("since", ""))
+    lines = [
+        each
+        for each in sort_entries(lines)
+        if each.at >= begin and given.get("grep", "") in each.text
+    ]
+    if given.get("priority") in ERRORS:
+        lines = [each for each in lines if each.text.startswith("E")]
+    count = int(given["lines"]) if given.get("lines", "").isdigit() else 0
+    lines = lines[-count:] if count else lines
+    lines = lines[::-1] if line.on("reverse") else lines
+    text = "".join(f"{each}\n" for each in format_entries(node.world.calendar, node.machine, lines))
+    return Output(text or "-- No entries --\n")

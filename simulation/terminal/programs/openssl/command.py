@@ -1,0 +1,130 @@
+"""The `openssl` command: parses the arguments and dispatches to a subcommand.
+
+The files that it writes are valid. Behavior was compared with OpenSSL 3.0.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import TYPE_CHECKING
+
+from simulation.kernel.budget import charge
+from simulation.kernel.messages import message, phrase
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import Output
+from simulation.terminal.programs.openssl.arguments import OpensslArgs
+from simulation.terminal.programs.openssl.inspection import verify
+from simulation.terminal.programs.openssl.private_keys import genrsa, rsa
+from simulation.terminal.programs.openssl.rand_dgst import digest, rand
+from simulation.terminal.programs.openssl.signing import run_req, run_x509
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+VALUES = {
+    "genrsa": ("out",),
+    "rand": ("out",),
+    "req": (
+        *("addext", "config", "days", "extensions", "in", "key", "keyout", "newkey", "out"),
+        *("reqexts", "subj"),
+    ),
+    "rsa": ("in", "out"),
+    "verify": ("CAfile",),
+    "version": (),
+    "x509": (
+        *("CA", "CAkey", "CAserial", "checkend", "days", "ext", "extensions", "extfile", "in"),
+        *("out", "set_serial", "signkey"),
+    ),
+    **dict.fromkeys(("md5", "sha256"), ("out",)),
+}
+"""What each command takes with a value behind it."""
+SWITCHES = {
+    "genrsa": (),
+    "rand": ("base64", "hex"),
+    "req": (
+        *("batch", "new", "nodes", "noenc", "noout", "sha256", "subject", "text", "utf8"),
+        *("verify", "x509"),
+    ),
+    "rsa": ("check", "modulus", "noout", "pubout"),
+    "verify": (),
+    "version": ("v",),
+    "x509": (
+        *("CAcreateserial", "dates", "enddate", "fingerprint", "issuer", "modulus", "noout", "req"),
+        *("serial", "sha1", "sha256", "startdate", "subject", "text"),
+    ),
+    "md5": ("r",),
+    "sha256": ("r",),
+}
+
+WORK = {"genrsa": 5_000, "req": 70_000, "rsa": 5_000, "verify": 5_000, "x509": 70_000}
+"""What each command costs. Signing with the largest key dominates."""
+
+REAL = (
+    "base64",
+    "ca",
+    "dgst",
+    "ec",
+    "ecparam",
+    "enc",
+    "genpkey",
+    "pkcs12",
+    "pkcs8",
+    "pkey",
+    "s_client",
+)
+"""What the real one does besides."""
+
+
+def openssl(
+    world: "World", words: tuple[str, ...], files: Mapping[str, str], stdin: str, number: int
+) -> Output:
+    """Run openssl.
+
+    files: content by name; number: how many commands came before it in the line.
+    """
+    verb = words[1] if len(words) > 1 else ""
+    if verb not in VALUES:
+        if verb in REAL:
+            raise not_simulated_error(f"openssl {verb}", f"openssl {', '.join(VALUES)}")
+        text = f"Invalid command '{verb}'; type \"help\" for a list.\n"
+        return Output("", text, 1)
+    flags: dict[str, str] = {}
+    plain, added, rest = [], [], list(words[2:])
+    while rest:
+        word = rest.pop(0)
+        flag = word.removeprefix("-").removeprefix("-")
+        if word[:1] != "-" or len(word) == 1:
+            plain.append(word)
+        elif flag in VALUES[verb]:
+            if not rest:
+                text = f"{verb}: Option -{flag} needs a value\n{verb}: Use -help for summary.\n"
+                return Output("", text, 1)
+            flags[flag] = rest.pop(0)
+            added += [flags[flag]] if flag == "addext" else []
+        elif flag in SWITCHES[verb]:
+            flags[flag] = ""
+        else:
+            raise not_simulated_error(
+                f"openssl {verb} {word}", phrase("without", command=f"openssl {verb}", option=word)
+            )
+    charge(WORK.get(verb, 500) + len(stdin) // 4)
+    asked = OpensslArgs(verb, flags, tuple(plain), tuple(added), files, stdin)
+    try:
+        return VERBS[verb](world, asked, number)
+    except CommandError:
+        raise
+    except (IndexError, KeyError, OverflowError, ValueError):
+        # A value that no certificate can have, or bytes that are none.
+        return Output("", message("openssl-invalid-value", command=verb) + "\n", 1)
+
+
+VERBS: dict[str, Callable[["World", OpensslArgs, int], Output]] = {
+    "genrsa": genrsa,
+    "md5": digest,
+    "rand": rand,
+    "req": run_req,
+    "rsa": rsa,
+    "sha256": digest,
+    "verify": verify,
+    "version": lambda world, asked, number: Output("OpenSSL 3.0.19 27 Jan 2026\n"),
+    "x509": run_x509,
+}

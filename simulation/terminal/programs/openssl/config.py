@@ -1,0 +1,90 @@
+"""Parses certificate subjects and extensions from -subj, -addext and configuration files."""
+
+import re
+from collections.abc import Iterable, Mapping
+
+from simulation.formats import x509
+from simulation.formats.x509 import Extension, Name
+from simulation.kernel.messages import phrase
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+
+LONG = {"commonName": "CN", "countryName": "C", "localityName": "L", "organizationName": "O",
+        "organizationalUnitName": "OU", "stateOrProvinceName": "ST"}  # fmt: skip
+
+
+def parse_config(text: str) -> dict[str, dict[str, str]]:
+    """Parse a configuration file: [ section ] headers and name = value lines."""
+    found: dict[str, dict[str, str]] = {}
+    section = found.setdefault("", {})
+    for line in text.splitlines():
+        plain = line.partition("#")[0].strip()
+        if plain.startswith("["):
+            section = found.setdefault(plain.strip("[] \t"), {})
+        elif "=" in plain:
+            key, _, value = plain.partition("=")
+            section[key.strip()] = value.strip()
+    return found
+
+
+def parse_extensions(
+    given: Mapping[str, str], config: Mapping[str, Mapping[str, str]]
+) -> tuple[Extension, ...]:
+    """Parse X.509 extensions as written in -addext or a configuration file."""
+    found = []
+    for name, text in given.items():
+        words = [each.strip() for each in text.split(",")]
+        is_critical = "critical" in words
+        words = [each for each in words if each != "critical"]
+        if name == "subjectAltName":
+            found.append(x509.subject_alt_names(_hosts(words, config)))
+        elif name == "basicConstraints":
+            found.append(
+                x509.basic_constraints("CA:TRUE" in [each.upper() for each in words], is_critical)
+            )
+        elif name == "keyUsage":
+            found.append(x509.key_usage(words, is_critical))
+        elif name == "extendedKeyUsage":
+            found.append(x509.extended_key_usage(words))
+        elif name not in ("authorityKeyIdentifier", "subjectKeyIdentifier"):
+            raise not_simulated_error(
+                phrase("certificate-extension", name=name),
+                "subjectAltName, keyUsage, basicConstraints",
+            )
+    return tuple(found)
+
+
+def _hosts(
+    words: Iterable[str], config: Mapping[str, Mapping[str, str]]
+) -> Iterable[tuple[str, str]]:
+    for word in words:
+        if word.startswith("@"):
+            for key, text in config.get(word[1:], {}).items():
+                yield key.partition(".")[0], text
+        else:
+            sort, _, text = word.partition(":")
+            yield sort, text
+
+
+def subject_of(flags: Mapping[str, str], config: Mapping[str, Mapping[str, str]]) -> Name:
+    """Return the subject from -subj or the configuration file."""
+    if "subj" not in flags:
+        section = config.get("req", {}).get("distinguished_name", "")
+        named = {key: text for key, text in config.get(section, {}).items() if key in LONG or key in x509.ATTRIBUTES}  # fmt: skip
+        if not named or config.get("req", {}).get("prompt") != "no":
+            raise not_simulated_error(
+                phrase("without", command="openssl req", option="-subj"),
+                'openssl req -subj "/CN=NAME"',
+            )
+        return tuple((LONG.get(key, key), text) for key, text in named.items())
+    text = flags["subj"]
+    if not text.startswith("/"):
+        raise CommandError(
+            "req: subject name is expected to be in the format /type0=value0/type1=value1/type2=... "
+            f"where characters may be escaped by \\. This name is not in that format: '{text}'",
+            1,
+        )
+    pairs = [
+        each.replace("\\/", "/").split("=", 1) for each in re.split(r"(?<!\\)/", text)[1:] if each
+    ]
+    return tuple((pair[0], pair[1]) for pair in pairs if pair[0] in x509.ATTRIBUTES and pair[1:])

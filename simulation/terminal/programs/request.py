@@ -1,0 +1,87 @@
+"""`request URL [--from POD]`: sends one request and prints every hop.
+
+This is a ClusterLab command, not part of kubectl. It reads the real state, so it works without an API server.
+"""
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.kernel.messages import message
+from simulation.kube.network.hops import Trace
+from simulation.kube.network.trace import trace_from_outside, trace_from_pod
+from simulation.kube.objects.pod import Pod
+from simulation.kubectl.client import deletion_note
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.printers.output import Output
+from simulation.terminal.programs.urls import parse_url
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+replace = msgspec.structs.replace
+
+FROM = "--from"
+USAGE = f"request URL [{FROM} POD]"
+WORKLOADS = ("deploy", "deployment", "deployments", "po", "pod", "pods", "rs", "ds", "sts")
+"""What may stand before a name, as with kubectl; anything else is a namespace."""
+
+
+def request(world: "World", words: list[str]) -> Output:
+    """Run `request`; raise CommandError if the arguments are invalid."""
+    url, sender = parse_request_args(words)
+    wanted = replace(parse_url(url), connection=world.sessions.repeats.again)
+    if not sender:
+        return Output(_text(trace_from_outside(world, wanted)))
+    key = resolve_pod_key(world, sender)
+    pod = world.store.get(Pod, key)
+    if pod is None:
+        note = deletion_note(world, "Pod", key, f"pod {key.rpartition('/')[2]}")
+        raise CommandError(
+            message("request-pod-not-found", name=sender) + (f"\n{note}" if note else "")
+        )
+    if not world.is_up(pod.spec.node_name) or not pod.spec.node_name:
+        raise CommandError(message("request-pod-not-running", name=pod.metadata.name))
+    return Output(_text(trace_from_pod(world, pod, wanted)))
+
+
+def parse_request_args(words: list[str]) -> tuple[str, str]:
+    """Return the URL and the pod of `request URL [--from POD]`; raise CommandError."""
+    rest = list(words[1:])
+    sender = ""
+    if FROM in rest:
+        at = rest.index(FROM)
+        if at + 1 >= len(rest):
+            raise CommandError(message("request-needs-pod"), 2)
+        sender = rest[at + 1]
+        del rest[at : at + 2]
+    if len(rest) != 1:
+        raise CommandError(message("wrong-arguments", command="request", usage=USAGE), 2)
+    parse_url(rest[0])
+    return rest[0], sender
+
+
+def resolve_pod_key(world: "World", given: str) -> str:
+    """Return the key of the named pod, or of a workload's first pod. The pod may no longer exist."""
+    before, _, name = given.rpartition("/")
+    namespace = "default" if before in WORKLOADS else before or "default"
+    keys = world.store.keys(Pod)
+    prefix = f"{namespace}/{name}"
+    for key in keys:
+        if key == prefix:
+            return key
+    for key in keys:
+        if key.startswith(f"{prefix}-"):
+            return key
+    return prefix
+
+
+def _text(done: Trace) -> str:
+    if done.pod:
+        result = message("trace-answered", code=done.code, pod=done.pod, ms=done.duration_ms)
+    elif done.code:
+        result = f"{done.code}, {done.duration_ms} ms"
+    else:
+        result = message("trace-unanswered", ms=done.duration_ms)
+    lines = [result, *(f"  {hop.line()}" for hop in done.hops)]
+    return "".join(f"{line}\n" for line in lines)

@@ -1,0 +1,48 @@
+"""URL parsing and URL ranges, as in curl."""
+
+import re
+
+from simulation.kube.network.hops import Request
+from simulation.kubectl import limits
+from simulation.kubectl.cli.integers import is_unsigned_int
+from simulation.kubectl.errors import CommandError
+
+PORTS = {"http": 80, "https": 443}
+RANGE = re.compile(r"\[([0-9]{1,4})-([0-9]{1,4})\]")
+
+
+def parse_url(url: str) -> Request:
+    """Return a URL's host, port and path; raise CommandError if it is invalid."""
+    scheme, separator, rest = url.partition("://")
+    if not separator:
+        scheme, rest = "http", url
+    if scheme not in PORTS:
+        raise CommandError(f'curl: (1) Protocol "{scheme}" not supported', 1)
+    rest = rest.partition("#")[0]
+    found = re.match(r"[^/?]*", rest)
+    place = found[0] if found else ""
+    path, mark, query = rest[len(place) :].partition("?")
+    host, colon, port = place.rpartition("@")[2].partition(":")
+    if not host:
+        raise CommandError("curl: (3) URL rejected: No host part in the URL", 3)
+    if colon and not (is_unsigned_int(port) and 0 < int(port) < 65_536):
+        raise CommandError(
+            "curl: (3) URL rejected: Port number was not a decimal number between 0 and 65535", 3
+        )
+    number = int(port) if colon else PORTS[scheme]
+    return Request(host, path or "/", number, scheme=scheme, query=mark + query)
+
+
+def expand_url_range(url: str) -> list[str]:
+    """Expand a range in a URL into a list of URLs; raise CommandError if it is invalid."""
+    found = RANGE.search(url)
+    if found is None:
+        return [url]
+    first, last = int(found[1]), int(found[2])
+    if not first <= last < first + limits.REQUESTS_MAX:
+        place = found.start() + 1
+        text = f"curl: (3) bad range in URL position {place + 1}:\n{url}\n{' ' * place}^"
+        raise CommandError(text, 3)
+    return [
+        url[: found.start()] + str(each) + url[found.end() :] for each in range(first, last + 1)
+    ]

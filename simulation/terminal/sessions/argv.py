@@ -1,0 +1,69 @@
+"""Parses a session's argv into upstream commands, the kubectl call and downstream filters."""
+
+from simulation.kernel.messages import not_simulated, phrase
+from simulation.kernel.units import SECOND, Duration
+from simulation.kubectl.cli.durations import parse_duration
+from simulation.kubectl.cli.integers import is_unsigned_int
+from simulation.kubectl.cli.parser import Call, not_simulated_error, parse
+from simulation.kubectl.cmd.read_verbs import READ_HANDLERS
+from simulation.kubectl.errors import CommandError
+from simulation.shell import filters
+from simulation.terminal.pipelines import check_upstream, split_pipeline, stdin_reader_index
+
+READ_TIMEOUT: Duration = 60 * SECOND
+"""--request-timeout of the API server: a read without a quorum hangs until then."""
+
+Words = tuple[str, ...]
+
+
+def parse_session_argv(
+    argv: tuple[str, ...],
+) -> tuple[tuple[str, ...], list[Words], list[Words], Call | CommandError]:
+    """Return a line's kubectl words, its upstream commands, its filters, and the parsed call or error."""
+    try:
+        parts = split_pipeline(list(argv))
+        place = stdin_reader_index(parts)
+        check_upstream(parts[:place])
+        words, *pipes = parts[place:]
+        if words[:1] == ["watch"]:
+            words = _watched(words[1:])
+        call = parse(tuple(words))
+        for part in pipes:
+            if part[0] not in filters.LINE_FILTERS and is_long_running(call):
+                raise not_simulated_error(
+                    phrase("piped-from-slow-command", filter=part[0]), "| grep"
+                )
+            filters.run_filter(list(part), "")
+        upstream = [tuple(part) for part in parts[:place]]
+        return tuple(words), upstream, [tuple(part) for part in pipes], call
+    except CommandError as problem:
+        # Kept with its traceback it would hold the frames of its caller, and they the world.
+        return argv, [], [], problem.with_traceback(None)
+
+
+def _watched(words: list[str]) -> list[str]:
+    """Turn `watch -n 1 kubectl get pods` into `kubectl get pods -w`."""
+    while words and words[0].startswith("-"):
+        with_value = words[0] in ("-n", "--interval")
+        words = words[2 if with_value else 1 :]
+    if len(words) == 1 and " " in words[0]:
+        words = words[0].split()
+    if words[:1] not in (["kubectl"], ["k"]) or "get" not in words:
+        raise CommandError(
+            not_simulated(phrase("this-syntax", program="watch"), "watch kubectl get pods")
+        )
+    return words if {"-w", "--watch"} & set(words) else [*words, "-w"]
+
+
+def is_long_running(call: Call) -> bool:
+    """Return whether a verb that can also be a plain read needs a session for this call."""
+    if call.verb not in READ_HANDLERS:
+        return True
+    return call.on("watch") or call.on("watch-only") or call.on("follow")
+
+
+def read_timeout(call: Call) -> Duration:
+    """Return how long a call's initial read can block. --request-timeout=0 sets no client-side limit."""
+    text = call.flag("request-timeout")
+    wanted = parse_duration(f"{text}s" if is_unsigned_int(text) else text) if text else 0
+    return min(wanted, READ_TIMEOUT) if wanted > 0 else READ_TIMEOUT

@@ -1,0 +1,67 @@
+"""Sessions for docker commands, and for commands that change files in a Docker lab."""
+
+from typing import TYPE_CHECKING
+
+from simulation.docker import client, workdir
+from simulation.docker.parser import DockerError
+from simulation.kernel.messages import phrase
+from simulation.kernel.units import Duration
+from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.session import STDERR, WAITING, Session
+from simulation.shell import filters
+from simulation.terminal.pipelines import split_pipeline
+from simulation.terminal.programs import docker
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def start(world: "World", session: Session) -> Duration | None:
+    """Start the session. Return the delay until its next poll, or None if it has finished."""
+    words = list(session.argv)
+    try:
+        line = workdir.understood(words)
+        if line is not None:
+            said = workdir.run(world, line, session.files.get("-", ""))
+            _say(world, session, "stdout", said.stdout)
+            _say(world, session, STDERR, said.stderr)
+            session.status = said.exit_code
+            return None
+        first, *pipes = split_pipeline(words)
+        for part in pipes:
+            if part[0] not in filters.LINE_FILTERS:
+                raise not_simulated_error(
+                    phrase("piped-from-slow-command", filter=part[0]), "| grep"
+                )
+            filters.run_filter(list(part), "")
+        workdir.put(world, {name: text for name, text in session.files.items() if name != "-"})
+        session.invocation = client.create_invocation(tuple(first))
+    except (CommandError, DockerError) as problem:
+        session.say(world.now, problem.text, STDERR)
+        session.status = problem.exit_code
+        session.mistyped = getattr(problem, "mistyped", False)
+        return None
+    session.argv, session.pipes = tuple(first), [tuple(part) for part in pipes]
+    if client.is_mutating(session.argv):
+        session.asks(world)
+    session.stage, session.goal = (
+        WAITING,
+        docker.WATCHED if session.invocation.is_endless else "invocation",
+    )
+    return resume(world, session)
+
+
+def resume(world: "World", session: Session) -> Duration | None:
+    """Run the next steps of a docker command. Return the delay until the next poll."""
+    assert session.invocation is not None, "a session without an invocation"
+    told = client.resume_invocation(world, session.invocation)
+    for stream, text in told.lines:
+        session.say(world.now, text, stream)
+    session.status = session.invocation.exit_code
+    return told.pause
+
+
+def _say(world: "World", session: Session, stream: str, text: str) -> None:
+    if text:
+        session.say(world.now, text.removesuffix("\n"), stream)

@@ -1,0 +1,262 @@
+"""Sessions for kubectl commands: an initial read, then writes, then a wait for a goal.
+
+The initial read may have to wait for an API server that can serve it. The verb then plans its writes, which are
+sent one at a time, as kubectl does. What each verb does is decided elsewhere.
+"""
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.kernel.units import MINUTE, SECOND, Duration
+from simulation.kube.api.rest.handler import to_json_line
+from simulation.kube.api.server import Reply
+from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.store.writes import Committed, Result
+from simulation.kube.store.writes import Refused as RefusedWrite
+from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.resources import RESOURCES
+from simulation.kubectl.client import format_connection_error, resolve_server
+from simulation.kubectl.cmd import config, delete, port_forward, proxy, remote_command
+from simulation.kubectl.cmd.create.errors import wrap_create_error
+from simulation.kubectl.cmd.read_verbs import can_read, dispatch_read, flag_warnings
+from simulation.kubectl.cmd.session_verbs import (
+    CONTINUE_ON_ERROR_VERBS,
+    GOALS,
+    PLANNERS,
+    WRITE_FIRST_VERBS,
+)
+from simulation.kubectl.cmd.util.manifests import replace_files_with_names
+from simulation.kubectl.cmd.util.writes import format_write_result
+from simulation.kubectl.errors import (
+    CLIENT_TIMED_OUT,
+    TIMED_OUT,
+    CommandError,
+    UsageError,
+    refusal_text,
+)
+from simulation.kubectl.impersonation import with_field_manager, with_impersonation
+from simulation.kubectl.printers.notes import format_problem_locations, object_note, quota_note
+from simulation.kubectl.session import READING, STDERR, WAITING, WRITING, PlannedWrite, Session
+from simulation.terminal.hosts.workstation import apply_file_changes
+from simulation.terminal.sessions import stdin
+from simulation.terminal.sessions.argv import (
+    READ_TIMEOUT,
+    is_long_running,
+    parse_session_argv,
+    read_timeout,
+)
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+LOOK: Duration = 200
+"""Between two looks of a command that waits; its lines then lag a fifth of a second at most."""
+SLOW: dict[str, Duration] = {"drained": SECOND, port_forward.GOAL: SECOND, proxy.GOAL: MINUTE}
+"""kubectl drain polls once a second; a forwarded port only waits for its pod to go."""
+
+
+def start(world: "World", session: Session) -> None:
+    """Start the session."""
+    session.argv, session.upstream, session.pipes, call = parse_session_argv(session.argv)
+    if isinstance(call, CommandError):
+        session.say(world.now, call.text, STDERR)
+        world.sessions.end(world, session, call.exit_code)
+        return
+    try:
+        typed, call = call, config.apply_context(world, call)
+        session.argv = config.argv_with_context_user(session.argv, typed, call)
+    except CommandError as problem:
+        session.say(world.now, problem.text, STDERR)
+        world.sessions.end(world, session, problem.exit_code)
+        return
+    session.server = resolve_server(world, call)
+    session.namespace = call.usual_namespace if call.usual_namespace != config.DEFAULT else ""
+    for text in flag_warnings(world, call):
+        session.say(world.now, text, STDERR)
+    _read_upstream(world, session, call)
+
+
+def resume(world: "World", session: Session) -> None:
+    """Resume a waiting session."""
+    call = call_of(session)
+    if session.stage == READING:
+        _read_upstream(world, session, call)
+    elif session.stage == WAITING:
+        _look(world, session, call)
+
+
+def _read_upstream(world: "World", session: Session, call: Call) -> None:
+    """Take in what comes through a pipe, or wait for an API server that can answer it."""
+    if session.upstream:
+        output = stdin.run_upstream(world, session)
+        if output.waits and world.now < session.started + READ_TIMEOUT:
+            session.stage = READING
+            world.sessions.look_in(world, session, SECOND)
+            return
+        stderr = TIMED_OUT if output.waits else output.stderr
+        if stderr:
+            session.say(world.now, stderr, STDERR)
+        session.files["-"], session.upstream = output.stdout, []
+    _read(world, session, call)
+
+
+def _read(world: "World", session: Session, call: Call) -> None:
+    """Do the first read, or wait for an API server that can answer it."""
+    if call.verb in config.CONFIG_MODIFIERS:
+        _plan(world, session, call)
+    elif not world.api.pick(world, "internet", session.server):
+        session.complain(world.now, format_connection_error(world, session.server))
+        world.sessions.end(world, session, 1)
+    elif (
+        call.verb in WRITE_FIRST_VERBS
+        or call.verb.startswith("create")
+        or can_read(world, session.server)
+    ):
+        _plan(world, session, call)
+    elif world.now >= session.started + read_timeout(call):
+        text = TIMED_OUT if read_timeout(call) == READ_TIMEOUT else CLIENT_TIMED_OUT
+        session.complain(world.now, text)
+        world.sessions.end(world, session, 1)
+    else:
+        session.stage = READING
+        world.sessions.look_in(world, session, SECOND)
+
+
+def _plan(world: "World", session: Session, call: Call) -> None:
+    session.stage = WRITING
+    try:
+        plan = PLANNERS.get(call.verb)
+        if plan is None or not is_long_running(call):
+            _print(world, session, call)
+            return
+        plan(world, session, call)
+    except CommandError as problem:
+        session.complain(world.now, problem.text)
+        for place in format_problem_locations(session.problems):
+            session.say(world.now, place, STDERR)
+        session.acts, session.goal = [], ""
+        session.mistyped = isinstance(problem, UsageError)
+        world.sessions.end(world, session, problem.exit_code)
+        return
+    _next(world, session, call)
+
+
+def _print(world: "World", session: Session, call: Call) -> None:
+    """Answer a read that had to wait for a quorum."""
+    named = replace_files_with_names(session, call)
+    output = dispatch_read(world, named, session.server)
+    if output.waits and call.verb in remote_command.CONTAINER_WRITERS:
+        output = remote_command.CONTAINER_WRITERS[call.verb](world, named, may_write=True)
+    if output.written:
+        world.outside.files = apply_file_changes(world.outside.files, output.written)
+    if output.stdout:
+        session.say(world.now, output.stdout)
+    if output.stderr:
+        session.say(world.now, output.stderr, STDERR)
+    world.sessions.end(world, session, output.exit_code)
+
+
+def _next(world: "World", session: Session, call: Call) -> None:
+    """Send the next write, or turn to the goal, or end."""
+    if session.acted < len(session.acts):
+        act = session.acts[session.acted]
+        reply = Reply("kubectl/answered", session.id, ("act", session.acted))
+        causes = (session.asks(world),)
+        session.without_quorum = not can_read(world, session.server)
+        write = with_impersonation(call, with_field_manager(call, act.write))
+        world.api.send(world, "kubectl", "internet", (write,), reply, causes, session.server)
+        return
+    if session.goal:
+        session.stage = WAITING
+        _look(world, session, call)
+    else:
+        world.sessions.end(world, session, 1 if session.failed else 0)
+
+
+def handle_response(
+    world: "World",
+    session: Session,
+    data: tuple[str | int, ...],
+    results: tuple[Result, ...],
+) -> None:
+    """Handle the response to a write or an eviction."""
+    call = call_of(session)
+    if data[0] == "evict":
+        delete.handle_eviction_result(world, session, str(data[1]), results[0])
+        world.sessions.look_in(world, session, 0)
+        return
+    if data[1] != session.acted:
+        return
+    act, result = session.acts[session.acted], results[0]
+    session.acted += 1
+    if isinstance(result, Committed):
+        for each in result.warnings:
+            session.warn(world.now, each)
+        _tell(world, session, call, act, result.object)
+    elif not (act.if_gone == "ignore" and isinstance(result, RefusedWrite) and result.code == 404):
+        text = refusal_text(result, act.context, format_connection_error(world, session.server))
+        text = wrap_create_error(call, RESOURCES[kind_of(act.write.object)], text)
+        if call.verb in CONTINUE_ON_ERROR_VERBS:
+            session.complain_at_end(session.acted, text)
+        else:
+            session.complain(world.now, text)
+        if session.goal == "deleted":
+            key = act.write.object.metadata
+            session.aims = [aim for aim in session.aims if aim.key.rpartition("/")[2] != key.name]
+    _next(world, session, call)
+
+
+def _tell(world: "World", session: Session, call: Call, act: PlannedWrite, obj: AnyObject) -> None:
+    """Print what was done; names and the rest of an object are those the API server gave it."""
+    resource, said = RESOURCES[kind_of(obj)], act.said
+    if act.word and (call.given("output") or not act.write.object.metadata.name):
+        said = format_write_result(world, session, call, resource, obj, act.word)
+    if call.given("raw"):
+        said = to_json_line(world, obj, resource.api_version)
+    if said:
+        session.say(world.now, said)
+    if act.note and object_note(resource, obj):
+        session.say(world.now, object_note(resource, obj), STDERR)
+    if call.verb == "scale" and quota_note(world, resource, obj):
+        session.say(world.now, quota_note(world, resource, obj), STDERR)
+
+
+def _look(world: "World", session: Session, call: Call) -> None:
+    session.without_quorum = not can_read(world, session.server)
+    try:
+        reached = GOALS[session.goal](world, session, call)
+    except CommandError as problem:
+        session.complain(world.now, problem.text)
+        reached = True
+    if reached and session.acted < len(session.acts):
+        session.stage = WRITING
+        _next(world, session, call)
+    elif reached:
+        world.sessions.end(world, session, 1 if session.failed else 0)
+    elif session.deadline is not None and world.now >= session.deadline:
+        _give_up(world, session, call)
+    else:
+        world.sessions.look_in(world, session, SLOW.get(session.goal, LOOK))
+
+
+def _give_up(world: "World", session: Session, call: Call) -> None:
+    if session.goal == "rolled-out":
+        session.complain(world.now, "error: timed out waiting for the condition")
+    for aim in session.aims if session.goal in ("waited", "deleted", "recreated") else ():
+        # Without patience kubectl looks once, and says so.
+        looked_once = session.goal == "waited" and call.flag("timeout") in ("0", "0s")
+        what = "condition not met for" if looked_once else "timed out waiting for the condition on"
+        named = f"{what} {aim.resource}"
+        if call.flag("for") == "create":
+            named = "timed out waiting for the condition"
+        session.complain(world.now, f"error: {named}")
+    world.sessions.end(world, session, 1)
+
+
+def call_of(session: Session) -> Call:
+    """Return what a session's line means."""
+    call = parse(session.argv)
+    if not session.namespace:
+        return call
+    return msgspec.structs.replace(call, usual_namespace=session.namespace)

@@ -1,0 +1,278 @@
+"""Session manager: starts, polls and ends the commands that run in lab time.
+
+A session is a state machine made of plain data (`Session`). It runs a kubectl command (`kubectl.py`), a docker
+command (`docker.py`) or a shell script (`scripts.py`).
+
+A session is a client at the edge of the engine, just as kubectl runs outside the cluster. It reads the world and
+changes it only by sending requests (`Api.send` only dispatches them). A bug in a verb therefore ends that command
+and not the lab (`_step`).
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext
+from typing import TYPE_CHECKING, Any
+
+from simulation.docker import client
+from simulation.kernel.budget import Budget, BudgetExceeded, is_limited, use_budget
+from simulation.kernel.limits import WORK_MAX
+from simulation.kernel.messages import collect_messages
+from simulation.kernel.reasons import Refused
+from simulation.kernel.timeline import Event, Phase
+from simulation.kernel.units import Duration, Instant
+from simulation.kube.store.writes import Requester, Result
+from simulation.kubectl.cli.parser import parse
+from simulation.kubectl.cmd import attach, port_forward, proxy
+from simulation.kubectl.cmd.attach import ATTACHED
+from simulation.kubectl.cmd.session_verbs import MUTATING_VERBS
+from simulation.kubectl.errors import (
+    CommandError,
+    internal_error_text,
+    over_limit_text,
+    summarize_exception,
+)
+from simulation.kubectl.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX, WORK_EARNED_PER_MS
+from simulation.kubectl.session import DONE, INTERRUPTED, Session, SessionsState, truncate_command
+from simulation.terminal.programs import docker
+from simulation.terminal.repeats import RepeatCounter
+from simulation.terminal.sessions import container_commands, kubectl, scripts, ssh
+from simulation.terminal.sessions import docker as docker_sessions
+from simulation.terminal.sessions.status import session_status
+from simulation.terminal.terminal import shell_line_of
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+class SessionManager:
+    """Manages all sessions of a lab."""
+
+    def __init__(self, state: SessionsState | None = None) -> None:
+        self.state = state or SessionsState()
+        self.repeats = RepeatCounter()
+        self.given: dict[str, str] = {}
+        """Files that came with the question that is answered."""
+
+    # --- from outside
+
+    def start(
+        self,
+        world: "World",
+        id: str,
+        argv: tuple[str, ...],
+        files: dict[str, str],
+        parent: str = "",
+    ) -> None:
+        """Begin a command; raise Refused if too many wait already.
+
+        parent: the session of the line that waits for it.
+        """
+        self._make_room()
+        # What comes with a line stands before what is kept beside the terminal. A shell hands over all of it.
+        has_own = (
+            parent
+            or world.servers()
+            or "edit" in argv[1:2]
+            or shell_line_of(world, argv, bool(parent))
+        )
+        kept = {} if has_own else world.outside.files
+        session = Session(id, tuple(argv), {**kept, **files}, world.now, parent=parent)
+        self.state.sessions[id] = session
+        self._step(world, session, lambda: self._begin(world, session))
+
+    def _begin(self, world: "World", session: Session) -> None:
+        line = shell_line_of(world, session.argv, bool(session.parent))
+        if line:
+            self._rest(world, session, scripts.start(world, session, line))
+            return
+        if docker.is_docker_lab_command(world, session.argv):
+            self._rest(world, session, docker_sessions.start(world, session))
+            return
+        if session.argv[0] == "ssh" and not ssh.delegate_to_kubectl(world, session):
+            ssh.run(world, session)
+            self.end(world, session, session.status)
+            return
+        kubectl.start(world, session)
+
+    def _rest(self, world: "World", session: Session, pause: Duration | None) -> None:
+        """Look again after a pause, or end a session that needs none."""
+        if pause is None:
+            self.end(world, session, session.status)
+        else:
+            self.look_in(world, session, pause)
+
+    def _step(self, world: "World", session: Session, step: Callable[[], None]) -> None:
+        """Take a step of a session; a bug of ours in it ends the session as an internal error.
+
+        Nothing of the store is written within a step, so what a step leaves behind when it breaks
+        is at most a request on its way, which is what Ctrl-C leaves behind too. Broken promises of
+        the engine itself are assertions, and those are not caught here or anywhere.
+        """
+        line = self._line_of(session)
+        is_outermost = not is_limited()
+        budget = _line_budget(line, world.now) if is_outermost else nullcontext()
+        try:
+            with budget, collect_messages(session.messages):
+                step()
+        except (BudgetExceeded, RecursionError) as problem:
+            if not is_outermost:
+                # The line that started this command is further up the stack, and reports it.
+                self.state.sessions.pop(session.id, None)
+                raise
+            self._stop(world, line, problem)
+        except (AssertionError, Refused):
+            raise
+        except Exception as problem:
+            session.fault = summarize_exception(problem)
+            session.pipes = []
+            session.complain(world.now, internal_error_text(session.fault))
+            self.end(world, session, 1)
+
+    def _line_of(self, session: Session) -> Session:
+        """Return the session of the typed line that a command belongs to."""
+        while session.parent in self.state.sessions:
+            session = self.state.sessions[session.parent]
+        return session
+
+    def _stop(self, world: "World", session: Session, problem: BaseException) -> None:
+        """End a line that went over a limit, along with the command that it waits for."""
+        session.pipes = []
+        scripts.flush(world, session)
+        scripts.cancel_child(world, session)
+        if session.invocation is not None:
+            client.interrupt_invocation(world, session.invocation)
+        with collect_messages(session.messages):
+            session.complain(world.now, over_limit_text(problem))
+        self.end(world, session, 1)
+
+    def _make_room(self) -> None:
+        sessions = self.state.sessions
+        if sum(each.stage != DONE for each in sessions.values()) >= SESSIONS_MAX:
+            raise Refused("too-many-sessions", limit=SESSIONS_MAX)
+        for id in [id for id, each in sessions.items() if each.stage == DONE]:
+            if len(sessions) < SESSIONS_KEPT_MAX:
+                break
+            del sessions[id]
+
+    def cancel(self, world: "World", id: str) -> None:
+        """Press Ctrl-C; what was sent already may still take effect."""
+        session = self.state.sessions.get(id)
+        if session is None:
+            raise Refused("session-unknown")
+        if session.stage == DONE:
+            return
+        # The terminal echoes ^C itself, and the filters end with the command.
+        session.pipes = []
+        if not attach.interactive_shell(session):
+            session.say(world.now, "^C")
+        scripts.cancel_child(world, session)
+        if session.invocation is not None:
+            client.interrupt_invocation(world, session.invocation)
+        if session.goal != ATTACHED or not attach.interrupt(world, session):
+            self.end(world, session, INTERRUPTED)
+
+    looked_up = staticmethod(container_commands.run_network_command)
+    played = staticmethod(container_commands.run_entrypoint)
+
+    def forwarded(self) -> dict[tuple[int, int], str]:
+        """Return the pods behind ports of the learner's computer: (local port, port of the pod)."""
+        return port_forward.forwarded_ports(self.state.sessions.values())
+
+    def proxies(self) -> dict[int, Requester]:
+        """Return on whose behalf `kubectl proxy` asks behind each port of the learner's computer."""
+        return proxy.proxy_identities(self.state.sessions.values())
+
+    def output_since(self, id: str, n: int) -> dict[str, Any]:
+        """Return the lines from the n-th on, and how the session stands."""
+        session = self.state.sessions.get(id)
+        if session is None:
+            raise Refused("session-unknown")
+        child = self.state.sessions.get(session.script.child) if session.script else None
+        return session_status(session, n, child)
+
+    # --- moving along
+
+    def answered(
+        self, world: "World", id: str, data: tuple[str | int, ...], results: tuple[Result, ...]
+    ) -> None:
+        """Take the answer to a write."""
+        session = self.state.sessions.get(id)
+        if session is None or session.stage == DONE:
+            return
+        self._step(world, session, lambda: kubectl.handle_response(world, session, data, results))
+
+    def look_in(self, world: "World", session: Session, pause: Duration) -> None:
+        """Look at a session again after a pause."""
+        session.looked += 1
+        world.timeline.at(
+            world.now + pause, "kubectl/look", session.id, (session.looked,), Phase.SESSION
+        )
+
+    def look(self, world: "World", event: Event) -> None:
+        """Poll a waiting session."""
+        session = self.state.sessions.get(event.subject)
+        if session is None or session.stage == DONE or event.data[0] != session.looked:
+            return
+        self._step(world, session, lambda: self._go_on(world, session))
+
+    def _go_on(self, world: "World", session: Session) -> None:
+        if session.invocation is not None:
+            self._rest(world, session, docker_sessions.resume(world, session))
+            return
+        if session.script is not None:
+            self._rest(world, session, scripts.resume(world, session))
+            return
+        kubectl.resume(world, session)
+
+    def end(self, world: "World", session: Session, exit_code: int) -> None:
+        """End a session and resume the line that was waiting for it."""
+        # Who was interrupted says no more.
+        if exit_code != INTERRUPTED:
+            session.tell_complaints(world.now)
+        session.stage, session.exit_code, session.ended = DONE, exit_code, world.now
+        if session.failed and session.argv and _verb(session) in MUTATING_VERBS:
+            causes = (session.cause,)
+            params = {"command": truncate_command(session.typed), "text": session.trouble}
+            world.story("asked-in-vain", f"Session/{session.id}", causes, **params)
+        session.acts, session.aims, session.files, session.invocation = [], [], {}, None
+        session.script = None
+        parent = self.state.sessions.get(session.parent)
+        if parent is not None and parent.stage != DONE:
+            self.look_in(world, parent, 0)
+
+
+@contextmanager
+def _line_budget(line: Session, now: Instant) -> Iterator[None]:
+    """Run one step of a line on what is left of its budget, plus what it earned by waiting."""
+    rested_ms = max(0, now - line.resting_since)
+    budget = Budget(min(WORK_MAX, WORK_MAX - line.work + rested_ms * WORK_EARNED_PER_MS))
+    line.resting_since = max(line.resting_since, now)
+    try:
+        with use_budget(budget):
+            yield
+    finally:
+        line.work = min(WORK_MAX, WORK_MAX - budget.left)
+
+
+def _verb(session: Session) -> str:
+    try:
+        return parse(session.argv).verb
+    except CommandError:
+        return ""
+
+
+HANDLERS: dict[str, Callable[["World", Event], None]] = {
+    "kubectl/look": lambda world, event: world.sessions.look(world, event),
+}
+REPLIES: dict[str, Callable[..., None]] = {
+    "kubectl/answered": lambda world, subject, data, results: world.sessions.answered(
+        world, subject, data, results
+    ),
+}
+
+
+def attach_terminal(world: "World", state: SessionsState) -> SessionManager:
+    """Attach a terminal to a world. The lab keeps the state in its checkpoint."""
+    world.sessions = SessionManager(state)
+    world.handlers.update(HANDLERS)
+    world.replies.update(REPLIES)
+    return world.sessions

@@ -1,0 +1,216 @@
+"""Sessions for shell scripts. Each command that takes lab time runs as a child session."""
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from simulation.kernel.messages import message, record
+from simulation.kernel.reasons import Refused
+from simulation.kernel.units import Duration, Instant
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.limits import HOME_FILES_MAX, LINE_BYTES_MAX, SHELL_KEPT_CHARACTERS_MAX
+from simulation.kubectl.session import DONE, STDERR, WAITING, Session, WorkstationState
+from simulation.shell import stepper as lines
+from simulation.shell.host import CommandResult, WouldBlock
+from simulation.shell.interpreter import Env, copy_env
+from simulation.shell.stepper import ScriptState
+from simulation.shell.streams import STDOUT, Input
+from simulation.terminal.hosts.workstation import (
+    FileChanges,
+    Workstation,
+    apply_file_changes,
+    cwd_of,
+)
+from simulation.terminal.terminal import run_program
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+LOOK: Duration = 200
+ROUND_REST: Duration = 2
+"""The part of a round that counts as waiting."""
+ROUND: Duration = 100
+"""What a round of a loop takes at least: programs have to start."""
+
+
+def start(world: "World", session: Session, line: str) -> Duration | None:
+    """Start the session. Return the delay until its next poll, or None if it has finished."""
+    home = world.sessions.state.home
+    session.script = ScriptState(line, copy_env(home.env) if home is not None else Env())
+    session.stage = WAITING
+    return resume(world, session)
+
+
+def resume(world: "World", session: Session) -> Duration | None:
+    """Run as much as possible now. Return the delay until the next poll."""
+    script = session.script
+    assert script is not None, "a session without a line"
+    host = SessionWorkstation(world, session, script)
+    try:
+        came = lines.resume_script(
+            script, host, lambda stream, text: say(world, session, stream, text)
+        )
+    except CommandError as problem:
+        say(world, session, STDERR, f"{problem.text}\n")
+        script.status, came = problem.exit_code, lines.DONE
+    if came == lines.PAUSE:
+        # A loop that never sleeps earns little, so that even its last round comes within seconds of CPU.
+        session.resting_since = world.now + ROUND - ROUND_REST
+        return ROUND
+    if came == lines.WAITS:
+        looks = max(0, script.until - world.now) if script.until >= 0 else LOOK
+        return looks if host.ends is None else min(looks, host.ends - world.now)
+    flush(world, session)
+    session.status = script.status
+    remember(world, session, script.env)
+    return None
+
+
+def remember(world: "World", session: Session, env: Env) -> None:
+    """Keep what the next line finds again."""
+    state = world.sessions.state
+    size = sum(
+        len(name) + len(text)
+        for each in (env.variables, env.aliases, env.functions)
+        for name, text in each.items()
+    )
+    if size > SHELL_KEPT_CHARACTERS_MAX:
+        session.say(world.now, message("variables-not-kept"), STDERR)
+    elif state.home is not None:
+        state.home.env = env
+    elif size:
+        state.home = WorkstationState(env)
+
+
+def say(world: "World", session: Session, stream: str, text: str) -> None:
+    """Print whole lines; the rest of a text waits for its end."""
+    script = session.script
+    assert script is not None, "a session without a line"
+    if script.rest and script.rest_stream != stream:
+        flush(world, session)
+    whole, newline, script.rest = (script.rest + text).rpartition("\n")
+    script.rest_stream = stream
+    if newline:
+        session.say(world.now, whole, stream)
+    if len(script.rest) > LINE_BYTES_MAX:
+        flush(world, session)
+
+
+def flush(world: "World", session: Session) -> None:
+    """Print any output that doesn't end with a newline."""
+    script = session.script
+    if script is not None and script.rest:
+        session.say(world.now, script.rest, script.rest_stream)
+        script.rest = ""
+
+
+def cancel_child(world: "World", session: Session) -> None:
+    """Cancel the child session that the script is waiting for."""
+    script = session.script
+    if script is not None and script.child in world.sessions.state.sessions:
+        world.sessions.cancel(world, script.child)
+        world.sessions.state.sessions.pop(script.child, None)
+
+
+class SessionWorkstation(Workstation):
+    """The workstation as a session uses it: commands can write files and take time."""
+
+    def __init__(self, world: "World", session: Session, script: ScriptState) -> None:
+        super().__init__(world, run_program, session.files)
+        self.session, self.script = session, script
+        self.folder = cwd_of(script.env.variables)
+        self.ends: Instant | None = None
+        """When the program that runs now has to be ended."""
+
+    def run(
+        self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
+    ) -> CommandResult:
+        """Start a program, or resume the one that is running."""
+        self.started = self.script.commands
+        with self.world.sessions.repeats.acting():
+            ran = (
+                self.hear(stdin, is_direct)
+                if self.script.child
+                else super().run(words, stdin, env, is_direct)
+            )
+        self.script.commands += 1
+        return ran
+
+    def keep(self, written: FileChanges) -> None:
+        """Keep files and folders as a command has left them; a slash ends the name of a folder."""
+        made = {path: text for path, text in written.items() if path.endswith("/")}
+        self.world.outside.files = apply_file_changes(
+            self.world.outside.files,
+            {path: text for path, text in written.items() if path not in made},
+        )
+        if made:
+            state = self.world.sessions.state
+            state.home = state.home or WorkstationState(Env())
+            there = [each for each in state.home.folders if f"{each}/" not in made]
+            there += [path.rstrip("/") for path, text in made.items() if text is not None]
+            if len(there) > HOME_FILES_MAX:
+                raise CommandError(f"bash: {there[-1]}: No space left on device", 1)
+            state.home.folders = there
+
+    def sleep(self, span: Duration) -> CommandResult:
+        """Let time pass."""
+        now = self.world.now
+        if self.script.until < 0:
+            self.script.until = now + span
+        if now < self.script.until:
+            raise WouldBlock
+        self.script.until = -1
+        return CommandResult()
+
+    def end_at(self, at: Instant) -> None:
+        """End the program that runs when its time is up."""
+        if self.world.now < at:
+            self.ends = at
+            raise WouldBlock
+        cancel_child(self.world, self.session)
+        self.script.child, self.script.heard, self.script.until = "", 0, -1
+
+    def take_time(self, words: tuple[str, ...], stdin: Input, is_direct: bool) -> CommandResult:
+        """Begin a session for a program; it is heard at the next look."""
+        self.script.child, self.script.heard = self.begun(words, stdin.text, self.session.id), 0
+        raise WouldBlock
+
+    def begun(self, words: tuple[str, ...], text: str, parent: str) -> str:
+        """Begin a session and return its id; raise CommandError if too many wait already."""
+        id = f"{self.session.id}/{self.script.commands}"
+        words, files = self.handed(words)
+        try:
+            self.world.sessions.start(
+                self.world, id, words, {**files, "-": text} if text else files, parent
+            )
+        except Refused:
+            raise CommandError("bash: fork: retry: Resource temporarily unavailable", 254) from None
+        return id
+
+    def start(self, words: tuple[str, ...]) -> CommandResult:
+        """Begin a session that nobody waits for."""
+        self.begun(words, "", "")
+        self.script.commands += 1
+        return CommandResult(((STDOUT, "[1] 4711\n"),))
+
+    def hear(self, stdin: Input, is_direct: bool) -> CommandResult:
+        """Return what a program has printed when it has ended; until then show it, or wait."""
+        sessions, script = self.world.sessions.state.sessions, self.script
+        child = sessions.get(script.child)
+        if child is None:
+            script.child = ""
+            return CommandResult(((STDERR, message("command-lost") + "\n"),), 1)
+        for each in child.messages:
+            record(each)
+        body: dict[str, Any] = self.world.sessions.output_since(child.id, script.heard)
+        said = tuple((line["stream"], f"{line['text']}\n") for line in body["lines"])
+        if is_direct:
+            for stream, text in said:
+                say(self.world, self.session, stream, text)
+            script.heard = body["next"]
+        if child.stage != DONE:
+            raise WouldBlock
+        self.session.problems += child.problems
+        sessions.pop(child.id)
+        script.child, script.heard = "", 0
+        stdin.rest()
+        return CommandResult(() if is_direct else said, child.exit_code or 0)

@@ -1,0 +1,61 @@
+"""Sessions for ssh commands that change something on a node."""
+
+from typing import TYPE_CHECKING
+
+from simulation.kubectl.errors import CommandError
+from simulation.kubectl.paths import home_relative
+from simulation.kubectl.session import STDERR, Session
+from simulation.machines.machine import CONTROL_PLANE
+from simulation.terminal.hosts import ssh
+from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost, without_kubeconfig
+from simulation.terminal.hosts.remote import NeedsSession, run_line
+from simulation.terminal.pipelines import split_line, split_pipeline
+from simulation.terminal.terminal import run_program
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def delegate_to_kubectl(world: "World", session: Session) -> bool:
+    """If the line only runs kubectl on a control plane node, make it a kubectl session and return True.
+
+    kubectl takes lab time there, as it does anywhere else.
+    """
+    try:
+        words, *filters = split_pipeline(list(session.argv))
+        host, command = ssh.parse_ssh_args(words)
+        before, _, line = " ".join(command).rpartition("\n")
+        asked = split_line(line)
+        asked = asked[1:] if asked[:1] == ["sudo"] else asked
+        machine = ssh.resolve_host(world, host)
+        if asked[:1] not in (["kubectl"], ["k"]) or machine.role != CONTROL_PLANE:
+            return False
+        node = NodeHost(world, machine, run_program, None)
+        if before:
+            run_line(node, before, NODE_BUILTINS)
+    except (CommandError, NeedsSession):
+        return False
+    asked = without_kubeconfig(asked)
+    for word in asked:
+        text = node.read(word)
+        if text is not None:
+            session.files[home_relative(word)] = text
+    session.argv = (*asked, *(word for each in filters for word in ("|", *each)))
+    return True
+
+
+def run(world: "World", session: Session) -> None:
+    """Run the line, which takes no lab time."""
+    try:
+        words, *filters = split_pipeline(list(session.argv))
+        session.pipes = [tuple(each) for each in filters]
+        output = ssh.ssh(world, words, run_program, session.files.get("-", ""))
+    except CommandError as problem:
+        session.say(world.now, problem.text, STDERR)
+        session.status = problem.exit_code
+        return
+    if output.stdout:
+        session.say(world.now, output.stdout)
+    if output.stderr:
+        session.say(world.now, output.stderr, STDERR)
+    session.status = output.exit_code

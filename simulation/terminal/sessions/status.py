@@ -1,0 +1,69 @@
+"""Session status for clients: output lines, state and what the session is waiting for."""
+
+from typing import Any
+
+from simulation.kernel.messages import messages_in_output, phrase
+from simulation.kernel.reasons import Reason
+from simulation.kubectl.cmd import attach, port_forward, proxy
+from simulation.kubectl.cmd.attach import ATTACHED
+from simulation.kubectl.session import (
+    DONE,
+    READING,
+    STDERR,
+    WAITING,
+    WRITING,
+    OutputLine,
+    Session,
+    truncate_command,
+)
+
+WATCHES = ("events", "followed", "watched", ATTACHED)
+"""Goals that are never reached: Ctrl-C ends them."""
+
+
+def session_status(session: Session, n: int, child: Session | None = None) -> dict[str, Any]:
+    """Return a session's state and its output from line n onward.
+
+    child: the session of the command that it is waiting for.
+    """
+    first = max(0, n - session.dropped)
+    reason = waiting_for(child or session)
+    dropped = [phrase("lines-dropped", n=session.dropped - n)] if n < session.dropped else []
+    lines = [
+        *(OutputLine(session.started, STDERR, each.text) for each in dropped),
+        *session.lines[first:],
+    ]
+    return {
+        "session": session.id,
+        "command": session.typed,
+        "lines": [{"at": line.at, "stream": line.stream, "text": line.text} for line in lines],
+        "messages": messages_in_output(
+            (*dropped, *session.messages), "\n".join(line.text for line in lines)
+        ),
+        "next": session.dropped + len(session.lines),
+        "done": session.stage == DONE,
+        "attached": session.goal == ATTACHED,
+        "enters": attach.interactive_shell(session),
+        "exit_code": session.exit_code,
+        "started": session.started,
+        "waiting": {"key": reason.key, "params": reason.params} if reason else None,
+        "problems": [
+            {"file": p.file, "line": p.line, "column": p.column, "path": p.path, "text": p.text}
+            for p in session.problems
+        ],
+    }
+
+
+def waiting_for(session: Session) -> Reason | None:
+    """Return what a session waits for, or None if it does not."""
+    if session.stage == READING or (session.stage != DONE and session.without_quorum):
+        return Reason("waiting-for-quorum", {"since": session.started})
+    if session.stage == WRITING:
+        return Reason("waiting-for-answer", {"since": session.started})
+    if session.stage == WAITING and session.goal in (port_forward.GOAL, proxy.GOAL):
+        return Reason("forwarding", {"command": truncate_command(session.typed)})
+    if session.stage == WAITING and session.goal in WATCHES:
+        return Reason("watching", {"command": truncate_command(session.typed)})
+    if session.stage == WAITING:
+        return Reason("waiting-for-goal", {"command": truncate_command(session.typed)})
+    return None

@@ -1,0 +1,230 @@
+"""Terminal entry point: takes one line and returns its output.
+
+A read-only line runs immediately. A line that changes something or takes lab time needs a session
+(`needs_session`), and so does a read that no API server can serve right now.
+"""
+
+import shlex
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simulation.kernel.budget import BudgetExceeded, charge, use_budget
+from simulation.kernel.messages import message
+from simulation.kubectl.cli.help_pages import docker_help, terminal_help
+from simulation.kubectl.cli.parser import parse
+from simulation.kubectl.cmd.read_verbs import run_read
+from simulation.kubectl.errors import (
+    CommandError,
+    UsageError,
+    internal_error_text,
+    over_limit_text,
+    summarize_exception,
+)
+from simulation.kubectl.limits import (
+    COMMAND_WORK,
+    OUTPUT_BYTES_MAX,
+    PRINTED_CHARACTERS_MAX,
+    ROW_CHARACTERS_MAX,
+    SHELL_ROUNDS_AT_ONCE_MAX,
+)
+from simulation.kubectl.printers.message_size import truncate_to_bytes
+from simulation.kubectl.printers.output import Output
+from simulation.shell import command_line, filters
+from simulation.shell.builtins.registry import BUILTINS
+from simulation.shell.interpreter import Env, copy_env
+from simulation.shell.stepper import DONE as FINISHED
+from simulation.shell.stepper import PAUSE, ScriptState, resume_script
+from simulation.terminal.alternatives import ALTERNATIVES
+from simulation.terminal.hosts import workstation
+from simulation.terminal.hosts.ssh import ssh
+from simulation.terminal.pipelines import (
+    KUBECTL_NAMES,
+    check_upstream,
+    split_pipeline,
+    stdin_reader_index,
+    to_argv,
+)
+from simulation.terminal.programs import docker, etcdctl, request
+from simulation.terminal.programs.curl import curl
+from simulation.terminal.programs.network import download_path
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def run_read_only(
+    world: "World", given: str | list[str] | tuple[str, ...], server: str = ""
+) -> Output:
+    """Run a read-only line."""
+    try:
+        words = to_argv(given)
+        with use_budget(), world.sessions.repeats.reading(world.now, words):
+            output = _answered(world, words, server)
+    except CommandError as problem:
+        mistyped = isinstance(problem, UsageError)
+        return Output("", f"{problem.text}\n", problem.exit_code, mistyped=mistyped)
+    except (BudgetExceeded, RecursionError) as problem:
+        return Output("", f"{over_limit_text(problem)}\n", 1)
+    except AssertionError:
+        raise
+    except Exception as problem:
+        # A read changes nothing, so a bug of ours in it is no reason to stop a lab.
+        return Output("", f"{internal_error_text(summarize_exception(problem))}\n", 1)
+    if output.written:
+        return Output(waits=True)
+    shown, left_out = _shown(output.stdout, is_whole=not _stops_early(words))
+    return Output(shown, output.stderr + left_out, output.exit_code) if left_out else output
+
+
+def _shown(text: str, is_whole: bool) -> tuple[str, str]:
+    """Return as much of an answer as a message holds, and what is said of the rest, if there is one."""
+    cut = truncate_to_bytes(text, OUTPUT_BYTES_MAX)
+    if len(cut) == len(text):
+        return cut, ""
+    lines, _, part = cut.rpartition("\n")
+    # Half a row of a table reads like a row; JSON may be a single line.
+    if not is_whole or not lines or len(part) > ROW_CHARACTERS_MAX:
+        return cut, message("output-truncated") + "\n"
+    shown = f"{lines}\n"
+    left_out = len(text[len(shown) :].splitlines())
+    return shown, message("lines-truncated", n=f"{left_out:,}") + "\n"
+
+
+def _stops_early(words: list[str]) -> bool:
+    """Tell whether a command stops printing when it is more than anybody is shown: tables do not."""
+    return "describe" in words or any(each.endswith(("json", "yaml")) for each in words)
+
+
+def _answered(world: "World", words: list[str], server: str) -> Output:
+    line = shell_line_of(world, words)
+    if line:
+        return run_shell_line(world, line)
+    if docker.is_docker_lab_command(world, words) and docker.writes_file(words):
+        return Output(waits=True)
+    parts = split_pipeline(words)
+    place = stdin_reader_index(parts)
+    if place:
+        check_upstream(parts[:place])
+        return Output("", "", 0, waits=True)
+    output = run_command(world, parts[0], server)
+    is_cut = len(output.stdout) > PRINTED_CHARACTERS_MAX and _stops_early(parts[0])
+    for part in parts[1:]:
+        text, status = filters.run_filter(part, output.stdout)
+        output = Output(text, output.stderr, status, output.waits)
+    if is_cut and parts[1:]:
+        note = message("output-truncated")
+        return msgspec.structs.replace(output, stderr=f"{output.stderr}{note}\n")
+    return output
+
+
+def run_command(world: "World", words: list[str], server: str) -> Output:
+    """Run the first command of a pipeline."""
+    output = _run(world, words, server)
+    # Most commands cost about as much as they print. Those that can cost more charge for it.
+    charge(COMMAND_WORK + (len(output.stdout) + len(output.stderr)) // 16)
+    return output
+
+
+def _run(world: "World", words: list[str], server: str) -> Output:
+    if not words:
+        return Output()
+    name = words[0]
+    if docker.is_docker_lab_command(world, words):
+        return docker.run_read_only(world, words)
+    if name in KUBECTL_NAMES:
+        return run_read(world, parse(tuple(words)), server)
+    if name in PROGRAMS:
+        return PROGRAMS[name](world, words)
+    if name in ALTERNATIVES:
+        instead = (docker.DOCKER_ALTERNATIVES if world.servers() else ALTERNATIVES).get(
+            name
+        ) or "help"
+        raise CommandError(message("not-installed", name=name, instead=instead))
+    why = "No such file or directory" if "/" in name else "command not found"
+    raise CommandError(f"bash: {name}: {why}", 127)
+
+
+def help_text(world: "World") -> str:
+    """Return what `help` prints."""
+    return docker_help() if world.servers() else terminal_help()
+
+
+PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
+    "clear": lambda world, words: Output(),
+    "curl": curl,
+    "etcdctl": etcdctl.etcdctl,
+    "help": lambda world, words: Output(help_text(world)),
+    "request": request.request,
+    "ssh": lambda world, words: ssh(world, words, run_program),
+    "watch": lambda world, words: Output("", "", 0, waits=True),
+}
+"""What there is besides kubectl."""
+
+
+def shell_line_of(world: "World", words: Sequence[str], is_child: bool = False) -> str:
+    """Return the line for the shell to run, or "" if the words don't need a shell.
+
+    is_child: a shell is already running them.
+    """
+    if tuple(words[:2]) == command_line.BASH_C and len(words) == 3:
+        return words[2]
+    state = world.sessions.state.home
+    own = {**state.env.aliases, **state.env.functions} if state is not None else {}
+    name = words[0] if words else ""
+    is_own = name in own or (
+        name not in PROGRAMS and (name in workstation.PROGRAMS or name in BUILTINS)
+    )
+    if name == "curl" and not is_child:
+        # A shell keeps the file that the answer goes to.
+        is_own = is_own or _saves(words)
+    if state is not None and not is_child and name in KUBECTL_NAMES:
+        # Only a shell knows what its files are called from another folder.
+        is_own = is_own or workstation.current_directory(world) != workstation.HOME_DIR
+    if not is_own or docker.is_docker_lab_command(world, list(words)):
+        return ""
+    return " ".join(word if word in ("|", ">", ">>") else shlex.quote(word) for word in words)
+
+
+def _saves(words: Sequence[str]) -> bool:
+    try:
+        return bool(download_path(tuple(words)))
+    except CommandError:
+        return False
+
+
+def run_shell_line(world: "World", line: str) -> Output:
+    """Run a read-only shell line. One that changes something or takes time needs a session."""
+    state = world.sessions.state.home
+    before = state.env if state is not None else Env()
+    progress, said = (
+        ScriptState(line, copy_env(before)),
+        {"stdout": list[str](), "stderr": list[str]()},
+    )
+
+    def say(stream: str, text: str) -> None:
+        said[stream].append(text)
+
+    host = workstation.Workstation(world, run_program, world.sessions.given)
+    try:
+        came = resume_script(progress, host, say)
+        # A line that sets a variable runs again as a session, so finishing it here is wasted work.
+        while (
+            came == PAUSE and progress.round < SHELL_ROUNDS_AT_ONCE_MAX and progress.env == before
+        ):
+            came = resume_script(progress, host, say)
+    except BudgetExceeded as problem:
+        say("stderr", f"{over_limit_text(problem)}\n")
+        came, progress.env, progress.status = FINISHED, before, 1
+    if came != FINISHED or progress.env != before:
+        return Output(waits=True)
+    return Output("".join(said["stdout"]), "".join(said["stderr"]), progress.status)
+
+
+def run_program(world: "World", words: list[str], number: int) -> Output:
+    """Run one command of a script. `number` is how many commands came before it in the line."""
+    with world.sessions.repeats.counted(number - 1):
+        if docker.is_docker_lab_command(world, words) and docker.writes_file(words):
+            return Output(waits=True)
+        return run_command(world, words, "")

@@ -1,0 +1,30 @@
+"""What a program has printed, worked out from its start."""
+
+from simulation.containers.logs import LogLine, generate_log
+from simulation.containers.script_analysis import Said
+from simulation.kernel.units import SECOND
+from simulation.machines.limits import LOG_LINES_MAX
+
+START = 100 * SECOND
+
+
+def test_a_log_has_the_lines_of_a_program_in_the_order_of_their_instants() -> None:
+    says = (Said(3 * SECOND, "ready"), Said(0, "tick", every=2 * SECOND), Said(9 * SECOND, "late"))
+
+    lines = generate_log(says, START, START + 4 * SECOND)
+
+    assert lines == [
+        LogLine(START, "tick"),
+        LogLine(START + 2 * SECOND, "tick"),
+        LogLine(START + 3 * SECOND, "ready"),
+        LogLine(START + 4 * SECOND, "tick"),
+    ]
+
+
+def test_of_a_program_that_never_falls_silent_the_latest_lines_are_left() -> None:
+    until = START + 24 * 3_600 * SECOND
+
+    lines = generate_log((Said(0, "tick", every=SECOND),), START, until)
+
+    assert len(lines) == LOG_LINES_MAX
+    assert (lines[0].at, lines[-1].at) == (until - (LOG_LINES_MAX - 1) * SECOND, until)

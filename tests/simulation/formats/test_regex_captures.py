@@ -1,0 +1,72 @@
+"""What patterns capture: the same as Python's own engine, without its worst case."""
+
+import random
+import re
+
+import pytest
+
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern
+from simulation.formats.regex_captures import search
+
+
+@pytest.mark.parametrize(
+    ("pattern", "text", "groups"),
+    [
+        ("^/app(/|$)(.*)", "/app/users", ("/app/users", "/", "users")),
+        ("^/app(/|$)(.*)", "/app", ("/app", "", "")),
+        ("^/app(/|$)(.*)", "/apple", None),
+        ("^/something/?(.*)", "/something/new", ("/something/new", "new")),
+        ("^/(v[0-9]+)/(.*?)/end", "/v2/a/end/end", ("/v2/a/end", "v2", "a")),
+        ("(?i)^/API/(.*)", "/api/x", ("/api/x", "x")),
+        ("^/(?:a|b)/([a-z]{2,3})", "/b/wxyz", ("/b/wxy", "wxy")),
+    ],
+)
+def test_groups_are_captured(pattern, text, groups):
+    assert search(pattern, text, ignore_case=True).groups == groups
+
+
+PARTS = (
+    "a",
+    "b",
+    "(a|b)",
+    "(ab?)",
+    "[ab]",
+    "(a*)",
+    "(b+?)",
+    ".",
+    "(a|)",
+    "(?:ab|a)(c|bcd)",
+    "c",
+    "d",
+)
+REPEATS = ("", "", "", "*", "+", "?", "*?", "{1,2}")
+
+
+def test_random_patterns_capture_what_pythons_engine_captures():
+    dice = random.Random(7)
+    for _ in range(1_500):
+        pattern = "".join(
+            part if part.endswith(")") and "(?:" in part else part + dice.choice(REPEATS)
+            for part in dice.choices(PARTS, k=dice.randint(1, 4))
+        )
+        # A group that is repeated and may be empty is left as it was by PCRE and not by others.
+        if re.search(r"\((?:a\*|a\||b\+\?)\)[*+{?]", pattern):
+            continue
+        text = "".join(dice.choices("abcd", k=dice.randint(0, 7)))
+        theirs = re.search(pattern, text)
+        wanted = None if theirs is None else (theirs[0], *(each or "" for each in theirs.groups()))
+
+        assert search(pattern, text).groups == wanted, (pattern, text)
+
+
+def test_what_would_take_for_ever_takes_few_steps():
+    assert search("^(a|a)*b", "a" * 500).steps < 20_000
+
+
+@pytest.mark.parametrize(
+    ("pattern", "problem"),
+    [("/a(", InvalidPattern), ("(?=a)", UnsupportedPattern), ("a{400}{400}", UnsupportedPattern)],
+)
+def test_what_cannot_be_matched_is_said(pattern, problem):
+    with pytest.raises(problem):
+        search(pattern, "a")

@@ -1,0 +1,118 @@
+"""Pods that write more than they may on the disk of their node."""
+
+import pytest
+
+from simulation.containers import disk_writes
+from tests.simulation.kube.kubelet.test_well_known import a_pod
+from tests.simulation.kube.scheduler.test_claims import apply
+from tests.simulation.kubectl.terminals import a_lab, typed
+
+MOUNTED = {"volumeMounts": [{"name": "cache", "mountPath": "/cache"}]}
+FILLS = ["sh", "-c", "dd if=/dev/zero of=/cache/big bs=1M count=200; sleep 1h"]
+
+
+def a_volume(**source: str):
+    """Return the volumes of a pod with one emptyDir."""
+    return {"volumes": [{"name": "cache", "emptyDir": source}]}
+
+
+def seconds(lab, count: int) -> None:
+    """Let time pass."""
+    lab.advance(lab.now + count * 1000)
+
+
+@pytest.mark.parametrize(
+    ("limits", "volume", "words"),
+    [
+        (
+            {},
+            a_volume(sizeLimit="100Mi"),
+            'Usage of EmptyDir volume "cache" exceeds the limit "100Mi". ',
+        ),
+        (
+            {"ephemeral-storage": "100M"},
+            a_volume(),
+            "Pod ephemeral local storage usage exceeds the total limit of containers 100M. ",
+        ),
+        ({"ephemeral-storage": "1Gi"}, a_volume(sizeLimit="1Gi"), ""),
+    ],
+)
+def test_a_pod_is_evicted_that_writes_more_than_it_may(limits, volume, words):
+    lab = a_lab()
+
+    apply(
+        lab,
+        a_pod("busybox", volume, command=FILLS, resources={"limits": limits}, **MOUNTED),
+        wait=140,
+    )
+
+    status = "{.status.reason}/{.status.message}"
+    assert typed(lab, f"kubectl get pod p -o jsonpath='{status}'").stdout == (
+        f"Evicted/{words}" if words else "/"
+    )
+
+
+def test_a_volume_in_memory_is_full_at_its_limit_and_nobody_is_evicted():
+    lab = a_lab()
+    volume = a_volume(sizeLimit="64Mi", medium="Memory")
+    apply(lab, a_pod("busybox", volume, command=["sleep", "1h"], **MOUNTED))
+
+    said = typed(lab, "kubectl exec p -- dd if=/dev/zero of=/cache/big bs=1M count=100").stderr
+    seconds(lab, 140)
+
+    assert said.splitlines()[:4] == [
+        "dd: error writing '/cache/big': No space left on device",
+        "65+0 records in",
+        "64+0 records out",
+        "67108864 bytes (64.0MB) copied, 0.0671089 seconds, 953.7MB/s",
+    ]
+    assert " 64M " in typed(lab, "kubectl exec p -- ls -lh /cache").stdout
+    assert typed(lab, "kubectl get pod p --no-headers").stdout.split()[2] == "Running"
+
+
+def test_files_in_memory_count_as_memory_of_the_container():
+    lab = a_lab()
+    limited = {"limits": {"memory": "64Mi"}}
+    spec = a_volume(medium="Memory")
+    apply(lab, a_pod("busybox", spec, command=["sleep", "1h"], resources=limited, **MOUNTED))
+
+    typed(lab, "kubectl exec p -- dd if=/dev/zero of=/cache/big bs=1M count=100")
+    seconds(lab, 5)
+
+    last = "{.status.containerStatuses[0].lastState.terminated.reason}"
+    assert typed(lab, f"kubectl get pod p -o jsonpath='{last}'").stdout == "OOMKilled"
+
+
+def test_who_fills_the_disk_of_a_node_goes_first():
+    lab = a_lab()
+    apply(lab, a_pod("busybox", command=["sh", "-c", "cat /dev/zero > /tmp/big"]), wait=200)
+
+    said = typed(lab, "kubectl get pod p -o jsonpath='{.status.message}'").stdout
+
+    assert said.startswith("The node was low on resource: ephemeral-storage. Threshold quantity: ")
+    assert "Container c was using " in said
+    evicted = typed(
+        lab, "kubectl get events -A --field-selector reason=Evicted --no-headers"
+    ).stdout
+    assert len(evicted.splitlines()) == 1
+
+
+@pytest.mark.parametrize(
+    ("script", "after_a_minute"),
+    [
+        ("dd if=/dev/zero of=/a bs=1M count=3", {"/a": 3 << 20}),
+        ("sleep 100; fallocate -l 1G /a", {}),
+        (
+            "while true; do dd if=/dev/zero of=/f$(date +%s) bs=1K count=1; sleep 10; done",
+            {"/f1": 7 << 10},
+        ),
+        ("for i in $(seq 1 3); do fallocate -l 1K /f$i; sleep 1; done", {"/f1": 3 << 10}),
+        (
+            "while true; do dd if=/dev/zero of=/same bs=1K count=1; sleep 10; done",
+            {"/same": 1 << 10},
+        ),
+        ("echo dd; sleep 1", {}),
+    ],
+)
+def test_a_script_fills_files_as_time_goes_by(script, after_a_minute):
+    assert disk_writes.sizes(disk_writes.read(("sh", "-c", script)), 0, 60_000) == after_a_minute

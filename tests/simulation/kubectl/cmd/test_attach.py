@@ -1,0 +1,131 @@
+"""`kubectl run -i`: what is shown of a program, and what Ctrl-C and --rm do."""
+
+import pytest
+
+from simulation.kernel.units import SECOND
+from simulation.kube.objects.pod import Pod
+from simulation.lab import commands, queries
+from simulation.lab.lab import Lab
+from simulation.lab.terminal_input import handle_line
+from simulation.terminal import pipelines
+from tests.simulation.kubectl.terminals import a_lab, typed
+
+LOAD = (
+    "kubectl run -i --tty load-generator --rm --image=busybox:1.28 --restart=Never -- "
+    '/bin/sh -c "while sleep 0.01; do wget -q -O- http://php-apache; done"'
+)
+
+
+def begun(lab: Lab, line: str) -> str:
+    given = {"do": "kubectl", "argv": pipelines.split_line(line)}
+    lab.submit(commands.parse(given), "attached", "tester")
+    return "attached"
+
+
+def told(lab: Lab, session: str) -> dict:
+    return queries.answer(lab, {"ask": "session", "session": session})
+
+
+def test_a_load_generator_runs_until_ctrl_c_and_leaves_nothing():
+    lab = a_lab()
+    typed(lab, "kubectl apply -f https://k8s.io/examples/application/php-apache.yaml")
+    lab.advance(lab.now + 20 * SECOND)
+    session = begun(lab, LOAD)
+    lab.advance(lab.now + 10 * SECOND)
+    running = told(lab, session)
+
+    texts = [line["text"] for line in running["lines"]]
+    assert texts[1] == "If you don't see a command prompt, try pressing enter."
+    assert texts[-1].startswith("OK!OK!OK!")
+    assert running["attached"]
+    assert not running["done"]
+
+    lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
+    lab.advance(lab.now + 4 * SECOND)
+    ended = told(lab, session)
+    assert [line["text"] for line in ended["lines"]][-3:] == [
+        "^C",
+        'pod "load-generator" deleted from default namespace',
+        "pod default/load-generator terminated (Error)",
+    ]
+    assert ended["done"]
+    assert lab.world.store.get(Pod, "default/load-generator") is None
+
+
+def test_a_program_that_ends_is_shown_and_its_pod_is_kept_without_rm():
+    lab = a_lab()
+
+    came = typed(lab, "kubectl run tmp -i --image=busybox --restart=Never -- wget -qO- http://cart")
+
+    assert came.stdout.startswith("cart-")
+    assert came.status == 0
+    assert "Completed" in typed(lab, "kubectl get pod tmp").stdout
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "kubectl run a -it --rm --image=busybox --restart=Never",
+        "kubectl run a -it --rm --image=nginx -- bash",
+        "kubectl run a -it --rm --image=alpine -- /bin/sh -l",
+    ],
+)
+def test_lines_are_typed_into_a_shell_until_it_is_left(line: str):
+    lab = a_lab()
+    session = begun(lab, line)
+    assert told(lab, session)["enters"] is None
+    lab.advance(lab.now + 30 * SECOND)
+
+    inside = told(lab, session)["enters"]["argv"]
+    said = handle_line(lab, "hostname; echo $((1 + 2))", inside=tuple(inside))
+    assert said["stdout"] == "a\n3\n"
+
+    lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
+    lab.advance(lab.now + 40 * SECOND)
+    ended = told(lab, session)
+    assert ended["done"]
+    assert ended["exit_code"] == 0
+    assert ended["lines"][-1]["text"] == 'pod "a" deleted from default namespace'
+    assert lab.world.store.get(Pod, "default/a") is None
+
+
+def test_a_shell_in_a_container_remembers_its_folder_and_variables():
+    lab = a_lab()
+    typed(lab, "kubectl run a --image=nginx; sleep 30")
+    inside = tuple(handle_line(lab, "kubectl exec -it a -- bash")["enters"]["argv"])
+
+    for line in ("cd /etc", "COLOUR=blue"):
+        entered = handle_line(lab, line, inside=inside)["enters"]
+        inside = tuple(entered["argv"])
+
+    assert entered["prompt"] == "/etc # "
+    assert (
+        handle_line(lab, "pwd; echo $COLOUR; ls hosts", inside=inside)["stdout"]
+        == "/etc\nblue\nhosts\n"
+    )
+
+
+def test_a_shell_to_type_into_is_missing_within_a_longer_line():
+    said = typed(a_lab(), "kubectl run a -it --rm --image=busybox && echo done").text
+
+    assert "not simulated in ClusterLab" in said
+
+
+def test_an_image_that_cannot_be_pulled_is_waited_for_until_ctrl_c():
+    lab = a_lab()
+    session = begun(lab, "kubectl run a -it --rm --image=ngnix --restart=Never")
+    lab.advance(lab.now + 20 * SECOND)
+    lab.submit(commands.parse({"do": "cancel", "session": session}), "stop", "tester")
+
+    assert told(lab, session)["done"]
+    assert lab.world.store.get(Pod, "default/a") is not None
+
+
+def test_a_program_that_ends_is_left_though_its_pod_would_start_it_again():
+    lab = a_lab()
+    gone = typed(lab, "kubectl run a --rm -it --image=busybox -- wget -qO- http://cart")
+    stays = typed(lab, "kubectl run b -it --image=busybox -- echo hello")
+
+    assert gone.stdout.splitlines()[-1] == 'pod "a" deleted from default namespace'
+    assert stays.stdout.splitlines() == ["hello"]
+    assert "Session ended, resume using 'kubectl attach b -c b -i -t'" in stays.stderr

@@ -1,0 +1,186 @@
+"""Lines that a shell runs: variables, loops, files, and commands that take lab time in between."""
+
+import pytest
+
+from simulation.kernel.units import MINUTE, SECOND
+from simulation.kubectl.limits import SHELL_COMMANDS_MAX
+from simulation.kubectl.session import DONE
+from simulation.lab import commands
+from simulation.lab.lab import Lab
+from tests.simulation.kubectl.terminals import a_lab, typed
+
+LOOP = "for i in 1 2 3; do kubectl create cm c$i --from-literal=n=$i; sleep 1; done; kubectl get cm -o name | grep -c /c"
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("kubectl get deploy web -o name && echo there || echo gone", "deployment.apps/web\nthere\n"),
+        ("kubectl get deploy nope -o name 2>/dev/null && echo there || echo gone", "gone\n"),
+        ("for i in {1..3}; do echo -n $i; done; echo", "123\n"),
+        ('x=$(kubectl get deploy -o name | head -1); echo "first: $x"', "first: deployment.apps/cart\n"),
+        ("kubectl get deploy -o name | while read d; do echo \"- ${d#*/}\"; done", "- cart\n- pay\n- web\n"),
+        ("kubectl get deploy -o name | xargs -n1 echo got", "got deployment.apps/cart\ngot deployment.apps/pay\ngot deployment.apps/web\n"),
+        ("n=0; until [ $n -ge 2 ]; do n=$((n+1)); done; echo $n", "2\n"),
+        ("cat <<END\n$HOME '$x'\nEND", "/home/lab ''\n"),
+        ("cat <<'END'\n$HOME\nEND", "$HOME\n"),
+        ("f() { echo \"$2 $1\"; }; f a b", "b a\n"),
+        ("echo ';' '|' \"a  b\"  c", "; | a  b c\n"),
+        ("echo {a,b}{1,2} 'not {a,b}'", "a1 a2 b1 b2 not {a,b}\n"),
+        ("if kubectl get ns nope >/dev/null 2>&1; then echo a; else echo b; fi", "b\n"),
+        ("false; echo $?", "1\n"),
+        ("x=$(false); echo $?; false; x=1; echo $?", "1\n0\n"),
+        ("kubectl get ns nope 2>/dev/null; echo $?", "1\n"),
+        ("comm -13 <(printf 'a\nb\n') <(printf 'b\nc\n')", "c\n"),
+        ("diff -y -W 24 <(printf 'a\nb\n') <(printf 'a\nc\n')", "a\t\ta\nb\t   |\tc\n"),
+        ("mkdir -p d/e; echo 1 > d/a.txt; echo 2 > d/e/b.txt; find d -name '*.txt' -exec cat {} \\;", "1\n2\n"),
+        ("timeout 2 sleep 9; echo $?", "124\n"),
+        ("timeout 9 bash -c 'sleep 1; echo in time'", "in time\n"),
+        ("timeout 3 bash -c 'until kubectl get ns nope 2>/dev/null; do sleep 1; done' || echo late", "late\n"),
+        ("f() { for ((i=1; i<=$1; i++)); do echo -n $i; done; }; f 3; echo", "123\n"),
+        ("a=(x y); for ((i=0; i<${#a[@]}; i++)); do echo -n ${a[i]}; done; echo", "xy\n"),
+        ("for ((i=0; i<2; i++)); do echo $i; done; unset i; export", "0\n1\n"),
+        ("i=0; while ((i++ < 3)); do echo -n $i; done; echo $((i+=2)) $(( (i>5?1:2) ))", "1236 1\n"),
+        ("((echo a); echo b)", "a\nb\n"),
+        ("IFS=, read x <<< 'a,b'; IFS=, read -ra p <<< $x; echo $x ${p[1]} ${#p[@]}", "a,b b 2\n"),
+        ("f() { :; }; command -v f", "f\n"),
+        ("x=; [[ -n $x ]] || echo no; x='a b'; [[ ( $x == 'a b' ) && $x == a* ]] && echo yes", "no\nyes\n"),
+        ("diff <(echo a) <(echo b)", "1c1\n< a\n---\n> b\n"),
+        ("diff <(echo a) <(printf a)", "1c1\n< a\n---\n> a\n\\ No newline at end of file\n"),
+    ],
+)  # fmt: skip
+def test_a_line_means_what_it_means_to_bash(line, said):
+    assert typed(a_lab(), line).stdout == said
+
+
+def test_what_is_set_is_there_in_the_next_line():
+    lab = a_lab()
+
+    typed(lab, 'do="--dry-run=client -o name"')
+    typed(lab, "alias kg='kubectl get'; greet() { echo hello $1; }")
+
+    assert typed(lab, "kubectl run x --image=nginx $do").stdout == "pod/x\n"
+    assert typed(lab, "kg deploy web -o name").stdout == "deployment.apps/web\n"
+    assert typed(lab, "greet you").stdout == "hello you\n"
+
+
+def test_a_manifest_is_written_changed_and_applied():
+    lab = a_lab()
+
+    typed(lab, "kubectl create deployment n --image=nginx --dry-run=client -o yaml > n.yaml")
+    typed(lab, "sed -i 's/replicas: 1/replicas: 2/' n.yaml")
+
+    assert typed(lab, "kubectl apply -f n.yaml").stdout == "deployment.apps/n created\n"
+    assert typed(lab, "kubectl get deploy n -o jsonpath={.spec.replicas}").stdout == "2"
+    assert typed(lab, "ls; rm n.yaml; ls").stdout == "n.yaml\n"
+
+
+def test_commands_that_take_time_run_one_after_the_other():
+    lab = a_lab()
+    begun = lab.now
+
+    came = typed(lab, LOOP)
+
+    assert came.stdout == "configmap/c1 created\nconfigmap/c2 created\nconfigmap/c3 created\n3\n"
+    assert 3 * SECOND <= lab.now - begun < 5 * SECOND
+
+
+def test_a_loop_goes_on_in_a_lab_that_was_frozen_in_the_middle_of_it():
+    ended = []
+    for stops in ((), (500, 1_500, 2_100)):
+        lab = a_lab()
+        lab.submit(commands.parse({"do": "kubectl", "argv": ["bash", "-c", LOOP]}), "loop", "me")
+        begun = lab.now
+        for stop in stops:
+            lab.advance(begun + stop)
+            lab = Lab.thaw(lab.genesis, lab.freeze())
+        lab.advance(begun + 10 * SECOND)
+        assert lab.sessions.state.sessions["loop"].stage == DONE
+        ended.append(lab.digest())
+
+    assert ended[0] == ended[1]
+
+
+def test_who_interrupts_a_line_ends_the_command_that_runs_and_those_behind_it():
+    lab = a_lab()
+    line = "kubectl wait --for=create cm/never --timeout=10m; kubectl create cm after"
+    lab.submit(commands.parse({"do": "kubectl", "argv": ["bash", "-c", line]}), "one", "me")
+    lab.advance(lab.now + SECOND)
+
+    lab.submit(commands.parse({"do": "cancel", "session": "one"}), "two", "me")
+    lab.advance(lab.now + MINUTE)
+
+    assert list(lab.sessions.state.sessions) == ["one"]
+    assert "after" not in typed(lab, "kubectl get cm").stdout
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("while true; do :; done", ""),
+        ("f() { f; }; f", "too complex"),
+        ("x=aaaaaaaaaa; for i in {1..900}; do x=$x$x; done", "a value is too large"),
+        ("x=aaaaaaaaaa; for i in {1..13}; do x=$x$x; done; echo '$x$x$x$x$x' | envsubst", "envsubst: the output is too large"),
+        ("x=y; (while true; do x=$x; done)", "stopped after"),
+        (f"[[ {'1 && ' * 400} 1 ]] && echo held", "held"),
+        ("echo {1..100000}", "Argument list too long"),
+        ("echo {1..99}{1..99}{1..99}", "Argument list too long"),
+        ("$(echo '(' ; echo )" + "(" * 300, "syntax error"),
+        ("echo a | jq -n '[range(1e12)]'", "more time or memory than a lab allows"),
+        ("jq -n 'def f: f; f'", "the nesting is too deep"),
+        ("jq -n '[limit(9; repeat(1))]'", "repeat/1 is valid jq, but"),
+        ("echo a | awk '{while (1) x++}'", "more time or memory than a lab allows"),
+        ("echo aaaaaaaaaaaaaaaaaaaaaaaaaaaa | sed -E 's/(a*)*b/x/'", ""),
+        ("kubectl get deploy -o go-template='{{range .items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}x{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}'", "more time or memory than a lab allows"),
+    ],
+)  # fmt: skip
+def test_no_line_costs_more_than_its_bound(line, said):
+    lab = a_lab()
+
+    came = typed(lab, line, patience=5 * SECOND)
+
+    assert said in came.text
+
+
+def test_a_line_runs_so_many_commands_and_no_more():
+    came = typed(a_lab(), f"(for i in {{1..{SHELL_COMMANDS_MAX - 10}}}; do date >/dev/null; done; echo first; for i in {{1..20}}; do date; done)")  # fmt: skip
+
+    assert f"stopped after {SHELL_COMMANDS_MAX} commands" in came.stderr
+
+
+def test_a_loop_without_an_end_goes_on_for_as_long_as_somebody_waits():
+    came = typed(a_lab(), "for ((;;)); do kubectl get ns default -o name; sleep 1; done")
+
+    assert came.stderr == ""
+    assert len(came.stdout.splitlines()) > 500
+
+
+def test_a_file_that_comes_out_of_a_container_is_there_for_the_rest_of_the_line():
+    came = typed(a_lab(), "kubectl cp report:/etc/hostname name; cat name")
+
+    assert came.stdout == "report\n"
+
+
+def test_a_container_tells_which_distribution_its_image_has():
+    lab = a_lab()
+
+    assert "ID=debian" in typed(lab, "kubectl exec report -- cat /etc/os-release").stdout
+
+
+def test_a_command_is_ended_when_its_time_is_up_and_timed():
+    lab = a_lab()
+    begun = lab.now
+
+    ended = typed(lab, "timeout 3 kubectl get pods -w > /dev/null; echo $?")
+    timed = typed(lab, "time sleep 2")
+
+    assert ended.stdout == "124\n"
+    assert lab.now - begun < 6 * SECOND
+    assert "real\t0m2.000s" in timed.stderr
+
+
+def test_random_numbers_differ_and_name_pods():
+    one, other = typed(a_lab(), "echo $RANDOM $RANDOM").stdout.split()
+
+    assert one != other
+    assert max(int(one), int(other)) < 32_768

@@ -1,0 +1,59 @@
+"""`curl` with a range: whether the connection is kept decides which pods answer."""
+
+from simulation.kube.objects.pod import Pod
+from simulation.terminal.programs import network
+from tests.simulation.kubectl.terminals import a_lab, typed
+
+INSIDE = "kubectl exec report -- curl -s"
+CLOSED = '-H "Connection: close"'
+
+
+def test_over_a_kept_connection_one_pod_of_a_service_answers_everything() -> None:
+    answers = typed(a_lab(), f'{INSIDE} "http://cart/[1-8]"').stdout.splitlines()
+
+    assert len(answers) == 8
+    assert len({answer.split()[0] for answer in answers}) == 1
+
+
+def test_each_connection_of_its_own_is_led_to_a_pod_by_chance() -> None:
+    answers = typed(a_lab(), f'{INSIDE} {CLOSED} "http://cart/[1-30]"').stdout.splitlines()
+
+    assert len({answer.split()[0] for answer in answers}) == 4
+
+
+def test_a_range_that_runs_backwards_or_too_far_is_refused_as_curl_does() -> None:
+    for url in ("http://cart/[8-1]", "http://cart/[1-999]"):
+        refused = typed(a_lab(), f'curl "{url}"')
+
+        assert refused.stderr == f"curl: (3) bad range in URL position 14:\n{url}\n{' ' * 13}^\n"
+        assert refused.status == 3
+
+
+def test_curl_hides_the_page_and_writes_what_w_asks_for() -> None:
+    lab = a_lab()
+
+    code = typed(lab, f"{INSIDE} -o /dev/null -w '%{{http_code}}' http://web/")
+    refused = typed(lab, f"{INSIDE} -o /dev/null -w '%{{http_code}}' http://web:81/ -m 1")
+
+    assert (code.stdout, refused.stdout) == ("200", "000")
+
+
+def test_wget_looks_whether_a_page_is_there_without_printing_it() -> None:
+    seen = typed(a_lab(), "kubectl exec report -- wget --spider http://web")
+
+    assert (seen.stdout, seen.status) == ("", 0)
+    assert seen.stderr.endswith("remote file exists\n")
+
+
+def test_what_is_read_changes_nothing_for_those_who_are_stored() -> None:
+    asked, quiet = a_lab(), a_lab()
+    answers = {typed(asked, f"{INSIDE} http://cart/").stdout.split()[0] for _ in range(12)}
+
+    assert len(answers) > 1
+    for lab in (asked, quiet):
+        report = lab.world.store.get(Pod, "default/report")
+        assert report is not None
+        answers.add(
+            network.run_network_program(lab.world, report, ("curl", "-s", "http://cart/")).stdout
+        )
+    assert len([each for each in answers if " " in each]) == 1
