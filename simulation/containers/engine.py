@@ -8,7 +8,7 @@ import msgspec
 
 from simulation.containers import runtime, virtual_machines
 from simulation.containers.exec_commands import ExecContext
-from simulation.containers.logs import LogLine, generate_log
+from simulation.containers.logs import generate_log
 from simulation.containers.process_model import ProcessModel, model_process
 from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.containers.script_analysis import FOREVER
@@ -27,6 +27,7 @@ from simulation.machines.engine_state import (
     EngineState,
     Image,
     ImageOperation,
+    LogLine,
     digest,
 )
 from simulation.machines.limits import CONTAINERS_MAX, LOG_LINES_KEPT_MAX

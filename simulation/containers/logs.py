@@ -5,16 +5,9 @@ Nothing is stored while a program runs. The log is computed from its start time 
 """
 
 from simulation.containers.script_analysis import Said
-from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
+from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
-
-
-class LogLine(Record):
-    """A line of a container's log."""
-
-    at: Instant
-    text: str
 
 
 def generate_log(says: tuple[Said, ...], started: Instant, until: Instant) -> list[LogLine]:

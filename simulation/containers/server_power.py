@@ -1,17 +1,16 @@
 """Power events for servers without an orchestrator, and for their containers and virtual machines."""
 
 from simulation.containers import engine, virtual_machines
-from simulation.machines import machine as machines_machine
-from simulation.machines.machine import Machine
+from simulation.machines.machine import OFF, VIRTUAL, Machine, switch_off
 from simulation.machines.room import Room
 
 
 def handle_power_off(room: Room, machine: Machine) -> None:
     """Handle a machine's power loss, which also turns off its virtual machines."""
     for guest in room.virtual_on(machine.name):
-        if guest.power != machines_machine.OFF:
-            machines_machine.switch_off(guest, room.now)
-    if machine.role == machines_machine.VIRTUAL:
+        if guest.power != OFF:
+            switch_off(guest, room.now)
+    if machine.role == VIRTUAL:
         virtual_machines.handle_power_off(room, machine)
     elif machine.docker is not None:
         engine.handle_power_off(room, machine)
@@ -19,7 +18,7 @@ def handle_power_off(room: Room, machine: Machine) -> None:
 
 def handle_boot(room: Room, machine: Machine) -> None:
     """Start what a machine is configured to run at boot. Its virtual machines stay off."""
-    if machine.role == machines_machine.VIRTUAL:
+    if machine.role == VIRTUAL:
         virtual_machines.handle_boot(room, machine)
     elif machine.docker is not None:
         engine.handle_boot(room, machine)

@@ -9,7 +9,7 @@ from simulation.containers.images.profiles import behavior_of, parse_reference, 
 from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Phase
 from simulation.kernel.units import GIB, SECOND, Bytes, Duration
-from simulation.machines import machine as machines_machine
+from simulation.machines import machine as hardware
 from simulation.machines import memory
 from simulation.machines.limits import VIRTUAL_MAX
 from simulation.machines.machine import Machine, Process, process_key
@@ -34,7 +34,7 @@ def create(room: Room, host: Machine, program: str) -> Machine:
     if reference is None or not is_available(reference):
         raise Refused("program-unknown", program=program)
     if (
-        len([each for each in room.machines.values() if each.role == machines_machine.VIRTUAL])
+        len([each for each in room.machines.values() if each.role == hardware.VIRTUAL])
         >= VIRTUAL_MAX
     ):
         raise Refused("too-many-virtual", limit=VIRTUAL_MAX)
@@ -44,12 +44,12 @@ def create(room: Room, host: Machine, program: str) -> Machine:
     number = room.outside.virtual_made
     made = Machine(
         name=f"vm-{number}",
-        role=machines_machine.VIRTUAL,
+        role=hardware.VIRTUAL,
         host=host.name,
         program=program,
         cpu=CPU,
         memory=size,
-        power=machines_machine.OFF,
+        power=hardware.OFF,
         boots=0,
         since=room.now,
         address=f"10.0.1.{number % 250 + 2}",
@@ -90,7 +90,7 @@ def switch_on(room: Room, machine: Machine) -> None:
         ports=(),
         memory=machine.memory,
     )
-    due = machines_machine.switch_on(machine, room.now, BOOTS_IN, room.dice)
+    due = hardware.switch_on(machine, room.now, BOOTS_IN, room.dice)
     room.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
@@ -119,7 +119,7 @@ def handle_boot(room: Room, machine: Machine) -> None:
 
 def is_serving(room: Room, machine: Machine) -> bool:
     """Return whether a virtual machine's program responds to requests."""
-    process = machines_machine.process_of(machine, "main")
+    process = hardware.process_of(machine, "main")
     return process is not None and process.serves_from <= room.now
 
 
@@ -132,7 +132,7 @@ def handle_power_off(room: Room, machine: Machine) -> None:
 
 def remove(room: Room, machine: Machine) -> None:
     """Take a virtual machine away: its memory and its disk are free."""
-    machines_machine.switch_off(machine, room.now)
+    hardware.switch_off(machine, room.now)
     handle_power_off(room, machine)
     del room.machines[machine.name]
     room.traffic_changed()
@@ -144,7 +144,7 @@ def handle_oom_kill(room: Room, process: Process) -> None:
     room.story(
         "virtual-out-of-memory", f"Machine/{machine.name}", (), node=machine.name, host=machine.host
     )
-    machines_machine.switch_off(machine, room.now)
+    hardware.switch_off(machine, room.now)
     handle_power_off(room, machine)
     room.traffic_changed()
 

@@ -3,9 +3,9 @@
 import re
 import shlex
 
+from simulation.formats.limits import NUMBER_CHARACTERS_MAX
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
-from simulation.machines.limits import NUMBER_CHARACTERS_MAX
 
 Words = tuple[str, ...]
 

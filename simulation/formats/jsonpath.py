@@ -10,16 +10,12 @@ import re
 from typing import Any
 
 from simulation.formats.gotemplate.functions import format_go_syntax
+from simulation.formats.limits import RENDER_CHARACTERS_MAX
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record, State
 from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import (
-    COLUMNS_MAX,
-    EXPLAINED_CHARACTERS_MAX,
-    RENDER_CHARACTERS_MAX,
-    TEMPLATE_CHARACTERS_MAX,
-)
+from simulation.kubectl.limits import COLUMNS_MAX, EXPLAINED_CHARACTERS_MAX, TEMPLATE_CHARACTERS_MAX
 
 
 class Step(Record):

@@ -12,8 +12,8 @@ from hashlib import sha256
 from itertools import combinations
 
 from simulation.formats import der
+from simulation.formats.limits import MODULUS_BITS_MAX
 from simulation.kernel.records import Record
-from simulation.machines.limits import MODULUS_BITS_MAX
 
 EXPONENT = 65_537
 DISTANCES = {

@@ -8,7 +8,7 @@ rather than rejected: when parsed if they have a binary suffix, otherwise when u
 import re
 from decimal import Decimal
 
-from simulation.machines.limits import NUMBER_CHARACTERS_MAX, QUANTITY_MAX
+from simulation.formats.limits import NUMBER_CHARACTERS_MAX, QUANTITY_MAX
 
 PATTERN = re.compile(r"([+-]?[0-9.]+)([eE][+-]?[0-9]+|[numkMGTPE]i?|Ki|Mi|Gi|Ti|Pi|Ei)?")
 DECIMAL = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}

@@ -62,8 +62,6 @@ TEMPLATE_CHARACTERS_MAX = 4_000
 COLUMNS_MAX = 50
 """Custom columns in one table."""
 
-RENDER_CHARACTERS_MAX = 400_000
-"""Output of a template. It matches OUTPUT_BYTES_MAX."""
 
 REQUESTS_MAX = 100
 """Requests in one curl command. Each one is traced through the whole cluster."""
@@ -141,8 +139,6 @@ HOME_BYTES_MAX = 1_000_000
 """Total size of those files, which are saved in every checkpoint. Enough for one long output or 100
 manifests."""
 
-PROGRAM_DEPTH_MAX = 60
-"""Nested brackets in an awk program, a jq program or a Go template."""
 
 JQ_CALLS_MAX = 60
 """Depth of function calls in jq. Endless recursion gets an error."""

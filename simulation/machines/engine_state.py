@@ -7,7 +7,6 @@ with the container.
 
 from hashlib import sha256
 
-from simulation.containers.logs import LogLine
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Bytes, Instant
 
@@ -21,6 +20,13 @@ BUILT = "buildkit.dockerfile.v0"
 def digest(*parts: str | int) -> str:
     """Return the 64 digits that a content has for a name."""
     return sha256("\x1f".join(map(str, parts)).encode()).hexdigest()
+
+
+class LogLine(Record):
+    """A line of a container's log."""
+
+    at: Instant
+    text: str
 
 
 class Layer(Record):

@@ -3,12 +3,6 @@
 LOG_LINES_MAX = 1_000
 """Lines of a container's log that can be read. A real kubelet rotates the log at 10 MiB."""
 
-NUMBER_CHARACTERS_MAX = 400
-"""Digits in one number, because parsing time is quadratic. The largest float has 309."""
-
-QUANTITY_MAX = 2**63 - 1
-"""The largest resource quantity. Like resource.Quantity, the lab caps larger values instead of
-rejecting them."""
 
 CONTAINERS_MAX = 120
 """Containers on one server. Each needs a tile in the picture and a line in `docker ps`."""
@@ -44,8 +38,6 @@ PUSHED_MAX = 200
 ANSWER_CHARACTERS_MAX = 2_000
 """Length of a response from a learner's app. Enough for a tutorial's web page."""
 
-MODULUS_BITS_MAX = 16_384
-"""Size of an RSA key whose signatures are verified (OPENSSL_RSA_MAX_MODULUS_BITS)."""
 
 NGINX_DEPTH_MAX = 8
 """Nested blocks in an nginx configuration. Enough for `http`, `server`, `location` and their

@@ -15,13 +15,13 @@ from simulation.kube.network.ingress.ingresses import (
     ingress_key,
     list_served_ingresses,
 )
-from simulation.kube.network.ingress.routing import CLASS_ANNOTATION
 from simulation.kube.network.metrics.server import current_cpu_usage
 from simulation.kube.network.service_colors import assign_lanes, is_system_service
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress, Service
 from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, StatefulSet
+from simulation.kube.rules.ingress_class import CLASS_ANNOTATION
 from simulation.kube.rules.names import HASH_LABEL, SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_finished, is_ready
 from simulation.kube.rules.zones import POOL_LABEL
@@ -29,21 +29,21 @@ from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, SLICES_BY_SERVICE
 from simulation.kube.store.view import View
 from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not_ready_at
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import BOOTING, Machine, resource_usage
 from simulation.projection.deltas import Row, Rows
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def machine_row(world: "World", machine: machines_machine.Machine, is_whole: bool = True) -> Row:
+def machine_row(world: "World", machine: Machine, is_whole: bool = True) -> Row:
     """Return one machine: reality. is_whole: with what is used of it, which changes with every request."""
     row = {
         "role": machine.role,
         "zone": machine.zone,
         "power": machine.power,
         "since": machine.since,
-        "ready_at": machine.ready_at if machine.power == machines_machine.BOOTING else None,
+        "ready_at": machine.ready_at if machine.power == BOOTING else None,
         "cut": world.links.is_cut(machine.name, "*"),
         "stopped": sorted(machine.stopped),
         "cpu": machine.cpu,
@@ -51,11 +51,11 @@ def machine_row(world: "World", machine: machines_machine.Machine, is_whole: boo
     }
     if not is_whole:
         return row
-    used = machines_machine.resource_usage(machine, _load_on(world, machine))
+    used = resource_usage(machine, _load_on(world, machine))
     return {**row, "used_cpu": used.cpu, "used_memory": used.memory}
 
 
-def _load_on(world: "World", machine: machines_machine.Machine) -> dict[str, MilliCpu]:
+def _load_on(world: "World", machine: Machine) -> dict[str, MilliCpu]:
     """Return the CPU that requests take on a machine, by the uid of the pod that answers them."""
     load, found = world.traffic.state.load, {}
     for process in machine.processes.values():

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from simulation.containers import dockerfile, engine, published_ports, virtual_machines
 from simulation.containers.images.profiles import parse_reference, profile_of
 from simulation.machines import disk, memory
-from simulation.machines import machine as machines_machine
 from simulation.machines.engine_state import (
     SHORT_ID_LENGTH,
     Container,
@@ -17,7 +16,7 @@ from simulation.machines.engine_state import (
     ImageOperation,
     Layer,
 )
-from simulation.machines.machine import BOOTING, SYSTEM_MEMORY, Machine
+from simulation.machines.machine import BOOTING, SYSTEM_MEMORY, VIRTUAL, Machine
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -79,7 +78,7 @@ def _virtual(world: "World") -> Rows:
     rows: Rows = {}
     slots: dict[str, int] = {}
     for name, machine in world.machines.items():
-        if machine.role != machines_machine.VIRTUAL:
+        if machine.role != VIRTUAL:
             continue
         slots[machine.host] = slots.get(machine.host, -1) + 1
         program = profile_of(machine.program, world.dice).memory

@@ -5,6 +5,7 @@ Like grep's, its patterns are matched in linear time (`simulation.formats.regex_
 
 import re
 
+from simulation.formats.limits import RENDER_CHARACTERS_MAX
 from simulation.formats.regex import InvalidPattern, UnsupportedPattern
 from simulation.formats.regex_captures import CaptureOffsets, search_with_budget
 from simulation.kernel.budget import charge, charge_each, charge_text
@@ -12,7 +13,6 @@ from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
 from simulation.kubectl.cli.parser import not_simulated_error
 from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import RENDER_CHARACTERS_MAX
 from simulation.shell.coreutils.textutils import getopt
 from simulation.shell.regex_matcher import to_extended
 

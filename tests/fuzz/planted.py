@@ -11,7 +11,7 @@ from typing import Any
 from simulation.kube.etcd import quiescence, ticker
 from simulation.kube.etcd import transport as consensus_air
 from simulation.kube.kubelet import outages
-from simulation.machines import machine as machines_machine
+from simulation.machines import machine as hardware
 from simulation.raft import elections, quorum, replication
 from simulation.raft.log import Log
 from simulation.raft.member import LEADER_MESSAGE_HANDLERS, Member
@@ -130,8 +130,8 @@ def _hear_late(*given: Any) -> int | None:
     return None if heard is None else heard - 300
 
 
-def _keep_processes(machine: machines_machine.Machine, now: int) -> list[machines_machine.Process]:
-    machine.power, machine.since = machines_machine.OFF, now
+def _keep_processes(machine: hardware.Machine, now: int) -> list[hardware.Process]:
+    machine.power, machine.since = hardware.OFF, now
     return []
 
 
@@ -199,7 +199,7 @@ SILENT_BUGS: dict[str, tuple[Patch, ...]] = {
 
 LAB_BUGS: dict[str, tuple[Patch, ...]] = {
     "lets programs run without power": (
-        (machines_machine, "switch_off", _keep_processes),
+        (hardware, "switch_off", _keep_processes),
         (outages, "power_off", lambda *_: None),
     ),
     "hears through cables that are cut": ((consensus_air, "is_open", _hear_through_cuts),),

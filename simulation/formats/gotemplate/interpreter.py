@@ -15,14 +15,11 @@ from simulation.formats.gotemplate.functions import (
     is_true,
 )
 from simulation.formats.gotemplate.parser import Node, Parser
+from simulation.formats.limits import RENDER_CHARACTERS_MAX
 from simulation.kernel.budget import charge, charge_each
 from simulation.kernel.messages import message
 from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import (
-    EXPLAINED_CHARACTERS_MAX,
-    RENDER_CHARACTERS_MAX,
-    TEMPLATE_CHARACTERS_MAX,
-)
+from simulation.kubectl.limits import EXPLAINED_CHARACTERS_MAX, TEMPLATE_CHARACTERS_MAX
 
 
 class _Leaving(Exception):

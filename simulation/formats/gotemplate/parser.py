@@ -5,10 +5,10 @@ import re
 from typing import Any
 
 from simulation.formats.gotemplate.functions import FUNCTIONS, NUMBER_DIGITS
+from simulation.formats.limits import PROGRAM_DEPTH_MAX
 from simulation.kernel.messages import message, phrase
 from simulation.kubectl.cli.parser import not_simulated_error
 from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import PROGRAM_DEPTH_MAX
 
 Node = tuple[Any, ...]
 ACTION = re.compile(

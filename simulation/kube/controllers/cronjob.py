@@ -13,8 +13,8 @@ from simulation.kernel.calendar import Calendar, is_time_zone
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MILLISECOND, SECOND, Duration, Instant
 from simulation.kube.api.defaults.objects import with_defaults
+from simulation.kube.controllers.framework.job_status import finished_condition
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
-from simulation.kube.controllers.job.conditions import finished_condition
 from simulation.kube.limits import MISSED_MAX
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference

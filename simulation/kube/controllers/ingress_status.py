@@ -12,7 +12,6 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
-from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS, is_served
 from simulation.kube.objects.service import (
     Ingress,
     IngressClass,
@@ -20,6 +19,7 @@ from simulation.kube.objects.service import (
     LoadBalancerIngress,
     LoadBalancerStatus,
 )
+from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS, is_served
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.store import Change

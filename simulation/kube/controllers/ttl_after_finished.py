@@ -6,8 +6,8 @@ are removed first. Follows pkg/controller/ttlafterfinished.
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Instant
+from simulation.kube.controllers.framework.job_status import finished_condition
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
-from simulation.kube.controllers.job.conditions import finished_condition
 from simulation.kube.objects.workload import Job
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write

@@ -12,7 +12,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kube.api.health import API_SERVER
 from simulation.kube.kubelet import kubelet
 from simulation.kube.kubelet.static_pods import file_source
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import CONTROL_PLANE, process_of
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -44,7 +44,7 @@ def stop_component(cluster: "FaultsCluster", node: str, process: str, cause: int
 def on_component_exited(cluster: "FaultsCluster", node: str, process: str, cause: int = 0) -> None:
     """Take a control plane component out of service when its container exits. Ignore other containers."""
     machine = cluster.machines[node]
-    known = machine.role == machines_machine.CONTROL_PLANE and process in PROCESSES
+    known = machine.role == CONTROL_PLANE and process in PROCESSES
     if not known or process in machine.stopped:
         return
     machine.stopped[process] = cluster.now
@@ -61,7 +61,7 @@ def on_component_started(cluster: "FaultsCluster", node: str, process: str) -> N
     machine = cluster.machines[node]
     if process not in PROCESSES or process not in machine.stopped:
         return
-    running = machines_machine.process_of(machine, process)
+    running = process_of(machine, process)
     if running is not None and f"/{process}:" not in running.image:
         # Its file was changed, and what runs under its name is another program.
         return
@@ -78,7 +78,7 @@ def on_component_started(cluster: "FaultsCluster", node: str, process: str) -> N
 def on_booted(cluster: "FaultsCluster", node: str) -> None:
     """Start a booted machine's control plane processes, depending on how far it has joined."""
     machine = cluster.machines[node]
-    if machine.role != machines_machine.CONTROL_PLANE:
+    if machine.role != CONTROL_PLANE:
         return
     instances = cluster.consensus.state.instances
     # Without its file in the folder of static pods a process does not come back.

@@ -7,7 +7,7 @@ from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import Duration
 from simulation.kube.controllers.framework import leader_election
 from simulation.kube.limits import FSYNC_MAX
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import CONTROL_PLANE
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -32,7 +32,7 @@ def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:
     """Let the disk of a control plane node take so long for each fsync; 0 ends it."""
     machine = cluster.machine(name)
     instance = cluster.consensus.state.instances.get(name)
-    if machine.role != machines_machine.CONTROL_PLANE or instance is None:
+    if machine.role != CONTROL_PLANE or instance is None:
         raise Refused("not-a-control-plane-node", node=name)
     if not 0 <= ms <= FSYNC_MAX:
         raise Refused("fsync-out-of-range", limit=FSYNC_MAX)

@@ -19,7 +19,7 @@ from simulation.kube.faults import control_plane, impact, inventory, power
 from simulation.kube.kubelet.static_pods.kubeadm import make_control_plane_pods
 from simulation.kube.objects.node import Node
 from simulation.kube.store.writes import Write
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import CONTROL_PLANE, OFF, Machine, switch_on
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.raft.member import Member
 from simulation.raft.messages import Membership
@@ -76,16 +76,14 @@ class Members:
             raise Refused("members-unhealthy", up=up, needed=quorum_size(len(voters) + 1))
         machine = self._machine(cluster)
         cause = cluster.fault("member-joins", f"Machine/{machine.name}", node=machine.name)
-        due = machines_machine.switch_on(
-            machine, cluster.now, cluster.settings.boot_duration, cluster.dice
-        )
+        due = switch_on(machine, cluster.now, cluster.settings.boot_duration, cluster.dice)
         cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
         self._begin(cluster, Move(machine.name, JOINING, cluster.now, cause))
 
     def remove(self, cluster: "FaultsCluster", name: str) -> None:
         """Take a control plane node out: its member, its machine, its Node."""
         machine = cluster.machine(name)
-        if machine.role != machines_machine.CONTROL_PLANE:
+        if machine.role != CONTROL_PLANE:
             raise Refused("not-a-control-plane-node", node=name)
         if self.state.move is not None and self.state.move.node == name != "":
             raise Refused("members-changing", node=name)
@@ -105,7 +103,7 @@ class Members:
         if not cluster.has_quorum():
             raise Refused("members-without-quorum")
 
-    def _machine(self, cluster: "FaultsCluster") -> machines_machine.Machine:
+    def _machine(self, cluster: "FaultsCluster") -> Machine:
         names = cluster.control_plane()
         numbers = [int(name.rpartition("-")[2]) for name in names]
         self.state.made = number = max(self.state.made, *numbers) + 1
@@ -115,14 +113,14 @@ class Members:
         address, network = (f"10.0.0.{10 + number}", f"10.244.{number}")
         if number >= 10:
             address, network = f"10.0.1.{number % 250}", f"10.245.{number % 250}"
-        machine = machines_machine.Machine(
+        machine = Machine(
             name=f"cp-{number}",
-            role=machines_machine.CONTROL_PLANE,
+            role=CONTROL_PLANE,
             zone=zones[(number - 1) % len(zones)],
             cpu=like.cpu,
             memory=like.memory,
             disk=like.disk,
-            power=machines_machine.OFF,
+            power=OFF,
             boots=0,
             since=cluster.now,
             address=address,
@@ -190,7 +188,7 @@ class Members:
         if move.node not in now.everyone():
             self.state.move = None
             consensus.remove_member(move.node, cluster.now)
-            if cluster.machines[move.node].power != machines_machine.OFF:
+            if cluster.machines[move.node].power != OFF:
                 power.lose_power(cluster, move.node)
             del cluster.api.state.servers[move.node]
             impact.clear_impact(cluster, move.node)

@@ -13,7 +13,7 @@ from simulation.kube.faults import control_plane
 from simulation.kube.kubelet import node_shutdown, outages
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.zones import POOL_LABEL
-from simulation.machines import machine as machines_machine
+from simulation.machines import machine as hardware
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -30,14 +30,12 @@ def power_off(cluster: "FaultsCluster", name: str) -> None:
         _all_off(cluster, name)
         return
     machine = cluster.machine(name)
-    if machine.power == machines_machine.OFF:
+    if machine.power == hardware.OFF:
         raise Refused("machine-already-off", node=name, since=machine.since)
     lose_power(cluster, name)
 
 
-def _together(
-    cluster: "FaultsCluster", called: str
-) -> tuple[str, str, list[machines_machine.Machine]]:
+def _together(cluster: "FaultsCluster", called: str) -> tuple[str, str, list[hardware.Machine]]:
     """Return what machines have in common, its name, and the machines; refuse what there is none of.
 
     A pool is what the labels of nodes say, as in clouds.
@@ -53,14 +51,14 @@ def _together(
     return kind, name, found
 
 
-def _pool_of(cluster: "FaultsCluster", machine: machines_machine.Machine) -> str:
+def _pool_of(cluster: "FaultsCluster", machine: hardware.Machine) -> str:
     node = cluster.store.get(Node, machine.name)
     return node.metadata.labels.get(POOL_LABEL, "") if node is not None else ""
 
 
 def _all_off(cluster: "FaultsCluster", called: str) -> None:
     kind, name, found = _together(cluster, called)
-    running = [each for each in found if each.power != machines_machine.OFF]
+    running = [each for each in found if each.power != hardware.OFF]
     if not running:
         raise Refused(f"{kind}-already-off", **{kind: name})
     cause = cluster.fault(f"{kind}-off", f"{kind.title()}/{name}", **{kind: name})
@@ -71,7 +69,7 @@ def _all_off(cluster: "FaultsCluster", called: str) -> None:
 
 def _all_on(cluster: "FaultsCluster", called: str) -> None:
     kind, name, found = _together(cluster, called)
-    dark = [each for each in found if each.power == machines_machine.OFF]
+    dark = [each for each in found if each.power == hardware.OFF]
     if not dark:
         raise Refused(f"{kind}-already-on", **{kind: name})
     cluster.fault(f"{kind}-booting", f"{kind.title()}/{name}", **{kind: name})
@@ -86,22 +84,22 @@ def lose_power(cluster: "FaultsCluster", name: str, reason: str = "machine-off")
     cluster.reality_changed(cause)
 
 
-def _end_all(cluster: "FaultsCluster", machine: machines_machine.Machine) -> None:
+def _end_all(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
     """End all that runs on a machine; `reality_changed` is called once, for all that lose power together."""
     name = machine.name
     cluster.marks.add(name)
     was_on = machine.is_on
     outages.on_power_off(cluster, name)
-    machines_machine.switch_off(machine, cluster.now)
+    hardware.switch_off(machine, cluster.now)
     server_power.handle_power_off(cluster, machine)
-    if machine.role == machines_machine.CONTROL_PLANE and was_on:
+    if machine.role == hardware.CONTROL_PLANE and was_on:
         control_plane.on_power_lost(cluster, name)
 
 
 def shut_down(cluster: "FaultsCluster", name: str) -> None:
     """Shut a machine down in order: its kubelet stops the pods first, if it is set up to do so."""
     machine = cluster.machine(name)
-    if machine.power == machines_machine.OFF:
+    if machine.power == hardware.OFF:
         raise Refused("machine-already-off", node=name, since=machine.since)
     kubelet = cluster.kubelets.state.kubelets.get(name)
     if kubelet is not None and kubelet.is_shutting_down:
@@ -120,36 +118,30 @@ def power_on(cluster: "FaultsCluster", name: str) -> None:
         _all_on(cluster, name)
         return
     machine = cluster.machine(name)
-    if machine.power != machines_machine.OFF:
+    if machine.power != hardware.OFF:
         raise Refused("machine-already-on", node=name)
-    if machine.role == machines_machine.VIRTUAL:
+    if machine.role == hardware.VIRTUAL:
         virtual_machines.require_host_capacity(cluster, machine)
     cluster.fault("machine-booting", f"Machine/{name}", node=name)
-    if machine.role == machines_machine.VIRTUAL:
+    if machine.role == hardware.VIRTUAL:
         virtual_machines.switch_on(cluster, machine)
         return
     _boot(cluster, machine)
 
 
-def _boot(cluster: "FaultsCluster", machine: machines_machine.Machine) -> None:
+def _boot(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
     cluster.marks.add(machine.name)
-    due = machines_machine.switch_on(
-        machine, cluster.now, cluster.settings.boot_duration, cluster.dice
-    )
+    due = hardware.switch_on(machine, cluster.now, cluster.settings.boot_duration, cluster.dice)
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
 def booted(cluster: "FaultsCluster", event: Event) -> None:
     """A machine has booted: its services start."""
     machine = cluster.machines.get(event.subject)
-    if (
-        machine is None
-        or machine.power != machines_machine.BOOTING
-        or event.data != (machine.boots,)
-    ):
+    if machine is None or machine.power != hardware.BOOTING or event.data != (machine.boots,):
         return
     told = "machine-back" if machine.boots else "machine-started"
-    machines_machine.finish_boot(machine, cluster.now)
+    hardware.finish_boot(machine, cluster.now)
     cause = cluster.fault(told, f"Machine/{machine.name}", node=machine.name)
     control_plane.on_booted(cluster, machine.name)
     outages.on_boot(cluster, machine.name)

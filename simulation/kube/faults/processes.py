@@ -13,7 +13,7 @@ from simulation.kube.kubelet import kubelet, outages
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kube.network.traffic import solver
 from simulation.kube.objects.pod import Pod
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import CONTROL_PLANE, Machine, processes_of
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -29,7 +29,7 @@ def leak_memory(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
     if pod is None:
         cluster.refuse_missing("Pod", pod_key)
     machine = cluster.machines.get(pod.spec.node_name)
-    running = machines_machine.processes_of(machine, pod.metadata.uid) if machine else []
+    running = processes_of(machine, pod.metadata.uid) if machine else []
     if machine is None or not running:
         raise Refused("container-not-running", pod=pod_key)
     if not 0 < memory <= machine.memory:
@@ -47,7 +47,7 @@ def kill_container(
     if pod is None:
         cluster.refuse_missing("Pod", pod_key)
     machine = cluster.machines.get(pod.spec.node_name)
-    running = machines_machine.processes_of(machine, pod.metadata.uid) if machine else []
+    running = processes_of(machine, pod.metadata.uid) if machine else []
     named = [each for each in running if not container or each.container == container]
     if machine is None or not named:
         raise Refused("container-not-running", pod=pod_key)
@@ -92,9 +92,9 @@ def start_process(cluster: "FaultsCluster", name: str, process: str) -> None:
     cluster.reality_changed(cause)
 
 
-def _running(cluster: "FaultsCluster", name: str, process: str) -> machines_machine.Machine:
+def _running(cluster: "FaultsCluster", name: str, process: str) -> Machine:
     machine = cluster.machine(name)
-    is_control_plane = machine.role == machines_machine.CONTROL_PLANE
+    is_control_plane = machine.role == CONTROL_PLANE
     if process not in (*SERVICES, *(control_plane.PROCESSES if is_control_plane else ())):
         raise Refused("process-unknown", process=process, node=name)
     if not machine.is_on:
@@ -102,7 +102,7 @@ def _running(cluster: "FaultsCluster", name: str, process: str) -> machines_mach
     return machine
 
 
-def _kill_proxy(cluster: "FaultsCluster", machine: machines_machine.Machine, cause: int) -> None:
+def _kill_proxy(cluster: "FaultsCluster", machine: Machine, cause: int) -> None:
     """The rules in the kernel stay as they are. The kubelet starts the container again."""
     solver.freeze_proxy_cache(cluster, machine.name)
     for key in sorted(machine.processes):

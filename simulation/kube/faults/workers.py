@@ -6,7 +6,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.timeline import Phase
 from simulation.kube.faults import impact, inventory, power
 from simulation.kube.limits import WORKERS_MAX
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import OFF, WORKER, switch_on
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster
@@ -14,23 +14,21 @@ if TYPE_CHECKING:
 
 def add_worker(cluster: "FaultsCluster") -> None:
     """Plug in one more worker; it boots and registers."""
-    workers = [each for each in cluster.machines.values() if each.role == machines_machine.WORKER]
+    workers = [each for each in cluster.machines.values() if each.role == WORKER]
     if len(workers) >= WORKERS_MAX:
         raise Refused("too-many-workers", limit=WORKERS_MAX)
     machine = inventory.new_worker(cluster)
     cluster.fault("worker-added", f"Machine/{machine.name}", node=machine.name)
-    due = machines_machine.switch_on(
-        machine, cluster.now, cluster.settings.boot_duration, cluster.dice
-    )
+    due = switch_on(machine, cluster.now, cluster.settings.boot_duration, cluster.dice)
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 
 
 def remove_worker(cluster: "FaultsCluster", name: str) -> None:
     """Take a worker away for good: power and Node object."""
     machine = cluster.machine(name)
-    if machine.role != machines_machine.WORKER:
+    if machine.role != WORKER:
         raise Refused("not-a-worker", node=name)
-    if machine.power == machines_machine.OFF:
+    if machine.power == OFF:
         cluster.fault("worker-removed", f"Machine/{name}", node=name)
     else:
         power.lose_power(cluster, name, "worker-removed")

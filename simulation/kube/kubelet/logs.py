@@ -7,7 +7,7 @@ when it began serving, how many requests it receives now and how it exited.
 from collections.abc import Iterator
 
 from simulation.containers.images.profiles import Behavior
-from simulation.containers.logs import LogLine, generate_log
+from simulation.containers.logs import generate_log
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.connectivity import logs_error
@@ -21,6 +21,7 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.store.writes import Refused
+from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
 from simulation.machines.machine import process_key
 

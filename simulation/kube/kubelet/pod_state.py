@@ -8,7 +8,6 @@ transitions. The State records hold everything that one machine's kubelet and co
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simulation.containers.logs import LogLine
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import MILLISECOND, SECOND, Duration, Instant
 from simulation.kube.kubelet.environment import expand_variables
@@ -16,6 +15,7 @@ from simulation.kube.kubelet.resize_state import Resize
 from simulation.kube.limits import PULL_BACKOFF_MAX
 from simulation.kube.objects.pod import Container, EnvVar, Pod, PodStatus, ResourceRequirements
 from simulation.kube.rules import backoff
+from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import ENVIRONMENT_CHARACTERS_MAX
 
 PULL_BACKOFF_FIRST: Duration = 10 * SECOND

@@ -16,7 +16,7 @@ from simulation.kube.network.routes import INGRESS_NAMESPACE
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pod_resources import pod_level_resources, with_actual_resources
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
-from simulation.machines import machine as machines_machine
+from simulation.machines import machine as hardware
 
 INGRESS_LABELS = {"app.kubernetes.io/name": "ingress-nginx"}
 BURST_PERCENT = 130
@@ -95,9 +95,7 @@ def _capacity(cluster: NetworkCluster, pod: Pod) -> int:
 def is_serving(cluster: NetworkCluster, pod: Pod, port: int | None = None) -> bool:
     """Tell whether a pod's programs listen now, on a port if one is named."""
     machine = cluster.machines.get(pod.spec.node_name)
-    return machine is not None and machines_machine.is_serving(
-        machine, pod.metadata.uid, cluster.now, port
-    )
+    return machine is not None and hardware.is_serving(machine, pod.metadata.uid, cluster.now, port)
 
 
 def rps_per_core(cluster: NetworkCluster, pod: Pod) -> int:

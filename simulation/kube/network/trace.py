@@ -28,7 +28,6 @@ from simulation.kube.network.hops import (
     Request,
     Trace,
 )
-from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS
 from simulation.kube.network.nginx.frontend import trace_ingress_request
 from simulation.kube.network.nginx.upstreams import RESPONSE_TIME
 from simulation.kube.network.policies import PacketFilter
@@ -38,6 +37,7 @@ from simulation.kube.network.services import TCP, Backend
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_hostname
+from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.machines.cables import INTERNET
 from simulation.machines.machine import (
     Machine,

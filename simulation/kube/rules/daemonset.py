@@ -9,10 +9,10 @@ from collections.abc import Callable, Mapping, Sequence
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.deployment.scaling import resolve_int_or_percent
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodTemplateSpec, Toleration
 from simulation.kube.objects.workload import DaemonSetSpec, RollingUpdateDaemonSet
+from simulation.kube.rules.intstr import resolve_int_or_percent
 from simulation.kube.rules.label_selectors import required_node_terms
 from simulation.kube.rules.pods import is_ready, is_terminating
 from simulation.kube.rules.taints import NO_EXECUTE, NO_SCHEDULE, is_tolerated

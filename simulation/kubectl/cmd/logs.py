@@ -2,7 +2,6 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.containers.logs import LogLine
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.logs import get_container_logs
 from simulation.kube.objects.kinds import AnyObject
@@ -19,6 +18,7 @@ from simulation.kubectl.errors import CommandError, usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.printers.notes import object_note
 from simulation.kubectl.printers.output import Output
+from simulation.machines.engine_state import LogLine
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

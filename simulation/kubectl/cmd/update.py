@@ -175,6 +175,7 @@ def _mark(world: "World", session: Session, call: Call, field: str, what: str, w
 
 
 def resolve_nodes(world: "World", session: Session, call: Call) -> list[Node]:
+    """Return the nodes that a command names or selects."""
     names = [word.removeprefix("nodes/").removeprefix("node/") for word in call.args]
     if not names and not call.given("selector"):
         raise CommandError(

@@ -28,9 +28,8 @@ from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICE
 from simulation.lab.conditions import totals
 from simulation.lab.conditions.fields import Fact, Facts, Field
 from simulation.lab.conditions.scaling_facts import AUTOSCALER
-from simulation.machines import machine as machines_machine
 from simulation.machines.cables import INTERNET
-from simulation.machines.machine import Machine
+from simulation.machines.machine import BOOTING, Machine, processes_of
 from simulation.terminal.programs import curl as client
 from simulation.terminal.programs.curl_options import parse_curl_options
 
@@ -57,7 +56,7 @@ MACHINE: dict[str, Field] = {
     "exists": (False, lambda facts, machine: True),
     "role": ("", lambda facts, machine: machine.role),
     "on": (False, lambda facts, machine: machine.is_on),
-    "booting": (False, lambda facts, machine: machine.power == machines_machine.BOOTING),
+    "booting": (False, lambda facts, machine: machine.power == BOOTING),
     "cut": (False, _is_cut),
     "stopped": ([], lambda facts, machine: sorted(machine.stopped)),
     "filled": (0, lambda facts, machine: machine.filled * 100 // machine.disk),
@@ -129,7 +128,7 @@ def _created(pod: Pod) -> Instant:
 
 def _runs(facts: Facts, pod: Pod) -> bool:
     there = facts.world.machines.get(pod.spec.node_name)
-    return there is not None and bool(machines_machine.processes_of(there, pod.metadata.uid))
+    return there is not None and bool(processes_of(there, pod.metadata.uid))
 
 
 def _used(facts: Facts, pod: Pod) -> int:

@@ -7,12 +7,10 @@ import re
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from simulation.formats.limits import RENDER_CHARACTERS_MAX
 from simulation.kernel.budget import charge, charge_characters
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import (
-    RENDER_CHARACTERS_MAX,
-)
 from simulation.shell.awk.parser import Node
 from simulation.shell.regex_matcher import InvalidPattern, Pattern, UnsupportedPattern
 

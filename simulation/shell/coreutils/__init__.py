@@ -1,1 +1,1 @@
-
+"""File utilities and text filters, such as ls, cp, sort and grep."""

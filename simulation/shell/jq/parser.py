@@ -5,10 +5,11 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from simulation.formats.limits import PROGRAM_DEPTH_MAX
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import AWK_CHARACTERS_MAX, PROGRAM_DEPTH_MAX
+from simulation.kubectl.limits import AWK_CHARACTERS_MAX
 
 Node = tuple[Any, ...]
 TOKEN = re.compile(

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.containers import exec_commands as machines
+from simulation.containers import exec_commands
 from simulation.containers.images.busybox import PROGRAMS_BY_IMAGE
 from simulation.kernel.budget import allow_slice, charge_text
 from simulation.kernel.messages import Text, message, phrase
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 SHELLS = ("ash", "bash", "sh")
 NOT_HERE = (
-    *machines.UNKNOWN, "mongosh", "mysql", "netstat", "openssl", "ss", "traceroute",
+    *exec_commands.UNKNOWN, "mongosh", "mysql", "netstat", "openssl", "ss", "traceroute",
 )  # fmt: skip
 """Programs that images have and that are not simulated."""
 ON_NODES: dict[str, Text] = {
@@ -98,7 +98,7 @@ class ContainerHost(RemoteHost):
             for path in ("/etc/hosts", "/etc/resolv.conf", "/etc/hostname")
         }
         if self.place.system and "busybox" not in effective_spec(self.run_of_pod, self.own).image:
-            made["/etc/os-release"] = machines.release_of(self.place.system)
+            made["/etc/os-release"] = exec_commands.release_of(self.place.system)
         accounts = ACCOUNTS.get(self.place.system)
         return made | ({"/etc/passwd": accounts} if accounts else {})
 
@@ -161,7 +161,7 @@ class ContainerHost(RemoteHost):
             return output
         if name in ("id", "whoami"):
             return self._identity(list(words))
-        said = machines.run(self.place, (name, *words[1:]))
+        said = exec_commands.run(self.place, (name, *words[1:]))
         if said is None and self.root and name in NODE_PROGRAMS:
             return NODE_PROGRAMS[name](self, [name, *words[1:]])
         if said is None:
@@ -293,7 +293,7 @@ def _ran(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Out
         try:
             output = entered.program(words, Input())
         except CommandError as problem:
-            if problem.exit_code != machines.NOT_FOUND:
+            if problem.exit_code != exec_commands.NOT_FOUND:
                 raise
             raise CommandError(_no_such_program(entered.pod, words[0])) from None
     if (entered.written or entered.ended) and not may_write:

@@ -18,7 +18,6 @@ from msgspec import UNSET
 from simulation.containers.exec_commands import NOT_FOUND
 from simulation.containers.images.busybox import SHELL_BUILTINS, is_program_missing
 from simulation.containers.images.profiles import parse_reference
-from simulation.containers.logs import LogLine
 from simulation.containers.script_analysis import FOREVER, follows
 from simulation.kernel.budget import Budget, BudgetExceeded, charge, charge_text, use_budget
 from simulation.kernel.limits import SCRIPT_WORK_MAX
@@ -34,6 +33,7 @@ from simulation.kubectl.limits import (
     SHELL_ROUNDS_AT_ONCE_MAX,
 )
 from simulation.kubectl.printers.output import Output
+from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
 from simulation.shell import filters
 from simulation.shell.ast import Loop, Script, SimpleCommand, Statement

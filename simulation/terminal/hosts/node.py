@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.containers import exec_commands as machines
+from simulation.containers import exec_commands
 from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import power
@@ -107,12 +107,12 @@ class NodeHost(RemoteHost):
         return Output()
 
     def _small(self, words: tuple[str, ...]) -> Output:
-        said = machines.run(self.place, words)
-        if said is None and words[0] in (*NOT_HERE, *machines.UNKNOWN):
+        said = exec_commands.run(self.place, words)
+        if said is None and words[0] in (*NOT_HERE, *exec_commands.UNKNOWN):
             known = "systemctl, journalctl, crictl, df, ps"
             raise not_simulated_error(words[0], NOT_HERE.get(words[0], known))
         if said is None:
-            raise CommandError(f"bash: {words[0]}: command not found", machines.NOT_FOUND)
+            raise CommandError(f"bash: {words[0]}: command not found", exec_commands.NOT_FOUND)
         return self.changed(Output(said.stdout, said.stderr, said.exit_code, written=said.written))
 
     def _asks_cluster(self, words: tuple[str, ...]) -> Output:

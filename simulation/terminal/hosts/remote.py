@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from simulation.containers import exec_commands as machines
+from simulation.containers import exec_commands
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.cli.parser import not_simulated_error
@@ -181,7 +181,7 @@ def _trap(shell: Interpreter, words: list[str], streams: Streams) -> int:
 
 
 def _which(shell: Interpreter, words: list[str], streams: Streams) -> int:
-    known = (*shell.builtins, *network.NETWORK_PROGRAMS, *filters.NAMES, *machines.PROGRAMS)
+    known = (*shell.builtins, *network.NETWORK_PROGRAMS, *filters.NAMES, *exec_commands.PROGRAMS)
     found = [word for word in words if word in known]
     streams.out.write("".join(f"/usr/bin/{word}\n" for word in found))
     return int(len(found) < len(words))

@@ -1,8 +1,9 @@
 """What a program has printed, worked out from its start."""
 
-from simulation.containers.logs import LogLine, generate_log
+from simulation.containers.logs import generate_log
 from simulation.containers.script_analysis import Said
 from simulation.kernel.units import SECOND
+from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
 
 START = 100 * SECOND

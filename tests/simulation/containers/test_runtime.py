@@ -4,8 +4,7 @@ from simulation.containers import runtime
 from simulation.containers.images.profiles import Behavior, behavior_of
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import MIB, SECOND
-from simulation.machines import machine as machines_machine
-from simulation.machines.machine import Machine, is_serving, processes_of
+from simulation.machines.machine import Machine, is_serving, processes_of, switch_off
 
 DICE = Dice(1)
 NGINX = "nginx:1.27"
@@ -69,7 +68,7 @@ def test_a_power_cut_ends_every_container():
     machine = Machine("laptop")
     program = started(machine)
 
-    ended = machines_machine.switch_off(machine, SECOND)
+    ended = switch_off(machine, SECOND)
 
     assert [each.container for each in ended] == ["web"]
     assert not runtime.stop(machine, "7f3a", "web", program, 0, SECOND).was_running

@@ -5,13 +5,13 @@ They see the object as it would be stored, with its name and the mutating plugin
 
 from simulation.kube.api.admission import limit_ranger, pod_security, resource_quotas
 from simulation.kube.cluster import Cluster
-from simulation.kube.network.ingress.routing import CLASS_ANNOTATION
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.field_errors import invalid_value
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Ingress
 from simulation.kube.rules import signing
+from simulation.kube.rules.ingress_class import CLASS_ANNOTATION
 from simulation.kube.store.writes import Refused, invalid
 
 CLIENT_SIGNER, MASTERS = "kubernetes.io/kube-apiserver-client", "system:masters"

@@ -13,12 +13,12 @@ from simulation.kernel.units import SECOND
 from simulation.kube.api.admission import service_allocator
 from simulation.kube.api.defaults import pods
 from simulation.kube.api.validation.batch import CONTROLLER_UID_LABEL
-from simulation.kube.network.ingress.routing import CLASS_ANNOTATION, DEFAULT_CLASS
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import LabelSelector
 from simulation.kube.objects.pod import Pod, Toleration
 from simulation.kube.objects.service import Ingress, IngressClass, Service
 from simulation.kube.objects.workload import DaemonSet, Job, JobStatus
+from simulation.kube.rules.ingress_class import CLASS_ANNOTATION, DEFAULT_CLASS
 from simulation.kube.settings import Settings
 
 if TYPE_CHECKING:

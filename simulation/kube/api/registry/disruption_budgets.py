@@ -11,11 +11,11 @@ import msgspec
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, Duration, Instant
-from simulation.kube.controllers.deployment.scaling import resolve_int_or_percent
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import Condition, OwnerReference
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget, PodDisruptionBudgetStatus
+from simulation.kube.rules.intstr import resolve_int_or_percent
 from simulation.kube.rules.pods import is_ready, is_terminating, matches_selector, set_condition
 from simulation.kube.store.writes import Refused
 

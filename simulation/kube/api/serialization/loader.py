@@ -12,6 +12,7 @@ from typing import Any
 
 import yaml
 
+from simulation.formats.limits import NUMBER_CHARACTERS_MAX
 from simulation.formats.yaml_numbers import NUMBER_START_CHARACTERS, parse_number
 from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.records import Record
@@ -22,7 +23,6 @@ from simulation.kube.limits import (
     MANIFEST_NODES_MAX,
 )
 from simulation.kube.objects.kinds import KINDS
-from simulation.machines.limits import NUMBER_CHARACTERS_MAX
 
 
 class ManifestProblem(Record):

@@ -5,7 +5,6 @@ from typing import Any
 import msgspec
 
 from simulation.kube.cluster import Cluster
-from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
@@ -16,6 +15,7 @@ from simulation.kube.rules.gateways import (
     find_listeners,
     is_served,
 )
+from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string
 
 replace = msgspec.structs.replace

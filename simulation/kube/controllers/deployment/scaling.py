@@ -4,9 +4,9 @@ Pure functions on numbers. Follows pkg/controller/deployment (sync.go, rolling.g
 pkg/controller/deployment/util/deployment_util.go.
 """
 
-from simulation.formats.quantities import parse_percent
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Instant
+from simulation.kube.rules.intstr import resolve_int_or_percent
 
 ROLLING_UPDATE = "RollingUpdate"
 NO_DEADLINE = 2**31 - 1
@@ -28,18 +28,6 @@ class Fenceposts(Record):
 
     surge: int
     unavailable: int
-
-
-def resolve_int_or_percent(value: int | str, total: int, round_up: bool) -> int:
-    """Convert an integer or a percentage to an absolute number. Raise ValueError if it's neither."""
-    if isinstance(value, int):
-        return value
-    if not value.endswith("%") or not (value.isascii() and value[:-1].lstrip("+").isdigit()):
-        raise ValueError(
-            f'invalid value for IntOrString: invalid type: string is not a percentage "{value}"'
-        )
-    product = total * parse_percent(value)
-    return -(-product // 100) if round_up else product // 100
 
 
 def resolve_fenceposts(

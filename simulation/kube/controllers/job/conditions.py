@@ -5,16 +5,17 @@ once the last pod is gone and counted. Follows syncJob in pkg/controller/job/job
 """
 
 from simulation.kernel.units import SECOND, Instant
+from simulation.kube.controllers.framework.job_status import (
+    FAILURE,
+    FINAL_CONDITIONS,
+    SUCCESS,
+    first_true,
+)
 from simulation.kube.controllers.job import policies
 from simulation.kube.controllers.job.indexes import is_indexed
 from simulation.kube.controllers.job.tracking import JobPods, has_limit_per_index
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.workload import Job
-from simulation.kube.rules.pods import get_condition
-
-SUCCESS, FAILURE = "SuccessCriteriaMet", "FailureTarget"
-FINAL_CONDITIONS = {SUCCESS: "Complete", FAILURE: "Failed"}
-"""What is decided, and what it ends in."""
 
 TOO_MANY_FAILURES = "BackoffLimitExceeded", "Job has reached the specified backoff limit"
 TOO_LONG = "DeadlineExceeded", "Job was active longer than specified deadline"
@@ -26,19 +27,9 @@ SOME_INDEXES = "FailedIndexes", "Job has failed indexes"
 COMPLETIONS_REACHED = "CompletionsReached", "Reached expected number of succeeded pods"
 
 
-def finished_condition(job: Job) -> Condition | None:
-    """Return a Job's Complete or Failed condition, or None if it hasn't finished."""
-    return _first_true(job, tuple(FINAL_CONDITIONS.values()))
-
-
 def interim_condition(job: Job) -> Condition | None:
     """Return a Job's SuccessCriteriaMet or FailureTarget condition, if it has one."""
-    return _first_true(job, tuple(FINAL_CONDITIONS))
-
-
-def _first_true(job: Job, types: tuple[str, ...]) -> Condition | None:
-    found = (get_condition(job, each) for each in types)
-    return next((each for each in found if each is not None and each.status == "True"), None)
+    return first_true(job, tuple(FINAL_CONDITIONS))
 
 
 def new_condition(type: str, why: tuple[str, str], now: Instant) -> Condition:

@@ -14,6 +14,7 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.api.admission.mutation import with_generated_selector
 from simulation.kube.controllers.framework import controller_ref, pod_ranking
+from simulation.kube.controllers.framework.job_status import FINAL_CONDITIONS, finished_condition
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.controllers.framework.replicas import BURST_REPLICAS, to_ranked_pod
 from simulation.kube.controllers.job import backoff, conditions, policies, tracking
@@ -70,7 +71,7 @@ class JobController:
             return _of_nobody(key, view)
         job = view.get(Job, key)
         left = _left_behind(key, job, view)
-        if job is None or conditions.finished_condition(job) is not None:
+        if job is None or finished_condition(job) is not None:
             return SyncResult((left,), notes=_forgotten(view, tools))
         if job.spec.selector is None and not job.spec.manual_selector:
             # Kept by a release that made no pods of Jobs, and so gave them no selector.
@@ -129,9 +130,7 @@ def _is_ignored(job: Job, pod: Pod) -> bool:
 
 def _forgotten(view: View, tools: SyncContext) -> dict[str, tuple[int, ...] | None]:
     """Return the notes about Jobs that are over or gone."""
-    alive = {
-        job.metadata.uid for job in view.list(Job) if conditions.finished_condition(job) is None
-    }
+    alive = {job.metadata.uid for job in view.list(Job) if finished_condition(job) is None}
     return {uid: None for uid in tools.notes if uid not in alive}
 
 
@@ -266,7 +265,7 @@ def _ended(
 ) -> JobStatus:
     """Call a Job Complete or Failed: none of its pods is left to be counted."""
     why = goal.reason, goal.message
-    end = conditions.new_condition(conditions.FINAL_CONDITIONS[goal.type], why, now)
+    end = conditions.new_condition(FINAL_CONDITIONS[goal.type], why, now)
     status = replace(status, conditions=(*status.conditions, end))
     if goal.type == conditions.FAILURE:
         tools.event(job, "Warning", *why)
@@ -296,7 +295,7 @@ def _status_write(job: Job, status: JobStatus) -> Write:
     of = next((each.name for each in job.metadata.owner_references if each.controller), name)
     counts = {"active": status.active, "succeeded": status.succeeded, "failed": status.failed}
     because = Reason("job-counted", {"job": name, **counts})
-    ending = conditions.finished_condition(replace(job, status=status))
+    ending = finished_condition(replace(job, status=status))
     if ending is not None and ending.type == "Complete":
         because = Reason("job-completed", {"job": name, "succeeded": status.succeeded, "of": of})
     elif ending is not None:
@@ -392,7 +391,7 @@ def _marked(patch: Write, job: Job) -> Write:
 def _left_behind(key: str, job: Job | None, view: View) -> tuple[Write, ...]:
     """Free the pods of a name that nobody will count: their Job is over, gone, or another one."""
     namespace, _, name = key.partition("/")
-    is_counting = job is not None and conditions.finished_condition(job) is None
+    is_counting = job is not None and finished_condition(job) is None
     counting = job.metadata.uid if job is not None and is_counting else ""
     return tuple(
         _freed(pod)

@@ -17,7 +17,6 @@ from simulation.kube.network.dns.pod_config import NAMESERVER, PUBLIC_SERVERS, g
 from simulation.kube.network.endpoints import resolve_target
 from simulation.kube.network.flows import RESPONDS, SILENT
 from simulation.kube.network.ingress.handler import best_host_match
-from simulation.kube.network.ingress.routing import LOAD_BALANCER_ADDRESS
 from simulation.kube.network.policies import PacketFilter
 from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.network.services import Backend, ServiceInfo, ServiceMap, ServicePortInfo
@@ -31,6 +30,7 @@ from simulation.kube.rules.corefile import (
     route_query,
 )
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
+from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.unstructured import get_map, get_strings
 from simulation.machines.cables import INTERNET
 from simulation.machines.machine import processes_of

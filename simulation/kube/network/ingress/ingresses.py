@@ -27,9 +27,10 @@ from simulation.kube.network.ingress.certificates import (
     load_key_pair,
     matches_hostname,
 )
-from simulation.kube.network.ingress.routing import PREFIX, RouteRule, is_served
+from simulation.kube.network.ingress.routing import PREFIX, RouteRule
 from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.service import Ingress, IngressBackend, IngressClass
+from simulation.kube.rules.ingress_class import is_served
 from simulation.kube.store.view import View
 
 replace = msgspec.structs.replace

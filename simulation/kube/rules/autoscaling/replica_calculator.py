@@ -9,10 +9,10 @@ import math
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 
+from simulation.formats.limits import QUANTITY_MAX
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.limits import INT32_MAX
-from simulation.machines.limits import QUANTITY_MAX
 
 Milli = int
 

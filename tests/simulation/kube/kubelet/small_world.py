@@ -28,7 +28,7 @@ from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import Change, Store
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Unreachable, Write
-from simulation.machines import machine as machines_machine
+from simulation.machines.machine import Machine, finish_boot, switch_off
 
 BECAUSE = Reason("asked", {"command": "a test"})
 
@@ -66,7 +66,7 @@ class SmallWorld:
         self.quota: dict[str, int] = {}
         self.told: list[tuple[str, str, str]] = []
         self.events = Told(self.told)
-        self.machines: dict[str, machines_machine.Machine] = {}
+        self.machines: dict[str, Machine] = {}
         self.cut: list[str] = []
         self.is_reachable = True
         self.links = SimpleNamespace(reachable=lambda a, b: a not in self.cut)
@@ -93,7 +93,7 @@ class SmallWorld:
 
     def add_worker(self, name: str, address: str, pods: str) -> None:
         zone = "a" if len(self.machines) % 2 == 0 else "b"
-        machine = machines_machine.Machine(name=name, zone=zone, address=address, pod_cidr=pods)
+        machine = Machine(name=name, zone=zone, address=address, pod_cidr=pods)
         self.machines[name] = machine
         self.kubelets.add(self, name, connected=True)
         self.kubelets.get(name).listed = True
@@ -193,10 +193,10 @@ class SmallWorld:
 
     def power_off(self, name: str) -> None:
         outages.on_power_off(self, name)
-        machines_machine.switch_off(self.machines[name], self.now)
+        switch_off(self.machines[name], self.now)
 
     def power_on(self, name: str) -> None:
-        machines_machine.finish_boot(self.machines[name], self.now)
+        finish_boot(self.machines[name], self.now)
         outages.on_boot(self, name)
 
     def said(self, reason: str) -> list[str]:

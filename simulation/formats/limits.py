@@ -1,0 +1,14 @@
+"""Limits on parsing and rendering data formats."""
+
+NUMBER_CHARACTERS_MAX = 400
+"""Digits in one number, because parsing time is quadratic. The largest float has 309."""
+QUANTITY_MAX = 2**63 - 1
+"""The largest resource quantity. Like resource.Quantity, the lab caps larger values instead of
+rejecting them."""
+MODULUS_BITS_MAX = 16_384
+"""Size of an RSA key whose signatures are verified (OPENSSL_RSA_MAX_MODULUS_BITS)."""
+
+RENDER_CHARACTERS_MAX = 400_000
+"""Output of a template. It matches OUTPUT_BYTES_MAX."""
+PROGRAM_DEPTH_MAX = 60
+"""Nested brackets in an awk program, a jq program or a Go template."""

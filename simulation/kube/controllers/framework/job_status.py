@@ -1,0 +1,20 @@
+"""Job status checks that several controllers share."""
+
+from simulation.kube.objects.meta import Condition
+from simulation.kube.objects.workload import Job
+from simulation.kube.rules.pods import get_condition
+
+SUCCESS, FAILURE = "SuccessCriteriaMet", "FailureTarget"
+FINAL_CONDITIONS = {SUCCESS: "Complete", FAILURE: "Failed"}
+"""Maps each interim condition to the final condition that follows it."""
+
+
+def finished_condition(job: Job) -> Condition | None:
+    """Return a Job's Complete or Failed condition, or None if it hasn't finished."""
+    return first_true(job, tuple(FINAL_CONDITIONS.values()))
+
+
+def first_true(job: Job, types: tuple[str, ...]) -> Condition | None:
+    """Return the first of these conditions whose status is True."""
+    found = (get_condition(job, each) for each in types)
+    return next((each for each in found if each is not None and each.status == "True"), None)
