@@ -1,9 +1,11 @@
 """Docker's formatting of durations, sizes and tables (docker/go-units, cli/command/formatter)."""
 
+from itertools import zip_longest
 from typing import Any
 
 from simulation.docker.parser import SIZE
-from simulation.docker.templates import render_rows
+from simulation.docker.templates import HEADER_FUNCTIONS, render_each
+from simulation.kernel.budget import charge, charge_characters
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.dice import Dice
 from simulation.kernel.messages import message
@@ -67,7 +69,11 @@ def parse_size(text: str) -> Bytes:
 
 def render_table(rows: list[list[str]], least: int = WIDTH_MIN) -> str:
     """Align rows as the docker client does, with a minimum column width."""
-    widths = [max(least, *(len(row[n]) + PADDING for row in rows)) for n in range(len(rows[0]))]
+    charge(len(rows) * max(map(len, rows)))
+    # A template can give its rows different numbers of cells.
+    columns = zip_longest(*(row[:-1] for row in rows), fillvalue="")
+    widths = [max(least, max(map(len, column)) + PADDING) for column in columns]
+    charge_characters(len(rows) * sum(widths))
     lines = ["".join(map(str.ljust, row[:-1], widths)) + row[-1] for row in rows]
     return "".join(f"{line}\n" for line in lines)
 
@@ -82,9 +88,10 @@ def format_list(
 ) -> str:
     """Format a list according to --format: json, a template for each line, or `table TEMPLATE`."""
     if not template.startswith("table"):
-        return "".join(f"{line}\n" for line in render_rows(template, rows, type))
+        return "".join(f"{line}\n" for line in render_each(template, rows, type))
     inner = template.removeprefix("table").strip()
-    return render_table([line.split("\t") for line in render_rows(inner, [headers, *rows], type)])
+    lines = render_each(inner, [headers], type, HEADER_FUNCTIONS) + render_each(inner, rows, type)
+    return render_table([line.split("\t") for line in "\n".join(lines).split("\n")])
 
 
 MOODS = (

@@ -9,13 +9,17 @@ import json
 import re
 from typing import Any
 
-from simulation.formats.gotemplate.functions import format_go_syntax
-from simulation.formats.limits import RENDER_CHARACTERS_MAX
+from simulation.formats.errors import TemplateError
+from simulation.formats.gotemplate.functions import format_go_syntax, format_go_value
+from simulation.formats.limits import (
+    COLUMNS_MAX,
+    EXPLAINED_CHARACTERS_MAX,
+    RENDER_CHARACTERS_MAX,
+    TEMPLATE_CHARACTERS_MAX,
+)
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record, State
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import COLUMNS_MAX, EXPLAINED_CHARACTERS_MAX, TEMPLATE_CHARACTERS_MAX
 
 
 class Step(Record):
@@ -39,11 +43,11 @@ class EvaluationCost(State):
     """Expressions that have been read already: a range passes the same one again and again."""
 
     def print(self, text: str) -> str:
-        """Count what is printed and return it; raise CommandError if it is too much."""
+        """Count what is printed and return it; raise TemplateError if it is too much."""
         charge(2 + len(text) // 4)
         self.characters += len(text)
         if self.characters > RENDER_CHARACTERS_MAX:
-            raise CommandError(message("output-too-large", program="error"))
+            raise TemplateError(message("output-too-large", program="error"))
         return text
 
     def steps_of(self, path: str) -> tuple[Step, ...]:
@@ -63,7 +67,7 @@ TOKEN = re.compile(
       | \[\s*(?P<quoted>'(?:[^'\\]|\\.)*')\s*\]
       | \[\s*(?P<union>'[^']*'(?:\s*,\s*'[^']*')+)\s*\]
       | \[\s*\*\s*\] (?P<star>)
-      | \[\s*(?P<low>-?[0-9]{,18})\s*(?P<colon>:)?\s*(?P<high>-?[0-9]{,18})\s*(?::\s*(?P<stride>[0-9]{1,18}))?\s*\]
+      | \[\s*(?P<low>-?[0-9]{1,18})?\s*(?P<colon>:)?\s*(?P<high>-?[0-9]{1,18})?\s*(?::\s*(?P<stride>[0-9]{1,18}))?\s*\]
       | \[\?\(\s*(?P<filter>(?:[^()'"]|'[^']*'|"[^"]*")*)\s*\)\]
     """,
     re.X,
@@ -73,9 +77,9 @@ FILTER = re.compile(r"^@?(?P<path>.*?)\s*(?:(?P<op>==|!=|<=|>=|<|>)\s*(?P<value>
 
 
 def parse_jsonpath(path: str) -> tuple[Step, ...]:
-    """Parse a path such as ".items[*].metadata.name" into steps. Raise CommandError if it is malformed."""
+    """Parse a path such as ".items[*].metadata.name" into steps. Raise TemplateError if it is malformed."""
     if len(path) > TEMPLATE_CHARACTERS_MAX or BLANKS.search(path):
-        raise CommandError(message("template-too-long"))
+        raise TemplateError(message("template-too-long"))
     text = path.strip().removeprefix("$").removeprefix("@")
     if text and text[0] not in ".[":
         text = "." + text
@@ -86,11 +90,11 @@ def parse_jsonpath(path: str) -> tuple[Step, ...]:
         name = NO_INDEX.match(text, position)
         if name is not None:
             # A name in brackets must be in single quotes.
-            raise CommandError(
+            raise TemplateError(
                 f"error: error parsing jsonpath {{{path}}}, invalid array index {name[1]}"
             )
         if found is None or found.end() == position:
-            raise CommandError(
+            raise TemplateError(
                 f"error: error parsing jsonpath {{{path}}}, unrecognized character in action: "
                 f"U+{ord(text[position]):04X} {text[position]!r}"
             )
@@ -126,7 +130,7 @@ def _step(found: re.Match[str]) -> Step | None:
     if group["colon"]:
         stride = int(group["stride"] or 1)
         if stride < 1:
-            raise CommandError("error: error executing jsonpath: step must be > 0")
+            raise TemplateError("error: error executing jsonpath: step must be > 0")
         return Step("slice", "", low, high, stride)
     return Step("index", "", low or 0)
 
@@ -134,7 +138,7 @@ def _step(found: re.Match[str]) -> Step | None:
 def _filter(text: str) -> Step:
     found = FILTER.match(text.strip())
     if found is None:
-        raise CommandError(f"error: error parsing jsonpath, unrecognized filter ?({text})")
+        raise TemplateError(f"error: error parsing jsonpath, unrecognized filter ?({text})")
     wanted: Any = found["value"]
     if wanted is not None:
         wanted = wanted.strip()
@@ -184,7 +188,7 @@ def _star(step: Step, value: Any, walk: EvaluationCost) -> list[Any]:
     return [value[key] for key in sorted(value)] if isinstance(value, dict) else []
 
 
-class Broken(CommandError):
+class Broken(TemplateError):
     """A template that can be read and leads nowhere, as to an item that a list has not."""
 
     def __init__(self, why: str) -> None:
@@ -293,22 +297,22 @@ def _quoted(text: str) -> str:
 
 
 def render_jsonpath(template: str, value: Any) -> str:
-    """Render a JSONPath template with a value. Raise CommandError if it is malformed."""
+    """Render a JSONPath template with a value. Raise TemplateError if it is malformed."""
     if len(template) > TEMPLATE_CHARACTERS_MAX:
-        raise CommandError(message("template-too-long"))
+        raise TemplateError(message("template-too-long"))
     parts = _parts(template)
     depth = 0
     for is_expression, text in parts:
         depth += is_expression and text.startswith("range")
         depth -= is_expression and text == "end"
         if depth < 0:
-            raise CommandError(
+            raise TemplateError(
                 f"error: error parsing jsonpath {template}, not in range, nothing to end"
             )
     try:
         return _render(parts, 0, value, value, EvaluationCost())[0]
     except Broken as trouble:
-        raise CommandError(_explained(template, value, trouble.why)) from None
+        raise TemplateError(_explained(template, value, trouble.why)) from None
 
 
 def _explained(template: str, value: Any, why: str) -> str:
@@ -336,7 +340,7 @@ def _parts(template: str) -> list[tuple[bool, str]]:
         if end < 0:
             left = template[begin:]
             what = "unterminated array" if left.count("[") > left.count("]") else "unclosed action"
-            raise CommandError(f"error: error parsing jsonpath {template}, {what}")
+            raise TemplateError(f"error: error parsing jsonpath {template}, {what}")
         parts.append((True, template[begin + 1 : end].strip()))
         position = end + 1
     return parts
@@ -417,17 +421,17 @@ def _literal(text: str) -> str:
 def parse_custom_columns(specification: str) -> list[tuple[str, tuple[Step, ...]]]:
     """Return (header, path) of "-o custom-columns=NAME:.metadata.name,…"."""
     if not specification:
-        raise CommandError("error: custom-columns format specified but no custom columns given")
+        raise TemplateError("error: custom-columns format specified but no custom columns given")
     if len(specification) > TEMPLATE_CHARACTERS_MAX:
-        raise CommandError(message("template-too-long"))
+        raise TemplateError(message("template-too-long"))
     found = []
     parts = re.split(r",(?![^\[]*\])", specification)
     if len(parts) > COLUMNS_MAX:
-        raise CommandError(message("too-many-columns", limit=COLUMNS_MAX))
+        raise TemplateError(message("too-many-columns", limit=COLUMNS_MAX))
     for part in parts:
         header, colon, path = part.partition(":")
         if not colon:
-            raise CommandError(
+            raise TemplateError(
                 f"error: unexpected custom-columns spec: {part}, expected <header>:<json-path-expr>"
             )
         found.append((header, parse_jsonpath(path.strip().strip("{}"))))
@@ -438,14 +442,4 @@ def format_column(steps: tuple[Step, ...], value: Any, walk: EvaluationCost | No
     """Return the cell of a custom column."""
     walk = walk or EvaluationCost()
     values = find_values(steps, value, walk)
-    cells = (walk.print("<nil>" if each is None else _go(each)) for each in values)
-    return ",".join(cells) or "<none>"
-
-
-def _go(value: Any) -> str:
-    """Print a value as Go's %v does: maps and slices in their own brackets."""
-    if isinstance(value, dict):
-        return "map[" + " ".join(f"{key}:{_go(value[key])}" for key in sorted(value)) + "]"
-    if isinstance(value, list):
-        return "[" + " ".join(map(_go, value)) + "]"
-    return format_result(value)
+    return ",".join(walk.print(format_go_value(each)) for each in values) or "<none>"

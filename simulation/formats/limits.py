@@ -12,3 +12,9 @@ RENDER_CHARACTERS_MAX = 400_000
 """Output of a template. It matches OUTPUT_BYTES_MAX."""
 PROGRAM_DEPTH_MAX = 60
 """Nested brackets in an awk program, a jq program or a Go template."""
+TEMPLATE_CHARACTERS_MAX = 4_000
+"""Length of a JSONPath template, a Go template or a list of custom columns."""
+COLUMNS_MAX = 50
+"""Custom columns in one table."""
+EXPLAINED_CHARACTERS_MAX = 10_000
+"""Characters of an object that kubectl prints with a template error."""

@@ -56,13 +56,6 @@ PATTERN_STATES_MAX = 2_000
 """States in a pattern, after expanding repetitions such as {2,50}. Matching time grows with this
 number."""
 
-TEMPLATE_CHARACTERS_MAX = 4_000
-"""Length of a JSONPath template or a list of custom columns."""
-
-COLUMNS_MAX = 50
-"""Custom columns in one table."""
-
-
 REQUESTS_MAX = 100
 """Requests in one curl command. Each one is traced through the whole cluster."""
 
@@ -142,9 +135,6 @@ manifests."""
 
 JQ_CALLS_MAX = 60
 """Depth of function calls in jq. Endless recursion gets an error."""
-
-EXPLAINED_CHARACTERS_MAX = 10_000
-"""Characters of an object that kubectl prints with a template error."""
 
 TRIMMED_CHARACTERS_MAX = 2_000
 """Length of a value in ${NAME%PATTERN}, which tries every possible suffix."""

@@ -6,7 +6,7 @@ from typing import Any
 from simulation.containers import engine
 from simulation.docker.lookup import find_container, find_image, get_server, repo_tags
 from simulation.docker.parser import DockerError, ParsedCommand
-from simulation.docker.templates import compact_json, render_template
+from simulation.docker.templates import compact_json, render_each
 from simulation.kernel.units import Instant
 from simulation.machines.engine_state import Container, Image
 from simulation.machines.machine import Machine
@@ -45,11 +45,7 @@ def inspect(room: Room, call: ParsedCommand) -> str:
 
 
 def _formatted(template: str, found: list[dict[str, Any]]) -> list[str]:
-    return (
-        [compact_json(found)]
-        if template == "json"
-        else [render_template(template, each) for each in found]
-    )
+    return [compact_json(found)] if template == "json" else render_each(template, found)
 
 
 def _date(room: Room, instant: Instant) -> str:

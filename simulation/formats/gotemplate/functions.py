@@ -1,7 +1,5 @@
-"""Go template functions and value formatting: Go's built-ins, plus kubectl's exists and base64decode."""
+"""Go template values: how they print, and the built-in functions."""
 
-import base64
-import binascii
 import html
 import json
 import re
@@ -11,6 +9,7 @@ from urllib.parse import quote_plus
 
 from simulation.kernel.budget import charge, charge_text, charge_value
 
+Functions = dict[str, Callable[..., Any]]
 MISSING = object()
 """The value of a field that doesn't exist. It prints as <no value>."""
 PLACE = re.compile(r"%([-+# 0]*)([0-9]{0,3})(?:\.([0-9]{1,3}))?([a-zA-Z%])")
@@ -23,6 +22,18 @@ class ExecError(Exception):
     def __init__(self, why: str, node: str = "", at: int = -1) -> None:
         super().__init__(why)
         self.why, self.node, self.at = why, node, at
+        self.output = ""
+        """What the template had printed before it failed."""
+
+    def describe(self, name: str, text: str) -> str:
+        """Return Go's message, given the template's name and text."""
+        line = text.count("\n", 0, self.at) + 1
+        column = self.at - text.rfind("\n", 0, self.at) - 1
+        return f'template: {name}:{line}:{column}: executing "{name}" at <{self.node}>: {self.why}'
+
+
+class Struct(dict[str, Any]):
+    """A Go struct. Unlike a map, it prints its values in order and without their names."""
 
 
 def is_true(value: Any) -> bool:
@@ -41,6 +52,8 @@ def format_go_value(value: Any) -> str:
         return "true" if value else "false"
     if isinstance(value, int | float):
         return number(value)
+    if isinstance(value, Struct):
+        return "{" + " ".join(map(format_go_value, value.values())) + "}"
     if isinstance(value, dict):
         return (
             "map[" + " ".join(f"{key}:{format_go_value(value[key])}" for key in sorted(value)) + "]"
@@ -71,7 +84,7 @@ KINDS = {
 
 def kind_of(value: Any) -> str:
     """Return what Go calls the type of a value."""
-    return KINDS.get(type(value), "<nil>")
+    return "struct" if isinstance(value, Struct) else KINDS.get(type(value), "<nil>")
 
 
 def number(value: float) -> str:
@@ -79,7 +92,8 @@ def number(value: float) -> str:
     return str(value) if isinstance(value, int) else repr(value).removesuffix(".0")
 
 
-def _index(value: Any, *keys: Any) -> Any:
+def index(value: Any, *keys: Any) -> Any:
+    """Go's `index`: return the item at a sequence of keys."""
     for key in keys:
         if value is None or value is MISSING:
             raise ExecError("index of untyped nil")
@@ -103,21 +117,8 @@ def _index(value: Any, *keys: Any) -> Any:
     return value
 
 
-def _exists(value: Any, *keys: Any) -> bool:
-    try:
-        return _index(value, *keys) not in (None, MISSING)
-    except ExecError:
-        return False
-
-
-def _decoded(text: Any) -> str:
-    try:
-        return base64.b64decode(str(text), validate=True).decode("utf-8", "replace")
-    except binascii.Error:
-        raise ExecError("base64 decode failed: illegal base64 data at input byte 0") from None
-
-
-def _length(value: Any) -> int:
+def length(value: Any) -> int:
+    """Go's `len`, which counts the bytes of a string."""
     if isinstance(value, str):
         return len(value.encode())
     if not isinstance(value, list | dict):
@@ -194,20 +195,18 @@ def _any(*given: Any) -> Any:
     return next((each for each in given if is_true(each)), given[-1])
 
 
-FUNCTIONS: dict[str, Callable[..., Any]] = {
+BUILTINS: Functions = {
     "and": _all,
-    "base64decode": _decoded,
     "eq": _same,
-    "exists": _exists,
     "ge": _compared(lambda one, other: bool(one >= other)),
     "gt": _compared(lambda one, other: bool(one > other)),
     "html": lambda *given: html.escape(_printed(*given))
     .replace("&quot;", "&#34;")
     .replace("&#x27;", "&#39;"),
-    "index": _index,
+    "index": index,
     "js": lambda *given: json.dumps(_printed(*given))[1:-1],
     "le": _compared(lambda one, other: bool(one <= other)),
-    "len": _length,
+    "len": length,
     "lt": _compared(lambda one, other: bool(one < other)),
     "ne": lambda one, other: not _same(one, other),
     "not": lambda value: not is_true(value),
@@ -218,4 +217,3 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "slice": lambda value, begin=0, end=None: value[begin:end],
     "urlquery": lambda *given: quote_plus(_printed(*given)),
 }
-"""What a template can call."""

@@ -1,73 +1,67 @@
-"""Go template interpreter: runs text/template over an object's JSON, for kubectl's -o go-template.
+"""Go template interpreter: runs text/template over JSON values, for kubectl and docker.
 
-Supports pipelines, variables, range, if, with, Go's built-in functions, and kubectl's exists and
-base64decode. Every step is counted, because nested ranges multiply the work.
+Supports pipelines, variables, range, if, with and Go's built-in functions. Every step is charged,
+because nested ranges multiply the work.
 """
 
-import json
 from typing import Any
 
+from simulation.formats.errors import TemplateError
 from simulation.formats.gotemplate.functions import (
-    FUNCTIONS,
+    BUILTINS,
     MISSING,
     ExecError,
+    Functions,
     format_go_value,
     is_true,
 )
-from simulation.formats.gotemplate.parser import Node, Parser
-from simulation.formats.limits import RENDER_CHARACTERS_MAX
+from simulation.formats.gotemplate.parser import Node, ParseError, Parser
+from simulation.formats.limits import RENDER_CHARACTERS_MAX, TEMPLATE_CHARACTERS_MAX
 from simulation.kernel.budget import charge, charge_each
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import EXPLAINED_CHARACTERS_MAX, TEMPLATE_CHARACTERS_MAX
 
 
 class _Leaving(Exception):
     """`break` and `continue`."""
 
 
-def render_template(template: str, value: Any) -> str:
-    """Render a template with a value. Raise CommandError with kubectl's message on failure."""
-    if len(template) > TEMPLATE_CHARACTERS_MAX:
-        raise CommandError(message("template-too-long"))
-    writer = _Writer(value, template)
-    try:
-        writer.body(Parser(template).body(()), value, {"$": value})
-    except ExecError as problem:
-        raise CommandError("".join(writer.out) + _explained(template, value, problem)) from None
-    except _Leaving:
-        pass
-    return "".join(writer.out)
+class Template:
+    """A parsed template. All of its renderings share one output limit.
 
+    Raises ParseError and ExecError, which each program words in its own way, and TemplateError.
+    """
 
-def _explained(template: str, value: Any, problem: ExecError) -> str:
-    """Return kubectl's words about a template that broke off, and what it prints to help."""
-    line = template.count("\n", 0, problem.at) + 1
-    column = problem.at - template.rfind("\n", 0, problem.at) - 1
-    where = (
-        f'template: output:{line}:{column}: executing "output" at <{problem.node}>: {problem.why}'
-    )
-    raw = json.dumps(value, separators=(",", ":"), sort_keys=True, ensure_ascii=False)
-    return (
-        f"Error executing template: {where}. Printing more information for debugging the template:\n"
-        f"\ttemplate was:\n\t\t{template}\n\traw data was:\n\t\t{raw[:EXPLAINED_CHARACTERS_MAX]}\n"
-        f"\tobject given to template engine was:\n\t\t{format_go_value(value)[:EXPLAINED_CHARACTERS_MAX]}\n\n"
-        f"error: error executing template {json.dumps(template, ensure_ascii=False)}: {where}"
-    )
+    def __init__(self, text: str, functions: Functions, missing_field: str = "") -> None:
+        """Parse a template that may call `functions` in addition to Go's.
 
-
-class _Writer:
-    """Writes what a template says about a value."""
-
-    def __init__(self, root: Any, template: str) -> None:
-        self.root, self.template, self.size = root, template, 0
+        `missing_field` is the error for a field that doesn't exist, with {} for its name. Without
+        one, such a field prints as <no value>.
+        """
+        if len(text) > TEMPLATE_CHARACTERS_MAX:
+            raise TemplateError(message("template-too-long"))
+        charge(len(text))
+        self.functions, self.missing_field = BUILTINS | functions, missing_field
+        self.tree = Parser(text, self.functions).body(())
+        self.size = 0
         self.out: list[str] = []
+
+    def render(self, value: Any) -> str:
+        """Return the template's output for a value."""
+        self.out = []
+        try:
+            self.body(self.tree, value, {"$": value})
+        except ExecError as error:
+            error.output = "".join(self.out)
+            raise
+        except _Leaving:
+            pass
+        return "".join(self.out)
 
     def say(self, text: str) -> None:
         """Print a text."""
         self.size += len(text)
         if self.size > RENDER_CHARACTERS_MAX:
-            raise CommandError(message("output-too-large", program="error"))
+            raise TemplateError(message("output-too-large", program="error"))
         self.out.append(text)
 
     def body(self, node: Node, here: Any, names: dict[str, Any]) -> None:
@@ -149,16 +143,17 @@ class _Writer:
         if node[0] == "below":
             return self.below(self.pipeline(node[1], here, names), node[2])
         if node[1] and node[1] not in names:
-            why = f'template: output:1: undefined variable "{node[1]}"'
-            raise CommandError(f"error: error parsing template {self.template}, {why}")
+            raise ParseError(f'undefined variable "{node[1]}"')
         try:
             return self.below(names[node[1]] if node[1] else here, node[2])
         except ExecError as problem:
             raise ExecError(problem.why, node[4], node[3]) from None
 
     def below(self, value: Any, path: tuple[str, ...]) -> Any:
-        """Return what lies at a path of fields; below nothing there is nothing."""
+        """Return the value at a path of fields."""
         for name in path:
+            if self.missing_field and not (isinstance(value, dict) and name in value):
+                raise ExecError(self.missing_field.format(name))
             if value is None or value is MISSING:
                 return MISSING
             if not isinstance(value, dict):
@@ -167,10 +162,10 @@ class _Writer:
         return value
 
     def call(self, name: str, given: list[Any]) -> Any:
-        """Call a function; raise Failed if it cannot take what it is given."""
+        """Call a function. Raise ExecError if its arguments are wrong."""
         charge(3 + sum(len(each) for each in given if isinstance(each, str | list)) // 4)
         try:
-            return FUNCTIONS[name](*given)
+            return self.functions[name](*given)
         except ExecError as problem:
             raise ExecError(f"error calling {name}: {problem.why}") from None
         except (AttributeError, TypeError, ValueError, IndexError, OverflowError):

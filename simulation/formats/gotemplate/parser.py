@@ -2,13 +2,13 @@
 
 import json
 import re
+from collections.abc import Container
 from typing import Any
 
-from simulation.formats.gotemplate.functions import FUNCTIONS, NUMBER_DIGITS
+from simulation.formats.errors import UnsupportedTemplate
+from simulation.formats.gotemplate.functions import NUMBER_DIGITS
 from simulation.formats.limits import PROGRAM_DEPTH_MAX
-from simulation.kernel.messages import message, phrase
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
+from simulation.kernel.messages import message, not_simulated, phrase
 
 Node = tuple[Any, ...]
 ACTION = re.compile(
@@ -22,25 +22,23 @@ TOKEN = re.compile(
 )
 
 
-class Parser:
-    """Parses a Go template."""
+class ParseError(Exception):
+    """The template's syntax is invalid. The exception's text is Go's reason."""
 
-    def __init__(self, template: str) -> None:
-        self.template = template
+
+class Parser:
+    """Parses a Go template that may call the given functions."""
+
+    def __init__(self, template: str, functions: Container[str]) -> None:
+        self.template, self.functions = template, functions
         self.parts = _parts(template)
         self.at = self.depth = 0
-
-    def wrong(self, why: str) -> CommandError:
-        """Return the error about the template itself."""
-        return CommandError(
-            f"error: error parsing template {self.template}, template: output:1: {why}"
-        )
 
     def body(self, until: tuple[str, ...]) -> Node:
         """Read texts and actions up to a word that ends them."""
         self.depth += 1
         if self.depth > PROGRAM_DEPTH_MAX:
-            raise self.wrong(message("template-too-complex"))
+            raise ParseError(message("template-too-complex"))
         found: list[Node] = []
         while self.at < len(self.parts):
             is_action, text, begun = self.parts[self.at]
@@ -51,22 +49,21 @@ class Parser:
             found.append(self.action(word, text, begun) if is_action else ("text", text))
         else:
             if until:
-                raise self.wrong("unexpected EOF")
+                raise ParseError("unexpected EOF")
         self.depth -= 1
         return ("body", *found)
 
     def action(self, word: str, text: str, begun: int) -> Node:
         """Read what stands between {{ and }}, and what belongs to it."""
         if word in ("end", "else"):
-            raise self.wrong(f"unexpected {{{{{word}}}}}")
+            raise ParseError(f"unexpected {{{{{word}}}}}")
         if word in ("if", "range", "with"):
             return self.block(word, text[len(word) :], begun + len(word))
         if word in ("break", "continue"):
             return (word,)
         if word in ("define", "template", "block"):
-            raise not_simulated_error(
-                phrase("in-template", action=f"{{{{{word}}}}}"), phrase("plain-text")
-            )
+            action = phrase("in-template", action=f"{{{{{word}}}}}")
+            raise UnsupportedTemplate(not_simulated(action, phrase("plain-text")))
         return ("print", _Action(text, self, begun).pipeline("command"))
 
     def block(self, word: str, text: str, begun: int) -> Node:
@@ -95,9 +92,7 @@ def _parts(template: str) -> list[tuple[bool, str, int]]:
         text = template[at:] if begin < 0 else template[at:begin]
         found = ACTION.match(template, begin) if begin >= 0 else None
         if begin >= 0 and found is None:
-            raise CommandError(
-                f"error: error parsing template {template}, template: output:1: unclosed action"
-            )
+            raise ParseError("unclosed action")
         text = text.lstrip() if trims else text
         if found is None:
             parts.append((False, text, at))
@@ -122,7 +117,7 @@ class _Action:
         while text[at:].strip():
             found = TOKEN.match(text, at)
             if found is None:
-                raise reader.wrong(f"unexpected {text[at:].strip()[:10]!r} in operand")
+                raise ParseError(f"unexpected {text[at:].strip()[:10]!r} in operand")
             sort = str(found.lastgroup)
             self.tokens.append((sort, found[sort], begun + found.start(sort)))
             at = found.end()
@@ -142,6 +137,8 @@ class _Action:
             names.append(self.tokens.pop(0)[1])
             if self.peek() == ",":
                 self.tokens.pop(0)
+                if len(self.tokens) < 2:
+                    raise ParseError("range can only initialize variables")
                 names.append(self.tokens.pop(0)[1])
             self.tokens.pop(0)
         commands = [self.command(word)]
@@ -149,7 +146,7 @@ class _Action:
             self.tokens.pop(0)
             commands.append(self.command("command"))
         if self.tokens and self.peek() != ")":
-            raise self.reader.wrong(f"unexpected {self.peek()!r} in command")
+            raise ParseError(f"unexpected {self.peek()!r} in command")
         return ("pipeline", tuple(names), tuple(commands))
 
     def command(self, word: str) -> tuple[Node, ...]:
@@ -159,7 +156,7 @@ class _Action:
         while self.tokens and self.peek() not in ("|", ")"):
             found.append(self.operand())
         if not found:
-            raise self.reader.wrong(f"missing value for {word}")
+            raise ParseError(f"missing value for {word}")
         end = self.tokens[0][2] if self.tokens else len(self.reader.template)
         source = self.reader.template[begun:end].partition("}}")[0]
         return (("place", source.strip().removesuffix("-").rstrip(), begun), *found)
@@ -170,7 +167,7 @@ class _Action:
         if sort == "text":
             return ("value", text[1:-1] if text[0] == "`" else _unquoted(text))
         if sort == "sign":
-            return ("value", ord(_unquoted(f'"{text[1:-1]}"')))
+            return ("value", _code_point(text))
         if sort == "number":
             return ("value", float(text) if "." in text else int(text[: NUMBER_DIGITS + 1]))
         if sort == "field":
@@ -186,14 +183,14 @@ class _Action:
         if sort == "name":
             if text in ("true", "false", "nil"):
                 return ("value", {"true": True, "false": False, "nil": None}[text])
-            if text not in FUNCTIONS:
-                raise self.reader.wrong(f'function "{text}" not defined')
+            if text not in self.reader.functions:
+                raise ParseError(f'function "{text}" not defined')
             return ("function", text)
         if text != "(":
-            raise self.reader.wrong(f"unexpected {text!r} in operand")
+            raise ParseError(f"unexpected {text!r} in operand")
         inner = self.pipeline("parenthesized pipeline")
         if not self.tokens:
-            raise self.reader.wrong("unclosed left paren")
+            raise ParseError("unclosed left paren")
         self.tokens.pop(0)
         if (
             self.tokens
@@ -207,6 +204,13 @@ class _Action:
 
 def _unquoted(text: str) -> str:
     try:
-        return str(json.loads(text))
+        return str(json.loads(text, strict=False))
     except ValueError:
         return text[1:-1]
+
+
+def _code_point(literal: str) -> int:
+    character = "'" if literal == r"'\''" else _unquoted(f'"{literal[1:-1]}"')
+    if len(character) != 1:
+        raise ParseError("invalid syntax")
+    return ord(character)

@@ -25,6 +25,7 @@ from simulation.kubectl.client import deletion_note, fetch_targets, namespace_of
 from simulation.kubectl.cmd.util.manifests import resolve_targets
 from simulation.kubectl.errors import CommandError
 from simulation.kubectl.printers.notes import object_notes
+from simulation.kubectl.printers.templates import template_errors
 from simulation.kubectl.session import STDERR, Session, WaitTarget
 
 if TYPE_CHECKING:
@@ -309,7 +310,8 @@ def _is_met(world: "World", wanted: str, obj: AnyObject | None, aim: WaitTarget)
         return True
     if wanted.startswith("jsonpath"):
         path, value = _jsonpath(wanted)
-        found = find_values(parse_jsonpath(path), to_json(obj, world.calendar))
+        with template_errors():
+            found = find_values(parse_jsonpath(path), to_json(obj, world.calendar))
         return bool(found) and (value is None or format_result(found[0]) == value)
     _, _, rest = wanted.partition("=")
     name, _, status = rest.partition("=")

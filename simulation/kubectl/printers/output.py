@@ -5,7 +5,6 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
-from simulation.formats.gotemplate.interpreter import render_template
 from simulation.formats.jsonpath import (
     HTML_ESCAPES,
     EvaluationCost,
@@ -29,6 +28,7 @@ from simulation.kubectl.limits import PRINTED_CHARACTERS_MAX
 from simulation.kubectl.printers import kyaml
 from simulation.kubectl.printers.field_order import ANY_TYPE, order_fields
 from simulation.kubectl.printers.tables import render_table
+from simulation.kubectl.printers.templates import render_template, template_errors
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -228,6 +228,7 @@ def _in_columns(text: str) -> str:
     return ",".join(f"{header}:{field}" for header, field in zip(headers, fields, strict=True))
 
 
+@template_errors()
 def _jsonpath(name: str, argument: str, content: Any) -> str:
     if name == "jsonpath":
         return render_jsonpath(argument, content)
@@ -238,6 +239,7 @@ def _jsonpath(name: str, argument: str, content: Any) -> str:
     return text.translate(HTML_ESCAPES) + "\n"
 
 
+@template_errors()
 def _columns(world: "World", argument: str, found: ResourceInfos, headers: bool) -> str:
     wanted = parse_custom_columns(argument)
     rows = [[header for header, _ in wanted]] if headers else []
@@ -248,6 +250,7 @@ def _columns(world: "World", argument: str, found: ResourceInfos, headers: bool)
     return "".join(f"{line}\n" for line in render_table(rows))
 
 
+@template_errors()
 def sort_by_jsonpath(world: "World", path: str, found: ResourceInfos) -> ResourceInfos:
     """Return the objects ordered by a JSONPath; raise CommandError if no object has it."""
     steps, walk = parse_jsonpath(path.strip("{}")), EvaluationCost()

@@ -2,8 +2,8 @@
 
 import pytest
 
+from simulation.formats.errors import TemplateError
 from simulation.formats.jsonpath import format_column, parse_custom_columns, render_jsonpath
-from simulation.kubectl.errors import CommandError
 
 PODS = {
     "kind": "List",
@@ -80,9 +80,11 @@ def test_a_template_is_filled_in(template, text):
     assert render_jsonpath(template, PODS) == text
 
 
-@pytest.mark.parametrize("template", ["{.items[*", "{.items[5].metadata}", "{.a b c(}", "{end}"])
+@pytest.mark.parametrize(
+    "template", ["{.items[*", "{.items[5].metadata}", "{.a b c(}", "{end}", "{.items[-]}"]
+)
 def test_a_template_that_means_nothing_is_refused(template):
-    with pytest.raises(CommandError, match="jsonpath"):
+    with pytest.raises(TemplateError, match="jsonpath"):
         render_jsonpath(template, PODS)
 
 
@@ -95,3 +97,9 @@ def test_a_column_shows_what_is_missing_as_none():
 
     assert [header for header, _ in columns] == ["NAME", "IMAGES", "ZONE"]
     assert cells == [["web-1", "web:1,log:2", "<none>"], ["cart-1", "cart:1", "<none>"]]
+
+
+def test_a_column_prints_nested_nulls_and_whole_floats_like_go():
+    [(_, steps)] = parse_custom_columns("SPEC:.spec")
+
+    assert format_column(steps, {"spec": {"a": None, "b": 2.0}}) == "map[a:<nil> b:2]"

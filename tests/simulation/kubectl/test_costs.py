@@ -5,12 +5,12 @@ import random
 import pytest
 
 from simulation.formats import jsonpath
+from simulation.formats.errors import TemplateError
+from simulation.formats.limits import COLUMNS_MAX
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kernel.limits import WORK_MAX
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.limits import (
     ARGV_WORDS_MAX,
-    COLUMNS_MAX,
     LINE_CHARACTERS_MAX,
 )
 from simulation.lab import queries
@@ -33,7 +33,7 @@ WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}
     ],
 )
 def test_a_template_that_multiplies_is_refused(template: str):
-    with pytest.raises((CommandError, BudgetExceeded)), use_budget():
+    with pytest.raises((TemplateError, BudgetExceeded)), use_budget():
         jsonpath.render_jsonpath(template, WIDE)
 
 

@@ -1,0 +1,60 @@
+"""kubectl's go-template printer, and its messages about templates that fail."""
+
+import base64
+import binascii
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from simulation.formats.errors import TemplateError, UnsupportedTemplate
+from simulation.formats.gotemplate.functions import MISSING, ExecError, format_go_value, index
+from simulation.formats.gotemplate.interpreter import Template
+from simulation.formats.gotemplate.parser import ParseError
+from simulation.formats.limits import EXPLAINED_CHARACTERS_MAX
+from simulation.kubectl.errors import CommandError, NotSimulatedError
+
+
+@contextmanager
+def template_errors() -> Iterator[None]:
+    """Turn the errors of JSONPath and Go templates into a command's. Works as a decorator."""
+    try:
+        yield
+    except UnsupportedTemplate as error:
+        raise NotSimulatedError(str(error)) from None
+    except TemplateError as error:
+        raise CommandError(str(error)) from None
+
+
+@template_errors()
+def render_template(text: str, value: Any) -> str:
+    """Render a Go template with a value. Raise CommandError on failure."""
+    try:
+        return Template(text, {"base64decode": _base64decode, "exists": _exists}).render(value)
+    except ParseError as error:
+        raise CommandError(
+            f"error: error parsing template {text}, template: output:1: {error}"
+        ) from None
+    except ExecError as error:
+        why = error.describe("output", text)
+        raw = json.dumps(value, separators=(",", ":"), sort_keys=True, ensure_ascii=False)
+        raise CommandError(
+            f"{error.output}Error executing template: {why}. Printing more information for debugging the template:\n"
+            f"\ttemplate was:\n\t\t{text}\n\traw data was:\n\t\t{raw[:EXPLAINED_CHARACTERS_MAX]}\n"
+            f"\tobject given to template engine was:\n\t\t{format_go_value(value)[:EXPLAINED_CHARACTERS_MAX]}\n\n"
+            f"error: error executing template {json.dumps(text, ensure_ascii=False)}: {why}"
+        ) from None
+
+
+def _exists(value: Any, *keys: Any) -> bool:
+    try:
+        return index(value, *keys) not in (None, MISSING)
+    except ExecError:
+        return False
+
+
+def _base64decode(text: Any) -> str:
+    try:
+        return base64.b64decode(str(text), validate=True).decode("utf-8", "replace")
+    except binascii.Error:
+        raise ExecError("base64 decode failed: illegal base64 data at input byte 0") from None
