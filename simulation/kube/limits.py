@@ -75,6 +75,10 @@ MANIFEST_NODES_MAX = 50_000
 """Values in one manifest, counting each use of an alias. A few lines of YAML aliases can expand to
 billions."""
 
+PRINTER_COLUMN_WORK_MAX = 10_000
+"""Work for one cell of a custom resource's table. A costlier path leaves the cell empty, so that a
+bad CRD doesn't keep anyone from listing its objects."""
+
 RULE_WORK_MAX = 100_000
 """Work for one CEL evaluation or regular expression match. These run in native code and can't be
 interrupted, so each must finish in a tenth of a second and 25 MB."""

@@ -1,20 +1,19 @@
 """Table rows for custom resources, from their CRD's additionalPrinterColumns."""
 
-import re
 from typing import Any
 
+from simulation.formats.errors import TemplateError
+from simulation.formats.jsonpath import find_values, parse_jsonpath
+from simulation.kernel.budget import Budget, BudgetExceeded, charge, use_budget
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.common import age_cell
+from simulation.kube.limits import PRINTER_COLUMN_WORK_MAX
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind_info import KindInfo
 
 Json = dict[str, Any]
 
 CREATED = ".metadata.creationTimestamp"
-STEP = re.compile(
-    r"""\.?(?P<name>[\w-]+(?:\\\.[\w-]+)*)|\[(?P<number>[0-9]{1,4}|\*)\]|\['(?P<key>[^']+)'\]"""
-    r"""|\[\?\(@\.(?P<field>\w+)\s*==\s*["'](?P<text>[^"']*)["']\)\]"""
-)
 
 
 def custom_columns(info: KindInfo, wide: bool) -> list[Json]:
@@ -41,29 +40,13 @@ def custom_row(info: KindInfo, obj: Unsimulated, now: Instant) -> list[Any]:
 
 
 def _found(content: Any, path: str) -> list[Any]:
-    """Return the values at a path such as .spec.items[0].name."""
-    values, place = [content], 0
-    while place < len(path):
-        step = STEP.match(path, place)
-        if step is None:
-            return []
-        values, place = [one for each in values for one in _taken(each, step)], step.end()
-    return values
-
-
-def _taken(value: Any, step: re.Match[str]) -> list[Any]:
-    name = step["key"] or (step["name"] or "").replace("\\.", ".")
-    if isinstance(value, dict) and name:
-        return [value[name]] if name in value else []
-    if not isinstance(value, list):
+    """Return the values at a column's path, or none if the path is invalid or too costly."""
+    charge(len(path))
+    try:
+        with use_budget(Budget(PRINTER_COLUMN_WORK_MAX)):
+            return find_values(parse_jsonpath(path), content)
+    except (TemplateError, BudgetExceeded):
         return []
-    if step["field"]:
-        wanted = step["text"]
-        return [one for one in value if isinstance(one, dict) and one.get(step["field"]) == wanted]
-    number = step["number"]
-    if number == "*":
-        return value
-    return value[int(number) : int(number) + 1] if number else []
 
 
 def _text(values: list[Any]) -> Any:

@@ -377,3 +377,31 @@ def test_a_kind_without_a_status_subresource_does_not_serve_one():
     applied(lab, cron_tab())
 
     assert "NotFound" in set_phase(lab, "Done").stderr
+
+
+@pytest.mark.parametrize(
+    ("path", "cells"),
+    [
+        ("..image", ["busybox"]),
+        (".spec[?(@.replicas>2)].replicas", ["3"]),
+        (".spec[?(@.replicas>3)].replicas", []),
+        (".spec[", []),
+    ],
+)
+def test_a_printer_column_understands_the_same_jsonpath_as_kubectl(path, cells):
+    lab = a_lab()
+    applied(lab, CRD.replace(".spec.cronSpec", f"'{path}'"))
+    applied(lab, cron_tab(replicas=3))
+
+    assert typed(lab, "kubectl get ct --no-headers").stdout.split() == ["nightly", *cells]
+
+
+def test_a_printer_column_that_costs_too_much_stays_empty():
+    lab = a_lab()
+    free = "              tree: {type: object, x-kubernetes-preserve-unknown-fields: true}\n"
+    crd = CRD.replace("              colour:", f"{free}              colour:")
+    applied(lab, crd.replace(".spec.cronSpec", "..a" * 8))
+    applied(lab, cron_tab("deep", tree=json.loads('{"a":' * 20 + "1" + "}" * 20)))
+    applied(lab, cron_tab("flat", tree=json.loads('{"a":' * 8 + "1" + "}" * 8)))
+
+    assert typed(lab, "kubectl get ct --no-headers").stdout.split() == ["deep", "flat", "1"]
