@@ -153,7 +153,7 @@ BUGS: dict[str, tuple[Patch, ...]] = {
     "forgets its vote when it loses power": ((Member, "restart", _forget_vote),),
     "commits an earlier term's entry by counting": ((Log, "maybe_commit", _commit_by_counting),),
     "truncates what is committed": ((Log, "maybe_append", _overwrite_always),),
-    "takes half for a majority": ((quorum, "needed", lambda voters: max(1, voters // 2)),),
+    "takes half for a majority": ((quorum, "quorum_size", lambda voters: max(1, voters // 2)),),
     "takes an append of an earlier term": ((Member, "step", _believe_the_past),),
     "votes for a candidate whose log is older": ((Log, "is_outdone_by", lambda *_: True),),
     "appends without comparing the entry before": ((Log, "maybe_append", _append_without_looking),),
@@ -161,8 +161,8 @@ BUGS: dict[str, tuple[Patch, ...]] = {
         (replication, "broadcast_heartbeat", _beat_beyond_match),
     ),
     "asks the new half alone in a joint membership": (
-        (quorum, "committed", _new_half_alone),
-        (quorum, "outcome", _new_half_elects),
+        (quorum, "committed_index", _new_half_alone),
+        (quorum, "vote_result", _new_half_elects),
     ),
     "stays in office in a newer term": ((Member, "_accept_newer_term", _stay_in_office),),
     "takes a snapshot older than its log": (
@@ -188,8 +188,8 @@ DIRECTED_BUGS: dict[str, tuple[Patch, ...]] = {
 
 SILENT_BUGS: dict[str, tuple[Patch, ...]] = {
     "computes when a heartbeat was heard, and is wrong": (
-        (quiescence, "last_beat_heard", _hear_late),
-        (ticker, "last_beat_heard", _hear_late),
+        (quiescence, "last_heartbeat_received", _hear_late),
+        (ticker, "last_heartbeat_received", _hear_late),
     ),
     "forgets who answered while the group was silent": (
         (quiescence, "_wake_leader", lambda *_: None),
@@ -200,7 +200,7 @@ SILENT_BUGS: dict[str, tuple[Patch, ...]] = {
 LAB_BUGS: dict[str, tuple[Patch, ...]] = {
     "lets programs run without power": (
         (hardware, "switch_off", _keep_processes),
-        (outages, "power_off", lambda *_: None),
+        (outages, "on_power_off", lambda *_: None),
     ),
     "hears through cables that are cut": ((consensus_air, "is_open", _hear_through_cuts),),
 }
