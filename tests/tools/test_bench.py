@@ -3,10 +3,19 @@
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from tools import bench
+
+
+@pytest.fixture
+def today(monkeypatch: pytest.MonkeyPatch) -> date:
+    """Pin the date, so that a test also passes across midnight."""
+    day = date(2026, 3, 4)
+    monkeypatch.setattr(bench, "datetime", SimpleNamespace(date=SimpleNamespace(today=lambda: day)))
+    return day
 
 
 def breaks_down() -> Iterator[bench.Row]:
@@ -44,7 +53,7 @@ def test_a_report_without_failures_is_good_even_if_a_budget_is_exceeded(
 
 
 def test_figures_can_be_written_down_and_renewed_one_by_one(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, today: date
 ) -> None:
     measures = {"broken": breaks_down, "large": lambda: [bench.row("last", 1234.5, "ms", None)]}
     monkeypatch.setattr(bench, "BENCHES", measures)
@@ -56,7 +65,6 @@ def test_figures_can_be_written_down_and_renewed_one_by_one(
     bench.main()
 
     lines = (tmp_path / "figures.md").read_text().splitlines()
-    today = f"{date.today():%Y-%m-%d}"
     assert lines[-3:] == [
         f"| first | 1.5 s | 2 | {today} |",
         f"| broken | failed |  | {today} |",
@@ -70,9 +78,9 @@ def test_figures_can_be_written_down_and_renewed_one_by_one(
     assert names[-3:] == ["| first", "| last", "| second"]
 
 
-def test_a_row_is_updated_in_its_section_and_marked_if_over_budget() -> None:
+def test_a_row_is_updated_in_its_section_and_marked_if_over_budget(today: date) -> None:
     page = "## A\n\n| first | 1 s | 2 | 2026-01-01 |\n\n## B\n"
 
     updated = bench.written([bench.row("first", 3.0, "s", 2.0)], page)
 
-    assert updated == f"## A\n\n| first | 3 s **over budget** | 2 | {date.today()} |\n\n## B\n"
+    assert updated == f"## A\n\n| first | 3 s **over budget** | 2 | {today} |\n\n## B\n"

@@ -102,11 +102,13 @@ def test_a_node_whose_state_changes_swaps_its_taint_without_a_turn() -> None:
     assert memory.orders == {"a-000": NOT_READY, "a-001": ""}
 
 
-def test_a_lower_rate_makes_who_waits_for_a_token_wait_for_the_new_one() -> None:
-    memory = looked(a_zone("a", 1, 60), a_zone("b", 0, 1))
+def test_after_the_rate_drops_queued_nodes_are_tainted_at_the_lower_rate() -> None:
+    memory = looked(a_zone("a", 2, 60), a_zone("b", 0, 1))
     zones.pop_node_to_taint(memory, "a", "Unknown", 100)
+    assert zones.next_taint_at(memory.zones["a"], 5 * SECOND) == 100 + 10 * SECOND
 
     looked(a_zone("a", 40, 60), a_zone("b", 0, 1), memory=memory, now=5 * SECOND)
 
-    assert memory.zones["a"].interval == 100 * SECOND
     assert zones.next_taint_at(memory.zones["a"], 5 * SECOND) == 105 * SECOND
+    zones.pop_node_to_taint(memory, "a", "Unknown", 105 * SECOND)
+    assert zones.next_taint_at(memory.zones["a"], 105 * SECOND) == 205 * SECOND

@@ -143,7 +143,7 @@ def test_an_authority_of_ones_own_signs_by_a_configuration():
     ],
 )  # fmt: skip
 def test_what_openssl_cannot_do_it_says(line: str, said: str):
-    assert typed(a_lab(), line).stderr.startswith(said) or said in typed(a_lab(), line).stderr
+    assert said in typed(a_lab(), line).stderr
 
 
 def test_random_texts_differ_within_a_line():

@@ -1,5 +1,7 @@
 """What comes through a pipe into `kubectl … -f -`, and what only a real shell can do."""
 
+import json
+
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
@@ -40,16 +42,22 @@ def test_a_read_that_fails_leaves_nothing_to_apply():
     assert came.status == 1
 
 
-def test_the_journal_holds_all_that_a_replay_needs():
-    one, other = a_lab(), a_lab()
-    for lab in (one, other):
-        argv = [*MADE.split(), "|", "kubectl", "apply", "-f", "-"]
-        lab.submit(commands.parse({"do": "kubectl", "argv": argv, "files": {}}), "it", "tester")
-        lab.advance(lab.now + 5 * SECOND)
+def test_replaying_the_journal_entry_of_a_pipeline_gives_the_same_lab():
+    lab, replayed = a_lab(), a_lab()
+    argv = [*MADE.split(), "|", "kubectl", "apply", "-f", "a.yaml", "-f", "-"]
+    files = {"a.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: c2}}"}
+    command = commands.parse({"do": "kubectl", "argv": argv, "files": files})
+    lab.submit(command, "it", "tester")
+    entry = json.dumps(commands.to_json(command))
 
-    assert one.digest() == other.digest()
-    assert Lab.thaw(one.genesis, one.freeze()).digest() == one.digest()
-    assert one.world.store.get("ConfigMap", "default/c1") is not None
+    replayed.submit(commands.parse(json.loads(entry)), "it", "tester")
+    for each in (lab, replayed):
+        each.advance(each.now + 5 * SECOND)
+
+    assert replayed.world.store.get("ConfigMap", "default/c1") is not None
+    assert replayed.world.store.get("ConfigMap", "default/c2") is not None
+    assert replayed.digest() == lab.digest()
+    assert Lab.thaw(lab.genesis, lab.freeze()).digest() == lab.digest()
 
 
 def test_a_read_before_a_pipe_waits_for_a_quorum():

@@ -52,7 +52,7 @@ def spoiled(content: dict, dice: random.Random) -> dict:
 
 @pytest.mark.parametrize("seed", range(20))
 def test_a_spoiled_manifest_is_refused_or_taken_and_never_breaks_anything(seed: int) -> None:
-    dice = random.Random(seed)
+    dice, accepted = random.Random(seed), 0
 
     for example in EXAMPLES:
         content = spoiled(example, dice)
@@ -65,6 +65,9 @@ def test_a_spoiled_manifest_is_refused_or_taken_and_never_breaks_anything(seed: 
             continue
         assert len(table_row(obj, 0, CALENDAR)) == len(table_columns(kind))
         assert yaml.safe_load(to_yaml(to_json(obj, CALENDAR)))["kind"] == kind
+        accepted += 1
+
+    assert 0 < accepted < len(EXAMPLES)
 
 
 def test_the_examples_of_the_documentation_are_right() -> None:
