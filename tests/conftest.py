@@ -1,4 +1,9 @@
-"""The one Hypothesis profile: every run tries the same examples, and no result depends on speed."""
+"""Settings for all tests: the garbage collector, and the one Hypothesis profile.
+
+Every run tries the same examples, and no result depends on speed.
+"""
+
+import gc
 
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
@@ -16,3 +21,11 @@ settings.load_profile("seeded")
 # A test's examples would then depend on which tests ran before it.
 assert hasattr(providers, "_get_local_constants")
 providers._get_local_constants = providers.Constants
+
+# Labs allocate a lot and leave no reference cycles, so frequent collections only cost time.
+gc.set_threshold(100_000)
+
+
+def pytest_collection_finish() -> None:
+    """Exempt the modules and the collected tests from garbage collection. They live until the end."""
+    gc.freeze()

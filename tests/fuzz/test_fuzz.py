@@ -17,6 +17,7 @@ OLD_FAILURES_OF_LABS: tuple[int, ...] = (70056,)
 """70056: a leader with a slow disk applied an entry that had been agreed upon before a cut."""
 
 
+@pytest.mark.slow
 def test_a_swarm_of_storms_breaks_no_promise_and_reaches_every_rule():
     rules: Counter[str] = Counter()
     faults: Counter[str] = Counter()
@@ -35,6 +36,7 @@ def test_storms_that_once_never_ended_end_in_agreement(seed: int):
     assert swarm.ride(seed).is_agreed()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", (*range(LAB_SEEDS), *OLD_FAILURES_OF_LABS))
 def test_a_lab_keeps_its_promises_under_faults_and_settles_when_they_end(seed: int):
     labs.live(seed)

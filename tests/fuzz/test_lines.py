@@ -12,6 +12,7 @@ OLD_FAILURES = (229, 273)
 """A list stood where the name of a container should be, and diff merged it before anybody looked."""
 
 
+@pytest.mark.slow
 def test_a_lab_survives_whatever_is_typed_into_its_terminal():
     seen: Counter[str] = Counter()
 

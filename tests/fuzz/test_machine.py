@@ -4,6 +4,7 @@ Where the swarm rolls dice, this searches: a failure shrinks to the shortest lis
 still breaks a promise.
 """
 
+import pytest
 from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
@@ -114,5 +115,5 @@ class RaftMachine(RuleBasedStateMachine):
             self.judge.logs_match()
 
 
-TestRaft = RaftMachine.TestCase
+TestRaft = pytest.mark.slow(RaftMachine.TestCase)
 TestRaft.settings = settings(max_examples=60, stateful_step_count=40)

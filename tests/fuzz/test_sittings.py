@@ -9,6 +9,7 @@ from tests.fuzz import sittings
 SEEDS = 4
 
 
+@pytest.mark.slow
 def test_labs_live_through_what_is_typed_while_their_time_goes_on():
     seen: Counter[str] = Counter()
 

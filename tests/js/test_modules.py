@@ -6,20 +6,28 @@ from pathlib import Path
 
 import pytest
 
-from tests.clusterlab.running import PATIENCE_S
 from tools.vendor import find_node
 
 FOLDER = Path(__file__).parent
 
 
-@pytest.mark.parametrize("module", sorted(FOLDER.glob("*.test.mjs")), ids=lambda path: path.name)
-def test_a_module_of_the_browser(module: Path) -> None:
+@pytest.fixture(scope="module")
+def node() -> Path:
     folder = find_node()
     if folder is None:
         pytest.skip("no Node on this machine")
-    argv = [str(folder / "node"), "--test", str(module)]
-    told = subprocess.run(argv, capture_output=True, text=True, timeout=PATIENCE_S)
-    assert told.returncode == 0, told.stdout
+    return folder / "node"
+
+
+@pytest.mark.parametrize("module", sorted(FOLDER.glob("*.test.mjs")), ids=lambda path: path.name)
+def test_a_module_of_the_browser(node: Path, module: Path) -> None:
+    # With --test, Node would start a second process for the file.
+    argv = [node, "--test-reporter=tap", module]
+
+    result = subprocess.run(argv, capture_output=True, text=True)
+
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert re.search(r"^# pass [1-9]", result.stdout, re.MULTILINE), "the file ran no tests"
 
 
 def test_only_what_guards_it_names_the_storage_of_the_browser() -> None:

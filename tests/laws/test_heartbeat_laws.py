@@ -2,6 +2,7 @@
 
 from types import SimpleNamespace
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -61,6 +62,7 @@ def test_a_lease_that_runs_out_is_noticed_at_the_same_look(
     assert computed == ticked(begins, stops, looks_from, rules)
 
 
+@pytest.mark.slow
 @settings(max_examples=15)
 @given(seed=st.integers(0, 5), wait=st.integers(0, 60 * SECOND))
 def test_the_moment_of_not_ready_does_not_depend_on_how_time_is_sliced(

@@ -96,6 +96,7 @@ def play(lab: Lab, journal: list[tuple[int, dict]], slice_ms: int = 0) -> None:
             lab.submit(commands.parse(act), str(number), "somebody")
 
 
+@pytest.mark.slow
 @settings(max_examples=12)
 @given(SEEDS, JOURNALS, st.integers(300, 9_000))
 def test_slicing_is_invisible(seed: int, journal: list, slice_ms: int) -> None:
@@ -107,6 +108,7 @@ def test_slicing_is_invisible(seed: int, journal: list, slice_ms: int) -> None:
     assert straight.digest() == sliced.digest()
 
 
+@pytest.mark.slow
 @settings(max_examples=12)
 @given(SEEDS, JOURNALS, JOURNALS)
 def test_a_thawed_lab_goes_on_as_if_it_had_never_been_frozen(
@@ -138,6 +140,7 @@ def test_it_does_so_with_custom_kinds_that_own_objects_and_have_a_status(deletio
     assert is_kept == ("orphan" in deletion)
 
 
+@pytest.mark.slow
 def test_it_does_so_between_a_kubelets_report_and_the_news_of_it() -> None:
     straight = opened(1)
     argv = ["kubectl", "run", "box", "--image=nginx"]
@@ -189,6 +192,7 @@ def test_a_snapshot_and_the_frames_behind_it_make_the_later_snapshot(
     assert compute_delta(apply(last, reverse(merged)), first) == []
 
 
+@pytest.mark.slow
 @settings(max_examples=12)
 @given(SEEDS, JOURNALS)
 def test_what_is_derived_equals_what_is_rebuilt(seed: int, journal: list) -> None:
@@ -202,6 +206,7 @@ def test_what_is_derived_equals_what_is_rebuilt(seed: int, journal: list) -> Non
     assert lab.world.store.digest() == again.world.store.digest()
 
 
+@pytest.mark.slow
 @settings(max_examples=12)
 @given(SEEDS, JOURNALS)
 def test_every_request_that_was_sent_was_answered_or_failed(seed: int, journal: list) -> None:
@@ -210,10 +215,12 @@ def test_every_request_that_was_sent_was_answered_or_failed(seed: int, journal: 
     lab.world.traffic.settle(lab.world)
 
     traffic = lab.world.traffic.state
+    assert traffic.routes and traffic.clients
     for each in (*traffic.routes.values(), *traffic.clients.values()):
         assert each.sent == each.ok + each.slow + sum(each.failed.values())
 
 
+@pytest.mark.slow
 @settings(max_examples=10)
 @given(SEEDS, JOURNALS)
 def test_when_the_faults_end_every_workload_gets_what_it_wants(seed: int, journal: list) -> None:
@@ -234,6 +241,7 @@ def test_when_the_faults_end_every_workload_gets_what_it_wants(seed: int, journa
         assert deployment.status.available_replicas == deployment.spec.replicas
 
 
+@pytest.mark.slow
 def test_hash_seeds_do_not_matter() -> None:
     script = (
         "from tests.laws.test_lab_laws import *\n"

@@ -42,10 +42,6 @@ ACTS: list[dict[str, Any]] = [
     {"do": "heal", "a": "cp-1"},
     {"do": "power-on", "node": "cp-2"},
 ]
-STOPS = {
-    "off": Stop('!machine("worker-3").on'),
-    "never": Stop('pods("web").exists(pod, pod.status == "Failed") && seconds() < 0'),
-}
 LINES = [
     "kubectl describe pods",
     "kubectl get pods -o yaml | grep name",
@@ -56,6 +52,7 @@ LINES = [
 ]
 STOPS = {
     "off": Stop('!machine("worker-3").on'),
+    "never": Stop('pods("web").exists(pod, pod.status == "Failed") && seconds() < 0'),
     "late": Stop("seconds() >= 33"),
     "none": Stop('pods("nobody")[0].ready'),
     "wrong": Stop('!pods("web")'),
@@ -98,6 +95,7 @@ def parts_of_labs() -> Counter[str]:
     )
 
 
+@pytest.mark.slow
 def test_nothing_of_a_lab_outlives_it() -> None:
     # What is learnt once and kept by the modules is there after a first life.
     live_a_full_life()

@@ -113,6 +113,7 @@ def worlds(draw: st.DrawFn) -> dict[str, Any]:
     }
 
 
+@pytest.mark.slow
 @LAWFUL
 @given(worlds(), STEPS, st.integers(700, 800))
 def test_silent_and_ticked_groups_agree(shape: dict[str, Any], steps: list[Step], rest: int):
@@ -129,6 +130,7 @@ def test_silent_and_ticked_groups_agree(shape: dict[str, Any], steps: list[Step]
     assert_agree(fast, slow)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "ways",
     [
@@ -156,6 +158,7 @@ def test_silence_does_not_fall_over_timers_about_to_run_out(seed: int, ways: lis
         assert_agree(fast, slow)
 
 
+@pytest.mark.slow
 @LAWFUL
 @given(worlds(), STEPS)
 def test_safety_always_and_agreement_in_calm(shape: dict[str, Any], steps: list[Step]):
@@ -189,6 +192,7 @@ def test_safety_always_and_agreement_in_calm(shape: dict[str, Any], steps: list[
     assert set(last_words + restored) >= set(world.names)
 
 
+@pytest.mark.slow
 @LAWFUL
 @given(worlds(), STEPS, st.integers(0, 13))
 def test_a_thawed_group_goes_on_as_if_never_frozen(

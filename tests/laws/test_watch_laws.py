@@ -1,5 +1,6 @@
 """What must hold for whatever is waited for in a lab."""
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -40,6 +41,7 @@ def played(lab: Lab, journal: list, watched: list, slice_ms: int, budget: int | 
     return observer.watch
 
 
+@pytest.mark.slow
 @settings(max_examples=15)
 @given(SEEDS, JOURNALS, WATCHED, st.integers(70, 9_000))
 def test_neither_slices_nor_speed_change_when_something_comes_true_or_what_is_read(
@@ -52,6 +54,7 @@ def test_neither_slices_nor_speed_change_when_something_comes_true_or_what_is_re
     assert straight.marks == sliced.marks
 
 
+@pytest.mark.slow
 @settings(max_examples=10)
 @given(SEEDS, JOURNALS, WATCHED)
 def test_a_watch_changes_nothing_in_a_lab(seed: int, journal: list, watched: list) -> None:

@@ -58,6 +58,7 @@ def test_a_binary_file_next_to_a_script_is_not_an_encoding_error(tmp_path: Path)
     assert "logo.png" in (read_relative_files(tmp_path / "s.txt", "logo.png") or {})
 
 
+@pytest.mark.slow
 def test_a_script_can_be_played_where_the_terminal_knows_no_korean(tmp_path: Path) -> None:
     script = tmp_path / "파드.txt"
     script.write_bytes("# 파드를 봐요\nkubectl get pods\n".encode("cp949"))

@@ -94,6 +94,7 @@ def applied() -> list[str]:
     return played("\n".join(lines))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_every_bundled_example_is_applied(applied, name):
     place = applied.index(f"$ kubectl apply -f {address_of(name)}") + 1

@@ -3,13 +3,16 @@
 import json
 import subprocess
 import sys
+from contextlib import redirect_stderr, redirect_stdout
+from io import StringIO
 from pathlib import Path
 
 import pytest
 import yaml
 
+from simulation.__main__ import main
 from simulation.scenarios.script import ScriptError, parse_script
-from tests.scenarios.playing import played
+from tests.scenarios.playing import played, player
 
 MANIFEST = """
 apiVersion: v1
@@ -20,9 +23,16 @@ data: {colour: blue}
 
 
 def run(script: Path, *flags: str) -> subprocess.CompletedProcess[str]:
-    """Play a script as a person does."""
-    command = [sys.executable, "-m", "simulation", "play", str(script), *flags]
-    return subprocess.run(command, capture_output=True, text=True, check=False, timeout=60)
+    """Run `python -m simulation play` in this process, which saves importing the engine again."""
+    argv = ["simulation", "play", str(script), *flags]
+    with (
+        pytest.MonkeyPatch.context() as patch,
+        redirect_stdout(StringIO()) as stdout,
+        redirect_stderr(StringIO()) as stderr,
+    ):
+        patch.setattr(sys, "argv", argv)
+        status = main()
+    return subprocess.CompletedProcess(argv, status, stdout.getvalue(), stderr.getvalue())
 
 
 def a_script(folder: Path, text: str) -> Path:
@@ -83,7 +93,18 @@ def test_a_mistake_is_told_with_its_line_and_ends_with_status_2(tmp_path, text, 
     assert ended.returncode == 2
     assert ended.stderr.startswith(f"{script}:{line}: ")
     assert wrong in ended.stderr
-    assert "Traceback" not in ended.stderr
+
+
+@pytest.mark.slow
+def test_the_process_exits_with_status_2_and_one_line_after_a_mistake(tmp_path):
+    script = a_script(tmp_path, "wait 1s\npower-off worker-9")
+    argv = [sys.executable, "-m", "simulation", "play", str(script)]
+
+    ended = subprocess.run(argv, capture_output=True, text=True, check=False)
+
+    assert ended.returncode == 2
+    [message] = ended.stderr.splitlines()
+    assert message.startswith(f"{script}:2: There is no machine named worker-9")
 
 
 def test_a_mistake_is_found_before_anything_is_played(tmp_path):
@@ -177,6 +198,7 @@ def test_the_story_is_told_when_asked_for(tmp_path):
     assert "worker-3 was marked NotReady" in told.stdout
 
 
+@pytest.mark.slow
 def test_a_seed_gives_other_names_and_the_same_seed_the_same(tmp_path):
     script = a_script(tmp_path, "kubectl get pods -o name")
 
@@ -196,12 +218,13 @@ def test_a_line_may_go_on_on_the_next():
 
 
 def test_a_rate_may_stand_before_or_behind_its_route():
-    both = [
-        parse_script(f"load {words}").statements[0]
-        for words in ("9 shop.local/", "shop.local/ 9/s")
-    ]
+    both = [player(f"load {words}\nwait 5s", []) for words in ("9 shop.local/", "shop.local/ 9/s")]
 
-    assert [each.verb for each in both] == ["load", "load"]
+    for each in both:
+        each.play()
+
+    rates = [each.lab.world.traffic.state.routes["shop.local/"].rates.ok for each in both]
+    assert rates == [9_000, 9_000]
 
 
 def test_a_played_script_is_a_script_again():

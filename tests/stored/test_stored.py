@@ -69,6 +69,7 @@ def test_a_stored_journal_is_understood_as_it_was(sample: Sample, lab: StoredLab
         assert json.loads(json.dumps(understood)) == row.command
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("sample", "lab"), LABS)
 def test_a_stored_lab_goes_on(sample: Sample, lab: StoredLab) -> None:
     latest = lab.checkpoints[-1]

@@ -5,10 +5,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
 READS_FILES = ("simulation/scenarios", "simulation/__main__.py")
 
 
+@pytest.mark.slow
 def test_a_lab_comes_without_django():
     code = "import sys, simulation.lab.lab, simulation.lab; print([n for n in sys.modules if 'django' in n])"
 
@@ -19,6 +22,7 @@ def test_a_lab_comes_without_django():
     assert ended.stdout == "[]\n"
 
 
+@pytest.mark.slow
 def test_nothing_else_of_the_engine_opens_a_file():
     opening = []
     for path in sorted((ROOT / "simulation").rglob("*.py")):

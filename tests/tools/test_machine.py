@@ -35,6 +35,7 @@ def test_skipped_browser_tests_are_named_and_counted(monkeypatch: pytest.MonkeyP
     assert demanded[0].startswith("!!! FAILED")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("required", "code"), [("", 0), ("required", 1)])
 def test_the_whole_run_fails_only_where_they_are_required(
     tmp_path: Path, required: str, code: int

@@ -18,14 +18,18 @@ PATIENCE = 10 * MINUTE
 
 
 @cache
-def _born() -> tuple[Genesis, bytes]:
-    genesis = Genesis(SEED, DEFAULT, content_of(DEFAULT), CREATED_AT)
-    return genesis, Lab.create(genesis).freeze()
+def _first_checkpoint(genesis: Genesis) -> bytes:
+    return Lab.create(genesis).freeze()
+
+
+def open_lab(genesis: Genesis) -> Lab:
+    """Return a new lab. Thawing a cached checkpoint is about 30 times cheaper than creating one."""
+    return Lab.thaw(genesis, _first_checkpoint(genesis))
 
 
 def a_lab() -> Lab:
     """Return the default lab as it opens."""
-    return Lab.thaw(*_born())
+    return open_lab(Genesis(SEED, DEFAULT, content_of(DEFAULT), CREATED_AT))
 
 
 class Typed:

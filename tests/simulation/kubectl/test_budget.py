@@ -25,6 +25,7 @@ def start(lab, line):
     return lab.sessions.state.sessions["line"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "lines",
     [
@@ -72,6 +73,7 @@ def test_deep_nesting_and_overflows_get_an_ordinary_answer(line, expected):
     assert enter(a_lab(), line) == expected
 
 
+@pytest.mark.slow
 def test_an_ordinary_loop_over_all_pods_finishes():
     lab = a_lab()
     count = sum("image" in line for line in enter(lab, PODS).splitlines())
@@ -117,6 +119,7 @@ def test_a_thawed_lab_stops_a_line_at_the_same_point():
     assert thawed.digest() == lab.digest()
 
 
+@pytest.mark.slow
 def test_a_line_costs_the_same_whether_or_not_it_is_cached_or_sliced():
     lab, line = a_lab(), f"f() {{ {PODS} | sed -n 's/^ *nodeName: //p' | sort -u; }}; f; unset -f f"
     first, second, slices = Budget(), Budget(), []
@@ -131,6 +134,7 @@ def test_a_line_costs_the_same_whether_or_not_it_is_cached_or_sliced():
     assert len(slices) > 10
 
 
+@pytest.mark.slow
 def test_a_container_script_over_its_budget_says_so_in_its_log_and_keeps_running():
     lab = a_lab()
     script = 'echo first; awk "BEGIN { while (1) n++ }"; echo never'
@@ -149,6 +153,7 @@ def test_output_without_line_breaks_does_not_pile_up_in_the_lab():
     assert len(session.script.rest) < 2**17
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("start", "step", "end"), DOCKER_GROWTH, ids=lambda text: text[:25])
 def test_a_docker_script_or_build_that_doubles_its_data_is_stopped(start, step, end):
     output = enter(servers_lab(), start + step * 40 + end)

@@ -37,6 +37,7 @@ def test_a_template_that_multiplies_is_refused(template: str):
         jsonpath.render_jsonpath(template, WIDE)
 
 
+@pytest.mark.slow
 def test_nested_ranges_that_print_nothing_still_use_up_the_budget():
     with pytest.raises(BudgetExceeded), use_budget():
         jsonpath.render_jsonpath("{range $..}{range $..}{range $..}{end}{end}{end}", WIDE)
@@ -101,6 +102,7 @@ def test_a_pattern_costs_a_few_steps_a_sign_however_it_is_written(pattern: str):
     assert WORK_MAX - second.left < 1_000
 
 
+@pytest.mark.slow
 def test_a_pattern_with_endless_states_stops_at_its_bound():
     wanted = Pattern("(a|b)*a(a|b){100}c")
     line = "".join(random.Random(1).choices("ab", k=100_000))

@@ -143,6 +143,7 @@ def test_of_a_long_list_whole_rows_are_shown_and_the_others_are_counted(
     assert (first.stdout.splitlines(), first.stderr) == (rows[:2], "")
 
 
+@pytest.mark.slow
 def test_annotations_of_an_object_are_counted_together_on_every_write():
     lab = a_lab()
     said = []

@@ -58,6 +58,7 @@ def test_there_are_more_than_two_hundred_lines():
     assert {answer for answer, _, _ in LINES} == {WORKS, ERROR, ELSEWHERE}
 
 
+@pytest.mark.slow
 def test_mangled_lines_never_raise():
     random = Random(7)
     words = sorted({word for _, line, _ in LINES for word in line.split()})

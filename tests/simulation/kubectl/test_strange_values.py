@@ -130,6 +130,7 @@ def test_an_endpoint_without_an_address_is_refused(sort: str, addresses: list[st
     assert said in typed(lab, "kubectl apply -f a.yaml", {"a.yaml": json.dumps(piece)}).stderr
 
 
+@pytest.mark.slow
 def test_a_node_takes_no_more_pods_than_it_has_room_for_even_if_they_name_it():
     lab = a_lab()
     typed(lab, "kubectl create deploy many --image=polinux/stress -- stress --vm 1 --vm-bytes 1M")

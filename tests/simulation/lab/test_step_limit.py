@@ -8,6 +8,7 @@ from simulation.lab import lab as lab_module
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import DEFAULT, content_of
+from tests.simulation.kubectl.terminals import open_lab
 
 BORN_AT = 1_763_942_400
 SLOW = """
@@ -24,7 +25,7 @@ spec:
 
 def a_lab() -> Lab:
     """Return a lab that has been calm for a while."""
-    lab = Lab.create(Genesis(7, DEFAULT, content_of(DEFAULT), BORN_AT))
+    lab = open_lab(Genesis(7, DEFAULT, content_of(DEFAULT), BORN_AT))
     lab.advance(lab.now + 10 * SECOND)
     return lab
 

@@ -88,6 +88,7 @@ def differing(whole: dict[str, Any], kept: dict[str, Any]) -> list[Any]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("whole_until", [TOLD_WHOLE_WORKERS_MAX, 4, 0])
 @pytest.mark.parametrize("seed", range(4))
 def test_what_is_read_by_change_is_what_there_is(

@@ -143,6 +143,7 @@ def test_a_whole_pool_loses_its_power_and_the_daemon_sets_count_what_is_left(lar
     assert ready_daemons() == {whole}
 
 
+@pytest.mark.slow
 def test_what_was_done_stays_in_the_story_while_pods_come_by_the_hundred(large: Lab) -> None:
     folder = FrameFolder(large)
     folder.snapshot()

@@ -7,12 +7,12 @@ from simulation.lab import commands
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios.catalogue import content_of
-from tests.simulation.kubectl.terminals import typed
+from tests.simulation.kubectl.terminals import open_lab, typed
 
 
 def lab(**scenario: object) -> Lab:
     content = yaml.safe_load(content_of("default")) | scenario
-    return Lab.create(Genesis(7, "default", yaml.safe_dump(content), 1_790_000_000))
+    return open_lab(Genesis(7, "default", yaml.safe_dump(content), 1_790_000_000))
 
 
 def pods(lab: Lab, namespace: str) -> int:

@@ -1,5 +1,6 @@
 """EndpointSlices of a Service whose pods come, change and go."""
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -60,6 +61,7 @@ def carried_out(
     return [there[name] for name in sorted(there)]
 
 
+@pytest.mark.slow
 @settings(max_examples=150)
 @given(CHANGES)
 def test_a_look_at_what_changed_packs_like_a_look_at_everything(changes: list[dict]) -> None:

@@ -80,6 +80,7 @@ def test_an_entry_that_is_not_there_is_refused_in_words_that_say_which_are(index
     assert refused.value.reason.key == "entry-unknown"
 
 
+@pytest.mark.slow
 def test_versions_of_old_entries_are_forgotten_though_a_member_is_off():
     lab = opened(1)
     submit(lab, do="power-off", node="cp-3")

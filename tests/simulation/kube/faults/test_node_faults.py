@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -65,6 +66,7 @@ def look_always(lab: Lab, until: int) -> None:
         lab.advance(min(due, until))
 
 
+@pytest.mark.slow
 @settings(max_examples=6)
 @given(SEEDS, JOURNALS)
 def test_looking_when_nothing_has_changed_changes_nothing(seed: int, journal: list) -> None:
@@ -80,6 +82,7 @@ def test_looking_when_nothing_has_changed_changes_nothing(seed: int, journal: li
     assert lazy.world.store.digest() == eager.world.store.digest()
 
 
+@pytest.mark.slow
 @settings(max_examples=6)
 @given(SEEDS, JOURNALS)
 def test_a_lab_with_faults_of_nodes_thaws_as_it_was(seed: int, journal: list) -> None:

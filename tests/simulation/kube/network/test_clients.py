@@ -39,6 +39,7 @@ def test_a_loop_says_what_it_asks_for(script, asks):
     assert behavior_of("busybox", ("sh", "-c", script), (), Dice(1)).asks == asks
 
 
+@pytest.mark.slow
 def test_a_generator_asks_no_faster_than_it_is_answered():
     lab = a_lab()
     typed(lab, f"kubectl apply -f {EXAMPLE}")
@@ -67,6 +68,7 @@ def test_a_generator_asks_no_faster_than_it_is_answered():
     assert clients(lab) == {}
 
 
+@pytest.mark.slow
 def test_what_a_generator_sends_is_answered_or_fails():
     lab = a_lab()
     generator(lab, "lost", "http://nobody")

@@ -1,5 +1,7 @@
 """Users of a lab with so many pods that not each of them is looked at when it starts."""
 
+import pytest
+
 from simulation.kernel.units import SECOND
 from simulation.kube.limits import SOLVED_AT_ONCE_MAX
 from simulation.lab import commands
@@ -9,6 +11,7 @@ from simulation.scenarios.catalogue import content_of, with_workers
 from tests.simulation.kubectl.terminals import typed
 
 
+@pytest.mark.slow
 def test_users_reach_new_pods_of_a_large_lab_within_seconds() -> None:
     content = with_workers(content_of("large"), 50)
     lab = Lab.create(Genesis(1, "large", content, 1_700_000_000))
@@ -25,6 +28,7 @@ def test_users_reach_new_pods_of_a_large_lab_within_seconds() -> None:
     assert (grown, len(route.rates.pods)) == (before + 20, before - 20)
 
 
+@pytest.mark.slow
 def test_what_the_machines_of_a_dark_zone_know_alike_is_stored_once() -> None:
     content = with_workers(content_of("large"), 50)
     lab = Lab.create(Genesis(1, "large", content, 1_700_000_000))

@@ -27,6 +27,7 @@ def many_services() -> Lab:
     return lab
 
 
+@pytest.mark.slow
 def test_a_view_files_what_has_changed_once_however_often_it_is_asked(
     monkeypatch: pytest.MonkeyPatch,
 ):
@@ -54,6 +55,7 @@ def test_a_view_files_what_has_changed_once_however_often_it_is_asked(
     assert 0 < len(filed) <= len(changed)
 
 
+@pytest.mark.slow
 def test_an_ingress_controller_looks_only_at_services_that_its_rules_lead_to(
     monkeypatch: pytest.MonkeyPatch,
 ):

@@ -1,5 +1,6 @@
 """The quick choice among thousands of nodes, held to what the plain cycle says of each of them."""
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -64,6 +65,7 @@ EVENTS = st.lists(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(SORTS, st.sampled_from([1, 14]), EVENTS)
 def test_like_pods_get_the_nodes_that_the_plain_cycle_gives_them(

@@ -114,6 +114,7 @@ def asked() -> set[tuple[str, str]]:
     return seen
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "verb", [verb for verb in VERBS if verb not in flags.FLAG_CHECK_EXEMPT_VERBS]
 )
@@ -129,6 +130,7 @@ def test_each_flag_of_a_verb_is_read_or_harmless_or_refused(verb, asked):
     assert forgotten == []
 
 
+@pytest.mark.slow
 def test_each_global_flag_is_read_or_harmless_or_refused(asked):
     read = {flag for _, flag in asked}
 

@@ -125,6 +125,7 @@ def test_a_replacement_that_says_nothing_keeps_address_and_port():
     assert typed(lab, "kubectl get svc n").stdout.split()[5:10] == before.split()[5:10]
 
 
+@pytest.mark.slow
 def test_more_ports_of_the_nodes_than_there_are_are_refused():
     lab = a_lab()
     ports = ", ".join(f"{{name: p{n}, port: {n + 1}}}" for n in range(1_400))
