@@ -27,11 +27,11 @@ from clusterlab.lessons.scenes import AS_IT_IS, END, LATE, Scene
 from clusterlab.lessons.structure import FIRST, NEW, Step
 from clusterlab.lessons.texts import Section
 from clusterlab.runtime import pacer
-from simulation.kubectl.errors import CommandError
 from simulation.lab.commands.words import VERBS
 from simulation.lab.conditions.expressions import compile_expression
 from simulation.scenarios import catalogue, script
 from simulation.scenarios.script import ScriptError, parse_duration
+from simulation.shell.errors import CommandError
 
 HEADERS = ("title", "lesson", "scenario", "minutes")
 AUTO: dict[str, Any] = {"paused": False, "mode": "auto"}

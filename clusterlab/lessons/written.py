@@ -12,8 +12,8 @@ import msgspec
 import yaml
 
 from clusterlab.lessons.problems import Problem, meant
-from simulation.kubectl.errors import CommandError
 from simulation.scenarios.script import parse_duration
+from simulation.shell.errors import CommandError
 
 Path = tuple[str | int, ...]
 """Keys and places that lead to a part: ("steps", 1, "do", "goal")."""

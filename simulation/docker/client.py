@@ -8,11 +8,12 @@ commands. Any other command becomes an invocation, which the caller drives in la
 from collections.abc import Callable
 
 from simulation.containers import engine
+from simulation.containers.docker_invocation import Invocation, Step
 from simulation.docker import formatter
 from simulation.docker.commands import build, lifecycle, pull_push, system
 from simulation.docker.commands.lifecycle import STOP_TIMEOUT
 from simulation.docker.commands.read_only import READ_ONLY_COMMANDS, needs_invocation
-from simulation.docker.invocation import STDERR, Invocation, Step, StepHandler, Task
+from simulation.docker.invocation import STDERR, StepHandler, Task
 from simulation.docker.lookup import find_container, get_server
 from simulation.docker.parser import DockerError, ParsedCommand, parse
 from simulation.kernel.reasons import Refused

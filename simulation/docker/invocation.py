@@ -6,12 +6,11 @@ requests: an engine finishes a request even if the client is interrupted.
 
 from collections.abc import Callable
 
-from simulation.containers.build import Stage
+from simulation.containers.docker_invocation import Invocation, Step
 from simulation.containers.engine import engine_of
 from simulation.docker.lookup import get_container
 from simulation.docker.parser import ParsedCommand
-from simulation.kernel.records import Record, State
-from simulation.kernel.units import Bytes, Duration, Instant
+from simulation.kernel.units import Duration
 from simulation.machines.engine_state import Container, EngineState, ImageOperation
 from simulation.machines.machine import Machine
 from simulation.machines.room import Room
@@ -19,36 +18,6 @@ from simulation.machines.room import Room
 STDOUT, STDERR = "stdout", "stderr"
 PROGRESS = "progress"
 """Progress output of a build or pull. Docker prints it to stderr, but it isn't an error."""
-
-
-class Step(Record):
-    """An action and its arguments."""
-
-    do: str
-    of: tuple[str, ...] = ()
-
-
-class Invocation(State):
-    """A running command and its progress."""
-
-    argv: tuple[str, ...]
-    server: str = ""
-    steps: list[Step] = []
-    container: str = ""
-    """The id of the container that it is about."""
-    stage: Stage | None = None
-    """What a build has led to so far."""
-    work: ImageOperation | None = None
-    """The build, pull or push that is under way."""
-    place: int = 0
-    """How many instructions of a build were done."""
-    heard: Instant = -1
-    """Up to when a container's log was printed."""
-    exit_code: int = 0
-    is_endless: bool = False
-    """Only Ctrl-C ends it."""
-    reclaimed: Bytes = 0
-    """What a prune has freed."""
 
 
 class Task:

@@ -18,3 +18,11 @@ COLUMNS_MAX = 50
 """Custom columns in one table."""
 EXPLAINED_CHARACTERS_MAX = 10_000
 """Characters of an object that kubectl prints with a template error."""
+
+MANIFEST_BYTES_MAX = 512 * 1024
+"""Size of a manifest file. A real API server accepts 3 MB, and etcd accepts 1.5 MB per object."""
+MANIFEST_NODES_MAX = 50_000
+"""Values in one manifest, counting each use of an alias. A few lines of YAML aliases can expand to
+billions."""
+MANIFEST_DEPTH_MAX = 60
+"""Nesting depth of a manifest. The deepest API field is about 15 levels down."""

@@ -68,13 +68,6 @@ undecided for a long time."""
 BATCHES_KEPT_MAX = 200
 """etcd log entries whose contents are kept, for the inspector and for lagging members."""
 
-MANIFEST_BYTES_MAX = 512 * 1024
-"""Size of a manifest file. A real API server accepts 3 MB, and etcd accepts 1.5 MB per object."""
-
-MANIFEST_NODES_MAX = 50_000
-"""Values in one manifest, counting each use of an alias. A few lines of YAML aliases can expand to
-billions."""
-
 PRINTER_COLUMN_WORK_MAX = 10_000
 """Work for one cell of a custom resource's table. A costlier path leaves the cell empty, so that a
 bad CRD doesn't keep anyone from listing its objects."""
@@ -106,9 +99,6 @@ CACHED_RULE_CHARACTERS_MAX = 500
 
 RULES_COMPILED_MAX = 500
 """Compiled CEL rules cached per process. Enough for a few large CRDs."""
-
-MANIFEST_DEPTH_MAX = 60
-"""Nesting depth of a manifest. The deepest API field is about 15 levels down."""
 
 MANIFEST_DOCUMENTS_MAX = 500
 """YAML documents in one file, including empty ones."""

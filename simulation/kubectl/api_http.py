@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from simulation.containers.images.web_servers import error_page
 from simulation.kernel.messages import phrase
 from simulation.kube.api.rbac.authorizer import check_access, request_attributes
 from simulation.kube.api.rest.handler import handle_get, parse_request_path
@@ -17,10 +18,10 @@ from simulation.kube.network.trace import trace_from_machine
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Refused, Requester, not_found
-from simulation.kubectl.cli.integers import is_unsigned_int
 from simulation.kubectl.client import format_connection_error
 from simulation.kubectl.errors import API_ENDPOINT
 from simulation.kubectl.impersonation import service_account_user
+from simulation.shell.integers import is_unsigned_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -158,3 +159,12 @@ def _claims(token: str) -> dict[str, Any]:
     except (ValueError, RecursionError):
         return {}
     return found if isinstance(found, dict) else {}
+
+
+def response_body(done: Trace) -> str:
+    """Return the body that the lab's apps send, or nginx's error page."""
+    if done.body is not None:
+        return done.body
+    if done.code == 200:
+        return f"{done.pod.rpartition('/')[2]} answered in {done.duration_ms} ms\n"
+    return error_page(done.code)

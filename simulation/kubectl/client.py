@@ -13,14 +13,10 @@ from simulation.kube.rules.ages import human_duration
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, Resource, Target
 from simulation.kubectl.cli.selectors import filter_by_selectors
-from simulation.kubectl.errors import (
-    API_ENDPOINT,
-    CommandError,
-    connection_refused_text,
-    server_not_found,
-)
+from simulation.kubectl.errors import API_ENDPOINT, connection_refused_text, server_not_found
 from simulation.kubectl.impersonation import ForbiddenError, authorize
 from simulation.machines.cables import INTERNET
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -2,25 +2,10 @@
 
 from simulation.kernel.messages import message
 from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable
+from simulation.shell.errors import CommandError, UsageError
 
 API_ENDPOINT = "10.0.0.10:6443"
 """The load-balanced address of all API servers."""
-
-
-class CommandError(Exception):
-    """A command failed with this message and exit code."""
-
-    def __init__(self, text: str, exit_code: int = 1) -> None:
-        super().__init__(text)
-        self.text, self.exit_code = text, exit_code
-
-
-class UsageError(CommandError):
-    """The command line is invalid, regardless of the cluster's state."""
-
-
-class NotSimulatedError(CommandError):
-    """The command is real, but the lab doesn't simulate it."""
 
 
 def flag_error(text: str, verb: str) -> CommandError:

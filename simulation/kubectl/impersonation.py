@@ -13,7 +13,8 @@ from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Requester, Write
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource
-from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.errors import refusal_text
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from simulation.docker.invocation import Invocation
+from simulation.containers.docker_invocation import Invocation
+from simulation.formats.yaml_loader import ManifestProblem
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
-from simulation.kube.api.serialization.loader import ManifestProblem
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Write
 from simulation.kubectl.limits import (

@@ -15,7 +15,7 @@ from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cli.resources import resolve_resource
 from simulation.kubectl.cmd import config
 from simulation.kubectl.cmd.last_applied import LAST_APPLIED
-from simulation.kubectl.errors import CommandError
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
 from simulation.lab.commands import to_json
 from simulation.lab.commands.words import VERBS, parse_action, to_commands
@@ -27,9 +27,10 @@ from simulation.shell.command_line import (
     redirected_manifest,
     with_status,
 )
+from simulation.shell.errors import CommandError
 from simulation.terminal import pipelines, terminal
 from simulation.terminal.hosts import ssh
-from simulation.terminal.hosts.workstation import current_directory, home_relative, is_edit_command
+from simulation.terminal.hosts.workstation import current_directory, is_edit_command
 from simulation.terminal.programs.network import SHELLS
 
 REMEMBERED = re.compile(

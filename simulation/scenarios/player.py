@@ -7,7 +7,7 @@ from simulation.kernel.limits import EVENTS_PER_INSTANT_MAX
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration, Instant
 from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd import port_forward
-from simulation.kubectl.errors import CommandError
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
 from simulation.kubectl.session import DONE, WAITING, SessionsState
 from simulation.lab import commands
@@ -23,8 +23,8 @@ from simulation.scenarios.examples import with_examples
 from simulation.scenarios.script import MORE, PROMPT, Script, ScriptError, Statement, parse_duration
 from simulation.scenarios.story_format import format_clock, format_reason
 from simulation.shell.command_line import BASH_C, with_status
+from simulation.shell.errors import CommandError
 from simulation.terminal import pipelines, terminal
-from simulation.terminal.hosts.workstation import home_relative
 from simulation.terminal.programs import docker, request
 from simulation.terminal.sessions.manager import attach_terminal
 from simulation.terminal.sessions.status import WATCHES

@@ -17,12 +17,12 @@ from simulation.kube.controllers import RECONCILERS
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.cli.durations import parse_duration as duration
 from simulation.kubectl.cli.parser import parse
-from simulation.kubectl.errors import CommandError, NotSimulatedError
 from simulation.lab.commands.words import VERBS, parse_action
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios.catalogue import DEFAULT, content_of, names
 from simulation.scenarios.limits import LINES_MAX
 from simulation.shell.builtins.registry import BUILTINS
+from simulation.shell.errors import CommandError, NotSimulatedError
 from simulation.terminal import pipelines, terminal
 from simulation.terminal.hosts import workstation
 from simulation.terminal.programs import request

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Callable, Mapping
 
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_DEPTH_MAX
+from simulation.shell.errors import CommandError
+from simulation.shell.limits import SHELL_DEPTH_MAX
 
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 BEGUN = re.compile(r"\s*[A-Za-z_]")

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from simulation.kernel.budget import charge
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_DEPTH_MAX, SHELL_WORDS_MAX
 from simulation.shell.ast import Word, WordPart
+from simulation.shell.errors import CommandError
 from simulation.shell.lexer import nesting_error
+from simulation.shell.limits import SHELL_DEPTH_MAX, SHELL_WORDS_MAX
 
 RANGE = re.compile(r"(-?[0-9]{1,9}|[A-Za-z])\.\.(-?[0-9]{1,9}|[A-Za-z])(?:\.\.(-?[0-9]{1,9}))?")
 Letter = str | WordPart

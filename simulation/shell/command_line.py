@@ -6,10 +6,10 @@ form kept in lab journals. Every other line becomes `bash -c LINE`.
 
 import re
 
-from simulation.kubectl.limits import LINE_CHARACTERS_MAX
 from simulation.shell.ast import Redirect, SimpleCommand
 from simulation.shell.builtins.registry import BUILTINS
 from simulation.shell.lexer import RESERVED
+from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.shell.parser import parse_script
 
 BASH_C = ("bash", "-c")

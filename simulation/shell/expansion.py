@@ -7,16 +7,16 @@ from typing import Protocol
 from simulation.kernel.budget import charge, charge_characters, charge_each, charge_text
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import (
+from simulation.shell.arithmetic import evaluate_arithmetic
+from simulation.shell.ast import Script, Word, WordPart
+from simulation.shell.braces import expand_braces
+from simulation.shell.errors import CommandError
+from simulation.shell.glob import WILDCARD
+from simulation.shell.limits import (
     SHELL_VALUE_CHARACTERS_MAX,
     SHELL_WORDS_MAX,
     TRIMMED_CHARACTERS_MAX,
 )
-from simulation.shell.arithmetic import evaluate_arithmetic
-from simulation.shell.ast import Script, Word, WordPart
-from simulation.shell.braces import expand_braces
-from simulation.shell.glob import WILDCARD
 
 
 class Shell(Protocol):

@@ -5,12 +5,12 @@ The workstation and containers share this code.
 
 from collections.abc import Iterable, Mapping
 
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.shell import filters
 from simulation.shell.coreutils import checksums, gzip
 from simulation.shell.coreutils.exec_context import ExecContext, resolve_path
 from simulation.shell.coreutils.ls import is_directory
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 ABSENT, IS_FOLDER = "No such file or directory", "Is a directory"
 

@@ -7,16 +7,16 @@ from functools import partial
 from simulation.kernel.budget import charge, charge_each, charge_text, use_budget
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.integers import INT64_MAX, is_unsigned_int, parse_int
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import PATTERN_CHARACTERS_MAX
 from simulation.shell.awk.command import awk
 from simulation.shell.binary import text_to_bytes
 from simulation.shell.coreutils import checksums, gzip, hexdump, operands, textutils
 from simulation.shell.coreutils.multifile import PER_FILE_FILTERS, split_operands
 from simulation.shell.coreutils.sort import parse_sort_keys, sort_lines
 from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int, parse_int
 from simulation.shell.jq.command import jq, yq
+from simulation.shell.limits import INT64_MAX, PATTERN_CHARACTERS_MAX
 from simulation.shell.regex_matcher import InvalidPattern, Pattern, UnsupportedPattern, to_extended
 from simulation.shell.sed import sed
 

@@ -40,6 +40,9 @@ class Host(Protocol):
         is_direct: its output goes to the screen, and may be shown there while it comes.
         """
 
+    def has_program(self, name: str) -> bool:
+        """Return whether a program is installed."""
+
     def start(self, words: tuple[str, ...]) -> CommandResult:
         """Run a program and do not wait for it."""
 

@@ -14,15 +14,6 @@ from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.messages import message
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import (
-    PROGRAM_WORK,
-    SHELL_COMMANDS_MAX,
-    SHELL_DEPTH_MAX,
-    SHELL_ENV_CHARACTERS_MAX,
-    SHELL_OUTPUT_CHARACTERS_MAX,
-    SHELL_VARIABLES_MAX,
-)
 from simulation.shell import expansion
 from simulation.shell.ast import (
     CaseClause,
@@ -38,9 +29,18 @@ from simulation.shell.ast import (
     Statement,
 )
 from simulation.shell.coreutils.exec_context import resolve_path
+from simulation.shell.errors import CommandError
 from simulation.shell.glob import expand_glob
 from simulation.shell.host import CommandResult, Host
 from simulation.shell.lexer import nesting_error
+from simulation.shell.limits import (
+    PROGRAM_WORK,
+    SHELL_COMMANDS_MAX,
+    SHELL_DEPTH_MAX,
+    SHELL_ENV_CHARACTERS_MAX,
+    SHELL_OUTPUT_CHARACTERS_MAX,
+    SHELL_VARIABLES_MAX,
+)
 from simulation.shell.parser import parse_script
 from simulation.shell.streams import STDERR, STDOUT, Chunk, Input, Sink, Streams
 

@@ -2,8 +2,8 @@
 
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_DEPTH_MAX
+from simulation.shell.errors import CommandError
+from simulation.shell.limits import SHELL_DEPTH_MAX
 
 OPERATORS = ("&>>", "<<<", "<<-", "&&", "||", ";;", "|&", ">>", "<<", ">&", "&>", "<(", ";", "&", "|", ">", "<", "(", ")", "\n")  # fmt: skip
 RESERVED = ("if", "then", "elif", "else", "fi", "for", "while", "until", "do", "done", "case", "esac", "in", "{", "}", "!", "[[", "function")  # fmt: skip

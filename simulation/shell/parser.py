@@ -11,8 +11,6 @@ from functools import lru_cache
 
 import msgspec
 
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import LINE_CHARACTERS_MAX, SHELL_DEPTH_MAX
 from simulation.shell.ast import (
     CaseClause,
     Command,
@@ -28,7 +26,9 @@ from simulation.shell.ast import (
     Word,
     WordPart,
 )
+from simulation.shell.errors import CommandError
 from simulation.shell.lexer import OPERATORS, IncompleteInput, nesting_error
+from simulation.shell.limits import LINE_CHARACTERS_MAX, SHELL_DEPTH_MAX
 from simulation.shell.words import WordParser, literal_text
 
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")

@@ -21,7 +21,7 @@ from simulation.formats.regex import (
     UnsupportedPattern,
 )
 from simulation.kernel.budget import charge
-from simulation.kubectl.limits import PATTERN_STATES_MAX
+from simulation.shell.limits import PATTERN_STATES_MAX
 
 __all__ = ("InvalidPattern", "Pattern", "UnsupportedPattern", "to_extended")
 

@@ -11,9 +11,8 @@ from simulation.formats.regex_captures import CaptureOffsets, search_with_budget
 from simulation.kernel.budget import charge, charge_each, charge_text
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
 from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.regex_matcher import to_extended
 
 INSTEAD = "s/OLD/NEW/, /PATTERN/d, -n /PATTERN/p"

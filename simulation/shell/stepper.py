@@ -8,7 +8,6 @@ from collections.abc import Callable, Mapping
 from simulation.kernel.messages import message
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
-from simulation.kubectl.limits import SHELL_ROUNDS_MAX
 from simulation.shell import expansion
 from simulation.shell.ast import Loop, Statement
 from simulation.shell.builtins.registry import BUILTINS
@@ -21,6 +20,7 @@ from simulation.shell.interpreter import (
     Interpreter,
     copy_env,
 )
+from simulation.shell.limits import SHELL_ROUNDS_MAX
 from simulation.shell.parser import parse_script
 from simulation.shell.streams import STDERR, STDOUT, Chunk, Input, Sink, Streams
 

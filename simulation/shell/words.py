@@ -3,10 +3,10 @@
 import re
 
 from simulation.kernel.budget import allow_slice
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_DEPTH_MAX
 from simulation.shell.ast import Script, Word, WordPart
+from simulation.shell.errors import CommandError
 from simulation.shell.lexer import OPERATORS, IncompleteInput, Lexer, nesting_error
+from simulation.shell.limits import SHELL_DEPTH_MAX
 
 STANDS_FOR = re.compile(r"[A-Za-z_][A-Za-z0-9_]*|[0-9]|[?#@*!$-]")
 ANSI = re.compile(r"((?:[^'\\]|\\.)*)'", re.S)

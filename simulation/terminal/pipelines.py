@@ -7,19 +7,15 @@ import shlex
 from collections.abc import Sequence
 
 from simulation.kernel.messages import message, phrase
-from simulation.kubectl.cli.parser import not_simulated_error, parse
+from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd.read_verbs import READ_HANDLERS, needs_session
-from simulation.kubectl.errors import CommandError, NotSimulatedError
-from simulation.kubectl.limits import (
-    ARGV_WORDS_MAX,
-    LINE_CHARACTERS_MAX,
-    PIPES_MAX,
-    SCRIPT_CHARACTERS_MAX,
-)
 from simulation.shell import command_line, filters, parser
 from simulation.shell.builtins.registry import BUILTINS
+from simulation.shell.errors import CommandError, NotSimulatedError, not_simulated_error
+from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.terminal.alternatives import ALTERNATIVES
 from simulation.terminal.hosts import workstation
+from simulation.terminal.limits import ARGV_WORDS_MAX, PIPES_MAX, SCRIPT_CHARACTERS_MAX
 
 KUBECTL_NAMES = ("kubectl", "k")
 """What kubectl is called here."""

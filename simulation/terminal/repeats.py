@@ -10,7 +10,7 @@ from contextlib import contextmanager
 
 from simulation.kernel.units import Instant
 from simulation.kube.network.hops import A_MARK, A_NOTE, NOTHING
-from simulation.kubectl.limits import REPEATS_MAX
+from simulation.terminal.limits import REPEATS_MAX
 
 
 class RepeatCounter:

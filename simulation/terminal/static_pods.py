@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 import msgspec
 from msgspec import UNSET
 
+from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.registry.manifests import decode_manifest
-from simulation.kube.api.serialization.loader import LoadError, load_value
 from simulation.kube.kubelet.static_pods import file_source
 from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH
 from simulation.kube.objects.kinds import key_of

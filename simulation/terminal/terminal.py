@@ -15,30 +15,25 @@ from simulation.kernel.messages import message
 from simulation.kubectl.cli.help_pages import docker_help, terminal_help
 from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd.read_verbs import run_read
-from simulation.kubectl.errors import (
-    CommandError,
-    UsageError,
-    internal_error_text,
-    over_limit_text,
-    summarize_exception,
-)
-from simulation.kubectl.limits import (
-    COMMAND_WORK,
-    OUTPUT_BYTES_MAX,
-    PRINTED_CHARACTERS_MAX,
-    ROW_CHARACTERS_MAX,
-    SHELL_ROUNDS_AT_ONCE_MAX,
-)
+from simulation.kubectl.errors import internal_error_text, over_limit_text, summarize_exception
+from simulation.kubectl.limits import PRINTED_CHARACTERS_MAX
 from simulation.kubectl.printers.message_size import truncate_to_bytes
-from simulation.kubectl.printers.output import Output
 from simulation.shell import command_line, filters
 from simulation.shell.builtins.registry import BUILTINS
+from simulation.shell.errors import CommandError, UsageError
 from simulation.shell.interpreter import Env, copy_env
+from simulation.shell.output import Output
 from simulation.shell.stepper import DONE as FINISHED
 from simulation.shell.stepper import PAUSE, ScriptState, resume_script
 from simulation.terminal.alternatives import ALTERNATIVES
 from simulation.terminal.hosts import workstation
 from simulation.terminal.hosts.ssh import ssh
+from simulation.terminal.limits import (
+    COMMAND_WORK,
+    OUTPUT_BYTES_MAX,
+    ROW_CHARACTERS_MAX,
+    SHELL_ROUNDS_AT_ONCE_MAX,
+)
 from simulation.terminal.pipelines import (
     KUBECTL_NAMES,
     check_upstream,

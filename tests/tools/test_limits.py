@@ -2,7 +2,7 @@
 
 import pytest
 
-from simulation.kube.limits import MANIFEST_BYTES_MAX
+from simulation.formats.limits import MANIFEST_BYTES_MAX
 from tools import limits
 
 
@@ -24,7 +24,7 @@ def test_a_limit_without_a_docstring_shares_the_next_one() -> None:
 
 
 def test_common_limits_take_their_values_from_the_code(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(limits, "COMMON", {"Labs": [("Size", "kube.MANIFEST_BYTES_MAX", "KiB")]})
+    monkeypatch.setattr(limits, "COMMON", {"Labs": [("Size", "formats.MANIFEST_BYTES_MAX", "KiB")]})
 
     (table,) = limits.common_tables()
 

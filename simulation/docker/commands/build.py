@@ -9,12 +9,13 @@ import msgspec
 
 from simulation.containers import build, dockerfile, registry
 from simulation.containers.build import RunError, Stage
+from simulation.containers.docker_invocation import Step
 from simulation.containers.dockerfile import DockerfileError, Instruction
 from simulation.containers.images.profiles import Reference
 from simulation.containers.registry import familiar_name
 from simulation.docker.commands.pull_push import LOOKUP_TIME, pull_error_message
 from simulation.docker.commands.pull_push import transfer_time as pull_takes
-from simulation.docker.invocation import PROGRESS, Step, Task
+from simulation.docker.invocation import PROGRESS, Task
 from simulation.docker.lookup import require_reference
 from simulation.docker.parser import DockerError, not_simulated_error
 from simulation.kernel.messages import phrase

@@ -3,13 +3,14 @@
 import msgspec
 
 from simulation.containers import engine, exec_commands
+from simulation.containers.docker_invocation import Step
 from simulation.containers.engine import START_ERROR_EXIT_CODE
 from simulation.containers.images.profiles import invalid_reference_message, parse_reference
 from simulation.containers.registry import familiar_name
 from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.docker.commands.container_info import format_logs
 from simulation.docker.commands.run_options import build_spec, run_error, validate_options
-from simulation.docker.invocation import PROGRESS, STDERR, Step, Task
+from simulation.docker.invocation import PROGRESS, STDERR, Task
 from simulation.docker.lookup import find_container, find_image, get_container, require_reference
 from simulation.docker.parser import DockerError, ParsedCommand, not_simulated_error
 from simulation.kernel.messages import phrase

@@ -3,7 +3,7 @@
 import re
 
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 UNITS = {"ms": 1, "s": SECOND, "m": MINUTE, "h": HOUR}
 LONGEST = (2**63 - 1) // 1_000_000

@@ -8,8 +8,8 @@ A key names a flag for all verbs ("chunk-size") or for one verb ("replace wait")
 """
 
 from simulation.kernel.messages import Text, phrase
-from simulation.kubectl.cli.integers import is_unsigned_int
 from simulation.kubectl.cli.verbs import APPLY
+from simulation.shell.integers import is_unsigned_int
 
 ONLY_WITH_RM = "the program has ended when --rm deletes its pod, so that takes no time"
 ONLY_WITH_FORCE = "it is about the deletion that apply --force asks for, which is refused"

@@ -6,7 +6,6 @@ and pflag).
 
 from functools import partial
 
-from simulation.kernel.messages import Text, not_simulated
 from simulation.kernel.records import Record
 from simulation.kubectl.cli.durations import duration_error
 from simulation.kubectl.cli.flags import (
@@ -16,9 +15,10 @@ from simulation.kubectl.cli.flags import (
     find_unsupported_flag,
 )
 from simulation.kubectl.cli.help_pages import command_help, kubectl_help
-from simulation.kubectl.cli.integers import int_error
 from simulation.kubectl.cli.verbs import ALIASES, GLOBAL_FLAGS, GROUPS, UNSUPPORTED_COMMANDS, VERBS
-from simulation.kubectl.errors import CommandError, NotSimulatedError, flag_error, usage_error
+from simulation.kubectl.errors import flag_error, usage_error
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.integers import int_error
 
 SUGGESTED_UP_TO = 2
 """Edits between a typo and what cobra suggests for it."""
@@ -252,11 +252,6 @@ def parse_subtype(call: Call, sorts: tuple[str, ...]) -> str:
             raise flag_error(f"unknown flag: --{strange[0]}", call.verb)
         raise usage_error(f'unknown command "{" ".join(call.args)}"', call.verb)
     return sort
-
-
-def not_simulated_error(command: Text, instead: Text = "") -> CommandError:
-    """Return the error for a real command that ClusterLab doesn't simulate."""
-    return NotSimulatedError(not_simulated(command, instead))
 
 
 def _is_near(known: str, typed: str) -> bool:

@@ -6,7 +6,7 @@ from simulation.kernel.records import Record
 from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, is_served
 from simulation.kube.objects.kinds import KINDS, KindInfo
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 replace = msgspec.structs.replace
 

@@ -4,7 +4,8 @@ from simulation.kube.api.rest import selectors
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import LabelSelector
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.errors import refusal_text
+from simulation.shell.errors import CommandError
 
 
 def parse_label_selector(text: str) -> LabelSelector:

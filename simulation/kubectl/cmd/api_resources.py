@@ -6,9 +6,11 @@ from simulation.kernel.records import Record
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
-from simulation.kubectl.errors import CommandError, usage_error
-from simulation.kubectl.printers.output import Output, format_value
+from simulation.kubectl.errors import usage_error
+from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -13,7 +13,6 @@ from simulation.kube.api.serialization.loader import Document
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.integers import parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cmd.create_raw import post_raw
 from simulation.kubectl.cmd.edit import edit_last_applied
@@ -43,10 +42,12 @@ from simulation.kubectl.cmd.util.writes import (
     plan_patch,
     plan_write,
 )
-from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.printers.notes import format_problem_locations
 from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -20,14 +20,14 @@ from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
-from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import ForbiddenError, authorize
 from simulation.kubectl.limits import BODIES_MAX
 from simulation.kubectl.session import INTERRUPTED, STDERR, Session, WaitTarget
 from simulation.machines.machine import Machine, process_key
-from simulation.terminal.programs import network
+from simulation.shell.errors import CommandError, not_simulated_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -255,7 +255,7 @@ def _once(world: "World", pod: Pod, container: Container) -> str:
         answer = get_program_result(world, pod, container.name)
         return answer.text if answer is not None else ""
     try:
-        output = network.run_network_program(world, pod, words) if words else None
+        output = world.sessions.run_network_program(world, pod, words) if words else None
         if output is not None:
             return output.stdout + output.stderr
     except CommandError:

@@ -7,10 +7,11 @@ from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.describe.rbac import policy_rule_rows
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.impersonation import LEARNER, impersonated_user
-from simulation.kubectl.printers.output import Output, format_value
+from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -16,8 +16,8 @@ from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cmd.util.manifests import resolve_objects
 from simulation.kubectl.cmd.util.writes import try_plan_patch
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

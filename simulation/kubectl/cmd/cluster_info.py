@@ -5,8 +5,9 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kube.api.serialization.codec import to_yaml
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.errors import API_ENDPOINT, CommandError
-from simulation.kubectl.printers.output import Output
+from simulation.kubectl.errors import API_ENDPOINT
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

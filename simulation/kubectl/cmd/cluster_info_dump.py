@@ -8,10 +8,11 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cmd import logs
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.impersonation import authorize
-from simulation.kubectl.printers.output import Output, format_value
-from simulation.terminal.hosts.workstation import absolute_path
+from simulation.kubectl.paths import absolute_path
+from simulation.kubectl.printers.output import format_value
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

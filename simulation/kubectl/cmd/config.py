@@ -14,19 +14,15 @@ import msgspec
 from simulation.kernel.messages import phrase
 from simulation.kube.rules import signing
 from simulation.kubectl.cli.help_pages import command_help
-from simulation.kubectl.cli.parser import Call, not_simulated_error
-from simulation.kubectl.errors import (
-    API_ENDPOINT,
-    CommandError,
-    UsageError,
-    connection_refused_text,
-    usage_error,
-)
-from simulation.kubectl.printers.output import Output, format_value
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.errors import API_ENDPOINT, connection_refused_text, usage_error
+from simulation.kubectl.paths import HOME_DIR, absolute_path, home_relative
+from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
 from simulation.kubectl.session import STDERR, Session, WorkstationState
+from simulation.shell.errors import CommandError, UsageError, not_simulated_error
 from simulation.shell.interpreter import Env
-from simulation.terminal.hosts.workstation import HOME_DIR, absolute_path, home_relative
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

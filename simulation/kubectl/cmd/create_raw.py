@@ -5,16 +5,17 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from simulation.formats.yaml_loader import LoadError
 from simulation.kube.api.rest.handler import RequestInfo, parse_request_path
-from simulation.kube.api.serialization.loader import Document, LoadError, load_documents
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kube.api.serialization.loader import Document, load_documents
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
 from simulation.kubectl.cmd.util.manifests import admit_manifest, read_files
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.impersonation import authorize
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
-from simulation.terminal.hosts.workstation import home_relative
+from simulation.shell.errors import CommandError, not_simulated_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

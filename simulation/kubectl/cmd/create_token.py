@@ -13,9 +13,11 @@ from simulation.kube.rules.names import generate_uid
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
-from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
-from simulation.kubectl.printers.output import Output, format_value
+from simulation.kubectl.printers.output import format_value
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from simulation.containers.images.profiles import parse_reference
+from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
 from simulation.kube.api.registry.subresources import EPHEMERAL
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.api.serialization.loader import LoadError, load_value
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -28,9 +28,9 @@ from simulation.kubectl.cmd.debug_profiles import (
 )
 from simulation.kubectl.cmd.last_applied import get_by_name
 from simulation.kubectl.cmd.util.manifests import admit_generated, load_manifests
-from simulation.kubectl.errors import CommandError
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import STDERR, Session
-from simulation.terminal.hosts import workstation
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -94,13 +94,13 @@ def _custom(session: Session, call: Call) -> Content:
     path = call.flag("custom")
     if not path:
         return {}
-    if workstation.home_relative(path) not in session.files:
+    if home_relative(path) not in session.files:
         text = f"open {path}: no such file or directory"
         raise CommandError(
             f"error: must pass a container spec json file for custom profile: {text}"
         )
     try:
-        content = load_value(path, session.files[workstation.home_relative(path)])
+        content = load_value(path, session.files[home_relative(path)])
     except LoadError as problem:
         content = str(problem)
     if not isinstance(content, dict):

@@ -3,7 +3,7 @@
 from typing import Any
 
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 Content = dict[str, Any]
 

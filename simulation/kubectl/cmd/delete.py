@@ -15,7 +15,6 @@ from simulation.kube.rules.pods import is_finished, matches_selector
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.writes import Committed, Refused, Result, Write
 from simulation.kubectl.cli.durations import format_go_duration, parse_duration
-from simulation.kubectl.cli.integers import parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cli.selectors import parse_label_selector
@@ -23,10 +22,12 @@ from simulation.kubectl.client import deletion_note, fetch_targets, format_conne
 from simulation.kubectl.cmd.update import resolve_nodes, set_schedulable
 from simulation.kubectl.cmd.util.manifests import Manifest, load_manifests
 from simulation.kubectl.cmd.util.writes import dry_run_suffix
-from simulation.kubectl.errors import NO_RESOURCES, CommandError, refusal_text
+from simulation.kubectl.errors import NO_RESOURCES, refusal_text
 from simulation.kubectl.impersonation import with_impersonation
 from simulation.kubectl.printers.output import ResourceInfos
 from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

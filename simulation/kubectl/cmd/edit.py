@@ -3,11 +3,12 @@
 from typing import TYPE_CHECKING
 
 from simulation.formats.jsonpath import compact_json
+from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.messages import phrase
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.api.serialization.loader import Document, LoadError, load_documents
+from simulation.kube.api.serialization.loader import Document, load_documents
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource, parse_targets
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd.last_applied import LAST_APPLIED, get_by_name
@@ -19,8 +20,9 @@ from simulation.kubectl.cmd.util.writes import (
     make_merge_patch,
     plan_patch,
 )
-from simulation.kubectl.errors import NO_RESOURCES, CommandError
+from simulation.kubectl.errors import NO_RESOURCES
 from simulation.kubectl.session import STDERR, Session
+from simulation.shell.errors import CommandError, not_simulated_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

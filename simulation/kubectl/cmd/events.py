@@ -7,10 +7,11 @@ from simulation.kube.objects.config import Event
 from simulation.kube.rules.ages import format_age_since
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.impersonation import authorize
-from simulation.kubectl.printers.output import Output, format_objects
+from simulation.kubectl.printers.output import format_objects
 from simulation.kubectl.printers.tables import render_table
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -8,15 +8,11 @@ from simulation.kubectl.cli.resources import Resource, Target, parse_targets
 from simulation.kubectl.client import deprecation_warnings, fetch_targets
 from simulation.kubectl.cmd.util.subresource import get_subresources, reject_bulk_subresource
 from simulation.kubectl.cmd.util.writes import with_managed_fields
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.printers.notes import object_notes
-from simulation.kubectl.printers.output import (
-    Output,
-    ResourceInfos,
-    format_objects,
-    sort_by_jsonpath,
-)
+from simulation.kubectl.printers.output import ResourceInfos, format_objects, sort_by_jsonpath
 from simulation.kubectl.printers.tables import build_table, render_table
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -3,17 +3,18 @@
 from typing import TYPE_CHECKING, Any
 
 from simulation.formats.jsonpath import compact_json
+from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.serialization.conversion import to_storage_version
-from simulation.kube.api.serialization.loader import LoadError, load_value
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource, parse_targets
 from simulation.kubectl.client import get_object, lookup_error
 from simulation.kubectl.cmd.util.manifests import Manifest, load_manifests
 from simulation.kubectl.cmd.util.writes import make_merge_patch, plan_patch
-from simulation.kubectl.errors import NO_RESOURCES, CommandError
+from simulation.kubectl.errors import NO_RESOURCES
 from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -10,15 +10,16 @@ from simulation.kube.objects.service import Service
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.integers import parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.client import get_object, list_objects, lookup_error
-from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.printers.notes import object_note
-from simulation.kubectl.printers.output import Output
 from simulation.machines.engine_state import LogLine
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

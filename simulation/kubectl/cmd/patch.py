@@ -3,17 +3,18 @@
 from typing import TYPE_CHECKING
 
 from simulation.formats.json_stream import find_json_error
+from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.patches.patcher import apply_patch
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.api.serialization.loader import LoadError, load_value
 from simulation.kube.store.writes import Patch, Refused
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cmd.util.manifests import drop_unknown_fields, resolve_objects
 from simulation.kubectl.cmd.util.subresource import parse_subresource
 from simulation.kubectl.cmd.util.writes import try_plan_patch
-from simulation.kubectl.errors import NO_RESOURCES, CommandError
+from simulation.kubectl.errors import NO_RESOURCES
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
-from simulation.terminal.hosts.workstation import home_relative
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

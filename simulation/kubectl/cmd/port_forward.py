@@ -14,13 +14,14 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import is_finished
-from simulation.kubectl.cli.integers import is_unsigned_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.cmd.remote_command import resolve_pod
-from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.session import DONE, Session, WaitTarget
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

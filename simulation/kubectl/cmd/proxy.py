@@ -7,12 +7,13 @@ from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from simulation.kube.store.writes import Requester
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.cli.parser import Call, not_simulated_error, parse
+from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cmd.port_forward import LAST_PORT, RANDOM_FIRST, RANDOM_LAST
-from simulation.kubectl.errors import CommandError, flag_error
+from simulation.kubectl.errors import flag_error
 from simulation.kubectl.impersonation import LEARNER, impersonated_user
 from simulation.kubectl.session import DONE, Session, WaitTarget
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.integers import is_unsigned_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

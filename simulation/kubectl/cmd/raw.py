@@ -6,19 +6,19 @@ It lets a learner read the way informers do: a list with `resourceVersion=0` can
 import json
 from typing import TYPE_CHECKING
 
+from simulation.formats.yaml_loader import load_value
 from simulation.kernel.messages import not_simulated
 from simulation.kube.api.rest.handler import handle_get, parse_request_path
-from simulation.kube.api.serialization.loader import load_value
 from simulation.kube.network.hops import Request
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.api_http import PROXY_PATH, trace_proxy_request
+from simulation.kubectl.api_http import PROXY_PATH, response_body, trace_proxy_request
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import not_found_error
-from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.impersonation import LEARNER, authorize, authorize_url, impersonated_user
-from simulation.kubectl.printers.output import Output
-from simulation.terminal.programs.curl import response_body
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -31,7 +31,7 @@ from simulation.kubectl.cmd import (
 from simulation.kubectl.cmd.create import create
 from simulation.kubectl.cmd.explain import explain
 from simulation.kubectl.describe import describe
-from simulation.kubectl.printers.output import Output
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -1,4 +1,4 @@
-"""`kubectl exec`, `plan_attach` and `cp`, plus the small verbs `run_kustomize`, `run_completion`, `plugin` and `run_options`.
+"""`kubectl exec`, `attach` and `cp`, plus the small verbs `kustomize`, `completion`, `plugin` and `options`.
 
 Only some programs are simulated in containers. Errors in the command line or the pod are reported first, in
 kubectl's words, and only then does the lab suggest an alternative.
@@ -27,14 +27,15 @@ from simulation.kubectl.cmd.logs import (
     invalid_container_error,
     select_pods,
 )
-from simulation.kubectl.errors import CommandError, usage_error
+from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.kustomize.build import build_kustomization
-from simulation.kubectl.printers.output import Output
+from simulation.kubectl.paths import absolute_path
 from simulation.kubectl.session import STDERR, Session, WaitTarget
 from simulation.machines.machine import process_key
 from simulation.shell.coreutils.ls import is_directory
-from simulation.terminal.hosts import container, workstation
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -55,8 +56,8 @@ def run_exec(world: "World", call: Call, may_write: bool = False) -> Output:
         raise CommandError("error: you must specify at least one command for the container")
     pod = _entered(world, call)
     name = call.flag("container") or default_container(pod)
-    entered = container.ContainerHost(world, pod, name, service_account_files(world, pod))
-    output = container.exec_in_container(entered, (*call.args[1:], *call.after), may_write)
+    entered = world.sessions.enter_container(world, pod, name, service_account_files(world, pod))
+    output = entered.exec((*call.args[1:], *call.after), may_write)
     if output.waits:
         return output
     said = "" if call.given("container") or call.on("quiet") else default_container_notice(pod)
@@ -127,9 +128,9 @@ def _remote(call: Call) -> str:
 def run_cp(world: "World", call: Call, may_write: bool = False) -> Output:
     """Run `kubectl cp`. `may_write` says whether the container's files can change, which needs a session."""
     remote = _remote(call)
-    here = workstation.Workstation(world, lambda *given: Output(), world.sessions.given)
-    local = {workstation.absolute_path(each): text for each, text in here.texts().items()}
-    if call.args[0] != remote and not _copied(local, workstation.absolute_path(call.args[0]), ""):
+    here = world.sessions.workstation(world)
+    local = {absolute_path(each): text for each, text in here.texts().items()}
+    if call.args[0] != remote and not _copied(local, absolute_path(call.args[0]), ""):
         raise CommandError(f"error: {call.args[0]} doesn't exist in local filesystem")
     where, _, path = remote.partition(":")
     namespace, slash, name = where.rpartition("/")
@@ -139,20 +140,20 @@ def run_cp(world: "World", call: Call, may_write: bool = False) -> Output:
         raise lookup_error(world, RESOURCES["Pod"], namespace, name)
     authorize(world, call, "create", RESOURCES["Pod"], namespace, name, "exec")
     running = _running(world, call, pod)
-    entered = container.ContainerHost(world, pod, running, service_account_files(world, pod))
+    entered = world.sessions.enter_container(world, pod, running, service_account_files(world, pod))
     said = "" if call.given("container") else default_container_notice(pod)
     if call.args[0] == remote:
-        there = workstation.absolute_path(call.args[1]).rstrip("/")
+        there = absolute_path(call.args[1]).rstrip("/")
         name = path.rstrip("/").rpartition("/")[2] if is_directory(here.place(), there) else ""
         there = f"{there}/{name}" if name else there
-        found = _copied(entered.place.files, entered.whole(path), there)
+        found = _copied(entered.place.files, entered.place.whole(path), there)
         if not found:
             raise CommandError(f"tar: {path}: Cannot stat: No such file or directory\n{NO_TAR}")
         return Output("", f"{said}\n" if said else "", 0, written={**found})
-    target = entered.whole(path)
+    target = entered.place.whole(path)
     if is_directory(entered.place, target):
         target = f"{target.rstrip('/')}/{call.args[0].rstrip('/').rpartition('/')[2]}"
-    found = _copied(local, workstation.absolute_path(call.args[0]), target)
+    found = _copied(local, absolute_path(call.args[0]), target)
     if not may_write:
         return Output(waits=True)
     trouble = "".join(entered.put(each, text) for each, text in found.items())

@@ -10,18 +10,19 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from simulation.formats.jsonpath import compact_json
+from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.api.serialization.loader import LoadError, load_documents
+from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.objects.config import Namespace
 from simulation.kube.store.writes import Write
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
 from simulation.kubectl.client import get_object, lookup_error
 from simulation.kubectl.cmd.util.manifests import read_files
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.session import PlannedWrite, Session
+from simulation.shell.errors import CommandError, not_simulated_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

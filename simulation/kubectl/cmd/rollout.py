@@ -25,7 +25,6 @@ from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, 
 from simulation.kube.store.indexes import REPLICA_SETS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.integers import parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, parse_targets
 from simulation.kubectl.client import fetch_targets
@@ -39,9 +38,11 @@ from simulation.kubectl.cmd.util.writes import (
     try_plan_patch,
 )
 from simulation.kubectl.describe.pods import describe_pod_template
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output, format_objects
+from simulation.kubectl.printers.output import format_objects
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

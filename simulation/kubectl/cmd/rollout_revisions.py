@@ -14,12 +14,12 @@ from simulation.kube.controllers.framework.history import (
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.integers import parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, try_plan_patch
 from simulation.kubectl.describe.pods import describe_pod_template
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

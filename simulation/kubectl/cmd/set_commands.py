@@ -27,8 +27,9 @@ from simulation.kubectl.cmd.util.manifests import (
     resolve_objects,
 )
 from simulation.kubectl.cmd.util.writes import dry_run_patch, try_plan_patch
-from simulation.kubectl.errors import NO_RESOURCES, CommandError, refusal_text
+from simulation.kubectl.errors import NO_RESOURCES, refusal_text
 from simulation.kubectl.session import STDERR, Session
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

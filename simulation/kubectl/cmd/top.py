@@ -14,9 +14,9 @@ from simulation.kube.objects.pod import Pod
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import list_objects, lookup_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.kubectl.printers.tables import render_table
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -16,7 +16,6 @@ from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.objects.pod import Pod, PodSpec, PodTemplateSpec
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.integers import parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, Target, resolve_resource
 from simulation.kubectl.client import fetch_targets
@@ -28,9 +27,11 @@ from simulation.kubectl.cmd.util.writes import (
     plan_patch,
     try_plan_patch,
 )
-from simulation.kubectl.errors import NO_RESOURCES, CommandError, required_flags_error, usage_error
+from simulation.kubectl.errors import NO_RESOURCES, required_flags_error, usage_error
 from simulation.kubectl.printers.output import ResourceInfos
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

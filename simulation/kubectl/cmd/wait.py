@@ -18,15 +18,15 @@ from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.rules.pods import get_condition
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.integers import parse_int
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, Target
 from simulation.kubectl.client import deletion_note, fetch_targets, namespace_of
 from simulation.kubectl.cmd.util.manifests import resolve_targets
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.printers.notes import object_notes
 from simulation.kubectl.printers.templates import template_errors
 from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.integers import parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

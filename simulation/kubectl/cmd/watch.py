@@ -12,11 +12,11 @@ from simulation.kubectl.client import fetch_targets, namespace_of
 from simulation.kubectl.cmd.events import event_row
 from simulation.kubectl.cmd.events import list_events as events_chosen
 from simulation.kubectl.cmd.wait import poll_deleted
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.printers.output import format_objects
 from simulation.kubectl.printers.tables import column_headers, render_table, row_cells
 from simulation.kubectl.session import Session
 from simulation.machines.cables import INTERNET
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

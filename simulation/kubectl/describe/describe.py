@@ -28,9 +28,10 @@ from simulation.kubectl.describe import (
     workloads,
 )
 from simulation.kubectl.describe.tabwriter import Json, Lines, align_columns
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.printers.notes import object_note, object_notes
-from simulation.kubectl.printers.output import Output, ResourceInfos, join_up_to_limit
+from simulation.kubectl.printers.output import ResourceInfos, join_up_to_limit
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -10,13 +10,11 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
+from simulation.formats.yaml_loader import LoadError, load_values
 from simulation.kernel.budget import charge, charge_each, charge_text, charge_value
 from simulation.kernel.messages import phrase
 from simulation.kube.api.serialization.codec import to_yaml
-from simulation.kube.api.serialization.loader import LoadError, load_values
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.kustomize.name_hash import content_hash
 from simulation.kubectl.kustomize.name_references import update_name_references
 from simulation.kubectl.kustomize.objects import Json, object_name
@@ -24,7 +22,8 @@ from simulation.kubectl.kustomize.patches import apply_patch
 from simulation.kubectl.kustomize.replacements import apply_replacements
 from simulation.kubectl.kustomize.transformers import add_annotations, add_labels, set_image
 from simulation.kubectl.limits import KUSTOMIZE_DEPTH_MAX
-from simulation.terminal.hosts.workstation import HOME_DIR, home_relative
+from simulation.kubectl.paths import HOME_DIR, home_relative
+from simulation.shell.errors import CommandError, not_simulated_error
 
 Files = Mapping[str, str]
 NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")

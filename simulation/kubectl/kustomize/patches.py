@@ -6,8 +6,8 @@ from simulation.kernel.budget import charge_value
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.kustomize.objects import Json, object_name
+from simulation.shell.errors import CommandError
 
 
 def apply_patch(found: list[Json], body: Any, target: Json) -> None:

@@ -12,10 +12,10 @@ from typing import Any
 from simulation.kernel.budget import charge
 from simulation.kube.api.serialization.codec import to_yaml
 from simulation.kube.rules.pods import matches_selector
-from simulation.kubectl.cli.integers import is_unsigned_int
 from simulation.kubectl.cli.selectors import parse_label_selector
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.kustomize.replacement_schema import unmarshal_error
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int
 
 Json = dict[str, Any]
 Named = list[tuple[Json, str]]

@@ -5,11 +5,11 @@ Without a note, such an object looks pending in kubectl, and a learner would kee
 
 from typing import TYPE_CHECKING
 
+from simulation.formats.yaml_loader import ManifestProblem
 from simulation.kernel.messages import message
 from simulation.kube.api.admission.lab_quota import QUOTA_NAME, pod_usage
 from simulation.kube.api.registry.custom_resources import CRD_KIND
 from simulation.kube.api.schema.cel_rules import unsupported_rules
-from simulation.kube.api.serialization.loader import ManifestProblem
 from simulation.kube.network.ingress.annotations.support import check_annotations
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject

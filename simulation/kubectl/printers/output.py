@@ -16,19 +16,18 @@ from simulation.formats.jsonpath import (
 )
 from simulation.formats.yaml_emitter import to_yaml_truncated
 from simulation.kernel.budget import charge_text, charge_value
-from simulation.kernel.records import Record
-from simulation.kernel.units import Duration
 from simulation.kube.api.serialization.codec import to_json, to_yaml
 from simulation.kube.api.serialization.conversion import convert_to_version
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.cli.integers import is_unsigned_int
 from simulation.kubectl.cli.resources import Resource
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.limits import PRINTED_CHARACTERS_MAX
 from simulation.kubectl.printers import kyaml
 from simulation.kubectl.printers.field_order import ANY_TYPE, order_fields
 from simulation.kubectl.printers.tables import render_table
 from simulation.kubectl.printers.templates import render_template, template_errors
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -38,22 +37,6 @@ FORMS = (
     "custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,"
     "jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml"
 )
-
-
-class Output(Record):
-    """A command's output and exit code."""
-
-    stdout: str = ""
-    stderr: str = ""
-    exit_code: int = 0
-    waits: bool = False
-    """Whether the command can't finish immediately and must run as a session."""
-    mistyped: bool = False
-    """Whether the line itself is wrong."""
-    written: dict[str, str | None] = {}
-    """Files that it writes beside the terminal, which takes a session."""
-    took_ms: Duration = 0
-    """How long a program in a container was busy with it."""
 
 
 EARLY = ("Warning: ", "Defaulted container ", "Found ", "Flag --")

@@ -12,7 +12,7 @@ from simulation.formats.gotemplate.functions import MISSING, ExecError, format_g
 from simulation.formats.gotemplate.interpreter import Template
 from simulation.formats.gotemplate.parser import ParseError
 from simulation.formats.limits import EXPLAINED_CHARACTERS_MAX
-from simulation.kubectl.errors import CommandError, NotSimulatedError
+from simulation.shell.errors import CommandError, NotSimulatedError
 
 
 @contextmanager

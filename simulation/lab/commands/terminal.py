@@ -4,10 +4,10 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.limits import SCRIPT_CHARACTERS_MAX
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.limits import ARGV_WORDS_MAX, COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
 from simulation.shell.command_line import BASH_C
+from simulation.terminal.limits import SCRIPT_CHARACTERS_MAX
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

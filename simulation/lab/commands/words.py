@@ -13,7 +13,6 @@ from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.errors import CommandError
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.cables import Cut, Delay, Heal, Hold, Loss, Release
 from simulation.lab.commands.clients import Load, Metric
@@ -34,6 +33,7 @@ from simulation.lab.commands.processes import KillProcess, StartProcess
 from simulation.lab.commands.servers import AddVirtual, Fill, RemoveVirtual
 from simulation.lab.limits import NUMBER_DIGITS_MAX
 from simulation.machines.cables import EVERYTHING, INTERNET
+from simulation.shell.errors import CommandError
 from simulation.terminal.programs.request import resolve_pod_key
 from simulation.terminal.programs.urls import parse_url
 

@@ -1,9 +1,9 @@
 """The `awk` command: parses options and runs the program."""
 
 from simulation.kernel.messages import message, not_simulated
-from simulation.kubectl.errors import CommandError
 from simulation.shell.awk.interpreter import FUNCTIONS, Interpreter
 from simulation.shell.awk.parser import Parser
+from simulation.shell.errors import CommandError
 from simulation.shell.words import unescape
 
 USAGE = "usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]"

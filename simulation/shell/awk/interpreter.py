@@ -10,8 +10,8 @@ from typing import Any
 from simulation.formats.limits import RENDER_CHARACTERS_MAX
 from simulation.kernel.budget import charge, charge_characters
 from simulation.kernel.messages import message, not_simulated, phrase
-from simulation.kubectl.errors import CommandError
 from simulation.shell.awk.parser import Node
+from simulation.shell.errors import CommandError
 from simulation.shell.regex_matcher import InvalidPattern, Pattern, UnsupportedPattern
 
 Value = str | float

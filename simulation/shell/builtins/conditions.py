@@ -5,8 +5,8 @@ The caller evaluates the individual tests. As in bash, evaluation short-circuits
 
 from collections.abc import Callable, Sequence
 
-from simulation.kubectl.limits import SHELL_DEPTH_MAX
 from simulation.shell.lexer import nesting_error
+from simulation.shell.limits import SHELL_DEPTH_MAX
 
 OF_TWO = ("=", "==", "!=", "=~", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge")
 OF_ONE = ("-L", "-d", "-e", "-f", "-h", "-n", "-r", "-s", "-w", "-x", "-z")

@@ -7,9 +7,9 @@ from collections.abc import Iterable
 
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import DIFF_LINES_MAX
+from simulation.shell.errors import CommandError
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.limits import DIFF_LINES_MAX
 from simulation.shell.streams import Streams
 
 CONTEXT = 3

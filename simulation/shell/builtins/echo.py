@@ -4,10 +4,9 @@ import re
 
 from simulation.kernel.budget import charge, charge_text
 from simulation.kernel.messages import message
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
+from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.shell.streams import Streams
 from simulation.shell.words import unescape
 

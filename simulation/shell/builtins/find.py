@@ -5,8 +5,8 @@ from functools import partial
 
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int
 from simulation.shell.interpreter import Interpreter
 from simulation.shell.streams import Input, Streams
 

@@ -2,10 +2,6 @@
 
 from simulation.shell.interpreter import Interpreter
 from simulation.shell.streams import Streams
-from simulation.terminal.hosts.workstation import PROGRAMS, Workstation
-
-OF_CLUSTERS = ("curl", "etcdctl", "k", "kubectl", "watch")
-"""Programs of the learner's computer that ask a cluster."""
 
 
 def type_builtin(shell: Interpreter, words: list[str], streams: Streams) -> int:
@@ -27,12 +23,8 @@ def type_builtin(shell: Interpreter, words: list[str], streams: Streams) -> int:
 
 
 def is_installed(shell: Interpreter, name: str) -> bool:
-    """Return whether a program exists. An image's programs aren't all known, so any name counts there."""
-    return not isinstance(shell.host, Workstation) or name in (
-        *shell.builtins,
-        *PROGRAMS,
-        *OF_CLUSTERS,
-    )
+    """Return whether a program exists."""
+    return name in shell.builtins or shell.host.has_program(name)
 
 
 def command(shell: Interpreter, words: list[str], streams: Streams) -> int:

@@ -2,8 +2,8 @@
 
 import re
 
-from simulation.kubectl.limits import SHELL_WORDS_MAX
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.limits import SHELL_WORDS_MAX
 from simulation.shell.streams import Streams
 
 

@@ -3,11 +3,11 @@
 import re
 
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_WORDS_MAX
 from simulation.shell.arithmetic import evaluate_arithmetic
 from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.errors import CommandError
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.limits import SHELL_WORDS_MAX
 from simulation.shell.streams import Streams
 
 WHOLE = re.compile(r"-?[0-9]{1,9}")

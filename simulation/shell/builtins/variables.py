@@ -3,10 +3,10 @@
 import re
 
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.shell import expansion
+from simulation.shell.errors import CommandError
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.shell.parser import ASSIGNMENT, NAME
 from simulation.shell.streams import Streams
 

@@ -3,9 +3,9 @@
 import re
 
 from simulation.kernel.budget import charge, charge_characters
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_WORDS_MAX
+from simulation.shell.errors import CommandError
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.limits import SHELL_WORDS_MAX
 from simulation.shell.streams import Input, Streams
 from simulation.shell.words import unescape
 

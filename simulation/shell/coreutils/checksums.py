@@ -3,9 +3,9 @@
 import hashlib
 from collections.abc import Mapping
 
-from simulation.kubectl.printers.output import Output
 from simulation.shell.binary import text_to_bytes
 from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.output import Output
 
 NAMES = {f"{each}sum": each for each in ("md5", "sha1", "sha224", "sha256", "sha384", "sha512")}
 """Programs and what they reckon."""

@@ -4,7 +4,7 @@ import re
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import SECOND, Instant
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 USUAL = "%a %b %e %H:%M:%S UTC %Y"
 FORMS = {

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import SHELL_OUTPUT_CHARACTERS_MAX
-from simulation.kubectl.printers.output import Output
 from simulation.shell.binary import bytes_to_text, text_to_bytes
 from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.errors import CommandError
+from simulation.shell.limits import SHELL_OUTPUT_CHARACTERS_MAX
+from simulation.shell.output import Output
 
 NAMES = ("gunzip", "gzip", "zcat")
 END = ".gz"

@@ -4,11 +4,10 @@ import re
 from collections.abc import Callable
 
 from simulation.kernel.budget import charge, charge_each
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
 from simulation.shell.binary import bytes_to_text, text_to_bytes
 from simulation.shell.coreutils.textutils import getopt
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.integers import is_unsigned_int
 
 ROW, PLAIN_ROW = 16, 30
 """Bytes of a row, and of one that has nothing but them."""

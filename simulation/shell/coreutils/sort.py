@@ -5,8 +5,8 @@ from typing import Any
 
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int
 
 KEY = re.compile(
     r"([0-9]{1,4})(?:\.([0-9]{1,4}))?([a-zA-Z]*)(?:,([0-9]{1,4})(?:\.[0-9]+)?([a-zA-Z]*))?"

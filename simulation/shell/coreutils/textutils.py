@@ -9,8 +9,8 @@ from itertools import zip_longest
 from simulation.formats.limits import RENDER_CHARACTERS_MAX
 from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
 from simulation.shell.binary import bytes_to_text, text_to_bytes
+from simulation.shell.errors import CommandError
 from simulation.shell.words import unescape
 
 LINE = 76

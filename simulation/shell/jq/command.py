@@ -6,11 +6,11 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.formats.limits import RENDER_CHARACTERS_MAX
+from simulation.formats.yaml_emitter import to_yaml
+from simulation.formats.yaml_loader import LoadError, load_values
 from simulation.kernel.budget import charge_text
 from simulation.kernel.messages import message, not_simulated
-from simulation.kube.api.serialization.codec import to_yaml
-from simulation.kube.api.serialization.loader import LoadError, load_values
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 from simulation.shell.jq.functions import FUNCTIONS
 from simulation.shell.jq.interpreter import Env, Interpreter, is_truthy
 from simulation.shell.jq.parser import parse_json_stream, parse_program

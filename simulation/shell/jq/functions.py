@@ -10,7 +10,6 @@ from urllib.parse import quote
 
 from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.messages import message
-from simulation.kubectl.limits import SHELL_VALUE_CHARACTERS_MAX
 from simulation.shell.jq.interpreter import (
     Call,
     Env,
@@ -35,6 +34,7 @@ from simulation.shell.jq.interpreter import (
 )
 from simulation.shell.jq.parser import Node
 from simulation.shell.jq.regex import find_matches, make_sub, match, scan, split
+from simulation.shell.limits import SHELL_VALUE_CHARACTERS_MAX
 
 NUMBER = re.compile(r"\s*-?[0-9]{1,300}(\.[0-9]{1,300})?([eE][-+]?[0-9]{1,3})?\s*")
 

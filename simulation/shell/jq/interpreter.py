@@ -19,10 +19,10 @@ from simulation.kernel.budget import (
 )
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import JQ_CALLS_MAX, SHELL_VALUE_CHARACTERS_MAX
+from simulation.shell.errors import CommandError
 from simulation.shell.jq.builtin_names import JQ_BUILTINS
 from simulation.shell.jq.parser import Node
+from simulation.shell.limits import JQ_CALLS_MAX, SHELL_VALUE_CHARACTERS_MAX
 
 Path = tuple[Any, ...] | None
 Pair = tuple[Path, Any]

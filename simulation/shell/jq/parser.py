@@ -8,8 +8,8 @@ from typing import Any
 from simulation.formats.limits import PROGRAM_DEPTH_MAX
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import AWK_CHARACTERS_MAX
+from simulation.shell.errors import CommandError
+from simulation.shell.limits import AWK_CHARACTERS_MAX
 
 Node = tuple[Any, ...]
 TOKEN = re.compile(

@@ -17,11 +17,10 @@ from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH
 from simulation.kube.kubelet.volumes import filesystem
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.container_process import infer_process
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.shell import filters
+from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.output import Output
 from simulation.shell.streams import Input, Streams
 from simulation.terminal import node_files, static_pods
 from simulation.terminal.hosts import remote
@@ -130,6 +129,13 @@ class ContainerHost(RemoteHost):
         """Return the node's path for a file in a mounted node directory, or "" for any other file."""
         mount = next((e for e in self.of_node if f"{path}/".startswith(f"{e.path}/")), None)
         return f"{mount.below}{path.removeprefix(mount.path)}" if mount is not None else ""
+
+    def exec(self, words: tuple[str, ...], may_write: bool) -> Output:
+        """Run a command. The output waits if the command writes and `may_write` is false."""
+        try:
+            return _exec(self, words, may_write)
+        except NeedsSession:
+            return Output(waits=True)
 
     def act(self) -> None:
         """Make sure that something may change."""
@@ -274,15 +280,7 @@ CONTAINER_BUILTINS = {**remote.REMOTE_BUILTINS, "chroot": _chroot}
 """What a shell in a container does by itself."""
 
 
-def exec_in_container(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
-    """Run a command in a container. The output waits if the command writes and `may_write` is false."""
-    try:
-        return _ran(entered, words, may_write)
-    except NeedsSession:
-        return Output(waits=True)
-
-
-def _ran(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
+def _exec(entered: ContainerHost, words: tuple[str, ...], may_write: bool) -> Output:
     program = words[0].rpartition("/")[2]
     entered.may_write = may_write
     if program in SHELLS and not entered.place.has(program):

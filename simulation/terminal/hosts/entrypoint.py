@@ -26,24 +26,24 @@ from simulation.kernel.units import Duration, Instant
 from simulation.kube.kubelet.pod_state import PodRun, ScriptResult, effective_spec, spec_of
 from simulation.kube.kubelet.volumes import filesystem
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import (
-    ENTRYPOINT_ROUNDS_MAX,
-    ENTRYPOINT_ROUNDS_SHOWN,
-    SHELL_ROUNDS_AT_ONCE_MAX,
-)
-from simulation.kubectl.printers.output import Output
 from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
 from simulation.shell import filters
 from simulation.shell.ast import Loop, Script, SimpleCommand, Statement
 from simulation.shell.coreutils.date import date
+from simulation.shell.errors import CommandError
 from simulation.shell.host import CommandResult
 from simulation.shell.interpreter import ControlFlow, Env, FatalError, Interpreter
+from simulation.shell.output import Output
 from simulation.shell.parser import parse_script
 from simulation.shell.streams import STDOUT, Input, Sink, Streams
 from simulation.terminal.hosts.container import CONTAINER_BUILTINS, SHELLS, ContainerHost
 from simulation.terminal.hosts.workstation import parse_sleep
+from simulation.terminal.limits import (
+    ENTRYPOINT_ROUNDS_MAX,
+    ENTRYPOINT_ROUNDS_SHOWN,
+    SHELL_ROUNDS_AT_ONCE_MAX,
+)
 from simulation.terminal.programs import network, python
 
 if TYPE_CHECKING:

@@ -13,13 +13,12 @@ from simulation.kube.kubelet.pid_namespace import node_processes
 from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH
 from simulation.kube.kubelet.volumes import filesystem, setup_retry
 from simulation.kube.reasons import REASONS
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.machines.machine import CONTROL_PLANE, OFF, Machine, resource_usage
 from simulation.shell import filters
 from simulation.shell.coreutils.exec_context import ExecContext
+from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.interpreter import Interpreter
+from simulation.shell.output import Output
 from simulation.shell.streams import Input, Streams
 from simulation.terminal import node_files, static_pods
 from simulation.terminal.hosts.remote import REMOTE_BUILTINS, NeedsSession, RemoteHost

@@ -13,19 +13,18 @@ import msgspec
 from simulation.containers import exec_commands
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError, NotSimulatedError
-from simulation.kubectl.limits import SHELL_ROUNDS_AT_ONCE_MAX
-from simulation.kubectl.printers.output import Output
 from simulation.shell import file_filters, filters
 from simulation.shell.builtins.registry import BUILTINS, WORKSTATION_ONLY
 from simulation.shell.coreutils import fileops
 from simulation.shell.coreutils.exec_context import ExecContext
 from simulation.shell.coreutils.ls import all_paths
+from simulation.shell.errors import CommandError, NotSimulatedError, not_simulated_error
 from simulation.shell.host import CommandResult, WouldBlock
 from simulation.shell.interpreter import Builtin, Env, Interpreter
+from simulation.shell.output import Output
 from simulation.shell.stepper import DONE, PAUSE, ScriptState, resume_script
 from simulation.shell.streams import STDERR, Input, Streams
+from simulation.terminal.limits import SHELL_ROUNDS_AT_ONCE_MAX
 from simulation.terminal.programs import network
 
 if TYPE_CHECKING:
@@ -67,6 +66,10 @@ class RemoteHost:
     def refusal(self, path: str) -> str:
         """Return what a shell says of a file that nobody may change; empty if somebody may."""
         return ""
+
+    def has_program(self, name: str) -> bool:
+        """Return True for any name, because the lab doesn't know all programs of an image or a node."""
+        return True
 
     def start(self, words: tuple[str, ...]) -> CommandResult:
         """Refuse a program that nobody waits for."""

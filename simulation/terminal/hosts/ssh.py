@@ -4,10 +4,9 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.machines.machine import OFF, ON, SERVER, VIRTUAL, Machine
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost
 from simulation.terminal.hosts.remote import NeedsSession, run_line
 from simulation.terminal.hosts.workstation import ProgramRunner

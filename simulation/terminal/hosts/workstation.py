@@ -12,9 +12,6 @@ import msgspec
 from simulation.containers import exec_commands
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration, Instant
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import HOME_BYTES_MAX, HOME_FILES_MAX
 from simulation.kubectl.paths import (
     HOME_DIR,
     absolute_path,
@@ -23,14 +20,16 @@ from simulation.kubectl.paths import (
     rewrite_file_args,
     uses_kustomize,
 )
-from simulation.kubectl.printers.output import Output
 from simulation.shell import file_filters, filters
 from simulation.shell.coreutils import date, fileops
 from simulation.shell.coreutils.exec_context import ExecContext, MountPoint
 from simulation.shell.coreutils.ls import all_paths
+from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.host import CommandResult, WouldBlock
 from simulation.shell.intervals import parse_interval
+from simulation.shell.output import Output
 from simulation.shell.streams import STDERR, STDOUT, Input
+from simulation.terminal.limits import HOME_BYTES_MAX, HOME_FILES_MAX
 from simulation.terminal.programs.openssl.command import openssl
 
 if TYPE_CHECKING:
@@ -50,7 +49,8 @@ SMALL = ("date", "hostname", "whoami")
 NON_FILTERS = (*ABOUT_FILES, *SMALL, "openssl", "sleep")
 """Programs that aren't filters."""
 PROGRAMS = (*NON_FILTERS, *filters.NAMES)
-"""What runs here and knows nothing of a cluster."""
+"""Programs that don't use the cluster."""
+CLUSTER_PROGRAMS = ("curl", "etcdctl", "k", "kubectl", "watch")
 FileChanges = Mapping[str, str | None]
 """Files by their whole paths; None for those that are gone."""
 ProgramRunner = Callable[["World", list[str], int], Output]
@@ -105,6 +105,10 @@ class Workstation:
             return self.take_time(words, stdin, is_direct)
         written = {absolute_path(path, self.folder): text for path, text in output.written.items()}
         return self.changed(msgspec.structs.replace(output, written=written))
+
+    def has_program(self, name: str) -> bool:
+        """Return whether a program is installed."""
+        return name in PROGRAMS or name in CLUSTER_PROGRAMS
 
     def changed(self, output: Output) -> CommandResult:
         """Keep what a program has written."""

@@ -17,11 +17,11 @@ from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.field_errors import PORT_MAX
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.limits import PINGS_MAX
-from simulation.kubectl.printers.output import Output
 from simulation.machines.machine import process_pod_ip
+from simulation.shell.errors import not_simulated_error
+from simulation.shell.integers import is_unsigned_int
+from simulation.shell.output import Output
+from simulation.terminal.limits import PINGS_MAX
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

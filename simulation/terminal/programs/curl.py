@@ -10,7 +10,7 @@ from urllib.parse import urljoin
 
 import msgspec
 
-from simulation.containers.images.web_servers import REASON_PHRASES, error_page
+from simulation.containers.images.web_servers import REASON_PHRASES
 from simulation.kernel.budget import charge
 from simulation.kube.network.hops import (
     EMPTY_REPLY,
@@ -23,9 +23,9 @@ from simulation.kube.network.hops import (
 from simulation.kube.network.ingress.certificates import Certificate, matches_hostname
 from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.api_http import add_api_response, trace_api_endpoint
-from simulation.kubectl.limits import REQUESTS_MAX
-from simulation.kubectl.printers.output import Output
+from simulation.kubectl.api_http import add_api_response, response_body, trace_api_endpoint
+from simulation.shell.output import Output
+from simulation.terminal.limits import REQUESTS_MAX
 from simulation.terminal.programs import localhost
 from simulation.terminal.programs.curl_options import CurlOptions, parse_curl_options
 from simulation.terminal.programs.urls import expand_url_range, parse_url
@@ -214,15 +214,6 @@ def _url(request: Request) -> str:
     usual = {"http": 80, "https": 443}[request.protocol]
     port = "" if request.port == usual else f":{request.port}"
     return f"{request.protocol}://{request.host}{port}{request.path}{request.query}"
-
-
-def response_body(done: Trace) -> str:
-    """Return the body that the lab's apps send, or nginx's error page."""
-    if done.body is not None:
-        return done.body
-    if done.code == 200:
-        return f"{done.pod.rpartition('/')[2]} answered in {done.duration_ms} ms\n"
-    return error_page(done.code)
 
 
 def output_file(name: str, done: Trace) -> dict[str, str | None]:

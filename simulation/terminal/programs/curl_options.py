@@ -4,7 +4,7 @@ import base64
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 LONG = {
     "cacert": "cacert",

@@ -14,10 +14,9 @@ from simulation.kube.network.dns import resolver
 from simulation.kube.network.dns.pod_config import NAMESERVER, NONE, get_pod_dns, lookup_host_alias
 from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.shell.coreutils.date import date
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

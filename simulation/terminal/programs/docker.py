@@ -9,8 +9,8 @@ from simulation.containers import published_ports
 from simulation.docker import client, workdir
 from simulation.docker.parser import DockerError
 from simulation.kernel.messages import Text, phrase
-from simulation.kubectl.errors import CommandError, UsageError
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import CommandError, UsageError
+from simulation.shell.output import Output
 from simulation.terminal.programs.curl import parse_curl_options as client_options
 from simulation.terminal.programs.curl import parse_url
 

@@ -10,9 +10,8 @@ from typing import TYPE_CHECKING, Any
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kube.kubelet.static_pods.kubeadm import ETCD_VERSION
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -9,7 +9,7 @@ from simulation.kernel.records import Record
 from simulation.kube.kubelet.pid_namespace import command_line_of
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec
 from simulation.kube.rules.container_process import infer_process
-from simulation.kubectl.printers.output import Output
+from simulation.shell.output import Output
 
 NAMES = ("kill", "killall", "pkill")
 ENDING = {"1": "HUP", "2": "INT", "3": "QUIT", "9": "KILL", "15": "TERM"}

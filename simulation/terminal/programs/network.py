@@ -13,8 +13,8 @@ from simulation.kube.network.dns.pod_config import get_pod_dns, render_hosts_fil
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.hostnames import pod_hostname
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.programs import connectivity, dns_tools
 from simulation.terminal.programs.curl import curl
 from simulation.terminal.programs.curl_options import curl_output_path as curl_saves

@@ -13,7 +13,7 @@ from typing import Any
 
 from simulation.kernel.budget import charge, charge_characters, charge_value
 from simulation.kernel.units import SECOND, Duration
-from simulation.kubectl.limits import PYTHON_STEPS_MAX, PYTHON_VALUE_MAX
+from simulation.terminal.limits import PYTHON_STEPS_MAX, PYTHON_VALUE_MAX
 
 LONGEST_TEXT = 10_000
 SUMS: dict[type, Callable[[Any, Any], Any]] = {

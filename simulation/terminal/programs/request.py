@@ -12,8 +12,8 @@ from simulation.kube.network.hops import Trace
 from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.client import deletion_note
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 from simulation.terminal.programs.urls import parse_url
 
 if TYPE_CHECKING:

@@ -3,9 +3,9 @@
 import re
 
 from simulation.kube.network.hops import Request
-from simulation.kubectl import limits
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int
+from simulation.terminal.limits import REQUESTS_MAX
 
 PORTS = {"http": 80, "https": 443}
 RANGE = re.compile(r"\[([0-9]{1,4})-([0-9]{1,4})\]")
@@ -39,7 +39,7 @@ def expand_url_range(url: str) -> list[str]:
     if found is None:
         return [url]
     first, last = int(found[1]), int(found[2])
-    if not first <= last < first + limits.REQUESTS_MAX:
+    if not first <= last < first + REQUESTS_MAX:
         place = found.start() + 1
         text = f"curl: (3) bad range in URL position {place + 1}:\n{url}\n{' ' * place}^"
         raise CommandError(text, 3)

@@ -10,9 +10,10 @@ from simulation.kernel.units import SECOND
 from simulation.kube.network.hops import REFUSED, UNRESOLVED_HOST, Request, Trace
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.printers.output import Output
-from simulation.terminal.programs.curl import output_file, response_body
+from simulation.kubectl.api_http import response_body
+from simulation.shell.integers import is_unsigned_int
+from simulation.shell.output import Output
+from simulation.terminal.programs.curl import output_file
 from simulation.terminal.programs.urls import parse_url
 
 if TYPE_CHECKING:

@@ -3,11 +3,11 @@
 from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.units import SECOND, Duration
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.integers import is_unsigned_int
-from simulation.kubectl.cli.parser import Call, not_simulated_error, parse
+from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cmd.read_verbs import READ_HANDLERS
-from simulation.kubectl.errors import CommandError
 from simulation.shell import filters
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.integers import is_unsigned_int
 from simulation.terminal.pipelines import check_upstream, split_pipeline, stdin_reader_index
 
 READ_TIMEOUT: Duration = 60 * SECOND

@@ -12,10 +12,11 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.pod_state import ProgramResult, ScriptResult
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.errors import CommandError, internal_error_text, summarize_exception
-from simulation.kubectl.limits import ANSWER_BYTES_MAX
+from simulation.kubectl.errors import internal_error_text, summarize_exception
 from simulation.kubectl.printers.message_size import truncate_to_bytes
+from simulation.shell.errors import CommandError
 from simulation.terminal.hosts import entrypoint
+from simulation.terminal.limits import ANSWER_BYTES_MAX
 from simulation.terminal.programs import network
 from simulation.terminal.programs.urls import parse_url
 

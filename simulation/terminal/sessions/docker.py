@@ -6,10 +6,9 @@ from simulation.docker import client, workdir
 from simulation.docker.parser import DockerError
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.session import STDERR, WAITING, Session
 from simulation.shell import filters
+from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.terminal.pipelines import split_pipeline
 from simulation.terminal.programs import docker
 

@@ -28,16 +28,11 @@ from simulation.kubectl.cmd.session_verbs import (
 )
 from simulation.kubectl.cmd.util.manifests import replace_files_with_names
 from simulation.kubectl.cmd.util.writes import format_write_result
-from simulation.kubectl.errors import (
-    CLIENT_TIMED_OUT,
-    TIMED_OUT,
-    CommandError,
-    UsageError,
-    refusal_text,
-)
+from simulation.kubectl.errors import CLIENT_TIMED_OUT, TIMED_OUT, refusal_text
 from simulation.kubectl.impersonation import with_field_manager, with_impersonation
 from simulation.kubectl.printers.notes import format_problem_locations, object_note, quota_note
 from simulation.kubectl.session import READING, STDERR, WAITING, WRITING, PlannedWrite, Session
+from simulation.shell.errors import CommandError, UsageError
 from simulation.terminal.hosts.workstation import apply_file_changes
 from simulation.terminal.sessions import stdin
 from simulation.terminal.sessions.argv import (

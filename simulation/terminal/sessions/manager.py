@@ -24,15 +24,14 @@ from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd import attach, port_forward, proxy
 from simulation.kubectl.cmd.attach import ATTACHED
 from simulation.kubectl.cmd.session_verbs import MUTATING_VERBS
-from simulation.kubectl.errors import (
-    CommandError,
-    internal_error_text,
-    over_limit_text,
-    summarize_exception,
-)
-from simulation.kubectl.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX, WORK_EARNED_PER_MS
+from simulation.kubectl.errors import internal_error_text, over_limit_text, summarize_exception
 from simulation.kubectl.session import DONE, INTERRUPTED, Session, SessionsState, truncate_command
-from simulation.terminal.programs import docker
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
+from simulation.terminal.hosts.container import ContainerHost
+from simulation.terminal.hosts.workstation import Workstation
+from simulation.terminal.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX, WORK_EARNED_PER_MS
+from simulation.terminal.programs import docker, network
 from simulation.terminal.repeats import RepeatCounter
 from simulation.terminal.sessions import container_commands, kubectl, scripts, ssh
 from simulation.terminal.sessions import docker as docker_sessions
@@ -172,6 +171,13 @@ class SessionManager:
 
     looked_up = staticmethod(container_commands.run_network_command)
     played = staticmethod(container_commands.run_entrypoint)
+
+    enter_container = ContainerHost
+    run_network_program = staticmethod(network.run_network_program)
+
+    def workstation(self, world: "World") -> Workstation:
+        """Return the workstation for reading its files."""
+        return Workstation(world, lambda *command: Output(), self.given)
 
     def forwarded(self) -> dict[tuple[int, int], str]:
         """Return the pods behind ports of the learner's computer: (local port, port of the pod)."""

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, Any
 from simulation.kernel.messages import message, record
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration, Instant
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.limits import HOME_FILES_MAX, LINE_BYTES_MAX, SHELL_KEPT_CHARACTERS_MAX
+from simulation.kubectl.limits import LINE_BYTES_MAX
 from simulation.kubectl.session import DONE, STDERR, WAITING, Session, WorkstationState
 from simulation.shell import stepper as lines
+from simulation.shell.errors import CommandError
 from simulation.shell.host import CommandResult, WouldBlock
 from simulation.shell.interpreter import Env, copy_env
 from simulation.shell.stepper import ScriptState
@@ -20,6 +20,7 @@ from simulation.terminal.hosts.workstation import (
     apply_file_changes,
     cwd_of,
 )
+from simulation.terminal.limits import HOME_FILES_MAX, SHELL_KEPT_CHARACTERS_MAX
 from simulation.terminal.terminal import run_program
 
 if TYPE_CHECKING:

@@ -2,10 +2,10 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import STDERR, Session
 from simulation.machines.machine import CONTROL_PLANE
+from simulation.shell.errors import CommandError
 from simulation.terminal.hosts import ssh
 from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost, without_kubeconfig
 from simulation.terminal.hosts.remote import NeedsSession, run_line

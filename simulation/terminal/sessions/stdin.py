@@ -6,17 +6,17 @@ needs the line. Nothing here changes the world: `check_upstream` has already rej
 
 from typing import TYPE_CHECKING
 
+from simulation.formats.limits import MANIFEST_BYTES_MAX
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Instant
-from simulation.kube.limits import MANIFEST_BYTES_MAX
-from simulation.kubectl.cli.parser import Call, not_simulated_error, parse
+from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cmd import config
 from simulation.kubectl.cmd.read_verbs import dispatch_read
 from simulation.kubectl.cmd.session_verbs import PLANNERS
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.kubectl.session import STDOUT, Session
 from simulation.shell import filters
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.pipelines import KUBECTL_NAMES
 from simulation.terminal.terminal import run_command
 

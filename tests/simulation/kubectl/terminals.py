@@ -3,7 +3,6 @@
 from functools import cache
 
 from simulation.kernel.units import MINUTE
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.session import DONE
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
@@ -12,6 +11,7 @@ from simulation.scenarios.catalogue import DEFAULT, content_of
 from simulation.scenarios.examples import with_examples
 from simulation.scenarios.player import CREATED_AT
 from simulation.scenarios.script import SEED
+from simulation.shell.errors import CommandError
 from simulation.terminal import pipelines
 
 PATIENCE = 10 * MINUTE

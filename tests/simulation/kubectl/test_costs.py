@@ -9,13 +9,11 @@ from simulation.formats.errors import TemplateError
 from simulation.formats.limits import COLUMNS_MAX
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kernel.limits import WORK_MAX
-from simulation.kubectl.limits import (
-    ARGV_WORDS_MAX,
-    LINE_CHARACTERS_MAX,
-)
 from simulation.lab import queries
 from simulation.shell import filters
+from simulation.shell.limits import LINE_CHARACTERS_MAX
 from simulation.shell.regex_matcher import Pattern
+from simulation.terminal.limits import ARGV_WORDS_MAX
 from tests.simulation.kubectl.terminals import a_lab
 
 WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}

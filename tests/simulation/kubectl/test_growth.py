@@ -14,10 +14,8 @@ from simulation.kube.limits import (
 )
 from simulation.kubectl.limits import (
     LINE_BYTES_MAX,
-    OUTPUT_BYTES_MAX,
     OUTPUT_LINES_MAX,
     SESSION_BYTES_MAX,
-    SESSIONS_KEPT_MAX,
     STORY_COMMAND_MAX,
 )
 from simulation.kubectl.printers import output
@@ -27,6 +25,7 @@ from simulation.lab import commands, queries
 from simulation.lab.lab import Applied, Lab, RefusedCommand
 from simulation.lab.limits import COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
 from simulation.terminal import terminal
+from simulation.terminal.limits import OUTPUT_BYTES_MAX, SESSIONS_KEPT_MAX
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from simulation.kubectl.errors import CommandError
 from simulation.shell import filters
+from simulation.shell.errors import CommandError
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 TEXT = "one\ntwo\nthree\nfour\nfive\nsix\nseven\n"

@@ -3,10 +3,10 @@
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.limits import SHELL_COMMANDS_MAX
 from simulation.kubectl.session import DONE
 from simulation.lab import commands
 from simulation.lab.lab import Lab
+from simulation.shell.limits import SHELL_COMMANDS_MAX
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 LOOP = "for i in 1 2 3; do kubectl create cm c$i --from-literal=n=$i; sleep 1; done; kubectl get cm -o name | grep -c /c"

@@ -5,9 +5,9 @@ from typing import Any
 
 import msgspec
 
+from simulation.formats.limits import MANIFEST_BYTES_MAX, MANIFEST_DEPTH_MAX
 from simulation.kernel.budget import charge
 from simulation.kube.api.schema.sizes import charge_for_size
-from simulation.kube.limits import MANIFEST_BYTES_MAX, MANIFEST_DEPTH_MAX
 
 INDEX = re.compile(r"[0-9]{1,9}")
 """A place in a list; none is longer than nine digits can say."""

@@ -14,9 +14,9 @@ from simulation.kubectl.cmd.create.generators import (
     name_from_args,
     new_manifest,
 )
-from simulation.kubectl.errors import CommandError
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
-from simulation.terminal.hosts.workstation import home_relative
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -29,11 +29,13 @@ from simulation.kubectl.cmd.create.services import (
 from simulation.kubectl.cmd.last_applied import get_by_name, with_last_applied
 from simulation.kubectl.cmd.util.manifests import admit_generated
 from simulation.kubectl.cmd.util.writes import dry_run_suffix, format_write_result, plan_write
-from simulation.kubectl.errors import NO_RESOURCES, CommandError, required_flags_error
+from simulation.kubectl.errors import NO_RESOURCES, required_flags_error
 from simulation.kubectl.kustomize.name_hash import content_hash
 from simulation.kubectl.printers.field_order import EMPTY_STRUCT_FIELDS
-from simulation.kubectl.printers.output import Output, format_json, format_kyaml, format_value
+from simulation.kubectl.printers.output import format_json, format_kyaml, format_value
 from simulation.kubectl.session import STDERR, STDOUT, Session
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

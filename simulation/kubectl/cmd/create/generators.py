@@ -10,9 +10,10 @@ from typing import Any
 
 from simulation.formats import quantities
 from simulation.formats.quantities import parse_quantity
-from simulation.kubectl.cli.integers import is_unsigned_int, parse_int
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.errors import CommandError, required_flags_error, usage_error
+from simulation.kubectl.errors import required_flags_error, usage_error
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import is_unsigned_int, parse_int
 
 Content = dict[str, Any]
 

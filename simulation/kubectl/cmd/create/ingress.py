@@ -8,7 +8,7 @@ from simulation.kubectl.cmd.create.generators import (
     new_manifest,
     parse_key_values,
 )
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 
 def build_ingress(call: Call) -> Content:

@@ -6,7 +6,7 @@ from typing import Any
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 WAYS = ("json", "merge", "strategic")
 

@@ -6,12 +6,13 @@ import msgspec
 
 from simulation.containers.images.profiles import parse_reference
 from simulation.kube.rules.names import generate_suffix
-from simulation.kubectl.cli.integers import DECIMAL, parse_int
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cmd.attach import check_run_interactive
 from simulation.kubectl.cmd.create.generators import Content, name_from_args, parse_key_values
-from simulation.kubectl.errors import CommandError, required_flags_error, usage_error
+from simulation.kubectl.errors import required_flags_error, usage_error
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import DECIMAL, parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -9,7 +9,8 @@ from typing import Any
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import resolve_resource
 from simulation.kubectl.cmd.create.generators import Content, name_from_args, new_manifest
-from simulation.kubectl.errors import CommandError, required_flags_error
+from simulation.kubectl.errors import required_flags_error
+from simulation.shell.errors import CommandError
 
 GROUP = "rbac.authorization.k8s.io"
 API_VERSION = f"{GROUP}/v1"

@@ -7,7 +7,6 @@ import msgspec
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.service import Service
-from simulation.kubectl.cli.integers import DECIMAL, UNSIGNED, is_unsigned_int, parse_int
 from simulation.kubectl.cli.parser import Call, parse_subtype
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cmd.create.generators import (
@@ -19,8 +18,10 @@ from simulation.kubectl.cmd.create.generators import (
 from simulation.kubectl.cmd.create.pods import labels_from_flag
 from simulation.kubectl.cmd.last_applied import get_by_name
 from simulation.kubectl.cmd.util.manifests import load_manifests
-from simulation.kubectl.errors import NO_RESOURCES, CommandError, required_flags_error, usage_error
+from simulation.kubectl.errors import NO_RESOURCES, required_flags_error, usage_error
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import DECIMAL, UNSIGNED, is_unsigned_int, parse_int
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from simulation.kubectl.cli.resources import Resource
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
 
 Json = dict[str, Any]
 

@@ -12,8 +12,8 @@ from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.cmd.explain.custom_resources import explain_custom_resource
 from simulation.kubectl.cmd.explain.descriptions import KIND_DESCRIPTIONS, field_description
 from simulation.kubectl.cmd.explain.schema import Field, load_schema, lookup_field
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

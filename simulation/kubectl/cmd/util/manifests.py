@@ -10,6 +10,7 @@ import msgspec
 
 from simulation.formats.json_stream import find_json_error, stream_to_yaml
 from simulation.formats.jsonpath import compact_json
+from simulation.formats.yaml_loader import LoadError, ManifestProblem
 from simulation.kernel.globs import fnmatchcase
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
@@ -20,8 +21,6 @@ from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, to_s
 from simulation.kube.api.serialization.loader import (
     NOT_AN_OBJECT_MESSAGE,
     Document,
-    LoadError,
-    ManifestProblem,
     load_documents,
     split_at_document,
 )
@@ -29,7 +28,7 @@ from simulation.kube.api.validation.objects import prune_unknown_fields, strict_
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import (
     RESOURCES,
     Resource,
@@ -39,11 +38,12 @@ from simulation.kubectl.cli.resources import (
 )
 from simulation.kubectl.cli.selectors import parse_label_selector
 from simulation.kubectl.client import fetch_targets
-from simulation.kubectl.errors import CommandError, NotSimulatedError, refusal_text
+from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.kustomize.build import build_kustomization
+from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import ResourceInfos
 from simulation.kubectl.session import STDERR, Session
-from simulation.terminal.hosts.workstation import home_relative
+from simulation.shell.errors import CommandError, NotSimulatedError, not_simulated_error
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

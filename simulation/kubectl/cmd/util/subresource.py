@@ -7,10 +7,11 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Patch, Refused
-from simulation.kubectl.cli.parser import Call, not_simulated_error
+from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource, Target
-from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.printers.output import ResourceInfos
+from simulation.shell.errors import CommandError, not_simulated_error
 
 OF_SCALES = KindInfo("Scale", "autoscaling", "v1", "scales", "scale", (), True, (), Unsimulated)
 """What messages call it: "scale.autoscaling/web"."""

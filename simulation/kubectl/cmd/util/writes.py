@@ -30,11 +30,12 @@ from simulation.kubectl.cmd.util.manifests import (
 )
 from simulation.kubectl.cmd.util.strategic_patch import create_two_way_patch
 from simulation.kubectl.cmd.util.subresource import get_subresource
-from simulation.kubectl.errors import CommandError, refusal_text
+from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.kustomize.objects import pod_specs
 from simulation.kubectl.printers.field_order import EMPTY_STRUCT_FIELDS, prints_typed_objects
 from simulation.kubectl.printers.output import format_objects, format_value
 from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -11,10 +11,9 @@ from simulation.kube.kubelet.logs import list_stored_logs
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec
 from simulation.kube.kubelet.state import RUNTIME
 from simulation.kube.kubelet.status.pod_status import container_id
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.machines.machine import Machine
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.programs.node.options import ParsedArgs, parse_args
 
 if TYPE_CHECKING:

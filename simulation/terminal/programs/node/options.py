@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.parser import not_simulated_error
+from simulation.shell.errors import not_simulated_error
 
 
 class ParsedArgs(Record):

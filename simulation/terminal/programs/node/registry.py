@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from simulation.kernel.units import GIB, Bytes
 from simulation.kube.kubelet.eviction import free_disk
-from simulation.kubectl.printers.output import Output
+from simulation.shell.output import Output
 from simulation.terminal.programs.node.crictl import crictl
 from simulation.terminal.programs.node.systemctl import ServiceHost, journalctl, service, systemctl
 

@@ -7,10 +7,9 @@ from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.faults import processes
 from simulation.kube.kubelet.pid_namespace import SYSTEM_PROCESSES
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
 from simulation.machines.machine import Machine
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.programs.node.journal import (
     JournalEntry,
     format_entries,

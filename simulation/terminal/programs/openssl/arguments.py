@@ -9,9 +9,8 @@ from simulation.formats.keys import PrivateKey
 from simulation.formats.x509 import Certificate
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 
 PEM = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\s]*)-----END \1-----")
 

@@ -8,9 +8,8 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message, phrase
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.programs.openssl.arguments import OpensslArgs
 from simulation.terminal.programs.openssl.inspection import verify
 from simulation.terminal.programs.openssl.private_keys import genrsa, rsa

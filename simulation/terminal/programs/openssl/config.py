@@ -6,8 +6,7 @@ from collections.abc import Iterable, Mapping
 from simulation.formats import x509
 from simulation.formats.x509 import Extension, Name
 from simulation.kernel.messages import phrase
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError, not_simulated_error
 
 LONG = {"commonName": "CN", "countryName": "C", "localityName": "L", "organizationName": "O",
         "organizationalUnitName": "OU", "stateOrProvinceName": "ST"}  # fmt: skip

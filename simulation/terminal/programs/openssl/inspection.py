@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from simulation.formats import keys, x509
 from simulation.formats.x509 import Certificate
-from simulation.kubectl.printers.output import Output
+from simulation.shell.output import Output
 from simulation.terminal.programs.openssl import text_format
 from simulation.terminal.programs.openssl.arguments import (
     OpensslArgs,

@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 from simulation.formats import keys
 from simulation.formats.keys import PrivateKey
 from simulation.kernel.messages import phrase
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import not_simulated_error
+from simulation.shell.output import Output
 from simulation.terminal.programs.openssl.arguments import (
     OpensslArgs,
     load_private_key,

@@ -5,9 +5,9 @@ from hashlib import md5, sha256
 from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import phrase
-from simulation.kubectl.cli.parser import not_simulated_error
-from simulation.kubectl.limits import RANDOM_BYTES_MAX
-from simulation.kubectl.printers.output import Output
+from simulation.shell.errors import not_simulated_error
+from simulation.shell.output import Output
+from simulation.terminal.limits import RANDOM_BYTES_MAX
 from simulation.terminal.programs.openssl.arguments import OpensslArgs, read_input, write_output
 
 if TYPE_CHECKING:

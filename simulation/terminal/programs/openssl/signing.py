@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 
 from simulation.formats import keys, x509
 from simulation.kernel.units import HOUR
-from simulation.kubectl.limits import DAYS_MAX
-from simulation.kubectl.printers.output import Output
+from simulation.shell.output import Output
+from simulation.terminal.limits import DAYS_MAX
 from simulation.terminal.programs.openssl import text_format
 from simulation.terminal.programs.openssl.arguments import (
     OpensslArgs,

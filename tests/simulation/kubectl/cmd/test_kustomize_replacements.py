@@ -2,8 +2,8 @@
 
 import pytest
 
-from simulation.kubectl.errors import CommandError
 from simulation.kubectl.kustomize.build import build_kustomization
+from simulation.shell.errors import CommandError
 
 OBJECTS = """
 {apiVersion: v1, kind: ConfigMap, metadata: {name: from}, data: {key: copied}}

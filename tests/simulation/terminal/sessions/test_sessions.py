@@ -3,9 +3,9 @@
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kubectl.limits import SESSIONS_MAX
 from simulation.lab import commands
 from simulation.lab.lab import Applied, Lab, RefusedCommand
+from simulation.terminal.limits import SESSIONS_MAX
 from tests.simulation.kubectl.lines_files import FILES
 from tests.simulation.kubectl.terminals import a_lab, typed
 

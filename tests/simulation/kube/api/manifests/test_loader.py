@@ -2,9 +2,17 @@
 
 import pytest
 
+from simulation.formats import yaml_loader
+from simulation.formats.limits import MANIFEST_NODES_MAX
+from simulation.formats.yaml_loader import (
+    LoadError,
+    ManifestProblem,
+    ValueBuilder,
+    compose_documents,
+)
 from simulation.kube.api.serialization import loader
-from simulation.kube.api.serialization.loader import LoadError, ManifestProblem, load_documents
-from simulation.kube.limits import MANIFEST_DOCUMENTS_MAX, MANIFEST_NODES_MAX
+from simulation.kube.api.serialization.loader import load_documents
+from simulation.kube.limits import MANIFEST_DOCUMENTS_MAX
 from tests.fuzz.lines import texts
 
 
@@ -64,13 +72,13 @@ def test_a_field_of_a_later_document_is_never_looked_for_in_the_first():
 
 def test_merge_keys_count_what_they_reach_even_if_it_is_empty():
     levels = [f"a{n}: &a{n} {{<<: [{','.join([f'*a{n - 1}'] * 10)}]}}" for n in range(1, 7)]
-    builder = loader._Builder("a.yaml")
+    builder = ValueBuilder("a.yaml")
     text = "\n".join(["a0: &a0 {}", *levels])
 
     assert refused(text).text == "the document contains excessive aliasing"
 
     with pytest.raises(LoadError):
-        builder.document(next(iter(loader._composed("a.yaml", text))))
+        builder.value(next(compose_documents("a.yaml", text)), "", 1)
     assert builder.count == MANIFEST_NODES_MAX + 1
 
 
@@ -110,7 +118,7 @@ def test_items_of_a_list_know_where_their_fields_stood():
 def test_a_large_file_is_read_as_a_small_one(monkeypatch: pytest.MonkeyPatch):
     slowly = [load_documents("a.yaml", text) for text in texts()]
 
-    monkeypatch.setattr(loader, "LARGE_TEXT", 0)
+    monkeypatch.setattr(yaml_loader, "LARGE_TEXT", 0)
 
     assert [load_documents("a.yaml", text) for text in texts()] == slowly
 
@@ -128,7 +136,7 @@ def test_a_large_file_is_read_as_a_small_one(monkeypatch: pytest.MonkeyPatch):
 def test_a_large_file_with_a_mistake_is_refused(
     wrong: str, said: str, monkeypatch: pytest.MonkeyPatch
 ):
-    monkeypatch.setattr(loader, "LARGE_TEXT", 0)
+    monkeypatch.setattr(yaml_loader, "LARGE_TEXT", 0)
 
     with pytest.raises(LoadError, match=said):
         load_documents("a.yaml", wrong)

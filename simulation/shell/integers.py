@@ -5,12 +5,12 @@ Python's int() is too permissive: it accepts any Unicode digits, and any number 
 
 import re
 
-from simulation.kubectl.errors import CommandError
+from simulation.shell.errors import CommandError
+from simulation.shell.limits import INT64_MAX
 
 DIGITS = re.compile(r"[0-9]{1,19}")
 """As many as 2⁶³-1 has."""
 INTEGER = re.compile(r"[+-]?[0-9]+")
-INT64_MAX = 2**63 - 1
 SIGNED, UNSIGNED, DECIMAL = "ParseInt", "ParseUint", "Atoi"
 """Who reads a number in Go, which its complaint names."""
 

@@ -1,0 +1,64 @@
+"""The interface between kubectl and the terminal that it runs in.
+
+`exec`, `cp` and `attach` run programs in containers and read the workstation's files. The terminal simulates
+both, and it implements these protocols.
+"""
+
+from collections.abc import Mapping
+from typing import Protocol, TypeVar
+
+from simulation.kube.objects.pod import Pod
+from simulation.kube.store.writes import Requester
+from simulation.kubectl.session import SessionsState
+from simulation.shell.coreutils.exec_context import ExecContext
+from simulation.shell.output import Output
+
+WorldT = TypeVar("WorldT", contravariant=True)
+
+
+class ContainerShell(Protocol):
+    """A running container that a command has entered."""
+
+    place: ExecContext
+
+    def exec(self, words: tuple[str, ...], may_write: bool) -> Output:
+        """Run a command. The output waits if the command writes and `may_write` is false."""
+
+    def put(self, path: str, text: str | None) -> str:
+        """Buffer a write or a removal. Return the shell's error message, or "" if it succeeded."""
+
+    def keep(self) -> None:
+        """Apply the buffered writes."""
+
+
+class LocalFiles(Protocol):
+    """The workstation's files."""
+
+    def texts(self) -> Mapping[str, str]:
+        """Return all files by their home-relative names."""
+
+    def place(self) -> ExecContext:
+        """Return the files and directories as programs see them."""
+
+
+class Terminal(Protocol[WorldT]):
+    """The terminal's state and programs. The world is a parameter, because keeping it would create a cycle."""
+
+    state: SessionsState
+
+    def forwarded(self) -> dict[tuple[int, int], str]:
+        """Return the pod behind each forwarded (local port, pod port)."""
+
+    def proxies(self) -> dict[int, Requester]:
+        """Return the user that `kubectl proxy` acts as on each local port."""
+
+    def workstation(self, world: WorldT) -> LocalFiles:
+        """Return the workstation's files, including those that came with the line."""
+
+    def enter_container(
+        self, world: WorldT, pod: Pod, name: str, mounted: Mapping[str, str]
+    ) -> ContainerShell:
+        """Enter a container. `mounted` holds its ServiceAccount's files."""
+
+    def run_network_program(self, world: WorldT, pod: Pod, words: tuple[str, ...]) -> Output:
+        """Run a network tool in a pod. Raise CommandError if the tool is unknown."""

@@ -1,0 +1,76 @@
+"""Limits for the terminal, its sessions and the programs that it runs."""
+
+WORK_EARNED_PER_MS = 200
+"""Work that a line earns back for each millisecond of lab time that it waits, so that `watch` and
+loops with `sleep` can run for hours."""
+
+COMMAND_WORK = 300
+"""The fixed cost of a kubectl, docker or curl command."""
+
+SESSIONS_MAX = 50
+"""Commands that can be running or waiting in a lab at the same time."""
+
+SESSIONS_KEPT_MAX = 100
+"""Commands whose output can still be read, including finished ones."""
+
+OUTPUT_BYTES_MAX = 400_000
+"""Size of one command's output as JSON. In a large lab, `get pods -A -o yaml` wouldn't fit in a 1
+MB frame."""
+
+ROW_CHARACTERS_MAX = 2_000
+"""Length of a table row, including labels. A longer row is truncated rather than dropped."""
+
+ARGV_WORDS_MAX = 200
+"""Words in a typed or pasted line."""
+
+PIPES_MAX = 8
+"""Filters after one command in a pipeline."""
+
+REQUESTS_MAX = 100
+"""Requests in one curl command. Each one is traced through the whole cluster."""
+
+REPEATS_MAX = 1_000
+"""Distinct requests whose repeats are counted at one instant. A paused lab can receive any number
+of them."""
+
+ANSWER_BYTES_MAX = 16 * 1024
+"""Log size of a pod that makes a one-off network call. Enough for 100 short responses."""
+
+SCRIPT_CHARACTERS_MAX = 64 * 1024
+"""Length of multi-line input, such as a command with an inline manifest."""
+
+SHELL_KEPT_CHARACTERS_MAX = 64 * 1024
+"""Total length of the variables, aliases and functions that carry over to the next line."""
+
+SHELL_ROUNDS_AT_ONCE_MAX = 50
+"""Loop iterations that finish instantly. A longer loop takes lab time."""
+
+ENTRYPOINT_ROUNDS_MAX = 1_000
+"""Iterations of a loop in a container's script that are simulated. The lab doesn't know what a
+longer loop does next."""
+
+PINGS_MAX = 20
+"""Packets that one `ping` sends. Each prints a line."""
+
+ENTRYPOINT_ROUNDS_SHOWN = 100
+"""The most recent iterations of an endless loop that appear in the container's log."""
+
+PYTHON_STEPS_MAX = 10_000
+"""Statements that `python -c` runs in a container, and numbers in one range."""
+
+PYTHON_VALUE_MAX = 10**15
+"""The largest number that `python -c` can compute with."""
+
+HOME_FILES_MAX = 100
+"""Files in the terminal's home directory. Enough for an exercise's manifests and some saved
+output."""
+
+HOME_BYTES_MAX = 1_000_000
+"""Total size of those files, which are saved in every checkpoint. Enough for one long output or 100
+manifests."""
+
+RANDOM_BYTES_MAX = 4_096
+"""Bytes that `openssl rand` prints. A key needs 32."""
+
+DAYS_MAX = 365_000
+"""The largest value for `openssl -days`. Dates end with the year 9999."""
