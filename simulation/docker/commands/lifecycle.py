@@ -61,7 +61,7 @@ def _refuse_shell(task: Task) -> None:
 def create(task: Task) -> Duration:
     """Make a container."""
     image = find_image(task.machine, task.call.args[0])
-    assert image is not None, f"{task.call.args[0]} was pulled and is not there"
+    assert image is not None, f"{task.call.args[0]} is missing after its pull"
     made = engine.create(task.room, task.machine, build_spec(task, image), image)
     task.invocation.container = made.id
     if task.call.verb == "create" or task.call.on("detach"):

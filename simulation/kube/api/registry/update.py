@@ -74,7 +74,7 @@ def update_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ..
         return outcome
     current, new = outcome
     if current is None or isinstance(new, Refused):
-        assert isinstance(new, Refused), f"{key_of(write.object)} is not there"
+        assert isinstance(new, Refused), f"{key_of(write.object)} is missing from the store"
         return new
     if new is current:
         return Committed(current.metadata.resource_version, current)
