@@ -5,9 +5,10 @@ import re
 import socket
 import struct
 import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
+
+from clusterlab import clock
 
 SIOCGIFADDR = 0x8915
 """Linux's question for the address of a network interface (netdevice(7))."""
@@ -26,11 +27,11 @@ class OwnNames(list[str]):
 
     def __init__(self) -> None:
         super().__init__(_own_names())
-        self.known_at = time.monotonic()
+        self.known_at = clock.monotonic()
 
     def __iter__(self) -> Iterator[str]:
-        if time.monotonic() - self.known_at > KNOWN_S:
-            self.known_at = time.monotonic()
+        if clock.monotonic() - self.known_at > KNOWN_S:
+            self.known_at = clock.monotonic()
             self[:] = _own_names()
         return super().__iter__()
 

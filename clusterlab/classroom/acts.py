@@ -4,11 +4,11 @@ Acts of the instructor run one after the other, each in a transaction that holds
 presses of one button, or one on the remote and one on the console, never mean two steps.
 """
 
-import time
 from typing import Any
 
 from django.db import transaction
 
+from clusterlab import clock
 from clusterlab.classroom import answering, asking, cueing, helping, learning, limits, rights
 from clusterlab.classroom.commands import Command, id_of
 from clusterlab.classroom.models import Classroom, Member
@@ -24,15 +24,15 @@ STEPS = cueing.ACTS.keys() | asking.ACTS.keys()
 
 def act(room_id: str, visitor: rights.Visitor, role: str, fields: dict[str, Any]) -> None:
     """Let an act take effect whole, or raise Refused; wait if it needs a moment that is being kept."""
-    ends = time.monotonic() + limits.PIN_WAIT_S
+    ends = clock.monotonic() + limits.PIN_WAIT_S
     while True:
         try:
             _act(room_id, visitor, role, fields)
             return
         except Refused as refused:
-            if refused.reason.key != "moment-unknown" or time.monotonic() > ends:
+            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
                 raise
-        time.sleep(limits.PIN_LOOK_S)
+        clock.sleep(limits.PIN_LOOK_S)
 
 
 def _act(room_id: str, visitor: rights.Visitor, role: str, fields: dict[str, Any]) -> None:

@@ -1,7 +1,6 @@
 """One socket: a screen of a class. What it may do is looked up each time it does something."""
 
 import logging
-import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 from urllib.parse import parse_qs
@@ -10,6 +9,7 @@ import redis
 from django.db import DatabaseError
 from django.http import parse_cookie
 
+from clusterlab import clock
 from clusterlab.classroom import acts, answering, limits, looking
 from clusterlab.classroom.rights import LEARNER, ROLES, Visitor
 from clusterlab.classroom.screens import Screens, screens_of
@@ -37,7 +37,7 @@ class ClassConsumer(InTurn):
         self.screens: Screens | None = None
         self.role, self.member = "", 0
         self.visitor = _visitor(scope)
-        self.heard_at, self.rows_at = time.monotonic(), 0.0
+        self.heard_at, self.rows_at = clock.monotonic(), 0.0
         self.bucket, self.refused = Bucket(self.heard_at), 0
         self.known_state: Fields | None = None
         self.known_you: Fields | None = None
@@ -77,7 +77,7 @@ class ClassConsumer(InTurn):
         """Deal with one message."""
         if self.screens is None or self.has_hung_up:
             return
-        self.heard_at = time.monotonic()
+        self.heard_at = clock.monotonic()
         if not self.bucket.take(self.heard_at):
             # Not answered: a flood gets no flood back.
             await self._count_refusal()

@@ -1,6 +1,5 @@
 """Pages of learners: a code, a name, in; and the way to a lab of their own."""
 
-import time
 import unicodedata
 from typing import Any
 
@@ -10,6 +9,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from clusterlab import clock
 from clusterlab.classroom import alone, codes, limits, pages, rights
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.classroom.opened import sheet_of
@@ -132,7 +132,7 @@ def own(request: HttpRequest, id: str) -> HttpResponse:
     room, member = _in(request, id, "own")
     if room.mode != Classroom.OWN or room.ended_at is not None:
         return redirect("class", id)
-    ends = time.monotonic() + limits.PIN_WAIT_S
+    ends = clock.monotonic() + limits.PIN_WAIT_S
     while True:
         try:
             with transaction.atomic():
@@ -140,7 +140,7 @@ def own(request: HttpRequest, id: str) -> HttpResponse:
         except Refused as refused:
             if refused.reason.key != "moment-unknown":
                 raise Http404 from None
-            if time.monotonic() > ends:
+            if clock.monotonic() > ends:
                 # Its host is busy. The class's page says that the lab is being opened, and asks again.
                 return redirect("class", id)
-        time.sleep(limits.PIN_LOOK_S)
+        clock.sleep(limits.PIN_LOOK_S)

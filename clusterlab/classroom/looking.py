@@ -1,12 +1,12 @@
 """What a process reads of a class for all its sockets at once, each time that something may have changed."""
 
-import time
 from typing import Any
 
 import msgspec
 from django.db.models import F
 from django.utils import timezone
 
+from clusterlab import clock
 from clusterlab.classroom import following, rights, state, wall
 from clusterlab.classroom.models import Classroom, Member, Vote
 from clusterlab.classroom.opened import sheet_of
@@ -87,4 +87,4 @@ def let_in(room_id: str, visitor: Visitor, role: str) -> int | None:
 
 def stamped(message: Fields) -> Fields:
     """Return a message with the time, by which a page corrects its clock."""
-    return {**message, "now": time.time()}
+    return {**message, "now": clock.time()}

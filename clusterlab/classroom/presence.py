@@ -1,7 +1,6 @@
 """Who is there: each process says which learners it has sockets of, and the latest say counts."""
 
-import time
-
+from clusterlab import clock
 from clusterlab.classroom import limits
 from clusterlab.runtime import keys
 
@@ -10,7 +9,7 @@ def say(room: str, members: set[int]) -> None:
     """Note that learners are there now."""
     if not members:
         return
-    now = time.time()
+    now = clock.time()
     pipe = keys.connection().pipeline(transaction=False)
     pipe.zadd(keys.class_present(room), {str(member): now for member in members})
     pipe.expire(keys.class_present(room), limits.PRESENCE_KEPT_S)
@@ -25,4 +24,4 @@ def heard(room: str) -> dict[int, float]:
 
 def is_here(at: float | None) -> bool:
     """Tell whether somebody who was last heard of then counts as there."""
-    return at is not None and time.time() - at < limits.PRESENT_S
+    return at is not None and clock.time() - at < limits.PRESENT_S

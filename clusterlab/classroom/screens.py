@@ -8,10 +8,10 @@ socket is told what it does not know yet.
 import asyncio
 import contextlib
 import logging
-import time
 from functools import partial
 from typing import Any, Protocol
 
+from clusterlab import clock
 from clusterlab.classroom import answering, limits, looking, presence
 from clusterlab.classroom.answering import OUTAGE
 from clusterlab.classroom.looking import Fields, Picture, stamped
@@ -55,7 +55,7 @@ class Screens:
         self.news = asyncio.Event()
         self.task: asyncio.Task[None] | None = None
         self.listened_at = self.said_at = 0.0
-        self.counted_at = time.monotonic()
+        self.counted_at = clock.monotonic()
         self.counting: asyncio.Task[None] | None = None
 
     async def join(self, socket: Screen) -> None:
@@ -82,11 +82,11 @@ class Screens:
         _classes().pop(self.id, None)
 
     async def _turn(self) -> None:
-        now = time.monotonic()
+        now = clock.monotonic()
         await self._say_who_is_here()
         has_wall = any(each.role == INSTRUCTOR for each in self.sockets)
-        if has_wall and time.monotonic() - self.listened_at > limits.LISTEN_PERIOD_S:
-            self.listened_at = time.monotonic()
+        if has_wall and clock.monotonic() - self.listened_at > limits.LISTEN_PERIOD_S:
+            self.listened_at = clock.monotonic()
             await in_thread(looking.listen)(self.id)
             await self._check_roles()
         picture = await in_thread(looking.look)(self.id, self._is_wall_due(now))
@@ -108,7 +108,7 @@ class Screens:
 
     async def _say_who_is_here(self) -> None:
         """Learners whose pages were heard of lately are there; a cut network closes no socket."""
-        now = time.monotonic()
+        now = clock.monotonic()
         if now - self.said_at < limits.PRESENT_PERIOD_S:
             return
         self.said_at = now

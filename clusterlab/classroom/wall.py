@@ -4,11 +4,11 @@ Who needs help comes first: raised hands by waiting time, then who cannot reach 
 been without progress for much longer than the others, then who has lost the connection. The page sorts; the reason is decided here.
 """
 
-import time
 from statistics import median
 from typing import Any
 
 import msgspec
+from django.utils import timezone
 
 from clusterlab.classroom import helped, limits, presence, stage
 from clusterlab.classroom.cues import Sheet
@@ -71,7 +71,7 @@ def listen(room: Classroom, sheet: Sheet, members: list[Member]) -> None:
 
 
 def _idle_s(run: Run) -> float:
-    return time.time() - run.changed_at.timestamp()
+    return float((timezone.now() - run.changed_at).total_seconds())
 
 
 def _row(room: Classroom, sheet: Sheet, member: Member, seen: Seen) -> Row:

@@ -9,7 +9,6 @@ import asyncio
 import contextlib
 import logging
 import secrets
-import time
 from collections import deque
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -20,6 +19,7 @@ from autobahn.exception import Disconnected
 from django.db import DatabaseError
 from django.utils import timezone
 
+from clusterlab import clock
 from clusterlab.labs import limits
 from clusterlab.labs.closing import (
     MOVED,
@@ -77,7 +77,7 @@ class LabConsumer(InTurn):
         """Set what `tell` and the hub read: the first words may be that there is no such lab."""
         self.joined = self.has_hung_up = False
         self.name = secrets.token_hex(6)
-        self.heard_at = self.told_at = time.monotonic()
+        self.heard_at = self.told_at = clock.monotonic()
         self.resumed_at = 0.0
         self.bucket, self.answers = Bucket(self.heard_at), Bucket(self.heard_at)
         """For what comes in, and for the refusals that answer it: a flood gets no flood back."""
@@ -130,7 +130,7 @@ class LabConsumer(InTurn):
         """Deal with one message."""
         if not self.joined:
             return
-        self.heard_at = time.monotonic()
+        self.heard_at = clock.monotonic()
         # What cannot be read costs as much as what can.
         has_token = self.bucket.take(self.heard_at)
         if not has_token and not self.answers.take(self.heard_at):
@@ -206,7 +206,7 @@ class LabConsumer(InTurn):
         """Say something, as it is; close if it has read too little of what was said before."""
         if self.has_hung_up:
             return
-        self.told_at = time.monotonic()
+        self.told_at = clock.monotonic()
         if self.epoch >= 0:
             size = len(send.raw)
             if self.owed_bytes and self.owed_bytes + size > limits.WINDOW_BYTES_MAX:
@@ -223,7 +223,7 @@ class LabConsumer(InTurn):
         """Say which frame was the last; who reads this acknowledges it."""
         if self.has_hung_up:
             return
-        self.told_at = time.monotonic()
+        self.told_at = clock.monotonic()
         await self.base_send(self._heartbeat())
 
     def _has_room(self, send: Send) -> bool:

@@ -9,7 +9,6 @@ one that comes back gets what it missed, and a new one rarely needs the host.
 import asyncio
 import contextlib
 import logging
-import time
 from collections import deque
 from collections.abc import Awaitable
 from typing import Any, Protocol
@@ -19,6 +18,7 @@ import redis
 from autobahn.exception import Disconnected
 from channels.layers import get_channel_layer
 
+from clusterlab import clock
 from clusterlab.labs import limits
 from clusterlab.labs.closing import CANNOT_BE_TOLD, MOVED, TOO_SILENT
 from clusterlab.labs.wire import Send, text_message
@@ -48,7 +48,7 @@ class Watched:
         self.snapshot: tuple[int, Send] | None = None
         """The number of the latest snapshot and the message with it."""
         self.asked_at = 0.0
-        self.heard_at = self.left_at = time.monotonic()
+        self.heard_at = self.left_at = clock.monotonic()
         self.merged: dict[int, Send | None] = {}
         """Merged deltas up to the latest frame, by where they begin."""
 
@@ -226,7 +226,7 @@ class Hub:
         watched = self.labs.get(lab)
         if watched is not None:
             watched.sockets.discard(socket)
-            watched.left_at = time.monotonic()
+            watched.left_at = clock.monotonic()
 
     async def keep_watched(self, lab: str) -> None:
         """Renew the mark that a lab is watched."""
@@ -235,7 +235,7 @@ class Hub:
     async def want_snapshot(self, lab: str) -> None:
         """Ask the host for everything, at most once a second for all sockets together."""
         watched = self.labs.get(lab)
-        now = time.monotonic()
+        now = clock.monotonic()
         if watched is None or now - watched.asked_at < SNAPSHOT_PERIOD:
             return
         watched.asked_at = now
@@ -267,7 +267,7 @@ class Hub:
         match message["t"]:
             case "gap":
                 if watched.take_gap(message):
-                    watched.heard_at = time.monotonic()
+                    watched.heard_at = clock.monotonic()
                     await self.want_snapshot(message["lab"])
             case "delta":
                 if watched.take_delta(message):
@@ -279,14 +279,14 @@ class Hub:
                 await self._send_to(watched, message, is_last=kind == "moved")
 
     async def _send_delta(self, watched: Watched, message: dict[str, Any]) -> None:
-        watched.heard_at = time.monotonic()
+        watched.heard_at = clock.monotonic()
         send = _sending(message)
         for each in tuple(watched.sockets):
             told = each.delta(message["epoch"], message["base"], message["seq"], send)
             await self._guarded(watched, each, told)
 
     async def _send_snapshot(self, watched: Watched) -> None:
-        watched.heard_at = time.monotonic()
+        watched.heard_at = clock.monotonic()
         for each in tuple(watched.sockets):
             await self._guarded(watched, each, each.snapshot(watched))
 
@@ -325,7 +325,7 @@ class Hub:
         watched_at = 0.0
         while True:
             await asyncio.sleep(limits.HEARTBEAT_S)
-            now = time.monotonic()
+            now = clock.monotonic()
             renew = now - watched_at >= limits.WATCH_S / 3
             if renew:
                 watched_at = now

@@ -1,7 +1,6 @@
 """A lab on the web: opening it, its page, starting it over, and a kind word when it is gone."""
 
 import secrets
-import time
 
 from django.conf import settings
 from django.db import transaction
@@ -11,6 +10,7 @@ from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import get_language, override
 from django.views.decorators.http import require_POST, require_safe
 
+from clusterlab import clock
 from clusterlab.labs import persons
 from clusterlab.labs.printed import printed
 from clusterlab.labs.visitors import why_not
@@ -69,7 +69,7 @@ def lab(request: HttpRequest, lab_id: str, **more: object) -> HttpResponse:
         "role": link.role,
         "lang": get_language(),
         "shares": shares,
-        "is_new": time.time() - link.lab.born_at < NEW_S,
+        "is_new": clock.time() - link.lab.born_at < NEW_S,
         "tab": secrets.token_hex(4),
     }
     return _unkept(render(request, "lab.html", context | more))

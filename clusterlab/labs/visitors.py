@@ -2,13 +2,13 @@
 
 import ipaddress
 import math
-import time
 from collections.abc import Callable
 from typing import TypeVar
 
 from django.conf import settings
 from django.http import HttpRequest
 
+from clusterlab import clock
 from clusterlab.runtime import keys, ownership
 
 Result = TypeVar("Result")
@@ -30,7 +30,7 @@ class TooManyAttempts(Exception):
 
 def may(request: HttpRequest, what: str, per_hour: int) -> bool:
     """Count an action; return whether the visitor's address is still within its hourly limit."""
-    return _add(keys.opened(address_of(request), int(time.time() // HOUR_S), what), 1) <= per_hour
+    return _add(keys.opened(address_of(request), int(clock.time() // HOUR_S), what), 1) <= per_hour
 
 
 def attempt(request: HttpRequest, what: str, per_hour: int, check: Callable[[], Result]) -> Result:
@@ -39,7 +39,7 @@ def attempt(request: HttpRequest, what: str, per_hour: int, check: Callable[[], 
     Past the limit, raise TooManyAttempts without calling `check`, so that neither the response nor its
     timing shows whether the guess was right. Successes are free because a whole class shares one address.
     """
-    hour, elapsed_s = divmod(int(time.time()), HOUR_S)
+    hour, elapsed_s = divmod(int(clock.time()), HOUR_S)
     key = keys.opened(address_of(request), hour, what)
     # Count first and refund afterward. Otherwise, parallel guesses would all see the same old count.
     count, has_failed = _add(key, 1), False

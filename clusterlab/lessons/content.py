@@ -6,7 +6,6 @@ there is kept for the teachers' page, and everything else goes on.
 
 import logging
 import re
-import time
 from collections.abc import Iterator
 from functools import lru_cache
 from math import inf
@@ -16,6 +15,7 @@ from threading import Lock
 import msgspec
 from django.conf import settings
 
+from clusterlab import clock
 from clusterlab.lessons import limits, reading
 from clusterlab.lessons.problems import Mistakes, Problem
 from clusterlab.lessons.reading import COURSE, FILE, LANGUAGES, NAME, SCHOOL, Lesson
@@ -73,11 +73,11 @@ def _look() -> Known:
     global _known
     # One reads and the others wait: it takes half a second, and a class comes home together.
     with _lock:
-        if time.monotonic() - _known.looked_at > LOOK_PERIOD_S:
+        if clock.monotonic() - _known.looked_at > LOOK_PERIOD_S:
             read = [_read_as_of(folder, _changed(folder)) for folder in folders()]
             found = {each.name: each for each in read if isinstance(each, Lesson)}
             wrong = _add_school(found, _known.lessons)
-            _known = Known(time.monotonic(), found, wrong)
+            _known = Known(clock.monotonic(), found, wrong)
         return _known
 
 

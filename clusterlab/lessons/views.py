@@ -1,6 +1,5 @@
 """The course on the web: home, a lesson, what its learner does, and who they are."""
 
-import time
 from typing import Any
 
 import msgspec
@@ -12,6 +11,7 @@ from django.utils.html import json_script
 from django.utils.translation import get_language
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from clusterlab import clock
 from clusterlab.labs import limits, persons
 from clusterlab.labs import views as labs
 from clusterlab.labs.models import OwnedLab, Person
@@ -185,7 +185,7 @@ def act(request: HttpRequest, name: str) -> HttpResponse:
 
 def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: progress.Act) -> Run:
     """Let an act take effect whole or not at all; wait if it needs a moment that is being kept."""
-    ends = time.monotonic() + PIN_WAIT_S
+    ends = clock.monotonic() + PIN_WAIT_S
     while True:
         try:
             with transaction.atomic():
@@ -201,9 +201,9 @@ def _take_effect(request: HttpRequest, run: Run, lesson: Lesson, asked: progress
                 run.save()
                 return run
         except Refused as refused:
-            if refused.reason.key != "moment-unknown" or time.monotonic() > ends:
+            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
                 raise
-        time.sleep(PIN_LOOK_S)
+        clock.sleep(PIN_LOOK_S)
 
 
 def _free(request: HttpRequest, run: Run) -> str:
@@ -213,15 +213,15 @@ def _free(request: HttpRequest, run: Run) -> str:
     if not may(request, "lesson", limits.LESSON_LABS_PER_HOUR):
         raise Refused("too-frequent")
     pin = stages.pin_now(run)
-    ends = time.monotonic() + PIN_WAIT_S
+    ends = clock.monotonic() + PIN_WAIT_S
     while True:
         try:
             link = stages.free(run, pin)
             return f"/lab/{link.lab_id}?k={link.secret}"
         except Refused as refused:
-            if refused.reason.key != "moment-unknown" or time.monotonic() > ends:
+            if refused.reason.key != "moment-unknown" or clock.monotonic() > ends:
                 raise
-        time.sleep(PIN_LOOK_S)
+        clock.sleep(PIN_LOOK_S)
 
 
 def _refused(reason: Reason, status: int) -> HttpResponse:

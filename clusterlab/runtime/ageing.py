@@ -7,9 +7,9 @@ it starts it again. One host does so at a time, for the others take its labs.
 """
 
 import os
-import time
 from pathlib import Path
 
+from clusterlab import clock
 from clusterlab.runtime import keys, limits
 
 
@@ -21,7 +21,7 @@ def memory(pid: int | str = "self") -> int:
 
 def is_too_heavy(begun_at: float) -> bool:
     """Tell whether a host that began at an instant of the monotonic clock should be replaced."""
-    is_old = time.monotonic() - begun_at > limits.HOST_LIVES_S
+    is_old = clock.monotonic() - begun_at > limits.HOST_LIVES_S
     return is_old and memory() > limits.HOST_BYTES_MAX
 
 

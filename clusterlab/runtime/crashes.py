@@ -8,11 +8,11 @@ never costs a command.
 
 import hashlib
 import logging
-import time
 from typing import Any
 
 import msgspec
 
+from clusterlab import clock
 from clusterlab.runtime import keys, limits, models, publishing
 from clusterlab.runtime.mailbox import refusal_of
 from simulation.kernel.reasons import Reason
@@ -103,10 +103,10 @@ class Bans:
         pipe = keys.connection().pipeline(transaction=True)
         members, left_s = pipe.smembers(keys.banned(lab)).ttl(keys.banned(lab)).execute()
         self._banned = {each.decode() for each in members}
-        self._until = time.monotonic() + left_s
+        self._until = clock.monotonic() + left_s
 
     def cover(self, id: str, body: dict[str, Any]) -> bool:
         """Return whether a message is banned, or asks for the output of a banned command."""
-        if not self._banned or time.monotonic() > self._until:
+        if not self._banned or clock.monotonic() > self._until:
             return False
         return not self._banned.isdisjoint((id, digest(body), str(body.get("session"))))

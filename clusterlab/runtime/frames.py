@@ -1,8 +1,8 @@
 """What the viewers of one lab are told: what changed since the last frame, or everything."""
 
-import time
 from typing import Any
 
+from clusterlab import clock
 from simulation.kernel.units import Instant
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
@@ -20,7 +20,7 @@ class Frames:
         self.epoch = epoch
         self.folder = FrameFolder(universe)
         self.number = 0
-        self.told_at, self.told = time.monotonic(), -1
+        self.told_at, self.told = clock.monotonic(), -1
         self.pace_row: Shown = {}
         self.watch_row: Shown | None = None
 
@@ -34,13 +34,13 @@ class Frames:
         """Return the frames of a turn: a delta if anything changed."""
         delta, messages = self.folder.delta()
         changed = pace != self.pace_row or watch != self.watch_row
-        clock = time.monotonic()
+        now_s = clock.monotonic()
         quiet = not (delta or messages or changed)
         # Pages run a playing lab's clock themselves, but only a frame moves a paused lab's clock.
-        can_wait = clock - self.told_at < TIME_TOLD_EVERY_S and not pace["paused"]
+        can_wait = now_s - self.told_at < TIME_TOLD_EVERY_S and not pace["paused"]
         if quiet and (can_wait or self.told == now):
             return []
-        self.told_at, self.told = clock, now
+        self.told_at, self.told = now_s, now
         base, self.number = self.number, self.number + 1
         frame = {
             "t": "delta",

@@ -23,6 +23,7 @@ import msgspec
 import redis
 from django.db import DatabaseError
 
+from clusterlab import clock
 from clusterlab.runtime import (
     archive,
     jobs,
@@ -81,11 +82,11 @@ class Host(Keeper):
                     self._turn()
                 except (redis.RedisError, OSError) as problem:
                     log.warning("Redis is unavailable, retrying: %s", problem)
-                    time.sleep(REDIS_RETRY_S)
+                    clock.sleep(REDIS_RETRY_S)
                 except Exception:
                     # Ending here would count as a crash of every lab that is hosted.
                     log.exception("Unexpected error in the host loop")
-                    time.sleep(REDIS_RETRY_S)
+                    clock.sleep(REDIS_RETRY_S)
         finally:
             self._drain()
             self.storage.stop()
@@ -94,15 +95,15 @@ class Host(Keeper):
             gc.enable()
 
     def _turn(self) -> None:
-        clock = time.monotonic()
+        begun = clock.monotonic()
         self.watchdog.allow(limits.LONG_TURN_CPU_S)
         self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
-        if clock >= self.next_look:
+        if begun >= self.next_look:
             # Set first: after a look that failed, labs are served before the next one.
-            self.next_look = clock + LOOK_PERIOD_S
+            self.next_look = begun + LOOK_PERIOD_S
             if not self._look():
-                self.next_look = clock
-        now = time.monotonic()
+                self.next_look = begun
+        now = clock.monotonic()
         due = [lab for lab in self.labs.values() if lab.due <= now]
         if due:
             self._serve(due)
@@ -111,7 +112,7 @@ class Host(Keeper):
         elif not due and not self.labs and not self.is_tidy:
             self._tidy_up()
         self._end_work()
-        self.turn_s += (time.monotonic() - clock - self.turn_s) / TURNS_AVERAGED
+        self.turn_s += (clock.monotonic() - begun - self.turn_s) / TURNS_AVERAGED
         self._sleep()
 
     def _tidy_up(self) -> None:
@@ -127,7 +128,7 @@ class Host(Keeper):
 
     def _sleep(self) -> None:
         wake = min([self.next_look, *(lab.due for lab in self.labs.values())])
-        left = wake - time.monotonic()
+        left = wake - clock.monotonic()
         if self.suspended:
             # No time to sleep, but a click in another lab shouldn't wait for that lab's next frame.
             if keys.connection().delete(keys.wake_ups(self.name)):
@@ -140,11 +141,11 @@ class Host(Keeper):
         if woken is None:
             return
         if woken[0].decode() == keys.ANY_HOST:
-            self.next_look = time.monotonic()
+            self.next_look = clock.monotonic()
         self._wake_labs()
 
     def _wake_labs(self) -> None:
-        now = time.monotonic()
+        now = clock.monotonic()
         for lab in self._with_messages():
             self.labs[lab].due = now
 
@@ -182,18 +183,18 @@ class Host(Keeper):
     def _resume(self) -> None:
         """Resume suspended jobs round-robin while the turn has time left, and always at least one."""
         waiting = jobs.waiting_for_room(self.suspended.values())
-        resumed, ends = [], time.monotonic() + self.slices_left_s
+        resumed, ends = [], clock.monotonic() + self.slices_left_s
         for job in [job for job in self.suspended.values() if job not in waiting]:
             resumed.append(job.lab)
             try:
                 self._run(job)
             except OUTAGE as problem:
                 log.warning("Could not take over lab %s: %s", job.lab, problem)
-            if time.monotonic() >= ends:
+            if clock.monotonic() >= ends:
                 break
-        clock = time.monotonic()
-        if clock >= self.say_busy_at:
-            self.say_busy_at = clock + limits.BUSY_EVERY_S
+        now_s = clock.monotonic()
+        if now_s >= self.say_busy_at:
+            self.say_busy_at = now_s + limits.BUSY_EVERY_S
             self.out += (publishing.encoded(lab, {"t": "busy"}) for lab in self.suspended)
         self._finish(resumed)
 
@@ -222,8 +223,8 @@ class Host(Keeper):
             for trouble in troubles:
                 self._stop(*trouble)
         served = [self.labs[lab] for lab in labs if lab in self.labs]
-        clock = time.monotonic()
-        reporting.keep([each.reporter for each in served if each.has_to_report(clock)])
+        now_s = clock.monotonic()
+        reporting.keep([each.reporter for each in served if each.has_to_report(now_s)])
         self._store(served)
 
     def _journal(self, rows: list[archive.Row]) -> dict[str, int] | None:
@@ -248,7 +249,7 @@ class Host(Keeper):
 
     def _replay(self, hosted: Hosted) -> None:
         """Restore a lab from its journal, under the same lease and epoch. It stays stale if that fails."""
-        hosted.due = time.monotonic() + STORE_RETRY_S
+        hosted.due = clock.monotonic() + STORE_RETRY_S
         mine = LabRow.objects.filter(id=hosted.id, epoch=hosted.epoch)
         try:
             row = self.storage.do(mine.first)
@@ -264,7 +265,7 @@ class Host(Keeper):
             self._trouble(hosted.id, hosted.epoch, problem)
             return
         hosted.become(restored, row.head)
-        hosted.due = time.monotonic()
+        hosted.due = clock.monotonic()
 
     def _serve_one(
         self, hosted: Hosted, rows: list[archive.Row], numbers: dict[str, int] | None
@@ -298,7 +299,7 @@ class Host(Keeper):
         out += [(lab, told) for told in hosted.deal_with(messages)]
         hosted.advance()
         hosted.type_lines()
-        if hosted.watching.has_news and time.monotonic() >= hosted.store_at:
+        if hosted.watching.has_news and clock.monotonic() >= hosted.store_at:
             self._by_itself(hosted, partial(keeping.keep_watch, self.storage))
             if lab not in self.labs:
                 return out
@@ -306,8 +307,8 @@ class Host(Keeper):
         if hosted.snapshot_asked:
             hosted.snapshot_asked = False
             out.append((lab, hosted.snapshot()))
-        clock = time.monotonic()
-        hosted.due = clock + hosted.period(clock)
+        now_s = clock.monotonic()
+        hosted.due = now_s + hosted.period(now_s)
         return out
 
     def _take_effect(self, hosted: Hosted, row: archive.Row, number: int) -> dict[str, Any]:
@@ -332,10 +333,10 @@ class Host(Keeper):
         """
         if not self.storage.answers:
             return
-        begun = clock = time.monotonic()
+        begun = now_s = clock.monotonic()
         for hosted in sorted(due, key=lambda hosted: hosted.reached_at):
-            if hosted.id in self.labs and not hosted.is_stale and hosted.has_to_store(clock):
+            if hosted.id in self.labs and not hosted.is_stale and hosted.has_to_store(now_s):
                 self._by_itself(hosted, partial(keeping.store, self.storage))
-                clock = time.monotonic()
-                if clock - begun > limits.STORE_S:
+                now_s = clock.monotonic()
+                if now_s - begun > limits.STORE_S:
                     return

@@ -1,7 +1,6 @@
 """One lab in the hands of a host: its messages, its viewers, and what is to be stored of it."""
 
 import logging
-import time
 from typing import Any, NamedTuple
 
 import msgspec
@@ -9,6 +8,7 @@ import redis
 from kombu.exceptions import OperationalError
 from msgspec.structs import replace
 
+from clusterlab import clock
 from clusterlab.runtime import actors, crashes, jobs, limits, lookback, pacer
 from clusterlab.runtime.archive import Restored, Row
 from clusterlab.runtime.frames import Frames
@@ -145,10 +145,10 @@ class Hosted(Played):
                 held[message.id, message.socket] = message
                 askers.setdefault(message.socket, []).append(message.id)
         self.held = list(held.values())
-        clock = time.monotonic()
-        if not is_away or clock < self.say_held_at:
+        now_s = clock.monotonic()
+        if not is_away or now_s < self.say_held_at:
             return []
-        self.say_held_at = clock + HELD_TOLD_EVERY_S
+        self.say_held_at = now_s + HELD_TOLD_EVERY_S
         reason = {"key": "database-away", "params": {}}
         return [
             {"t": "held", "ids": sorted(set(ids)), "socket": socket, "reason": reason}
@@ -164,7 +164,7 @@ class Hosted(Played):
         outcome = self.universe.submit(commands.parse(row.command), row.id, row.actor)
         jobs.work_on(None)
         self.replay_s += jobs.cpu_time() - begun
-        self.pace.seen_at = time.monotonic()
+        self.pace.seen_at = clock.monotonic()
         self.pace.current = 1.0
         self.reporter.acted(row.command, isinstance(outcome, RefusedCommand))
         if isinstance(outcome, RefusedCommand):
@@ -207,7 +207,7 @@ class Hosted(Played):
 
         One is answered in any turn, so that each gets its turn.
         """
-        ends = time.monotonic() + limits.QUERY_MS_PER_TURN / 1000
+        ends = clock.monotonic() + limits.QUERY_MS_PER_TURN / 1000
         told: list[dict[str, Any]] = []
         is_spent = False
         slow, self.slow_answer = self.slow_answer, None
@@ -221,7 +221,7 @@ class Hosted(Played):
             elif message.kind == "query":
                 answer = self.answer(message)
                 told.append({**answer, "socket": message.socket})
-                is_spent = time.monotonic() >= ends
+                is_spent = clock.monotonic() >= ends
                 if is_spent and answer["t"] != "looking":
                     self.slow_answer = SlowAnswer(message, answer, {message.socket})
             elif message.kind == "pace":
@@ -268,42 +268,42 @@ class Hosted(Played):
 
     # --- time
 
-    def period(self, clock: float) -> float:
+    def period(self, now_s: float) -> float:
         """Return how long the next turn can wait."""
         is_stepping = self.pace.stepping and not self.pace.frozen
         if is_stepping or self.behind or self.messages or self.slow_answer:
             return 0.0
-        return WATCHED_PERIOD_S if self.is_watched(clock) else UNWATCHED_PERIOD_S
+        return WATCHED_PERIOD_S if self.is_watched(now_s) else UNWATCHED_PERIOD_S
 
-    def is_watched(self, clock: float) -> bool:
+    def is_watched(self, now_s: float) -> bool:
         """Return whether there are viewers, or were a moment ago."""
-        return clock < self.watched_until
+        return now_s < self.watched_until
 
-    def see_viewers(self, clock: float) -> None:
+    def see_viewers(self, now_s: float) -> None:
         """Note that this lab has viewers now."""
-        if not self.is_watched(clock):
-            self.due = clock
-        self.watched_until, self.idle_at = clock + limits.IDLE_S / 2, clock + limits.IDLE_S
+        if not self.is_watched(now_s):
+            self.due = now_s
+        self.watched_until, self.idle_at = now_s + limits.IDLE_S / 2, now_s + limits.IDLE_S
 
-    def is_idle(self, clock: float) -> bool:
+    def is_idle(self, now_s: float) -> bool:
         """Return whether there were no viewers for a while."""
-        return clock > self.idle_at
+        return now_s > self.idle_at
 
-    def has_to_report(self, clock: float) -> bool:
+    def has_to_report(self, now_s: float) -> bool:
         """Tell whether somebody who looks at many labs has to hear of a change in this one."""
-        if not self.reporter.is_due(clock):
+        if not self.reporter.is_due(now_s):
             return False
         routes = self.universe.world.traffic.state.routes.values()
         failing = sum(sum(route.rates.failed.values()) for route in routes) // 1000
-        return self.reporter.has_news(clock, failing, dict(self.watching.watch.now))
+        return self.reporter.has_news(now_s, failing, dict(self.watching.watch.now))
 
     # --- what can wait
 
-    def has_to_store(self, clock: float) -> bool:
+    def has_to_store(self, now_s: float) -> bool:
         """Tell whether anything of this lab is to be stored now."""
-        if clock < self.store_at:
+        if now_s < self.store_at:
             return False
-        return self.pace_changed or self.is_checkpoint_due() or clock >= self.reached_at
+        return self.pace_changed or self.is_checkpoint_due() or now_s >= self.reached_at
 
     def is_checkpoint_due(self) -> bool:
         """Tell whether replaying would cost more than is worth waiting for, and than a checkpoint does."""
@@ -319,9 +319,9 @@ class Hosted(Played):
 
     def wait_with_storing(self, seconds: float) -> None:
         """The world is away: try again later to store this lab, or to let it go."""
-        clock = time.monotonic()
-        self.store_at = clock + seconds
-        self.idle_at = max(self.idle_at, clock + seconds)
+        now_s = clock.monotonic()
+        self.store_at = now_s + seconds
+        self.idle_at = max(self.idle_at, now_s + seconds)
 
     # --- frames
 

@@ -5,11 +5,11 @@ slice is over, the next report switches back to the caller. A suspended job has 
 middle of a change, so nothing else may touch that lab until the job ends.
 """
 
-import time
 from collections.abc import Callable, Iterable
 
 from greenlet import GreenletExit, getcurrent, greenlet
 
+from clusterlab import clock
 from clusterlab.runtime import limits
 from clusterlab.runtime.crashes import Suspect
 from simulation.kernel import budget
@@ -20,7 +20,7 @@ class Job(greenlet):
 
     def __init__(self, work: Callable[[], None]) -> None:
         super().__init__()
-        self.started_at = time.monotonic()
+        self.started_at = clock.monotonic()
         self._work = [work]
         self._slice_end = self._cpu_s = self._resumed_cpu_s = 0.0
         self._is_canceled = False
@@ -33,9 +33,9 @@ class Job(greenlet):
 
     def resume(self, until: float) -> bool:
         """Run until the work ends or the monotonic clock passes `until`. Return whether it ended."""
-        self._slice_end, self._resumed_cpu_s = until, time.thread_time()
+        self._slice_end, self._resumed_cpu_s = until, clock.thread_time()
         self.switch()
-        self._cpu_s += time.thread_time() - self._resumed_cpu_s
+        self._cpu_s += clock.thread_time() - self._resumed_cpu_s
         return bool(self.dead)
 
     def cancel(self) -> None:
@@ -46,7 +46,7 @@ class Job(greenlet):
     @property
     def cpu_s(self) -> float:
         """CPU time that this job has used, not counting what ran between its slices."""
-        running_s = time.thread_time() - self._resumed_cpu_s if getcurrent() is self else 0.0
+        running_s = clock.thread_time() - self._resumed_cpu_s if getcurrent() is self else 0.0
         return self._cpu_s + running_s
 
     def work_on(self, suspect: Suspect | None) -> None:
@@ -56,7 +56,7 @@ class Job(greenlet):
         if self._is_canceled:
             # Cleanup code may charge work too, and nobody would resume it.
             raise GreenletExit
-        if time.monotonic() >= self._slice_end:
+        if clock.monotonic() >= self._slice_end:
             assert self.parent is not None
             self.parent.switch()
 
@@ -64,7 +64,7 @@ class Job(greenlet):
 def cpu_time() -> float:
     """Return a CPU clock in seconds that stops while the calling job is suspended."""
     job = getcurrent()
-    return job.cpu_s if isinstance(job, Job) else time.thread_time()
+    return job.cpu_s if isinstance(job, Job) else clock.thread_time()
 
 
 def work_on(suspect: Suspect | None) -> None:

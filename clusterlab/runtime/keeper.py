@@ -6,13 +6,13 @@ outage of Redis or of the database none.
 
 import contextlib
 import logging
-import time
 from collections.abc import Callable
 from functools import partial
 
 import redis
 from django.db import DatabaseError
 
+from clusterlab import clock
 from clusterlab.runtime import (
     ageing,
     archive,
@@ -85,7 +85,7 @@ class Keeper:
         self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
         self.stopping = False
         self.announcer = ownership.Announcer(name)
-        self.renewed_at = time.monotonic()
+        self.renewed_at = clock.monotonic()
         self.is_late = False
         """Leases ran out during this turn: labs may be another's, and no blame is to be put on one."""
         self.working_on = ""
@@ -95,7 +95,7 @@ class Keeper:
         self.watchdog = Watchdog()
         self.storage = Storage()
         self.is_tidy = False
-        self.begun_at = time.monotonic()
+        self.begun_at = clock.monotonic()
         self.is_going = False
         """It takes no labs any more, and hands over what it has."""
         self.say_away_at = 0.0
@@ -112,13 +112,13 @@ class Keeper:
             self.is_going = ageing.may_go(self.name)
             if self.is_going:
                 return self._hand_over()
-        begun = time.monotonic()
+        begun = clock.monotonic()
         orphans = ownership.orphans()
         for number, lab in enumerate(orphans):
             if not self.storage.answers:
                 self._say_away(orphans[number:])
                 return True
-            if number and time.monotonic() - begun > limits.TAKE_S:
+            if number and clock.monotonic() - begun > limits.TAKE_S:
                 return False
             try:
                 self._take(lab)
@@ -138,16 +138,16 @@ class Keeper:
 
     def _say_away(self, labs: list[str]) -> None:
         """Tell who waits for a lab that it cannot be had without the database."""
-        clock = time.monotonic()
-        if self.storage.is_away and clock >= self.say_away_at:
-            self.say_away_at = clock + SAY_AWAY_EVERY_S
+        now_s = clock.monotonic()
+        if self.storage.is_away and now_s >= self.say_away_at:
+            self.say_away_at = now_s + SAY_AWAY_EVERY_S
             publishing.publish([publishing.trouble(lab, "database-away") for lab in labs])
 
     def _renew(self) -> None:
-        clock = time.monotonic()
+        now_s = clock.monotonic()
         quick, slow = self._leased()
         ownership.renew(quick, self.name, int(self.turn_s * 1000), slow)
-        self.renewed_at = clock
+        self.renewed_at = now_s
 
     def _beat(self) -> None:
         """Keep the leases of what is hosted, and of what is just being taken.
@@ -155,12 +155,12 @@ class Keeper:
         A pulse that was interrupted is taken up again for slow labs alone: of the others it has to be
         looked first which are still its own.
         """
-        clock = time.monotonic()
-        is_late = (clock - self.renewed_at) * 1000 > limits.LEASE_MS
+        now_s = clock.monotonic()
+        is_late = (now_s - self.renewed_at) * 1000 > limits.LEASE_MS
         quick, slow = self._leased()
         ownership.renew([] if is_late else quick, self.name, int(self.turn_s * 1000), slow)
         if not is_late:
-            self.renewed_at = clock
+            self.renewed_at = now_s
 
     def _leased(self) -> tuple[list[str], list[str]]:
         """Return the labs that this host has leases of, the slow ones by themselves."""
@@ -185,7 +185,7 @@ class Keeper:
         A host that stood still for longer than its leases hold says nothing until it has looked which
         labs are still its own: what it works on now is not what it stood still with.
         """
-        waited = time.monotonic() - self.renewed_at
+        waited = clock.monotonic() - self.renewed_at
         self.is_late = self.is_late or waited * 1000 > limits.LEASE_MS
         self.announcer.say("" if self.is_late else crashes.announcement(lab, suspect))
         self.working_on, self.is_restoring = lab, is_replaying
@@ -198,11 +198,11 @@ class Keeper:
         if job.hosted is not None:
             self.labs[job.lab], job.hosted = job.hosted, None
         self._begin_work(job.lab, job.is_restore, job.suspect)
-        begun = time.monotonic()
+        begun = clock.monotonic()
         if not job.resume(begun + min(limits.JOB_SLICE_S, self.slices_left_s)):
             self.suspended[job.lab] = job
             job.hosted = self.labs.pop(job.lab, None)
-            self.slices_left_s -= time.monotonic() - begun
+            self.slices_left_s -= clock.monotonic() - begun
             if job.is_endless():
                 self._give_up(job)
 
@@ -239,15 +239,15 @@ class Keeper:
         lost = {lab: epochs[lab] for lab in names if holders[lab] is None}
         mine = self._take_back(lost) if lost else set()
         mine |= {lab for lab in names if holders[lab] == self.name.encode()}
-        clock = time.monotonic()
+        now_s = clock.monotonic()
         for lab, is_watched, audience in zip(names, answers[1::3], answers[2::3], strict=True):
             if lab not in mine:
                 self._drop(lab)
             elif hosted := self.labs.get(lab):
                 hosted.reporter.audience = audience.decode() if audience else ""
                 if is_watched:
-                    hosted.see_viewers(clock)
-                elif hosted.is_idle(clock):
+                    hosted.see_viewers(now_s)
+                elif hosted.is_idle(now_s):
                     self._by_itself(hosted, self._retire)
 
     def _take_back(self, lost: dict[str, int]) -> set[str]:
@@ -308,10 +308,10 @@ class Keeper:
         if not self.labs or ownership.hosts() <= {self.name}:
             self.stopping = True
             return True
-        begun = time.monotonic()
+        begun = clock.monotonic()
         for hosted in list(self.labs.values()):
             self._by_itself(hosted, self._let_go)
-            if time.monotonic() - begun > limits.TAKE_S:
+            if clock.monotonic() - begun > limits.TAKE_S:
                 break
         return False
 

@@ -1,8 +1,8 @@
 """What a host stores of a lab beside its journal: how far it came, its pace, and checkpoints."""
 
-import time
 from functools import partial
 
+from clusterlab import clock
 from clusterlab.runtime import archive, limits, pacer
 from clusterlab.runtime.hosted import REACHED_EVERY_S, Hosted
 from clusterlab.runtime.models import Lab
@@ -13,13 +13,13 @@ def store(storage: Storage, hosted: Hosted) -> None:
     """Store what is due of a lab."""
     if hosted.pace_changed:
         remember_pace(storage, hosted)
-    clock = time.monotonic()
+    now_s = clock.monotonic()
     if hosted.is_checkpoint_due():
         checkpoint(storage, hosted)
-        hosted.reached_at = clock + REACHED_EVERY_S
-    elif clock >= hosted.reached_at:
+        hosted.reached_at = now_s + REACHED_EVERY_S
+    elif now_s >= hosted.reached_at:
         storage.do(partial(archive.reach, hosted.id, hosted.epoch, hosted.universe.now))
-        hosted.reached_at = clock + REACHED_EVERY_S
+        hosted.reached_at = now_s + REACHED_EVERY_S
 
 
 def checkpoint(storage: Storage, hosted: Hosted) -> None:
@@ -27,12 +27,12 @@ def checkpoint(storage: Storage, hosted: Hosted) -> None:
     universe = hosted.universe
     if universe.now == hosted.checkpointed_at:
         return
-    begun = time.process_time()
+    begun = clock.process_time()
     content = universe.freeze()
     what = hosted.id, hosted.epoch, hosted.seq, universe.now, content
     patience = limits.PATIENCE_S + len(content) / limits.STORED_BYTES_PER_S
     storage.do(partial(archive.keep, *what), patience)
-    hosted.checkpointed(time.process_time() - begun)
+    hosted.checkpointed(clock.process_time() - begun)
 
 
 def remember_pace(storage: Storage, hosted: Hosted) -> None:

@@ -12,7 +12,6 @@ dragging along the timeline asks for neighbours.
 """
 
 import secrets
-import time
 from collections import OrderedDict
 from collections.abc import Iterator
 from functools import lru_cache
@@ -24,6 +23,7 @@ import msgspec
 from celery import shared_task
 from django.db import close_old_connections
 
+from clusterlab import clock
 from clusterlab.runtime import archive, keys, limits, models, publishing
 from clusterlab.runtime.forking import keeper_of
 from clusterlab.runtime.jobs import Job
@@ -86,7 +86,7 @@ that and is seen, or after that and starts a task of its own."""
 def ask(lab: str, at: Instant, id: str, socket: str) -> None:
     """Have a moment worked out; the answer comes by itself. It replaces the socket's last wish."""
     client, token = keys.connection(), secrets.token_hex(8)
-    wish = msgspec.msgpack.encode(Wish(at, id, time.time() + limits.LOOK_EXPIRES_S))
+    wish = msgspec.msgpack.encode(Wish(at, id, clock.time() + limits.LOOK_EXPIRES_S))
     answer = client.eval(
         _WISH, 2, keys.looking(lab), keys.looker(lab), socket, wish, str(limits.LOOKERS_MAX),
         str(limits.LOOK_EXPIRES_S), token, str(limits.LOOK_FORGOTTEN_S),
@@ -116,7 +116,7 @@ def _wishes(lab: str) -> Iterator[tuple[str, bytes, Wish]]:
         for socket, raw in client.hgetall(keys.looking(lab)).items()
     ]
     for socket, raw, wish in sorted(found, key=lambda each: each[2].until):
-        if wish.until < time.time():
+        if wish.until < clock.time():
             client.eval(_GRANT, 1, keys.looking(lab), socket, raw)
         else:
             yield socket, raw, wish
@@ -131,7 +131,7 @@ def look_back(lab: str, token: str) -> None:
         # It was given up, and another task does this now.
         return
     try:
-        _work(lab, time.monotonic() + limits.LOOK_BUDGET_S)
+        _work(lab, clock.monotonic() + limits.LOOK_BUDGET_S)
         names = keys.looking(lab), keys.looker(lab)
         if client.eval(_GO_ON, 2, *names, token, str(limits.LOOK_FORGOTTEN_S)):
             _enqueue(lab, token)
@@ -161,7 +161,7 @@ def _work(lab: str, deadline: float) -> None:
             for socket, raw, each in same
             if client.eval(_GRANT, 1, keys.looking(lab), socket, raw)
         ])  # fmt: skip
-        if time.monotonic() > deadline:
+        if clock.monotonic() > deadline:
             return
 
 
@@ -187,7 +187,7 @@ def _moment_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] 
     """Like `moment`, but one costly line can't keep other labs waiting long past the deadline."""
     replays, result = _suspended.replays, list[dict[str, Any] | None]()
     for other, (ran_at, _) in list(replays.items()):
-        if time.monotonic() - ran_at > limits.LOOK_FORGOTTEN_S:
+        if clock.monotonic() - ran_at > limits.LOOK_FORGOTTEN_S:
             replays.pop(other)[1].job.cancel()
     if lab in replays:
         _, replay = replays.pop(lab)
@@ -195,7 +195,7 @@ def _moment_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] 
         replay = _Replay(at, Job(lambda: result.append(moment(lab, at, deadline))), result)
     has_room = len(replays) < limits.LOOKS_SUSPENDED_MAX
     if not replay.job.resume(deadline + limits.LOOK_OVERTIME_S if has_room else inf):
-        replays[lab] = time.monotonic(), replay
+        replays[lab] = clock.monotonic(), replay
         return None
     return replay.result[0] if replay.at == at else None
 
@@ -219,7 +219,7 @@ def moment(lab: str, at: Instant, deadline: float = inf) -> dict[str, Any] | Non
             return None
         archive.resubmit(universe, entry)
         seq = entry.seq
-        if time.monotonic() > deadline:
+        if clock.monotonic() > deadline:
             _stop(lab, universe, seq)
             return None
     if not _advance(lab, universe, at, seq, at, deadline):
@@ -336,7 +336,7 @@ def _advance(
     while universe.now < until:
         step = min((universe.now // STEP + 1) * STEP, until)
         while not universe.advance(step, CHUNK_EVENTS).done:
-            if time.monotonic() > deadline:
+            if clock.monotonic() > deadline:
                 _stop(lab, universe, seq)
                 return False
         if universe.now % STEP == 0 and universe.now >= near:

@@ -1,10 +1,10 @@
 """Messages from sockets to labs: commands, questions, pace. Posting one wakes the right host."""
 
-import time
 from typing import Any
 
 import msgspec
 
+from clusterlab import clock
 from clusterlab.runtime import keys, limits
 from simulation.kernel.reasons import Reason
 
@@ -83,7 +83,7 @@ def watch(lab: str, seconds: int) -> None:
 
 def want(pipe: Any, lab: str) -> None:
     """Add a lab to those that should run, as a part of a pipeline."""
-    pipe.zadd(keys.WANTED, {lab: time.time()})
+    pipe.zadd(keys.WANTED, {lab: clock.time()})
     pipe.zremrangebyrank(keys.WANTED, 0, -limits.WANTED_MAX - 1)
     pipe.expire(keys.WANTED, limits.ACTIVE_S)
 

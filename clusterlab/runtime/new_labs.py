@@ -11,11 +11,11 @@ for the copy, though not for ever.
 """
 
 import hashlib
-import time
 from typing import NamedTuple
 
 import msgspec
 
+from clusterlab import clock
 from clusterlab.runtime import copies, keys, limits
 from simulation.kernel import budget
 from simulation.lab.genesis import ENGINE, STATE, Genesis
@@ -57,15 +57,15 @@ def name_of(genesis: Genesis) -> str:
 
 def _shared(name: str) -> bytes | None:
     """Return the copy that all hosts share, None if it is this one's turn to make it."""
-    client, ends = keys.connection(), time.monotonic() + limits.CREATING_S
-    while time.monotonic() < ends:
+    client, ends = keys.connection(), clock.monotonic() + limits.CREATING_S
+    while clock.monotonic() < ends:
         copy: bytes | None = client.get(keys.new_lab(name))
         if copy is not None:
             _remember(name, copy)
             return copy
         if client.set(keys.creating(name), b"1", nx=True, px=int(limits.CREATING_S * 1000)):
             return None
-        time.sleep(POLL_S)
+        clock.sleep(POLL_S)
     return None
 
 

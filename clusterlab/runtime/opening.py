@@ -1,9 +1,8 @@
 """Opening a lab: its row, its links, and a host that is woken for it."""
 
-import time
-
 from django.db import transaction
 
+from clusterlab import clock
 from clusterlab.runtime import keys, limits, mailbox, ownership, pacer, publishing
 from clusterlab.runtime.models import Lab, Link, new_lab_id
 from simulation.kernel.reasons import Refused
@@ -66,7 +65,7 @@ def _new_lab(scenario: str, content: str, seed: int, id: str = "") -> Lab:
         seed=seed,
         scenario=scenario,
         content=content,
-        born_at=int(time.time()),
+        born_at=int(clock.time()),
         engine=ENGINE,
         state=STATE,
     )
@@ -98,7 +97,7 @@ def restart(lab: str) -> None:
     pipe.incr(keys.restarts(lab))
     if pipe.execute()[1] > limits.RESTARTS_PER_HOUR:
         raise Refused("too-frequent")
-    Lab.objects.filter(id=lab).exclude(trouble="").update(trouble="", falls=[time.time()])
+    Lab.objects.filter(id=lab).exclude(trouble="").update(trouble="", falls=[clock.time()])
     mailbox.watch(lab, 30)
     mailbox.wake("")
     publishing.publish([publishing.trouble(lab, "")])

@@ -2,13 +2,13 @@
 
 import contextlib
 import logging
-import time
 from collections.abc import Sequence
 from typing import Any
 
 import redis
 from django.db import transaction
 
+from clusterlab import clock
 from clusterlab.runtime import crashes, keys, limits, models, publishing
 from clusterlab.runtime.watchdog_process import ENDED, PENDING
 from simulation.kernel.reasons import Reason
@@ -61,10 +61,10 @@ def _move_epoch(lab: str, host: str) -> models.Lab | None:
     if worked_on and verdict == PENDING:
         # The host is alive and may be stuck in this lab. Taking the lab now could stop this host too.
         return None
-    falls = [at for at in found.falls if at > time.time() - limits.CRASHES_WITHIN_S]
+    falls = [at for at in found.falls if at > clock.time() - limits.CRASHES_WITHIN_S]
     if worked_on:
         log.warning("Host %s crashed while it was working on lab %s", found.host, lab)
-        falls.append(time.time())
+        falls.append(clock.time())
     is_quarantined = len(falls) >= limits.CRASHES_MAX
     # A quarantine moves the epoch too, which fences a host that was only slow.
     change = {"trouble": "quarantined", "host": ""} if is_quarantined else {"host": host}
@@ -158,7 +158,7 @@ def renew(labs: list[str], host: str, turn_ms: int = 0, slow: Sequence[str] = ()
 
     slow: labs that keep it busy for longer.
     """
-    now = time.time()
+    now = clock.time()
     pipe: Any = keys.connection().pipeline(transaction=False)
     pipe.zadd(keys.HOSTS, {host: now})
     pipe.zremrangebyscore(keys.HOSTS, 0, now - limits.HOST_FORGOTTEN_S)
@@ -173,7 +173,7 @@ def renew(labs: list[str], host: str, turn_ms: int = 0, slow: Sequence[str] = ()
 
 def hosts() -> set[str]:
     """Return the hosts that renewed their entry lately."""
-    since = time.time() - limits.BEAT_MAX_S
+    since = clock.time() - limits.BEAT_MAX_S
     return {host.decode() for host in keys.connection().zrangebyscore(keys.HOSTS, since, "+inf")}
 
 
@@ -228,7 +228,7 @@ def let_go(lab: str, host: str, epoch: int) -> None:
 def orphans() -> list[str]:
     """Return labs that should run and have no host, those with viewers first."""
     client = keys.connection()
-    client.zremrangebyscore(keys.WANTED, 0, time.time() - limits.ACTIVE_S)
+    client.zremrangebyscore(keys.WANTED, 0, clock.time() - limits.ACTIVE_S)
     wanted = [lab.decode() for lab in client.zrange(keys.WANTED, 0, -1)]
     if not wanted:
         return []

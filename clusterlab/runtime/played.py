@@ -1,9 +1,9 @@
 """How the time of one lab passes: as its pace says, a share of it in each turn of its host."""
 
-import time
 from collections import deque
 from typing import Any, NamedTuple
 
+from clusterlab import clock
 from clusterlab.runtime import crashes, jobs, limits, pacer
 from clusterlab.runtime.archive import Restored
 from clusterlab.runtime.mailbox import Message, refusal
@@ -31,7 +31,7 @@ class Played:
         self.paces: deque[str] = deque(maxlen=limits.PACES_KNOWN)
         """Wishes about the pace that were fulfilled lately."""
         self.watching = Watching(row, self.universe)
-        self.last = time.monotonic()
+        self.last = clock.monotonic()
         self.owed = 0.0
         """Milliseconds of lab time that the pace promised and the budget has not yet played."""
         self.speed = 0.0
@@ -39,20 +39,20 @@ class Played:
 
     def advance(self) -> None:
         """Let as much lab time pass as the pace says."""
-        clock = time.monotonic()
-        elapsed = min(clock - self.last, limits.LONGEST_STEP_S)
-        self.last = clock
+        now_s = clock.monotonic()
+        elapsed = min(now_s - self.last, limits.LONGEST_STEP_S)
+        self.last = now_s
         universe = self.universe
         if self.pace.stepping and not self.pace.frozen:
             self._step()
             return
-        self.speed = pacer.speed_now(self.pace, universe.now, universe.anticipate(), clock)
+        self.speed = pacer.speed_now(self.pace, universe.now, universe.anticipate(), now_s)
         self.owed += elapsed * 1000 * self.speed
         target = universe.now + int(self.owed)
         hurries = self.pace.mode == "auto" and self.speed > 1.5
         progress = self._slice(target, "notable" if hurries else "")
         if progress.notable:
-            self.pace.seen_at, self.pace.current = clock, 1.0
+            self.pace.seen_at, self.pace.current = now_s, 1.0
         self.owed = 0.0 if progress.notable else self.owed - int(self.owed)
         self.behind = not progress.done and not progress.notable
 
@@ -62,7 +62,7 @@ class Played:
         The share is of events and of time. The latter is looked at every few events, and how a lab
         is cut into slices never changes what happens in it.
         """
-        ends, begun = time.monotonic() + limits.SLICE_MS / 1000, jobs.cpu_time()
+        ends, begun = clock.monotonic() + limits.SLICE_MS / 1000, jobs.cpu_time()
         events, notable = 0, False
         while True:
             step = min(limits.SLICE_STEP_EVENTS, limits.SLICE_EVENTS_MAX - events)
@@ -73,7 +73,7 @@ class Played:
             if has_to_pause:
                 pacer.pause(self.pace)
             notable = notable or has_to_pause or bool(progress.notable)
-            is_spent = events >= limits.SLICE_EVENTS_MAX or time.monotonic() >= ends
+            is_spent = events >= limits.SLICE_EVENTS_MAX or clock.monotonic() >= ends
             if progress.done or has_to_pause or is_spent or (stop_at and notable):
                 jobs.work_on(None)
                 self.replay_s += jobs.cpu_time() - begun

@@ -8,7 +8,6 @@ whether it takes writes again.
 
 import contextlib
 import logging
-import time
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, TypeVar
@@ -22,6 +21,7 @@ from django.db import (
 )
 from django.utils import timezone
 
+from clusterlab import clock
 from clusterlab.runtime import limits
 from clusterlab.runtime.models import Installation
 
@@ -93,7 +93,7 @@ class Storage:
         self._settle()
         if self._under_way is not None:
             return False
-        if self._failed and time.monotonic() >= self._ask_at:
+        if self._failed and clock.monotonic() >= self._ask_at:
             self._begin(probe)
         return not self._failed
 
@@ -105,19 +105,19 @@ class Storage:
         """
         self._settle()
         since = self._silent_since
-        return bool(since) and time.monotonic() - since >= limits.AWAY_S
+        return bool(since) and clock.monotonic() - since >= limits.AWAY_S
 
     def _begin(self, act: Callable[[], Any]) -> None:
         assert self._thread is not None
-        self._silent_since = self._silent_since or time.monotonic()
+        self._silent_since = self._silent_since or clock.monotonic()
         self._under_way = self._thread.submit(self._timed, act)
 
     def _timed(self, act: Callable[[], T]) -> T:
-        begun = time.monotonic()
+        begun = clock.monotonic()
         try:
             return _done(act)
         finally:
-            self._took_s = time.monotonic() - begun
+            self._took_s = clock.monotonic() - begun
 
     def _settle(self) -> None:
         """Learn from an act that has ended how the database is."""
@@ -132,7 +132,7 @@ class Storage:
             )
         elif self._failed and not has_failed:
             log.warning("The database is available again")
-        self._failed, self._ask_at = has_failed, time.monotonic() + limits.PROBE_S
+        self._failed, self._ask_at = has_failed, clock.monotonic() + limits.PROBE_S
         if not has_failed:
             self._silent_since = 0.0
         # One that is always slow is waited for, or no command would ever be written in time.
