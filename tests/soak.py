@@ -17,7 +17,7 @@ from collections import defaultdict
 from pathlib import Path
 
 from tests import bootstrap
-from tests.clusterlab.harm import DAYS, database
+from tests.clusterlab.faults import DAYS, database
 from tests.clusterlab.running import PATIENCE_S, House, Viewer
 
 # Sockets break all the time here, and say so at length.

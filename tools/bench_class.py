@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from tests.clusterlab.crowd import (
+from tests.clusterlab.class_clients import (
     SHEET,
     ClassScreen,
     Instructor,

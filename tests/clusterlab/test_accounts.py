@@ -14,9 +14,9 @@ from django.test import Client
 
 from clusterlab.asgi import application
 from clusterlab.classroom import setup
-from tests.clusterlab.composed import Composed
+from tests.clusterlab.classroom import a_browser, an_instructor
+from tests.clusterlab.compose_file import Composed
 from tests.clusterlab.running import PATIENCE_S
-from tests.clusterlab.teaching import a_browser, an_instructor
 
 pytestmark = pytest.mark.django_db(transaction=True)
 NEW = "quite another one"

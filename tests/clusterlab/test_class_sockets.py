@@ -12,8 +12,8 @@ from clusterlab.asgi import application
 from clusterlab.classroom import limits
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.labs.models import Person
+from tests.clusterlab.classroom import DEMO, Hall, an_instructor, heard
 from tests.clusterlab.sockets import Socket
-from tests.clusterlab.teaching import DEMO, Hall, an_instructor, heard
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

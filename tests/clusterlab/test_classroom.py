@@ -17,8 +17,8 @@ from clusterlab.lessons.models import Run
 from clusterlab.lessons.texts import plain
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Lab
+from tests.clusterlab.classroom import Hall, an_instructor
 from tests.clusterlab.running import ROOT
-from tests.clusterlab.teaching import Hall, an_instructor
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

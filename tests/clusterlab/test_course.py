@@ -10,7 +10,7 @@ from clusterlab.lessons.content import lessons
 from clusterlab.lessons.models import Run
 from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
-from tests.clusterlab.learning import Learner
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

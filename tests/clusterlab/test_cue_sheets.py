@@ -7,7 +7,7 @@ from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.opened import sheet_of
 from simulation.scenarios.script import ScriptError
-from tests.clusterlab.teaching import an_instructor
+from tests.clusterlab.classroom import an_instructor
 
 CUES = "cue 0\nnote hi\n"
 CAPITALIZED = f"# Title: Mine\n# Minutes: 20\n# Lesson: a-node-dies\n# Scenario: servers\n{CUES}"

@@ -16,8 +16,8 @@ from clusterlab.lessons.models import Run
 from clusterlab.runtime import copies, new_labs, sizes
 from clusterlab.runtime.limits import COPY_FILE_BYTES_MIN
 from simulation.scenarios import catalogue
-from tests.clusterlab.learning import Learner
-from tests.clusterlab.teaching import Hall
+from tests.clusterlab.classroom import Hall
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"

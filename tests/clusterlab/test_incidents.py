@@ -10,7 +10,7 @@ from clusterlab.lessons import incidents
 from clusterlab.lessons.problems import Mistakes
 from clusterlab.lessons.prove import prove_incident
 from clusterlab.lessons.texts import plain, texts_of
-from tests.clusterlab.learning import Learner
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -6,14 +6,14 @@ import pytest
 
 from clusterlab.lessons import content
 from clusterlab.lessons.problems import Mistakes
-from tests.clusterlab import spoiling
-from tests.clusterlab.spoiling import MODEL
+from tests.clusterlab import lesson_copies
+from tests.clusterlab.lesson_copies import MODEL
 
 
 @pytest.fixture
 def copied(tmp_path: Path) -> Path:
     """A lesson of its own, to be spoiled."""
-    return spoiling.copied(tmp_path)
+    return lesson_copies.copied(tmp_path)
 
 
 def spoil(path: Path, old: str, new: str) -> int:

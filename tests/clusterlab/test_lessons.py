@@ -6,7 +6,7 @@ import pytest
 
 from clusterlab.lessons import content, playing
 from clusterlab.lessons.prove import prove
-from tests.clusterlab.spoiling import copied
+from tests.clusterlab.lesson_copies import copied
 
 LESSONS = list(content.folders())
 

@@ -12,7 +12,7 @@ from http.cookiejar import CookieJar
 
 import pytest
 
-from tests.clusterlab.harm import database, full, locked, restarted
+from tests.clusterlab.faults import database, full, locked, restarted
 from tests.clusterlab.running import House, Viewer
 
 OFF = {"do": "power-off", "node": "worker-3", "id": "off"}

@@ -16,8 +16,7 @@ import pytest
 
 from clusterlab.runtime import keys
 from clusterlab.runtime.supervisor import die_with_parent
-from tests.clusterlab.composed import Composed
-from tests.clusterlab.crowd import (
+from tests.clusterlab.class_clients import (
     SHEET,
     TASK,
     ClassScreen,
@@ -26,10 +25,11 @@ from tests.clusterlab.crowd import (
     Learner,
     on_their_own,
 )
-from tests.clusterlab.documented import commands
-from tests.clusterlab.harm import until_it_takes_labs, wait_until
+from tests.clusterlab.compose_file import Composed
+from tests.clusterlab.faults import until_it_takes_labs, wait_until
 from tests.clusterlab.postgres import a_database
 from tests.clusterlab.running import PATIENCE_S, QUIET, ROOT, House, Viewer
+from tests.clusterlab.update_guide import commands
 from tools.machine import postgres
 
 BINARIES = postgres()
@@ -46,9 +46,9 @@ def database_url() -> Iterator[str]:
 @pytest.mark.parametrize(
     "tests",
     [
-        ["test_runtime.py", "test_failures.py", "test_updates.py"],
-        ["test_house.py::test_a_lab_survives_the_death_of_every_process"],
-        ["test_persons.py", "test_course.py"],
+        ["test_runtime.py", "test_host_failures.py", "test_release_upgrades.py"],
+        ["test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"],
+        ["test_learner_identity.py", "test_course.py"],
     ],
     ids=["journals and hosts", "the death of every process", "learners"],
 )

@@ -18,7 +18,7 @@ from django.test import override_settings
 from clusterlab.runtime import state_folder, supervisor
 from clusterlab.runtime.management.commands.up import _why_not
 from clusterlab.runtime.web import direct_url, public_url
-from tests.clusterlab.harm import wait_until
+from tests.clusterlab.faults import wait_until
 from tests.clusterlab.running import PATIENCE_S, ROOT, free_port
 
 

@@ -14,7 +14,7 @@ from clusterlab.runtime.host import Host
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
 from clusterlab.runtime.opening import open_lab
-from tests.clusterlab.harm import until_it_takes_labs, wait_until
+from tests.clusterlab.faults import until_it_takes_labs, wait_until
 from tests.clusterlab.runaway import LINE
 from tests.clusterlab.running import PATIENCE_S, ROOT, House
 

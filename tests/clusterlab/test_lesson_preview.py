@@ -9,7 +9,7 @@ import pytest
 from clusterlab.lessons import content
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
-from tests.clusterlab.learning import Learner
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

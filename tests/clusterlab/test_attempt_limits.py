@@ -17,7 +17,7 @@ from clusterlab.labs import limits as lab_limits
 from clusterlab.labs import persons, visitors
 from clusterlab.labs.models import Person
 from clusterlab.runtime import keys
-from tests.clusterlab.teaching import DEMO, a_browser, an_instructor
+from tests.clusterlab.classroom import DEMO, a_browser, an_instructor
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long enough one"

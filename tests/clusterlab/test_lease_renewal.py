@@ -10,7 +10,7 @@ from clusterlab.runtime import archive, keys, limits, ownership
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.opening import open_lab
-from tests.clusterlab.harm import wait_until
+from tests.clusterlab.faults import wait_until
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -19,8 +19,8 @@ from clusterlab.classroom.rights import RIGHTS, ROLES, Visitor
 from clusterlab.labs.closing import NOT_HERE
 from clusterlab.labs.models import Person
 from simulation.kernel.reasons import Refused
+from tests.clusterlab.classroom import DEMO, a_browser, an_instructor, heard
 from tests.clusterlab.sockets import Socket
-from tests.clusterlab.teaching import DEMO, a_browser, an_instructor, heard
 
 pytestmark = pytest.mark.django_db(transaction=True)
 LEARNERS = {"vote", "hand", "class", "own"}

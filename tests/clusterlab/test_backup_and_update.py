@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from clusterlab.runtime.supervisor import die_with_parent
-from tests.clusterlab.documented import commands
 from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer
+from tests.clusterlab.update_guide import commands
 
 PARTS = ("manage.py", "clusterlab", "simulation", "lessons", "static", "templates", "locale")
 AS_ANYBODY = ("-c", "user.name=a", "-c", "user.email=a@example.org")

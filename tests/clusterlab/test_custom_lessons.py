@@ -16,7 +16,7 @@ from clusterlab.classroom.opened import sheet_of
 from clusterlab.lessons import content, limits
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
-from tests.clusterlab.learning import Learner
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

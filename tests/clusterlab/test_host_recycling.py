@@ -7,7 +7,7 @@ import pytest
 from clusterlab.runtime import ageing, keys, limits, ownership
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.opening import open_lab
-from tests.clusterlab.harm import until_it_takes_labs, wait_until
+from tests.clusterlab.faults import until_it_takes_labs, wait_until
 from tests.clusterlab.running import PATIENCE_S, House
 
 HEAVY = {"HOST_BYTES_MAX": 1, "HOST_LIVES_S": 0}

@@ -16,8 +16,8 @@ from clusterlab.classroom.answering import Answer
 from clusterlab.classroom.models import Classroom, Question, Vote
 from clusterlab.classroom.rights import Visitor
 from simulation.kernel.reasons import Refused
+from tests.clusterlab.classroom import DEMO, a_browser, an_instructor, heard
 from tests.clusterlab.sockets import Socket
-from tests.clusterlab.teaching import DEMO, a_browser, an_instructor, heard
 
 pytestmark = pytest.mark.django_db(transaction=True)
 ids = itertools.count()

@@ -10,7 +10,7 @@ from typing import Any
 
 from clusterlab.runtime import keys, publishing
 from tests import bootstrap
-from tests.clusterlab.harm import until_it_takes_labs
+from tests.clusterlab.faults import until_it_takes_labs
 from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer
 
 DIGESTS = """

@@ -3,7 +3,7 @@
 import asyncio
 from pathlib import Path
 
-from tests.clusterlab.crowd import SHEET, TASK, Instructor, back_after_kills, on_their_own
+from tests.clusterlab.class_clients import SHEET, TASK, Instructor, back_after_kills, on_their_own
 from tests.clusterlab.running import Site
 
 LEARNERS = 4

@@ -13,7 +13,7 @@ from clusterlab.lessons.content import lessons
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.texts import plain
 from clusterlab.runtime.models import Lab, Link
-from tests.clusterlab.learning import Learner
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

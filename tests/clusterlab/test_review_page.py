@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from clusterlab.lessons.models import Run
-from tests.clusterlab.learning import Learner
+from tests.clusterlab.learner import Learner
 
 pytestmark = pytest.mark.django_db(transaction=True)
 DONE = {"step": "", "phase": "", "done_at": datetime(2026, 3, 1, tzinfo=UTC)}

@@ -17,7 +17,7 @@ from django.conf import settings
 from clusterlab.runtime import lookback, tasks
 from clusterlab.runtime.management.commands import up
 from clusterlab.runtime.web import daphne
-from tests.clusterlab.composed import Composed
+from tests.clusterlab.compose_file import Composed
 from tests.clusterlab.running import ROOT
 
 STEPS = [
