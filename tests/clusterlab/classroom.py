@@ -6,6 +6,7 @@ from typing import Any
 from django.contrib.auth import get_user_model
 from django.test import Client
 
+from clusterlab import clock
 from clusterlab.classroom import acts, looking, opening, ready
 from clusterlab.classroom.models import Classroom
 from clusterlab.classroom.rights import INSTRUCTOR, LEARNER, Visitor
@@ -106,8 +107,10 @@ class Hall:
 
     def serve(self, seconds: float = 0.0) -> None:
         """Let the host of the shared lab have a turn."""
-        self.hosted.last -= seconds
-        self.host._serve([self.hosted])
+        hosted = self.hosted
+        if seconds:
+            clock.sleep(seconds)
+        self.host._serve([hosted])
 
     def wait(self) -> dict[str, Any]:
         """Watch until the cue needs somebody; return the instructor's state."""

@@ -1,36 +1,72 @@
-"""A whole ClusterLab of processes for the tests that need one."""
+"""Fixtures for the server tests: a fake clock and an empty Redis for all, real processes for a few."""
 
-import os
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
+from django.db.models.signals import post_migrate
 
+import clusterlab.clock
+from clusterlab.classroom import limits as class_limits
 from clusterlab.runtime import keys, limits
-from tests.clusterlab.running import House
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import House, house_for_tests
+
+MINUTE_S = 60
 
 
 @pytest.fixture(autouse=True)
-def by_hand(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Hosts in a test's own process move by hand: on a slow machine no lease runs out meanwhile, a
-    look ends when all was looked at, and labs of other tests are wanted by nobody."""
-    monkeypatch.setattr(limits, "LEASE_MS", 60_000)
-    monkeypatch.setattr(limits, "TAKE_S", 60.0)
-    # Nor is a job suspended just because the machine is busy.
-    monkeypatch.setattr(limits, "JOB_SLICE_S", 60.0)
-    monkeypatch.setattr(limits, "JOB_SLICES_PER_TURN_S", 60.0)
-    monkeypatch.setattr(limits, "LOOK_OVERTIME_S", 60.0)
-    keys.connection().delete(keys.WANTED)
+def clock(monkeypatch: pytest.MonkeyPatch) -> FakeClock:
+    """The clock of all server code that runs in the test's own process."""
+    fake = FakeClock()
+    for name in clusterlab.clock.__all__:
+        monkeypatch.setattr(clusterlab.clock, name, getattr(fake, name))
+    # Redis expires keys in real time too, so the keys that tests rely on have to outlast any test.
+    monkeypatch.setattr(limits, "LEASE_MS", 20 * MINUTE_S * 1000)
+    monkeypatch.setattr(limits, "SLOW_LEASE_MS", 50 * MINUTE_S * 1000)
+    for name in ("SERVING_S", "GOING_S", "HOST_FORGOTTEN_S", "LOOK_FORGOTTEN_S", "CREATING_S"):
+        monkeypatch.setattr(limits, name, 20 * MINUTE_S)
+    monkeypatch.setattr(class_limits, "LISTEN_S", 20 * MINUTE_S)
+    return fake
+
+
+@pytest.fixture(autouse=True)
+def empty_redis(request: pytest.FixtureRequest) -> None:
+    """Remove what earlier tests left in Redis, unless running processes still use it."""
+    if "shared_house" not in request.fixturenames:
+        keys.connection().flushdb()
+
+
+@pytest.fixture(autouse=True)
+def cheap_passwords(settings) -> None:
+    """The real hasher takes a second of CPU for each password."""
+    settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
+
+
+@pytest.fixture(autouse=True)
+def no_permissions(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Django would recreate its permission rows after each test, and ClusterLab doesn't use them."""
+    monkeypatch.setattr(post_migrate, "receivers", [])
+
+
+@pytest.fixture(scope="module")
+def shared_house(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
+    """A database and a web server for a whole file.
+
+    Its workers would take the labs of in-process tests, so such a file must not have any.
+    """
+    keys.connection().flushdb()
+    with house_for_tests(tmp_path_factory.mktemp("house")) as house:
+        house.migrate()
+        house.start_web()
+        yield house
 
 
 @pytest.fixture
-def house(tmp_path: Path) -> Iterator[House]:
-    """A running house with one host worker and a web server."""
-    running = House(tmp_path, os.environ["REDIS_URL"])
-    try:
-        running.migrate()
-        running.start_worker()
-        running.start_web()
-        yield running
-    finally:
-        running.end()
+def house(shared_house: House) -> Iterator[House]:
+    """The shared house with one worker. Tests may kill its processes and start others."""
+    keys.connection().delete(keys.WANTED)
+    if not shared_house.workers:
+        shared_house.start_worker()
+    yield shared_house
+    shared_house.close_viewers()
+    shared_house.kill_workers(keep=1)

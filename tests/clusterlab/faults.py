@@ -6,20 +6,12 @@ import signal
 import sqlite3
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 from clusterlab.runtime import keys
 from tests import bootstrap
-from tests.clusterlab.running import PATIENCE_S, House
-
-
-def wait_until(what: Callable[[], bool], seconds: float = PATIENCE_S) -> None:
-    """Wait until something is so."""
-    deadline = time.monotonic() + seconds
-    while not what():
-        assert time.monotonic() < deadline, "it never was so"
-        time.sleep(0.1)
+from tests.clusterlab.running import PATIENCE_S, House, wait_until
 
 
 def until_it_takes_labs(worker: subprocess.Popen[bytes]) -> None:

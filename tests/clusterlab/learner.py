@@ -6,6 +6,7 @@ from typing import Any
 
 from django.test import Client
 
+from clusterlab import clock
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.mailbox import Message, post
 
@@ -66,8 +67,10 @@ class Learner:
     def serve(self, seconds: float = 0.0) -> None:
         """Let the lab's host have a turn."""
         if self.state["lab"]:
-            self.hosted.last -= seconds
-            self.host._serve([self.hosted])
+            hosted = self.hosted
+            if seconds:
+                clock.sleep(seconds)
+            self.host._serve([hosted])
 
     def wait(self) -> None:
         """Watch until the lab stands still."""

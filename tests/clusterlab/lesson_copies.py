@@ -22,3 +22,11 @@ def copied(to: Path) -> Path:
         assert found == 1, file
         (folder / file).write_text(text, encoding="utf-8")
     return folder
+
+
+def edit(path: Path, old: str, new: str) -> int:
+    """Replace a text that occurs exactly once, and return its line number."""
+    text = path.read_text(encoding="utf-8")
+    assert text.count(old) == 1, f"{old!r} occurs {text.count(old)} times"
+    path.write_text(text.replace(old, new), encoding="utf-8")
+    return text[: text.index(old)].count("\n") + 1

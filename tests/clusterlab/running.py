@@ -29,6 +29,8 @@ ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_S = 300.0
 """What has not come by then does not come, however busy the machine is. How soon it should come is measured
 by `make bench`, on a machine that does nothing else."""
+TEST_SETTINGS = {"DJANGO_SETTINGS_MODULE": "tests.clusterlab.settings"}
+"""For the environment of a `House` or `Site` that has to work however busy the machine is."""
 QUIET = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 
 
@@ -44,6 +46,14 @@ def free_port() -> int:
             probe.bind(("127.0.0.1", port))
             return port
     raise AssertionError("no port is free")
+
+
+def wait_until(what: Callable[[], Any], seconds: float = PATIENCE_S) -> None:
+    """Wait for another process or thread to make a condition true."""
+    deadline = time.monotonic() + seconds
+    while not what():
+        assert time.monotonic() < deadline, f"still false after {seconds} s"
+        time.sleep(0.05)
 
 
 def is_ready(site: str) -> bool:
@@ -75,6 +85,9 @@ class House:
         self.environ = {"CLUSTERLAB_STATE": str(state), "REDIS_URL": redis_url}
         self.workers: list[subprocess.Popen[bytes]] = []
         self.web: subprocess.Popen[bytes] | None = None
+        self.viewers: list[Viewer] = []
+        self.max_queue: int | None = 16
+        """Unread messages per viewer. Benchmarks have hundreds of viewers that they never read."""
 
     def migrate(self) -> None:
         """Make the tables."""
@@ -155,12 +168,41 @@ class House:
         )
         return told.stdout
 
+    def close_viewers(self) -> None:
+        """Close the sockets of all viewers, so that their labs go idle."""
+        while self.viewers:
+            connection = self.viewers.pop().connection
+            if connection is not None:
+                connection.close()
+
+    def kill_workers(self, keep: int = 0) -> None:
+        """Kill the workers, except for the oldest few that are still running."""
+        running = [worker for worker in self.workers if worker.poll() is None]
+        self.workers = running[:keep]
+        for worker in running[keep:]:
+            worker.kill()
+            worker.wait()
+
     def end(self) -> None:
         """Kill everything."""
-        for process in (*self.workers, self.web):
-            if process is not None:
-                process.kill()
-                process.wait()
+        self.kill_workers()
+        if self.web is not None:
+            self.web.kill()
+            self.web.wait()
+
+
+@contextlib.contextmanager
+def house_for_tests(state: Path, **environ: str) -> Iterator[House]:
+    """Yield a house with the test settings and no processes yet, and kill them all afterward."""
+    house = House(state, os.environ["REDIS_URL"])
+    # Like `manage.py up`, workers skip Django's system checks, which import every view.
+    house.environ |= {**TEST_SETTINGS, "CELERY_SKIP_CHECKS": "1", **environ}
+    # With a full queue, the server's pings would go unanswered while a test is busy elsewhere.
+    house.max_queue = None
+    try:
+        yield house
+    finally:
+        house.end()
 
 
 class Viewer:
@@ -173,6 +215,7 @@ class Viewer:
         self.told: list[dict[str, Any]] = []
         self.connection: ClientConnection | None = None
         self.acknowledges = True
+        house.viewers.append(self)
         self.connect()
 
     def connect(self) -> None:
@@ -184,8 +227,8 @@ class Viewer:
             url,
             origin=f"http://127.0.0.1:{self.house.port}",  # type: ignore[arg-type]
             open_timeout=PATIENCE_S,
-            # While a test is busy elsewhere nothing is read, answers to pings neither.
             ping_interval=None,
+            max_queue=self.house.max_queue,
             max_size=None,
         )
 

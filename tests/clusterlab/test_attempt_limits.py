@@ -1,8 +1,6 @@
 """The limit on wrong passwords, join codes and transfer codes."""
 
 import re
-from collections.abc import Iterator
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -16,8 +14,8 @@ from clusterlab.classroom.models import Classroom
 from clusterlab.labs import limits as lab_limits
 from clusterlab.labs import persons, visitors
 from clusterlab.labs.models import Person
-from clusterlab.runtime import keys
 from tests.clusterlab.classroom import DEMO, a_browser, an_instructor
+from tests.clusterlab.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db
 PASSWORD = "a long enough one"
@@ -25,17 +23,11 @@ MESSAGE = "Too many attempts. Try again in 20 minutes."
 
 
 @pytest.fixture(autouse=True)
-def clock(monkeypatch: pytest.MonkeyPatch, settings: Any) -> Iterator[SimpleNamespace]:
-    """Allow two failures of each kind, and stop the clock at 40 minutes past the hour."""
-    settings.PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
+def low_limits(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Allow two failures of each kind. The clock starts at 40 minutes past the hour."""
     monkeypatch.setattr(limits, "LOGINS_PER_HOUR", 2)
     monkeypatch.setattr(limits, "CODES_PER_HOUR", 2)
     monkeypatch.setattr(lab_limits, "CODES_PER_HOUR", 2)
-    clock = SimpleNamespace(now=40 * 60, time=lambda: clock.now)
-    monkeypatch.setattr(visitors, "time", clock)
-    yield clock
-    for key in keys.connection().scan_iter("cl:opened:*"):
-        keys.connection().delete(key)
 
 
 def sign_in(password: str, language: str = "en", **more: str) -> Any:
@@ -62,7 +54,7 @@ def test_past_the_limit_a_password_is_not_checked() -> None:
     assert "20분 뒤에" in sign_in("wrong", "ko").content.decode()
 
 
-def test_only_failures_count_and_only_for_their_own_address_and_hour(clock: Any) -> None:
+def test_only_failures_count_and_only_for_their_own_address_and_hour(clock: FakeClock) -> None:
     an_instructor()
     passwords = [PASSWORD] * 3 + ["wrong", PASSWORD, "wrong", PASSWORD]
 
@@ -70,9 +62,9 @@ def test_only_failures_count_and_only_for_their_own_address_and_hour(clock: Any)
 
     assert statuses == [302, 302, 302, 200, 302, 200, 429]
     assert sign_in(PASSWORD, REMOTE_ADDR="192.0.2.7").status_code == 302
-    clock.now = 3_599
+    clock.advance(20 * 60 - 1)
     assert "Try again in 1 minute." in sign_in(PASSWORD).content.decode()
-    clock.now = 3_600
+    clock.advance(1)
     assert sign_in(PASSWORD).status_code == 302
 
 
@@ -105,17 +97,18 @@ def test_a_class_joins_from_one_address_until_too_many_codes_are_wrong() -> None
         assert status == 404 and MESSAGE in page
 
 
-def test_past_the_limit_a_transfer_code_is_neither_checked_nor_used_up(clock: Any) -> None:
+def test_past_the_limit_a_transfer_code_is_neither_checked_nor_used_up(clock: FakeClock) -> None:
     def enter(code: str) -> tuple[int, str]:
         return visible(a_browser().post("/course/enter", {"code": code}), code)
 
+    clock.advance(19 * 60)
     *codes, last = (persons.code_for(Person.new()[1]) for _ in range(4))
     assert [enter(code)[0] for code in (*codes, "22222222", "22222222")] == [302] * 3 + [404] * 2
 
     assert enter(last) == enter("22222222")
 
-    assert enter(last)[0] == 404 and MESSAGE in enter(last)[1]
-    clock.now = 3_600
+    assert enter(last)[0] == 404 and "Try again in 1 minute." in enter(last)[1]
+    clock.advance(60)
     assert enter(last)[0] == 302
 
 

@@ -12,10 +12,11 @@ from pathlib import Path
 import pytest
 
 from clusterlab.runtime.supervisor import die_with_parent
-from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer
+from tests.clusterlab.running import PATIENCE_S, ROOT, TEST_SETTINGS, House, Viewer
 from tests.clusterlab.update_guide import commands
 
 PARTS = ("manage.py", "clusterlab", "simulation", "lessons", "static", "templates", "locale")
+SETTINGS = Path("tests", "clusterlab", "settings.py")
 AS_ANYBODY = ("-c", "user.name=a", "-c", "user.email=a@example.org")
 
 
@@ -28,6 +29,7 @@ class Checkout(House):
         ours = ("REDIS_URL", "DATABASE_URL", "CLUSTERLAB_STATE")
         environ = {name: value for name, value in os.environ.items() if name not in ours}
         self.environ = {**environ, "PORT": str(self.port), "TMPDIR": str(folder.parent)}
+        self.environ |= {**TEST_SETTINGS, "HOST_WORKERS": "1"}
         self.server: subprocess.Popen[bytes] | None = None
 
     def type(self, lines: list[str]) -> None:
@@ -86,11 +88,17 @@ def checkout(tmp_path: Path) -> Iterator[Checkout]:
             shutil.copytree(
                 ROOT / name, project / name, ignore=shutil.ignore_patterns("__pycache__")
             )
+    (project / SETTINGS.parent).mkdir(parents=True)
+    shutil.copy(ROOT / SETTINGS, project / SETTINGS)
     git(project, "init", "-q", "-b", "main")
     git(project, "add", "-f", ".")
     git(project, "commit", "-q", "-m", "this release")
     git(tmp_path, "clone", "-q", str(project), str(folder))
     (folder / ".venv").symlink_to(sys.prefix)
+    for name in ("clusterlab", "simulation"):
+        # With bytecode and the modification times that it's valid for, nothing has to be compiled.
+        being_written = shutil.ignore_patterns("*.pyc.*")
+        shutil.copytree(ROOT / name, folder / name, ignore=being_written, dirs_exist_ok=True)
     running = Checkout(folder)
     try:
         yield running
@@ -116,6 +124,7 @@ def seen(checkout: Checkout, lab: Viewer) -> tuple[list[str], bool]:
     return off, "lab-updated" in story
 
 
+@pytest.mark.slow
 def test_a_site_is_backed_up_while_it_runs_updated_and_taken_back(checkout: Checkout) -> None:
     checkout.run()
     lab = checkout.open_lab()

@@ -18,6 +18,7 @@ from clusterlab.classroom.retention import forget_classes
 from clusterlab.classroom.rights import RIGHTS, ROLES, Visitor
 from clusterlab.labs.closing import NOT_HERE
 from clusterlab.labs.models import Person
+from clusterlab.runtime.opening import open_lab
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.classroom import DEMO, a_browser, an_instructor, heard
 from tests.clusterlab.sockets import Socket
@@ -30,7 +31,7 @@ PAGES = {
     "projector": ("get", "projector"),
     "notes": ("get", "notes"),
     "results": ("get", "results.csv"),
-    "look": ("post", "look/1"),
+    "look": ("post", "look/{}"),
     "class": ("get", ""),
     "own": ("post", "own"),
     "delete": ("post", "delete"),
@@ -95,11 +96,16 @@ def test_the_table_names_every_act_and_whoever_claims_a_role_has_to_have_it(cast
 @pytest.mark.parametrize("act", PAGES)
 def test_pages_are_there_only_for_who_may_see_them(cast: Cast, act: str) -> None:
     method, path = PAGES[act]
-    for who, browser in cast.browsers.items():
-        if not may(who, act):
-            address = f"/class/{cast.room.id}/{path}".rstrip("/") + f"?k={cast.secret(who)}"
-            status = 302 if act == "console" and who != ANYBODY else 404
-            assert getattr(browser, method)(address).status_code == status, (who, act)
+    Member.objects.update(link=open_lab())
+
+    def status(who: str) -> int:
+        page = f"/class/{cast.room.id}/{path.format(cast.member.pk)}".rstrip("/")
+        return getattr(cast.browsers[who], method)(f"{page}?k={cast.secret(who)}").status_code
+
+    allowed = [who for who in cast.browsers if may(who, act)]
+    for who in cast.browsers.keys() - allowed:
+        assert status(who) == (302 if act == "console" and who != ANYBODY else 404), who
+    assert {status(who) for who in allowed} == {200 if method == "get" else 302}
 
 
 def test_the_console_sends_a_signed_out_visitor_to_sign_in_whether_or_not_it_exists(
@@ -134,16 +140,20 @@ async def test_who_is_removed_while_the_page_is_open_can_do_nothing_more() -> No
     assert (await socket.connect())[0]
     assert (await heard(socket, "state"))["role"] == "learner"
     await socket.send_json_to({"do": "hand", "up": True, "text": "=1+1", "id": "h1"})
-    assert (await heard(socket, "done"))["id"] == "h1"
-    assert (await heard(socket, "you"))["hand"]
+    # The reply and the new state come from different tasks, in either order.
+    is_done = is_raised = False
+    while not (is_done and is_raised):
+        message = await heard(socket, "done", "you")
+        is_done, is_raised = is_done or message["t"] == "done", is_raised or message.get("hand")
 
     await Member.objects.filter(pk=cast.member.pk).aupdate(removed=True)
 
     await socket.send_json_to({"do": "hand", "up": False, "id": "h2"})
-    assert (await heard(socket, "refused", "gone"))["t"]
+    assert (await heard(socket, "refused", "gone", "done"))["t"] != "done"
     while (last := await socket.receive_output())["type"] != "websocket.close":
         pass
     assert last["code"] == NOT_HERE
+    assert (await Member.objects.aget()).hand_at is not None
 
     # Nor does the cookie open the instructor's view.
     socket = Socket(application, f"{path}instructor", headers=headers)

@@ -9,7 +9,6 @@ from asgiref.sync import sync_to_async
 from django.db import connection, connections
 
 from clusterlab.asgi import application
-from clusterlab.classroom import limits
 from clusterlab.classroom.models import Classroom, Member
 from clusterlab.labs.models import Person
 from tests.clusterlab.classroom import DEMO, Hall, an_instructor, heard
@@ -63,7 +62,6 @@ async def test_a_question_that_could_not_be_stored_is_taken_when_the_page_says_i
 def test_who_goes_on_before_their_lab_can_be_copied_waits_in_the_class(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(limits, "PIN_WAIT_S", 0.0)
     hall = Hall("# lesson: a-node-dies\ncue\ncue\nown plug\n")
     tern = hall.join("gold tern")
     with monkeypatch.context() as busy:

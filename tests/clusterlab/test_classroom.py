@@ -18,6 +18,7 @@ from clusterlab.lessons.texts import plain
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Lab
 from tests.clusterlab.classroom import Hall, an_instructor
+from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import ROOT
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -126,11 +127,27 @@ def test_the_ready_class_can_be_taught_to_its_end_and_the_lab_decides_every_ques
     assert taught(hall) == [] and hall.room.questions.count() == 6
 
 
-@pytest.mark.parametrize("name", lessons())
+QUICK_LESSONS = ("container-or-virtual-machine", "who-repairs-it-at-night", "why-three-not-four")
+"""test_lessons.py plays every lesson. These three show that a class can play them too."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        *QUICK_LESSONS,
+        *(
+            pytest.param(name, marks=pytest.mark.soak)
+            for name in lessons()
+            if name not in QUICK_LESSONS
+        ),
+    ],
+)
 def test_a_class_can_be_taken_through_every_lesson(name: str) -> None:
     hall = Hall(unwritten.of_lesson(lessons()[name]))
 
     assert taught(hall) == []
+    assert hall.room.questions.exists()
     # Names that a question took from the lab stand in the results, too.
     assert not [each["text"] for each in results(hall)["questions"] if {*"{…"} & {*each["text"]}]
 
@@ -161,7 +178,7 @@ def test_a_lessons_run_stands_still_where_the_lesson_says_and_decides_its_questi
     assert hall.hosted.universe.now < 300_000
 
 
-def test_who_goes_back_by_mistake_goes_on_where_the_class_was() -> None:
+def test_who_goes_back_by_mistake_goes_on_where_the_class_was(clock: FakeClock) -> None:
     hall = Hall(
         "# scenario: default\ncue\ncue\npower-off worker-3\ncue\nwait 5m\ncue\nshow The end.\n"
     )
@@ -176,7 +193,7 @@ def test_who_goes_back_by_mistake_goes_on_where_the_class_was() -> None:
     hall.host._take(before["lab"]["id"])
     left = hall.host.labs[before["lab"]["id"]]
     hall.host._serve([left])
-    left.last -= 60
+    clock.advance(60)
     hall.host._serve([left])
     state = hall.state()
     assert (state["cue"]["n"], state["left"]["cue"]) == (0, 2)
@@ -387,7 +404,7 @@ def test_a_cue_sheet_that_cannot_be_read_says_where_and_why(sheet: str, told: st
     assert told or '<h1 class="unseen">Class</h1>' in browser.get(answer.url).content.decode()
 
 
-def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab() -> None:
+def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab(clock: FakeClock) -> None:
     hall = Hall("# lesson: a-node-dies\ncue\nown friday\n")
     tern = hall.join("gold tern")
     tern.post(f"/class/{hall.id}/own")
@@ -407,8 +424,7 @@ def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab() -> None:
     body = {"do": "power-off", "node": "worker-2"}
     post(own.id, Message("command", "wrong", "me", "a socket", body))
     for _ in range(4):
-        own.last -= 2
-        own.reporter._told_at = 0
+        clock.advance(2)
         hall.host._serve([own])
 
     row = hall.picture().rows[hall.member("gold tern")]

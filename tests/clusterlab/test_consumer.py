@@ -3,7 +3,6 @@
 import asyncio
 import json
 import sqlite3
-import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing
 from datetime import date
@@ -11,7 +10,7 @@ from typing import Any
 
 import pytest
 from asgiref.sync import sync_to_async
-from django.db import OperationalError, connection
+from django.db import OperationalError, connection, connections
 
 from clusterlab.asgi import application
 from clusterlab.labs import hub as hubs
@@ -22,6 +21,7 @@ from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime.models import Lab, Link
 from clusterlab.runtime.opening import open_lab
 from simulation.lab.genesis import ENGINE, STATE
+from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.sockets import Socket
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -110,7 +110,7 @@ async def at_frame_7() -> AsyncIterator[tuple[Socket, LabConsumer]]:
     while "snapshot" not in await socket.receive_from():
         pass
     await socket.send_json_to({"ack": 7})
-    await settled(socket)
+    await received(socket)
     yield socket, consumer
     await socket.disconnect()
 
@@ -122,72 +122,85 @@ async def tell(consumer: LabConsumer, t: str, size: int = 0, **numbers: int) -> 
     await hubs.hub()._receive({"t": t, "lab": consumer.lab, "text": text, **numbers})
 
 
-async def settled(socket: Socket) -> None:
-    """Wait until a socket has dealt with everything that was said to it."""
-    await socket.send_json_to({"nothing": "known", "id": "settled"})
-    while '"settled"' not in await socket.receive_from():
+async def close_code(socket: Socket) -> int:
+    """Wait until a socket is closed, and return the code."""
+    while (message := await socket.receive_output())["type"] != "websocket.close":
         pass
+    return int(message["code"])
 
 
-async def code_of_its_end(socket: Socket) -> int:
-    """Return the code with which a socket was closed, or 0 if it was not."""
-    while not await socket.receive_nothing(0.1):
-        message = await socket.receive_output()
-        if message["type"] == "websocket.close":
-            return int(message["code"])
-    return 0
+async def received(socket: Socket) -> list[dict[str, Any]]:
+    """Return all that was sent to a socket so far. Fail if it has been closed."""
+    await socket.send_json_to({"nothing": "known", "id": "marker"})
+    messages = []
+    while (message := await socket.receive_json_from()).get("id") != "marker":
+        messages.append(message)
+    return messages
 
 
-@pytest.mark.parametrize(("acknowledges", "code"), [(True, 0), (False, hubs.TOO_SILENT)])
-async def test_answers_that_are_not_read_do_not_pile_up(
-    monkeypatch: pytest.MonkeyPatch, acknowledges: bool, code: int
+async def test_answers_that_are_not_acknowledged_close_the_socket(
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(limits, "WINDOW_BYTES_MAX", 2_000)
 
     async with at_frame_7() as (socket, consumer):
         for _ in range(4):
             await tell(consumer, "answer", 900)
-            if acknowledges:
-                await socket.send_json_to({"ack": 7})
-                await settled(socket)
+            await socket.send_json_to({"ack": 7})
+            assert [each["t"] for each in await received(socket)] == ["answer"]
+        for _ in range(4):
+            await tell(consumer, "answer", 900)
 
-        assert await code_of_its_end(socket) == code
+        assert await close_code(socket) == hubs.TOO_SILENT
 
 
-async def test_frames_that_are_not_read_wait_and_come_as_one(
+async def test_frames_that_are_not_acknowledged_wait_and_come_as_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(limits, "WINDOW_BYTES_MAX", 2_000)
+    monkeypatch.setattr(limits, "WINDOW_FRAMES", 2)
+
+    async with at_frame_7() as (socket, consumer):
+        for seq in range(8, 12):
+            await tell(consumer, "delta", epoch=1, base=seq - 1, seq=seq)
+        before = await received(socket)
+        await socket.send_json_to({"ack": 9})
+        after = await received(socket)
+
+    assert [(each["base"], each["seq"]) for each in before] == [(7, 8), (8, 9)]
+    assert [(each["base"], each["seq"]) for each in after] == [(9, 11)]
+
+
+async def test_large_frames_wait_before_the_window_has_run_out_of_frames(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(limits, "WINDOW_BYTES_MAX", 2_400)
 
     async with at_frame_7() as (socket, consumer):
         for seq in range(8, 12):
             await tell(consumer, "delta", 800, epoch=1, base=seq - 1, seq=seq)
 
-        assert consumer.sent == 9
-        assert await code_of_its_end(socket) == 0
+        assert [each["seq"] for each in await received(socket)] == [8, 9]
 
 
 @pytest.mark.parametrize("said", [{"ack": 7}, {"resync": True}, {"ask": "nothing", "id": "q"}])
 async def test_who_owes_an_acknowledgement_is_closed_whatever_else_it_says(
-    said: dict[str, Any],
+    said: dict[str, Any], clock: FakeClock
 ) -> None:
     async with at_frame_7() as (socket, consumer):
         await tell(consumer, "delta", epoch=1, base=7, seq=8)
-        consumer.owes_since -= limits.SILENCE_MAX_S + 1
+        clock.advance(limits.SILENCE_MAX_S - 1)
         await socket.send_json_to(said)
-        await settled(socket)
+        await received(socket)
         watched = hubs.hub().labs[consumer.lab]
-        await hubs.hub()._pulse(consumer.lab, watched, time.monotonic(), False)
+        assert consumer in watched.sockets
+        clock.advance(2)
+        await hubs.hub()._pulse(consumer.lab, watched, clock.monotonic(), False)
 
-        assert await code_of_its_end(socket) == hubs.TOO_SILENT
+        assert await close_code(socket) == hubs.TOO_SILENT
         assert consumer not in watched.sockets
 
 
-async def test_acknowledgements_cost_what_other_messages_cost(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr(limits, "MESSAGES_PER_SECOND", 0)
-
+async def test_acknowledgements_cost_what_other_messages_cost() -> None:
     async with at_frame_7() as (socket, _):
         for _ in range(limits.MESSAGES_BURST):
             await socket.send_json_to({"ack": 7})
@@ -198,20 +211,16 @@ async def test_acknowledgements_cost_what_other_messages_cost(
     assert answer["reason"]["key"] == "too-frequent"
 
 
-async def test_a_flood_is_answered_in_part_and_the_socket_stays() -> None:
-    async with at_frame_7() as (socket, consumer):
+async def test_a_flood_is_answered_in_part_and_the_socket_stays(clock: FakeClock) -> None:
+    async with at_frame_7() as (socket, _):
         for number in range(1_000):
             await socket.send_json_to({"ask": "nothing", "id": f"q{number}"})
-        answers = []
-        while not any(each["t"] == "refused" for each in answers):
-            answers.append(await socket.receive_json_from())
-        while not await socket.receive_nothing(timeout=1):
-            answers.append(await socket.receive_json_from())
+        while not socket.input_queue.empty():
+            await asyncio.sleep(0.01)
+        clock.advance(1)
+        answers = await received(socket)
 
-        refused = [each for each in answers if each["t"] == "refused"]
-        assert 0 < len(refused) < 400
-        assert {each["reason"]["key"] for each in refused} == {"too-frequent"}
-        assert consumer.joined
+    assert [each["reason"]["key"] for each in answers] == ["too-frequent"] * limits.MESSAGES_BURST
 
 
 @pytest.mark.parametrize("message", ["no json {", '{"ack": 7}', '{"nothing": "known"}'])
@@ -219,14 +228,13 @@ async def test_a_long_row_of_refusals_closes_a_socket(
     monkeypatch: pytest.MonkeyPatch, message: str
 ) -> None:
     monkeypatch.setattr(limits, "REFUSALS_IN_A_ROW_MAX", 5)
-    monkeypatch.setattr(limits, "MESSAGES_PER_SECOND", 0)
 
     async with at_frame_7() as (socket, consumer):
         consumer.bucket.tokens = 0.0
         for _ in range(9):
             await socket.send_to(text_data=message)
 
-        assert await code_of_its_end(socket) == TOO_MANY_REFUSALS
+        assert await close_code(socket) == TOO_MANY_REFUSALS
         assert consumer.refused == 5
 
 
@@ -239,7 +247,10 @@ async def first_words(link: Link) -> dict[str, Any]:
     return json.loads(said["text"]) if "text" in said else said
 
 
-async def test_a_database_that_is_busy_writing_turns_no_visitor_away() -> None:
+async def test_a_database_that_is_busy_writing_turns_no_visitor_away(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setitem(connections.settings["default"]["OPTIONS"], "timeout", 0.1)
     link = await sync_to_async(open_lab)()
     await Lab.objects.filter(id=link.lab_id).aupdate(visited_on=date(2020, 1, 1))
 

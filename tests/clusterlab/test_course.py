@@ -215,7 +215,7 @@ def test_free_play_goes_off_from_here_and_shows_the_way_back() -> None:
         learner.serve()
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("clusterlab.lessons.views.time.sleep", host_comes)
+        patch.setattr("clusterlab.clock.sleep", host_comes)
         address = learner.act("free").json()["to"]
 
     page = learner.client.get(address)

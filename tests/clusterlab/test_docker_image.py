@@ -64,6 +64,7 @@ def test_nothing_of_a_developer_s_machine_comes_into_the_image() -> None:
     assert [path for path in NEEDED if not (ROOT / path).exists()] == []
 
 
+@pytest.mark.slow
 def test_collecting_the_page_s_files_leaves_no_secret_in_a_layer(tmp_path: Path) -> None:
     """Run the image's own step, in what Docker would have copied."""
     folder = tmp_path / "image"

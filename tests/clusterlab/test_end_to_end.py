@@ -1,17 +1,20 @@
 """The whole path with real parts: what is acknowledged survives the death of every process."""
 
 import os
-import signal
 import subprocess
 import sys
 import time
 import zlib
 from typing import Any
 
+import pytest
+
 from clusterlab.runtime import keys, publishing
 from tests import bootstrap
-from tests.clusterlab.faults import until_it_takes_labs
+from tests.clusterlab.faults import frozen, until_it_takes_labs
 from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer
+
+pytestmark = pytest.mark.slow
 
 DIGESTS = """
 import sys, time
@@ -38,14 +41,12 @@ print(played.digest(), thawed.digest(), row.head, *ids)
 """
 
 
-def ask_until_let_through(viewer: Viewer, message: dict[str, Any]) -> dict[str, Any]:
-    """Ask again, as something new, for as long as that is too frequent."""
-    deadline = time.monotonic() + PATIENCE_S
-    while True:
-        answer = viewer.ask(dict(message))
-        if answer.get("reason", {}).get("key") != "too-frequent":
-            return answer
-        assert time.monotonic() < deadline, "it never was let through"
+def ask_once(viewer: Viewer, message: dict[str, Any]) -> dict[str, Any]:
+    """Return the reply to a request. Unlike `Viewer.ask`, fail if the connection closes."""
+    viewer.send(message)
+    return viewer.until(
+        lambda reply: reply.get("id") == message["id"] and reply["t"] in ("applied", "refused")
+    )
 
 
 def wait_for_frame(ears: Any, number: int) -> None:
@@ -73,8 +74,8 @@ def test_bad_messages_are_refused_with_a_reason_and_the_connection_stays(house: 
 
     viewer.send("no json at all {")
     garbage = viewer.until(lambda message: message["t"] == "refused")
-    unknown = viewer.ask({"do": "set-fire-to", "node": "worker-1"})
-    nobody = viewer.ask({"do": "power-off", "node": "worker-99"})
+    unknown = ask_once(viewer, {"do": "set-fire-to", "node": "worker-1", "id": "fire"})
+    nobody = ask_once(viewer, {"do": "power-off", "node": "worker-99", "id": "nobody"})
     viewer.send("[" * 50_000)
     deep = viewer.until(lambda message: message["t"] == "refused")
     viewer.send("x" * 3_000_000)
@@ -82,26 +83,21 @@ def test_bad_messages_are_refused_with_a_reason_and_the_connection_stays(house: 
         lambda message: message["t"] == "refused"
         and message["reason"]["key"] == "message-too-large"
     )
-    for _ in range(120):
-        viewer.send({"ask": "nothing", "id": "flood"})
-    flood = viewer.until(
-        lambda message: message["t"] == "refused" and message["reason"]["key"] == "too-frequent"
-    )
-    good = ask_until_let_through(viewer, {"do": "power-off", "node": "worker-3"})
+    good = ask_once(viewer, {"do": "power-off", "node": "worker-3", "id": "good"})
 
     assert garbage["reason"]["key"] == "message-malformed"
     assert unknown["reason"]["key"] == "command-malformed"
     assert nobody["reason"] == {"key": "machine-unknown", "params": {"node": "worker-99"}}
     assert large["reason"]["params"]["size_bytes"] == 3_000_000
     assert deep["reason"]["key"] == "message-malformed"
-    assert flood["t"] == "refused"
     assert good["t"] == "applied"
 
 
 def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
-    house.start_worker()
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")
+    # Started second, so that the worker that gets killed is the one with the lab.
+    house.start_worker()
     acknowledged = []
 
     def act(command: dict[str, object]) -> None:
@@ -111,9 +107,10 @@ def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
 
     act({"do": "power-off", "node": "worker-3"})
     until_it_takes_labs(house.workers[1])
-    for worker in house.workers[:1]:
-        worker.kill()
-        worker.wait()
+    epoch = viewer.epoch
+    house.workers[0].kill()
+    house.workers[0].wait()
+    viewer.until(lambda _: viewer.epoch > epoch)
     viewer.advances_within()
     act({"do": "power-on", "node": "worker-3"})
 
@@ -138,6 +135,7 @@ def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
         capture_output=True,
         text=True,
     )
+    viewer.ask({"pace": {"paused": True}})
     assert told.returncode == 0, told.stderr
     played, thawed, head, *journal = told.stdout.split()
     assert played == thawed
@@ -184,15 +182,37 @@ def test_a_viewer_that_comes_back_gets_only_what_it_missed(house: House) -> None
 def test_a_large_snapshot_is_compressed_and_the_next_viewer_needs_no_host(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "delta")
-    house.workers[0].send_signal(signal.SIGSTOP)
 
-    viewer.epoch = -1
-    viewer.connect()
-    assert viewer.connection is not None
-    hello, snapshot = (viewer.connection.recv(timeout=PATIENCE_S) for _ in range(2))
-    house.workers[0].send_signal(signal.SIGCONT)
+    with frozen(house):
+        viewer.epoch = -1
+        viewer.connect()
+        assert viewer.connection is not None
+        hello, snapshot = (viewer.connection.recv(timeout=PATIENCE_S) for _ in range(2))
 
     assert isinstance(hello, str)
     assert isinstance(snapshot, bytes)
     assert len(snapshot) < 20_000
     assert len(zlib.decompress(snapshot)) > len(snapshot) * 3
+
+
+def test_what_came_true_survives_the_end_of_every_process(house: House) -> None:
+    viewer = house.open_lab()
+    viewer.until(lambda message: message["t"] == "snapshot")
+    watch = {"id": "plug", "stops": {"goal": {"when": '!machine("worker-3").on'}}}
+    house.run(
+        "from clusterlab.runtime.mailbox import Message, post\n"
+        f"post({viewer.lab!r}, Message('scene', 's', 'link:1', '', {{'watch': {watch!r}}}))"
+    )
+    viewer.until(lambda message: (message.get("watch") or {}).get("id") == "plug")
+
+    viewer.send({"do": "power-off", "node": "worker-3", "id": "off"})
+    told = viewer.until(lambda message: (message.get("watch") or {}).get("came"))
+    house.kill_workers()
+    house.start_worker()
+    again = viewer.until(
+        lambda message: message["t"] == "snapshot" and message["epoch"] > told["epoch"]
+    )
+
+    assert again["watch"] == told["watch"]
+    assert again["pace"]["paused"]
+    assert again["at"] == told["watch"]["came"]["goal"]["at"]

@@ -14,6 +14,8 @@ from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab
 from clusterlab.runtime.opening import open_lab
 from simulation.kernel.reasons import Refused
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}
@@ -73,12 +75,12 @@ def test_a_command_takes_effect_although_redis_fails_after_it_was_journaled(
 
 
 def test_a_commit_whose_answer_is_lost_is_found_in_the_journal(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
     fails_once(monkeypatch, archive, "append", OperationalError("gone"), after=True)
-    lab.last -= 2
+    clock.advance(2)
     taken._serve([lab])
     assert is_on(lab)
 
@@ -95,13 +97,13 @@ def test_a_commit_whose_answer_is_lost_is_found_in_the_journal(
 
 
 def test_commands_wait_while_the_database_is_away_and_the_lab_goes_on(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
     fails_once(monkeypatch, archive, "append", OperationalError("gone"))
     before = lab.universe.now
-    lab.last -= 2
+    clock.advance(2)
     taken._serve([lab])
     assert lab.universe.now > before
     assert is_on(lab)
@@ -183,16 +185,19 @@ def test_the_character_that_postgres_cannot_hold_is_refused(text: str, good: boo
     "problem", [redis.ConnectionError("gone"), OperationalError("gone"), OSError("gone")]
 )
 def test_an_outage_while_storing_stops_no_lab(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch, problem: Exception
+    hosting: tuple[Host, Hosted],
+    monkeypatch: pytest.MonkeyPatch,
+    problem: Exception,
+    clock: FakeClock,
 ) -> None:
     taken, lab = hosting
     lab.replay_s = 1.0
-    lab.last -= 1
+    clock.advance(1)
     post(lab.id, Message("pace", "p", "owner", "", {"speed": 4}))
     fails_once(monkeypatch, archive, "keep", problem)
 
     taken._serve([lab])
-    lab.store_at = 0.0
+    clock.advance(host.STORE_RETRY_S)
     taken._serve([lab])
 
     assert well(lab)
@@ -201,12 +206,14 @@ def test_an_outage_while_storing_stops_no_lab(
     assert Lab.objects.get(id=lab.id).pace["speed"] == 4
 
 
-def test_time_goes_on_where_it_was_without_a_checkpoint(hosting: tuple[Host, Hosted]) -> None:
+def test_time_goes_on_where_it_was_without_a_checkpoint(
+    hosting: tuple[Host, Hosted], clock: FakeClock
+) -> None:
     taken, lab = hosting
     lab.replay_s = 1.0
     taken._store([lab])
     lab.universe.advance(lab.universe.now + 60_000)
-    lab.reached_at = 0.0
+    clock.advance(hosted.REACHED_EVERY_S)
 
     taken._store([lab])
     keys.connection().delete(keys.lease(lab.id))
@@ -218,10 +225,12 @@ def test_time_goes_on_where_it_was_without_a_checkpoint(hosting: tuple[Host, Hos
     assert newer.labs[lab.id].universe.digest() == lab.universe.digest()
 
 
-def test_nobody_sees_the_time_of_a_lab_go_back(hosting: tuple[Host, Hosted]) -> None:
+def test_nobody_sees_the_time_of_a_lab_go_back(
+    hosting: tuple[Host, Hosted], clock: FakeClock
+) -> None:
     taken, lab = hosting
     lab.replay_s = 0.0
-    lab.last -= 2
+    clock.advance(2)
     taken._serve([lab])
     told = lab.universe.now
     keys.connection().delete(keys.lease(lab.id))
@@ -326,7 +335,7 @@ def test_a_turn_that_fails_unexpectedly_does_not_end_the_host(
         taken.stopping = len(turns) > 1
         raise ZeroDivisionError
 
-    monkeypatch.setattr(host, "REDIS_RETRY_S", 0.0)
+    monkeypatch.setattr(limits, "LEAVING_S", PATIENCE_S)
     monkeypatch.setattr(taken, "_turn", turn)
 
     taken.run()

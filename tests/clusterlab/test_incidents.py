@@ -6,17 +6,13 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from clusterlab.lessons import incidents
+from clusterlab.lessons import incidents, playing
 from clusterlab.lessons.problems import Mistakes
 from clusterlab.lessons.prove import prove_incident
 from clusterlab.lessons.texts import plain, texts_of
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
-
 KINDS = list(incidents.folders())
-SEEDS = 3
-"""`make lessons` takes a hundred."""
 
 
 @pytest.fixture
@@ -31,9 +27,21 @@ def test_there_are_more_kinds_than_a_class_has_evenings() -> None:
     assert len(KINDS) >= 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", KINDS, ids=lambda folder: folder.name)
-def test_an_incident_breaks_and_is_repaired_by_each_way(folder: Path) -> None:
-    assert prove_incident(folder, lambda line: None, SEEDS) == []
+def test_an_incident_breaks_and_is_repaired_by_each_way(
+    folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(playing, "SEEDS", playing.SEEDS[:1])
+
+    assert prove_incident(folder, lambda line: None, seeds=1) == []
+
+
+@pytest.mark.soak
+@pytest.mark.parametrize("folder", KINDS, ids=lambda folder: folder.name)
+def test_other_cases_of_an_incident_break_and_are_repaired_too(folder: Path) -> None:
+    """`make lessons` tries a hundred seeds."""
+    assert prove_incident(folder, lambda line: None, seeds=3) == []
 
 
 def test_a_seed_chooses_the_commands_and_another_one_others() -> None:
@@ -74,9 +82,11 @@ def test_no_name_of_a_case_is_left_in_braces(folder: Path) -> None:
         ("ko.md", "3. 대신", "대신", "Write exactly 3 hints"),
     ],
 )
+@pytest.mark.slow
 def test_an_incident_that_does_not_do_what_it_says_is_found(
-    copied: Path, file: str, old: str, new: str, said: str
+    copied: Path, monkeypatch: pytest.MonkeyPatch, file: str, old: str, new: str, said: str
 ) -> None:
+    monkeypatch.setattr(playing, "SEEDS", playing.SEEDS[:1])
     content = (copied / file).read_text(encoding="utf-8")
     assert old in content
     (copied / file).write_text(content.replace(old, new), encoding="utf-8")
@@ -96,6 +106,8 @@ def test_a_folder_without_texts_names_them(copied: Path) -> None:
 # --- on the web
 
 
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.slow
 def test_an_incident_is_repaired_and_then_explained() -> None:
     learner = Learner("incident-5-1")
     learner.begin()
@@ -127,11 +139,13 @@ def test_always_another_kind_comes_until_all_were_there() -> None:
 
 
 @pytest.mark.parametrize("name", ["incident-99-1", "incident-5-0", "incident-5", "incident-5-1x"])
+@pytest.mark.django_db(transaction=True)
 def test_an_address_of_no_incident_leads_to_none(name: str) -> None:
     assert incidents.called(name) is None
     assert Client().get(f"/lesson/{name}").status_code == 404
 
 
+@pytest.mark.django_db(transaction=True)
 def test_who_left_an_incident_finds_it_at_home() -> None:
     learner = Learner()
     address = learner.client.get("/incident").headers["Location"]

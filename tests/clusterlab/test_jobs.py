@@ -1,6 +1,5 @@
 """Long work runs in slices: other labs are served in between, and the busy lab is left alone."""
 
-import time
 from collections.abc import Iterator
 from typing import Any
 
@@ -15,6 +14,7 @@ from simulation.kernel import budget
 from simulation.kernel.limits import SLICE_WORK
 from simulation.lab import lab as engine
 from simulation.lab import queries
+from tests.clusterlab.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -95,6 +95,26 @@ def is_off(host: Host, lab: str) -> bool:
     return host.labs[lab].universe.world.machines["worker-3"].power == "off"
 
 
+@pytest.mark.parametrize(("took_s", "is_suspended"), [(0.01, False), (0.03, True)])
+def test_a_query_is_suspended_only_after_its_slice_is_over(
+    rig: Rig, monkeypatch: pytest.MonkeyPatch, clock: FakeClock, took_s: float, is_suspended: bool
+) -> None:
+    def timed_query(*_: Any) -> dict[str, Any]:
+        clock.work(took_s)
+        work_in_slices()
+        return {}
+
+    lab = rig.open()
+    monkeypatch.setattr(limits, "JOB_SLICE_S", 0.02)
+    monkeypatch.setitem(queries._QUESTIONS, "slow", timed_query)
+    post(lab, query("q"))
+
+    rig.host._serve([rig.host.labs[lab]])
+
+    assert (lab in rig.host.suspended) == is_suspended
+    assert bool(rig.replies("answer")) != is_suspended
+
+
 def test_a_neighbor_is_served_while_a_slow_query_runs(rig: Rig) -> None:
     busy, neighbor = rig.open(), rig.open()
     post(busy, query("q"))
@@ -141,11 +161,10 @@ def test_a_resent_query_runs_once_and_every_socket_gets_one_answer(rig: Rig) -> 
     assert rig.replies("answer") == [("q", "s"), ("q", "reconnected")]
 
 
-def test_viewers_hear_that_their_lab_is_busy(rig: Rig, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(limits, "BUSY_EVERY_S", 600.0)
+def test_viewers_hear_that_their_lab_is_busy(rig: Rig, clock: FakeClock) -> None:
     busy, _ = rig.open(), rig.open()
     rig.sent.clear()
-    rig.host.say_busy_at = 0.0
+    clock.advance(limits.BUSY_EVERY_S)
 
     post(busy, query("q"))
     rig.turn()
@@ -219,22 +238,22 @@ def test_a_command_that_a_shutdown_interrupts_is_replayed_in_slices_by_the_next_
     assert archive.restore(Lab.objects.get(id=lab), live.now).universe.digest() == live.digest()
 
 
-def test_a_job_is_not_billed_for_what_runs_between_its_slices() -> None:
+def test_a_job_is_not_billed_for_what_runs_between_its_slices(clock: FakeClock) -> None:
     billed = []
 
     def work() -> None:
         begun = jobs.cpu_time()
+        clock.work(1)
         budget.charge(SLICE_WORK + 1)
+        clock.work(2)
         billed.append(jobs.cpu_time() - begun)
 
     job = jobs.Job(work)
-    job.resume(0.0)
-    end = time.thread_time() + 0.2
-    while time.thread_time() < end:
-        pass
+    assert not job.resume(0.0)
+    clock.work(10)
 
     assert job.resume(0.0)
-    assert billed[0] < 0.2
+    assert round(billed[0]) == 3
 
 
 def test_a_command_that_pauses_but_never_ends_is_canceled_and_its_lab_resumes(
@@ -269,7 +288,7 @@ def test_a_lab_whose_time_pauses_but_never_advances_is_stopped(
 
 @pytest.mark.parametrize(("room", "is_suspended"), [(1, True), (0, False)])
 def test_looking_back_suspends_a_costly_line_if_there_is_room(
-    rig: Rig, monkeypatch: pytest.MonkeyPatch, room: int, is_suspended: bool
+    rig: Rig, monkeypatch: pytest.MonkeyPatch, clock: FakeClock, room: int, is_suspended: bool
 ) -> None:
     lab = rig.open()
     post(lab, command("slow"))
@@ -280,7 +299,7 @@ def test_looking_back_suspends_a_costly_line_if_there_is_room(
     monkeypatch.setattr(limits, "LOOKS_SUSPENDED_MAX", room)
 
     tries = 1
-    while (picture := lookback._moment_in_slices(lab, at, time.monotonic() + 600)) is None:
+    while (picture := lookback._moment_in_slices(lab, at, clock.monotonic() + 600)) is None:
         tries += 1
 
     assert (tries > SLICES) == is_suspended

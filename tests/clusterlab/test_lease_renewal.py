@@ -1,129 +1,155 @@
 """A host keeps its labs while it works, however slow the machine."""
 
-import time
-from collections.abc import Callable, Iterator
+import threading
 from typing import Any
 
 import pytest
+import redis
 
-from clusterlab.runtime import archive, keys, limits, ownership
+from clusterlab.runtime import archive, keys, limits, mailbox, new_labs, ownership
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.opening import open_lab
-from tests.clusterlab.faults import wait_until
+from clusterlab.runtime.pulse import BEATS_PER_LEASE, Pulse
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
-LEASE_S = 2.0
-"""So long a busy machine may keep the thread of the pulse from its turn."""
-LONGER_S = 1.5 * LEASE_S
 
-
-@pytest.fixture
-def calm(monkeypatch: pytest.MonkeyPatch) -> Host:
-    """A host whose pulse beats when a test says so."""
-    for name in ("LEASE_MS", "SLOW_LEASE_MS"):
-        monkeypatch.setattr(limits, name, int(LEASE_S * 1000))
-    found = Host("first")
-    found._renew()
-    return found
-
-
-@pytest.fixture
-def host(calm: Host) -> Iterator[Host]:
-    calm.pulse.start()
-    yield calm
-    calm.pulse.stop()
+def host_with(*labs: str) -> Host:
+    """Return a host that has taken some labs and renewed their leases."""
+    host = Host("first")
+    for lab in labs:
+        host._take(lab)
+    host._end_work()
+    host._renew()
+    return host
 
 
 def is_leased(lab: str) -> bool:
     return bool(keys.connection().exists(keys.lease(lab)))
 
 
-def beat_until(host: Host, what: Callable[[], bool]) -> None:
-    """Let a pulse beat until something is so."""
+def miss_beats(clock: FakeClock) -> None:
+    """Let a normal lease run out, as when a busy interpreter starves the pulse thread."""
+    clock.advance(limits.LEASE_MS / 1000 + 1)
 
-    def beaten() -> bool:
+
+def beat_past_any_lease(host: Host, clock: FakeClock) -> None:
+    """Let the pulse beat on schedule for longer than the longest lease."""
+    period_ms = limits.LEASE_MS // BEATS_PER_LEASE
+    for _ in range(limits.SLOW_LEASE_MS // period_ms + 1):
+        clock.advance(period_ms / 1000)
         host._beat()
-        return what()
-
-    wait_until(beaten)
 
 
-def test_a_host_that_is_slow_at_one_lab_keeps_all_of_its_labs(host: Host) -> None:
+def test_a_host_that_is_slow_at_one_lab_keeps_all_of_its_labs(clock: FakeClock) -> None:
     slow, other = (open_lab().lab_id for _ in range(2))
-    host._take(other)
-    host._take(slow)
+    host = host_with(slow, other)
 
     host._begin_work(slow)
-    time.sleep(LONGER_S)
+    beat_past_any_lease(host, clock)
 
     assert ownership.claim(slow, "second") is None
     assert ownership.claim(other, "second") is None
 
 
-def test_a_lab_is_kept_while_it_is_born_slowly(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_host_whose_pulse_stops_loses_its_lab(clock: FakeClock) -> None:
     lab = open_lab().lab_id
+    host_with(lab)
+    assert ownership.claim(lab, "second") is None
+
+    miss_beats(clock)
+
+    assert ownership.claim(lab, "second") is not None
+
+
+@pytest.mark.parametrize("is_pulse_late", [False, True])
+def test_a_lab_is_kept_while_it_is_restored_slowly(
+    monkeypatch: pytest.MonkeyPatch, clock: FakeClock, is_pulse_late: bool
+) -> None:
+    lab, host = open_lab().lab_id, host_with()
     restore, claimed = archive.restore, []
 
     def slowly(row: Lab, *more: Any) -> object:
-        time.sleep(LONGER_S)
+        restored = restore(row, *more)
+        if is_pulse_late:
+            miss_beats(clock)
+        beat_past_any_lease(host, clock)
         claimed.append(ownership.claim(lab, "second"))
-        return restore(row, *more)
+        return restored
 
     monkeypatch.setattr(archive, "restore", slowly)
     host._take(lab)
 
     assert claimed == [None]
-    assert lab in host.labs
-
-
-def test_a_lab_is_kept_while_it_is_born_though_the_pulse_comes_late(
-    host: Host, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    lab = open_lab().lab_id
-    restore, claimed = archive.restore, []
-
-    def busily(row: Lab, *more: Any) -> object:
-        # As if Python had been busy for so long that the thread of the pulse did not get its turn.
-        host.renewed_at -= 2 * LEASE_S
-        time.sleep(LEASE_S + LONGER_S)
-        claimed.append(ownership.claim(lab, "second"))
-        return restore(row, *more)
-
-    monkeypatch.setattr(limits, "SLOW_LEASE_MS", int(2 * LEASE_S * 1000))
-    monkeypatch.setattr(archive, "restore", busily)
-    host._take(lab)
-
-    assert claimed == [None]
-    assert lab in host.labs
+    assert lab in host.labs | host.suspended
 
 
 def test_a_lab_of_many_machines_is_kept_though_the_pulse_comes_late(
-    calm: Host, monkeypatch: pytest.MonkeyPatch
+    monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     large, small = (open_lab().lab_id for _ in range(2))
-    for lab in (large, small):
-        calm._take(lab)
-    monkeypatch.setattr(calm.labs[large], "is_slow", lambda: True)
+    host = host_with(large, small)
+    monkeypatch.setattr(host.labs[large], "is_slow", lambda: True)
+    host._beat()
 
-    calm._begin_work(large)
-    calm.renewed_at -= 2 * LEASE_S
+    miss_beats(clock)
+    beat_past_any_lease(host, clock)
 
-    beat_until(calm, lambda: not is_leased(small))
-    assert is_leased(large)
+    assert (is_leased(large), is_leased(small)) == (True, False)
 
 
-def test_a_pulse_that_was_interrupted_is_not_taken_up_before_a_look(calm: Host) -> None:
+def test_a_late_pulse_renews_nothing_until_the_host_has_checked_its_leases(
+    clock: FakeClock,
+) -> None:
     lab = open_lab().lab_id
-    calm._take(lab)
-    calm.renewed_at -= 2 * LEASE_S
+    host = host_with(lab)
+    miss_beats(clock)
+    keys.connection().set(keys.lease(lab), host.name, px=limits.LEASE_MS)
 
-    beat_until(calm, lambda: not is_leased(lab))
-    calm._look()
-    looked = time.monotonic()
-    beat_until(calm, lambda: time.monotonic() > looked + LONGER_S)
+    beat_past_any_lease(host, clock)
+    assert not is_leased(lab)
+
+    mailbox.watch(lab, limits.FORGET_S)
+    host._look()
+    beat_past_any_lease(host, clock)
     assert is_leased(lab)
+
+
+def test_the_pulse_thread_keeps_beating_after_a_redis_error(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(limits, "LEASE_MS", 3)
+    beats = threading.Semaphore(0)
+
+    def beat() -> None:
+        beats.release()
+        raise redis.ConnectionError("gone")
+
+    pulse = Pulse(beat)
+    pulse.start()
+    try:
+        assert all(beats.acquire(timeout=PATIENCE_S) for _ in range(3))
+    finally:
+        pulse.stop()
+
+
+def test_the_pulse_beats_while_a_running_host_is_busy(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(limits, "LEASE_MS", 3)
+    has_beaten, seen = threading.Event(), []
+    monkeypatch.setattr(Host, "_beat", lambda _: has_beaten.set())
+    host = Host("first")
+
+    def busy_turn() -> None:
+        seen.append(has_beaten.wait(PATIENCE_S))
+        host.stopping = True
+
+    monkeypatch.setattr(host, "_turn", busy_turn)
+    host.run()
+
+    assert seen == [True]
 
 
 def test_a_lab_that_is_quarantined_is_played_by_nobody_any_more() -> None:
@@ -142,11 +168,15 @@ def test_a_lab_that_is_quarantined_is_played_by_nobody_any_more() -> None:
     assert ownership.take_back({lab: slow.epoch}, "second") == set()
 
 
-def test_a_lab_that_was_just_born_need_not_be_born_again() -> None:
-    lab = open_lab().lab_id
+def test_a_lab_without_a_prepared_copy_is_created_only_once(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(new_labs, "_copies", {})
+    monkeypatch.setattr(limits, "NEW_LAB_BYTES_MAX", 0)
+    lab, host = open_lab().lab_id, Host("first")
 
-    Host("first")._look()
+    host._look()
+    monkeypatch.setattr(archive, "new_lab", lambda _: pytest.fail("it was created again"))
+    again = archive.restore(Lab.objects.get(id=lab))
 
-    born = Lab.objects.get(id=lab)
-    again = archive.restore(born)
-    assert again.replay_s < limits.REPLAY_S
+    assert again.universe.digest() == host.labs[lab].universe.digest()

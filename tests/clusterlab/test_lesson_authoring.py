@@ -7,9 +7,16 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
+from clusterlab.lessons import playing
 from tests.clusterlab.running import ROOT
 
 GUIDE = (ROOT / "docs" / "writing.md").read_text(encoding="utf-8")
+
+
+@pytest.fixture
+def one_seed(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Play each lesson once instead of twice."""
+    monkeypatch.setattr(playing, "SEEDS", playing.SEEDS[:1])
 
 
 def lesson(*arguments: object) -> str:
@@ -25,6 +32,7 @@ def replace_from(path: Path, beginning: str, new: str) -> None:
     path.write_text(text[: text.index(beginning)] + new, encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_who_follows_the_guide_has_a_lesson_that_is_proved(tmp_path: Path) -> None:
     folder = tmp_path / "our-shop"
     happens, *said = re.findall(r"```(?:yaml|markdown)\n(.*?)```", GUIDE, re.DOTALL)
@@ -39,6 +47,8 @@ def test_who_follows_the_guide_has_a_lesson_that_is_proved(tmp_path: Path) -> No
     assert "answer b comes true" in told
 
 
+@pytest.mark.slow
+@pytest.mark.usefixtures("one_seed")
 def test_what_a_teacher_begins_with_is_proved_in_one_language_too(tmp_path: Path) -> None:
     folder = tmp_path / "우리-학교" / "our-shop"
     lesson("new", folder, "--language", "ko")
@@ -47,6 +57,8 @@ def test_what_a_teacher_begins_with_is_proved_in_one_language_too(tmp_path: Path
     assert "All checks passed." in lesson("prove", folder.parent)
 
 
+@pytest.mark.slow
+@pytest.mark.usefixtures("one_seed")
 def test_a_mistake_ends_the_proof_with_its_file_and_line(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

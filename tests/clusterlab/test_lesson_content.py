@@ -7,21 +7,13 @@ import pytest
 from clusterlab.lessons import content
 from clusterlab.lessons.problems import Mistakes
 from tests.clusterlab import lesson_copies
-from tests.clusterlab.lesson_copies import MODEL
+from tests.clusterlab.lesson_copies import MODEL, edit
 
 
 @pytest.fixture
 def copied(tmp_path: Path) -> Path:
     """A lesson of its own, to be spoiled."""
     return lesson_copies.copied(tmp_path)
-
-
-def spoil(path: Path, old: str, new: str) -> int:
-    """Replace a text that stands there once; return its line."""
-    text = path.read_text(encoding="utf-8")
-    assert text.count(old) == 1, f"{old!r} stands there {text.count(old)} times"
-    path.write_text(text.replace(old, new), encoding="utf-8")
-    return text[: text.index(old)].count("\n") + 1
 
 
 def told(folder: Path) -> list[str]:
@@ -48,9 +40,9 @@ def test_a_text_is_pieces_that_a_page_can_draw() -> None:
 
 def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
     lines = [
-        spoil(copied / "lesson.yaml", "minutes: 9", "minutes: some"),
-        spoil(copied / "lesson.yaml", "goal: '!machine(\"worker-3\").on'", "gaol: x"),
-        spoil(copied / "ko.md", "### simplified", "### simple"),
+        edit(copied / "lesson.yaml", "minutes: 9", "minutes: some"),
+        edit(copied / "lesson.yaml", "goal: '!machine(\"worker-3\").on'", "gaol: x"),
+        edit(copied / "ko.md", "### simplified", "### simple"),
     ]
 
     problems = told(copied)
@@ -121,7 +113,7 @@ def test_all_mistakes_are_told_at_once_with_their_lines(copied: Path) -> None:
 def test_a_mistake_is_named_where_it_stands(
     copied: Path, file: str, old: str, new: str, said: str
 ) -> None:
-    spoil(copied / file, old, new)
+    edit(copied / file, old, new)
 
     problems = told(copied)
 
@@ -149,7 +141,7 @@ def test_a_lab_that_could_not_begin_is_told_before_anybody_waits_for_it(
     copied: Path, more: str, said: str
 ) -> None:
     (copied / "more.yaml").write_text(more)
-    spoil(copied / "lesson.yaml", "{scenario: default}", "{scenario: default, adds: ./more.yaml}")
+    edit(copied / "lesson.yaml", "{scenario: default}", "{scenario: default, adds: ./more.yaml}")
 
     (problem,) = told(copied)
 
@@ -165,10 +157,10 @@ def test_a_lesson_that_is_being_written_keeps_no_other_from_being_read(
     monkeypatch.setattr(content, "_known", content.Known())
     assert list(content.lessons()) == ["a-node-dies"]
 
-    spoil(copied / "lesson.yaml", "minutes: 9", "minutes: some")
+    edit(copied / "lesson.yaml", "minutes: 9", "minutes: some")
     assert not content.lessons()
 
-    spoil(copied / "lesson.yaml", "minutes: some", "minutes: 10")
+    edit(copied / "lesson.yaml", "minutes: some", "minutes: 10")
     assert content.lessons()["a-node-dies"].structure.minutes == 10
 
 
@@ -187,7 +179,7 @@ def test_a_course_has_a_length_once_no_lesson_before_the_last_is_missing(
 
 
 def test_a_lab_has_no_more_workers_than_can_be_played(copied: Path) -> None:
-    line = spoil(copied / "lesson.yaml", "{scenario: default}", "{scenario: large, workers: 5000}")
+    line = edit(copied / "lesson.yaml", "{scenario: default}", "{scenario: large, workers: 5000}")
 
     assert told(copied) == [
         f"07-a-node-dies/lesson.yaml:{line}: Set workers to a number from 1 to 1000."

@@ -5,15 +5,16 @@ from typing import Any
 import pytest
 from django.db import DatabaseError
 
+from clusterlab import clock
 from clusterlab.labs.hub import Watched
 from clusterlab.runtime import keys, limits
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.keeper import STORE_RETRY_S
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Pin
 from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
-from tests.clusterlab.running import House
 
 pytestmark = pytest.mark.django_db(transaction=True)
 OFF = {"do": "power-off", "node": "worker-3"}
@@ -38,7 +39,7 @@ def turn(
     """Serve a lab once, as if so much time had passed; return the frames that its viewers got."""
     for message in messages:
         post(hosted.id, message)
-    hosted.last -= seconds
+    clock.sleep(seconds)
     frames: list[dict[str, Any]] = []
     told = hosted.frames
     hosted.frames = lambda: frames + [frames.append(each) or each for each in told()]  # type: ignore
@@ -104,7 +105,7 @@ def test_a_near_miss_is_told_with_what_its_words_need() -> None:
 
 def test_a_scene_that_is_asked_for_twice_is_set_once_and_null_ends_it() -> None:
     host, hosted = a_hosted_lab()
-    turn(host, hosted, scene(watch=PLUG, pin="plug"))
+    turn(host, hosted, scene(watch=PLUG, pin="plug"), seconds=1.0)
     turn(host, hosted, Message("command", "c1", "owner", "", OFF), seconds=1.0)
     came = hosted.watching.watch.came
 
@@ -162,8 +163,7 @@ def test_while_the_database_is_away_nobody_is_told_what_came_true(
         frames = turn(host, hosted, Message("command", "c1", "owner", "", OFF))
     assert all("watch" not in frame for frame in frames)
 
-    hosted.store_at = 0.0
-    frames = turn(host, hosted)
+    frames = turn(host, hosted, seconds=STORE_RETRY_S)
     assert frames[0]["watch"]["came"].keys() == {"goal"}
 
 
@@ -215,26 +215,3 @@ def test_who_missed_frames_hears_what_they_said_of_the_watch() -> None:
 
     assert merged is not None
     assert '"watch":{"id":"x"}' in merged["text"]
-
-
-def test_what_came_true_survives_the_end_of_every_process(house: House) -> None:
-    viewer = house.open_lab()
-    viewer.until(lambda message: message["t"] == "snapshot")
-    house.run(
-        "from clusterlab.runtime.mailbox import Message, post\n"
-        f"post({viewer.lab!r}, Message('scene', 's', 'link:1', '', {{'watch': {PLUG!r}}}))"
-    )
-    viewer.until(lambda message: (message.get("watch") or {}).get("id") == PLUG["id"])
-
-    viewer.ask(OFF)
-    told = viewer.until(lambda message: (message.get("watch") or {}).get("came"))
-    for process in house.workers:
-        process.kill()
-        process.wait()
-    house.start_worker()
-    again = viewer.until(lambda message: message["t"] == "snapshot")
-
-    assert again["epoch"] > told["epoch"]
-    assert again["watch"] == told["watch"]
-    assert again["pace"]["paused"]
-    assert again["at"] == told["watch"]["came"]["goal"]["at"]

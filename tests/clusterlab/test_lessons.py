@@ -6,63 +6,90 @@ import pytest
 
 from clusterlab.lessons import content, playing
 from clusterlab.lessons.prove import prove
-from tests.clusterlab.lesson_copies import copied
+from tests.clusterlab.lesson_copies import copied, edit
+
+pytestmark = pytest.mark.slow
 
 LESSONS = list(content.folders())
+SEEDS = [
+    playing.SEEDS[0],
+    *(pytest.param(seed, marks=pytest.mark.soak) for seed in playing.SEEDS[1:]),
+]
+"""Learners' labs all have the first seed."""
 
 
+@pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("folder", LESSONS, ids=lambda folder: folder.name)
-def test_every_lesson_is_proved(folder: Path) -> None:
+def test_every_lesson_is_proved(folder: Path, seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(playing, "SEEDS", (seed,))
+
     assert prove(folder, lambda line: None) == []
 
 
+class Found(BaseException):
+    """Ends a proof at the expected problem, because playing the rest of the lesson takes seconds."""
+
+
 @pytest.mark.parametrize(
-    ("file", "old", "new", "said"),
+    ("old", "new", "said"),
     [
         (
-            "lesson.yaml",
             "right: b\n      decided",
             "right: a\n      decided",
             "Only answer a should come true, but b did",
         ),
         (
-            "lesson.yaml",
             "[power-off worker-2]",
             "[power-off worker-3]",
             "reaches the goal, but it should not",
         ),
         (
-            "lesson.yaml",
             "[cut worker-3]",
             "[cut worker-2]",
             'do not cause near miss "cables"',
         ),
         (
-            "lesson.yaml",
             "[shut-down worker-3, wait 60s]",
             "[cut worker-3]",
             "does not reach the goal",
         ),
         (
-            "lesson.yaml",
             "solution: [power-off worker-3]",
             "solution: [power-on worker-3]",
-            "solution",
+            "The solution does not reach the goal",
         ),
         (
-            "lesson.yaml",
             "'!machine(\"worker-3\").on'\n      near",
             "'true'\n      near",
             "already true",
         ),
         (
-            "lesson.yaml",
             'status == "NotReady"',
             'status == "Lost"',
             'never reaches the stop "not-ready"',
         ),
+        ("limit: 10m", "limit: 5m", "still false at the time limit"),
+    ],
+)
+def test_a_lesson_that_does_not_do_what_it_says_is_found(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, old: str, new: str, said: str
+) -> None:
+    def stop_if_expected(_: playing.Playing, text: str, *path: str | int) -> None:
+        if said in text:
+            raise Found
+
+    monkeypatch.setattr(playing.Playing, "_wrong", stop_if_expected)
+    folder = copied(tmp_path)
+    edit(folder / "lesson.yaml", old, new)
+
+    with pytest.raises(Found):
+        prove(folder, lambda line: None)
+
+
+@pytest.mark.parametrize(
+    ("file", "old", "new", "said"),
+    [
         ("lesson.yaml", ".cut'", ".cutt'", "Invalid expression at 'cutt'"),
-        ("lesson.yaml", "limit: 10m", "limit: 5m", "still false at the time limit"),
         ("en.md", "### say\n", "### say\n" + "word " * 56, "Shorten it to 55"),
         (
             "en.md",
@@ -71,15 +98,14 @@ def test_every_lesson_is_proved(folder: Path) -> None:
             "by far the longest",
         ),
     ],
+    ids=["an invalid expression", "too many words", "the right answer is the longest"],
 )
-def test_a_lesson_that_does_not_do_what_it_says_is_found(
+def test_a_mistake_in_the_text_is_found_without_playing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, file: str, old: str, new: str, said: str
 ) -> None:
-    monkeypatch.setattr(playing, "SEEDS", (7,))
+    monkeypatch.setattr(playing, "SEEDS", ())
     folder = copied(tmp_path)
-    text = (folder / file).read_text(encoding="utf-8")
-    assert text.count(old) == 1
-    (folder / file).write_text(text.replace(old, new), encoding="utf-8")
+    edit(folder / file, old, new)
 
     problems = [str(problem) for problem in prove(folder, lambda line: None)]
 

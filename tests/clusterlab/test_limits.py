@@ -1,7 +1,8 @@
 """Each bound of the runtime set low and exceeded; none is there for show."""
 
+import math
 import os
-import time
+import re
 from collections.abc import Callable
 from datetime import date
 from pathlib import Path
@@ -12,6 +13,7 @@ import msgspec
 import pytest
 from django.core.management.base import CommandError
 
+from clusterlab import clock
 from clusterlab.labs import limits as web_limits
 from clusterlab.labs import protocol
 from clusterlab.runtime import (
@@ -39,11 +41,12 @@ from clusterlab.runtime.opening import open_lab
 from clusterlab.runtime.reporting import Reporter
 from clusterlab.runtime.web import daphne
 from simulation.kernel.reasons import Reason, Refused
-from simulation.kernel.units import MINUTE, SECOND
+from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.lab import commands
 from simulation.lab.countdowns import Countdown
 from simulation.lab.genesis import ENGINE, STATE
-from tests.clusterlab.running import PATIENCE_S, ROOT
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import ROOT, wait_until
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -91,7 +94,6 @@ def bytes_that_wait() -> int:
 
 def labs_of_a_look() -> int:
     """Let a host look at three free labs, and count those it takes."""
-    keys.connection().delete(keys.WANTED)
     for _ in range(3):
         open_lab()
     host = Host("a")
@@ -100,8 +102,8 @@ def labs_of_a_look() -> int:
 
 
 def lease_of(lab: str) -> int:
-    """Return how long a lab is leased, to the minute, for slow machines."""
-    return int(round(keys.connection().pttl(keys.lease(lab)) / MINUTE) * MINUTE)
+    """Return how long a lab is leased, to the hour, because Redis counts it down."""
+    return int(round(keys.connection().pttl(keys.lease(lab)) / HOUR) * HOUR)
 
 
 def lease_while_it_is_restored() -> int:
@@ -170,16 +172,14 @@ def seconds_of_blame() -> int:
     announcer = ownership.Announcer("a")
     announcer.say("lab")
     key = keys.serving("a")
-    deadline = time.monotonic() + PATIENCE_S
-    while keys.connection().get(key) != b"lab" and time.monotonic() < deadline:
-        time.sleep(0.01)
-    return int(keys.connection().ttl(key) + 0.5)
+    wait_until(lambda: keys.connection().get(key) == b"lab")
+    return round(keys.connection().ttl(key), -3)
 
 
 def deaths_remembered() -> int:
     """Return how many deaths count, one of which was 40 seconds ago."""
     lab = open_lab().lab_id
-    Lab.objects.filter(id=lab).update(host="dead", falls=[time.time() - 40])
+    Lab.objects.filter(id=lab).update(host="dead", falls=[clock.time() - 40])
     keys.connection().set(keys.serving("dead"), lab)
     ownership.claim(lab, "a")
     return len(Lab.objects.get(id=lab).falls)
@@ -216,7 +216,7 @@ def events_of_a_turn() -> int:
     hosted.universe.advance = advance  # type: ignore[method-assign]
     hosted.advance()
     assert hosted.behind
-    assert hosted.period(time.monotonic()) == 0.0, "it goes on at once"
+    assert hosted.period(clock.monotonic()) == 0.0, "it goes on at once"
     assert hosted.frames()[0]["pace"]["behind"] is True, "and viewers are told"
     return sum(counted)
 
@@ -253,7 +253,7 @@ def questions_of_a_turn() -> int:
     hosted.answer = answer  # type: ignore[method-assign]
     host._serve([hosted])
     count = len(answered)
-    assert hosted.period(time.monotonic()) == 0.0, "it goes on at once"
+    assert hosted.period(clock.monotonic()) == 0.0, "it goes on at once"
     for _ in range(4):
         host._serve([hosted])
     assert answered == ["0", "1", "2", "3", "4"], "each has its turn"
@@ -266,7 +266,7 @@ def ms_of_a_step() -> int:
     _, hosted = hosting()
     hosted.pace = pacer.Pace(mode="manual", speed=1.0)
     before = hosted.universe.now
-    hosted.last -= 60.0
+    clock.sleep(60)
     hosted.advance()
     return hosted.universe.now - before
 
@@ -419,7 +419,6 @@ def seconds_to_answer() -> float:
 
 def ms_of_a_turn_with_room() -> float:
     """Let the only host be slower and slower, and return how slow it was when labs were refused."""
-    keys.connection().delete(keys.HOSTS)
     for turn_ms in range(0, 5_000, 100):
         ownership.renew([], "a", turn_ms)
         if not ownership.has_room():
@@ -435,7 +434,7 @@ def seconds_between_starts() -> float:
         assert child.process is not None
         child.process.wait()
         child.due = 0.0
-        child.started = time.monotonic()
+        child.started = math.inf
         watching.watch()
     watching.stop()
     return child.backoff
@@ -490,8 +489,8 @@ BOUNDS: dict[str, tuple[float, Callable[[], float], float]] = {
     "INBOX_BYTES_MAX": (5_500, bytes_that_wait, 5),
     "MESSAGES_PER_TURN_MAX": (2, messages_of_a_turn, 2),
     "TAKE_S": (0.0, labs_of_a_look, 1),
-    "LEASE_MS": (9 * MINUTE, lease_of_a_lab_that_runs, 9 * MINUTE),
-    "SLOW_LEASE_MS": (9 * MINUTE, lease_while_it_is_restored, 9 * MINUTE),
+    "LEASE_MS": (9 * HOUR, lease_of_a_lab_that_runs, 9 * HOUR),
+    "SLOW_LEASE_MS": (9 * HOUR, lease_while_it_is_restored, 9 * HOUR),
     "SLOW_MACHINES": (7, labs_that_may_take_long, 1),
     "COPY_FILES_MAX": (2, files_of_new_labs, 2),
     "INCOMING_BYTES_MAX": (100, bytes_of_a_message, 100),
@@ -542,7 +541,8 @@ def test_every_bound_of_the_runtime_is_exceeded_by_a_test() -> None:
     tests = "".join(path.read_text() for path in here.glob("test_*.py"))
 
     names = [name for name in vars(limits) if name.isupper()]
-    assert [name for name in names if name not in tests] == []
+    used = set(re.findall(r'(?:limits\.|")([A-Z_]+)\b', tests))
+    assert [name for name in names if name not in used] == []
 
 
 @pytest.mark.parametrize("message", [{"pace": {"speed": 2}}, {"do": "power-off", "node": "n"}])
@@ -636,17 +636,39 @@ def test_only_a_command_with_manifests_may_be_large(
     )
 
 
-def test_a_checkpoint_waits_until_replaying_costs_more_than_it_does() -> None:
+def test_a_checkpoint_waits_until_replaying_costs_more_than_it_does(
+    monkeypatch: pytest.MonkeyPatch, clock: FakeClock
+) -> None:
     host, hosted = hosting()
+    freeze, advance = hosted.universe.freeze, hosted.universe.advance
+    step_s = 1.1 * limits.REPLAY_S
+    monkeypatch.setattr(hosted.universe, "freeze", lambda: clock.work(2.5 * step_s) or freeze())
+    monkeypatch.setattr(hosted.universe, "advance", lambda *a: clock.work(step_s) or advance(*a))
     keeping.checkpoint(host.storage, hosted)
-    assert 0 < hosted.checkpoint_s < 10
-    assert hosted.replay_s == 0
 
-    dear = 2 * limits.REPLAY_S
-    hosted.checkpointed(dear)
-    due = []
-    for work_s in (limits.REPLAY_S, 0.9 * dear, 1.1 * dear):
-        hosted.replay_s = work_s
-        due.append(hosted.is_checkpoint_due())
+    stored = []
+    for _ in range(3):
+        host._serve([hosted])
+        stored.append(Checkpoint.objects.filter(lab_id=hosted.id).count())
 
-    assert due == [False, False, True]
+    assert stored == [1, 1, 2]
+
+
+def test_no_lab_is_admitted_while_turns_are_slow_but_one_slow_turn_is_not_enough(
+    monkeypatch: pytest.MonkeyPatch, clock: FakeClock
+) -> None:
+    host, _ = hosting()
+    monkeypatch.setattr(host, "_sleep", lambda: None)
+
+    def has_room_after(turns: int, turn_s: float) -> bool:
+        monkeypatch.setattr(host, "_end_work", lambda: clock.work(turn_s))
+        monkeypatch.setattr(host, "_serve", lambda _: None)
+        for _ in range(turns):
+            host._turn()
+        host._renew()
+        return ownership.has_room()
+
+    slow_s = 2 * limits.TURN_MS_MAX / 1000
+    assert has_room_after(1, slow_s)
+    assert not has_room_after(5, slow_s)
+    assert has_room_after(5, 0)

@@ -9,12 +9,6 @@ from clusterlab.runtime.mailbox import Message, Overfull, post
 LAB = "a-lab-of-messages"
 
 
-@pytest.fixture(autouse=True)
-def nothing_left() -> None:
-    """Begin with an empty inbox."""
-    keys.connection().delete(keys.inbox(LAB))
-
-
 def waiting() -> list[str]:
     """Return the ids of the messages that wait."""
     return [mailbox.decode(raw).id for raw in keys.connection().lrange(keys.inbox(LAB), 0, -1)]

@@ -80,6 +80,7 @@ def rises_again(host: Host, lab: str) -> None:
     "leaves",
     [is_let_go, is_fenced, loses_its_lease, breaks_in_its_turn, cannot_be_stored, rises_again],
 )
+@pytest.mark.slow
 def test_nothing_of_a_lab_stays_with_the_host_that_it_left(
     leaves: Callable[[Host, str], None],
 ) -> None:

@@ -1,10 +1,7 @@
 """New labs are copies, and a copy is the lab that would have been created."""
 
 import resource
-import shutil
-import threading
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +19,6 @@ from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 from simulation.scenarios.catalogue import DEFAULT, content_of, names, with_control_plane
-from tests.clusterlab.running import PATIENCE_S
 
 MONDAY, LEAP_DAY = 1_763_942_400, 1_835_438_399
 DATED = """
@@ -34,19 +30,10 @@ spec: {holderIdentity: somebody, renewTime: "2025-11-24T00:00:00.000000Z"}
 
 
 @pytest.fixture(autouse=True)
-def no_copies() -> Iterator[None]:
+def no_copies(monkeypatch: pytest.MonkeyPatch, settings: Any, tmp_path: Path) -> None:
     """No lab has been created yet."""
-    forget()
-    yield
-    forget()
-
-
-def forget() -> None:
-    """Forget all copies, here and in Redis."""
-    copying._copies.clear()
-    shutil.rmtree(Path(settings.STATE_DIR) / "new-labs", ignore_errors=True)
-    for key in keys.connection().scan_iter("cl:newborn:*"):
-        keys.connection().delete(key)
+    monkeypatch.setattr(copying, "_copies", {})
+    settings.STATE_DIR = tmp_path
 
 
 def small(manifests: str = "") -> str:
@@ -114,22 +101,20 @@ def test_what_one_host_bears_all_others_copy(births: list[Genesis]) -> None:
     assert len(births) == 1
 
 
-def test_a_host_waits_while_another_bears_the_first_lab(births: list[Genesis]) -> None:
+def test_a_host_waits_while_another_creates_the_first_lab(
+    monkeypatch: pytest.MonkeyPatch, births: list[Genesis]
+) -> None:
     genesis = Genesis(7, "x", small(), MONDAY)
     content = Lab.create(genesis).freeze()
     name = copying.name_of(genesis)
-    keys.connection().set(keys.creating(name), b"1", px=10_000)
-    found: list[Any] = []
-    waiting = threading.Thread(target=lambda: found.append(new_lab(genesis)))
+    keys.connection().set(keys.creating(name), b"1")
 
-    waiting.start()
-    time.sleep(0.1)
-    meanwhile = list(found)
-    keys.connection().set(keys.new_lab(name), content, ex=10)
-    waiting.join(PATIENCE_S)
+    def other_host_finishes(_: float) -> None:
+        keys.connection().set(keys.new_lab(name), content)
 
-    assert meanwhile == []
-    assert found[0].has_copy
+    monkeypatch.setattr("clusterlab.clock.sleep", other_host_finishes)
+
+    assert new_lab(genesis).has_copy
     assert len(births) == 1
 
 
@@ -138,7 +123,7 @@ def test_a_host_does_not_wait_for_ever_for_one_that_died(
 ) -> None:
     monkeypatch.setattr(limits, "CREATING_S", 0.1)
     genesis = Genesis(7, "x", small(), MONDAY)
-    keys.connection().set(keys.creating(copying.name_of(genesis)), b"1", px=60_000)
+    keys.connection().set(keys.creating(copying.name_of(genesis)), b"1")
 
     assert new_lab(genesis).universe.now > 0
     assert len(births) == 1

@@ -1,4 +1,4 @@
-"""A database that takes nothing any more: labs go on, commands wait, and whoever asks is told so."""
+"""Outages of the database and Valkey with real processes: labs keep running, and users are told."""
 
 import contextlib
 import json
@@ -11,17 +11,23 @@ from collections.abc import Callable
 from http.cookiejar import CookieJar
 
 import pytest
+from websockets.exceptions import ConnectionClosed
 
-from tests.clusterlab.faults import database, full, locked, restarted
-from tests.clusterlab.running import House, Viewer
+from clusterlab.labs.closing import MOVED, NOT_HERE, OUT_OF_REACH
+from tests import bootstrap
+from tests.clusterlab.faults import database, full, locked, restarted, without_web
+from tests.clusterlab.running import PATIENCE_S, House, Viewer, wait_until
+
+pytestmark = pytest.mark.slow
 
 OFF = {"do": "power-off", "node": "worker-3", "id": "off"}
 
 
 def answer(house: House, path: str) -> tuple[int, str]:
-    """Return the status of a page and what it says, whatever it is."""
+    """Request a page as a load balancer does, by a name that isn't the site's."""
+    request = urllib.request.Request(house.url(path), headers={"Host": "balancer.invalid"})
     try:
-        with urllib.request.urlopen(house.url(path)) as found:
+        with urllib.request.urlopen(request) as found:
             return found.status, found.read().decode()
     except urllib.error.HTTPError as problem:
         return problem.code, problem.read().decode()
@@ -86,3 +92,70 @@ def test_who_opens_a_lab_on_a_full_disk_reads_why_it_does_not_open(house: House)
     assert "its disk is full" in said
     assert 'name="a" value="&quot;&gt;&lt;b&gt;"' in said, "what was asked for can be asked again"
     assert "/lab/" in opened.geturl()
+
+
+def last_words(viewer: Viewer) -> tuple[dict[str, str], int]:
+    """Return the last thing a socket is told, and the code with which it is closed then."""
+    assert viewer.connection is not None
+    said: dict[str, str] = {}
+    while True:
+        try:
+            said = json.loads(viewer.connection.recv(timeout=PATIENCE_S))
+        except ConnectionClosed as closed:
+            assert closed.rcvd is not None
+            return said, closed.rcvd.code
+
+
+def test_who_comes_late_is_told_where_the_lab_is_or_that_it_is_gone(house: House) -> None:
+    viewer = house.open_lab()
+    anew = (
+        "from clusterlab.runtime import opening, models\n"
+        f"opening.start_over({viewer.lab!r})\n"
+        "print(models.Link.objects.latest('lab__created_at').lab_id)"
+    )
+
+    to = house.run(anew).strip()
+    viewer.connect()
+    moved = last_words(viewer)
+    house.run("from clusterlab.runtime import models; models.Lab.objects.all().delete()")
+    viewer.connect()
+    gone = last_words(viewer)
+
+    assert to != viewer.lab
+    assert moved == ({"t": "moved", "to": to}, MOVED)
+    assert gone == ({"t": "gone"}, NOT_HERE)
+
+
+def test_a_page_that_opens_while_valkey_is_away_sees_its_lab_soon_after(house: House) -> None:
+    opening = "from clusterlab.runtime.opening import open_lab"
+    told = house.run(
+        f"{opening}\nfor _ in 'ab': link = open_lab(); print(link.lab_id, link.secret)"
+    )
+    seen = []
+
+    # The first page finds a new web server that isn't subscribed to any lab. The second doesn't.
+    with without_web(house):
+        for line in told.splitlines():
+            bootstrap.kill_valkey()
+            try:
+                seen.append(Viewer(house, *line.split()))
+                assert last_words(seen[-1])[1] == OUT_OF_REACH
+            finally:
+                bootstrap.start_valkey()
+            for viewer in seen:
+                viewer.advances_within()
+
+    assert len(seen) == 2
+
+
+def test_readiness_says_what_is_missing(house: House) -> None:
+    wait_until(lambda: answer(house, "/readyz")[0] == 200)
+    missing = (503, json.dumps({"redis": False, "database": True, "hosts": 0}))
+
+    bootstrap.kill_valkey()
+    try:
+        # On a busy machine, the database check may time out too.
+        wait_until(lambda: answer(house, "/readyz") == missing)
+        assert answer(house, "/healthz") == (200, "ok\n")
+    finally:
+        bootstrap.start_valkey()

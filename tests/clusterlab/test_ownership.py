@@ -1,6 +1,5 @@
 """One host a lab, whatever stands still and whatever Redis forgets: two hosts interleaved by hand."""
 
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -8,12 +7,22 @@ import pytest
 from django.db import OperationalError
 from django.db.models import QuerySet
 
-from clusterlab.runtime import archive, keys, limits, models, opening, ownership, publishing
+from clusterlab.runtime import (
+    archive,
+    keys,
+    limits,
+    mailbox,
+    models,
+    opening,
+    ownership,
+    publishing,
+)
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.models import Lab
 from clusterlab.runtime.opening import open_lab
 from simulation.lab.genesis import ENGINE
-from tests.clusterlab.running import PATIENCE_S
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import PATIENCE_S, wait_until
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -177,7 +186,7 @@ def test_a_lab_whose_lease_was_lost_goes_on_and_is_leased_again_when_the_databas
 def test_a_lease_is_renewed_and_released_by_its_holder_only() -> None:
     lab = open_lab().lab_id
     client = keys.connection()
-    client.set(keys.lease(lab), "first", px=30_000)
+    client.set(keys.lease(lab), "first", px=limits.LEASE_MS // 2)
 
     ownership.renew([lab], "second")
     after_other = client.pttl(keys.lease(lab))
@@ -187,9 +196,9 @@ def test_a_lease_is_renewed_and_released_by_its_holder_only() -> None:
     after_own = client.pttl(keys.lease(lab))
     ownership.release(lab, "first")
 
-    assert 0 < after_other <= 30_000
+    assert 0 < after_other <= limits.LEASE_MS // 2
     assert survived == b"first"
-    assert 30_000 < after_own <= limits.LEASE_MS
+    assert limits.LEASE_MS // 2 < after_own <= limits.LEASE_MS
     assert holder(lab) is None
 
 
@@ -205,6 +214,12 @@ def test_letting_go_leaves_what_a_newer_host_has() -> None:
     assert holder(lab) == b"second"
 
 
+def wait_for_announcements(host: Host) -> None:
+    """Wait until Redis has processed what a host sent without waiting for a reply."""
+    host.announcer.line.send_command("SET", f"sent:{host.name}", "1")
+    wait_until(lambda: keys.connection().exists(f"sent:{host.name}"))
+
+
 def stands_still(host: Host, monkeypatch: pytest.MonkeyPatch, lab: str) -> None:
     """Let a host stand still, for good, while one of its labs has its turn."""
 
@@ -214,10 +229,7 @@ def stands_still(host: Host, monkeypatch: pytest.MonkeyPatch, lab: str) -> None:
     monkeypatch.setattr(host.labs[lab], "advance", stand)
     with pytest.raises(KeyboardInterrupt):
         host._serve(list(host.labs.values()))
-    deadline = time.monotonic() + PATIENCE_S
-    while keys.connection().get(keys.serving(host.name)) != lab.encode():
-        assert time.monotonic() < deadline, "it was not said which lab it is"
-        time.sleep(0.01)
+    wait_for_announcements(host)
     for each in host.labs:
         lose_lease(each)
 
@@ -250,10 +262,7 @@ def test_a_host_that_stands_still_between_turns_is_nobodys_fall(
     first._take(lab)
     monkeypatch.setattr(first, "_sleep", lambda: None)
     first._turn()
-    deadline = time.monotonic() + PATIENCE_S
-    while keys.connection().get(keys.serving("first")) != b"":
-        assert time.monotonic() < deadline, "it never was done"
-        time.sleep(0.01)
+    wait_for_announcements(first)
     lose_lease(lab)
 
     second = ownership.claim(lab, "second")
@@ -262,7 +271,7 @@ def test_a_host_that_stands_still_between_turns_is_nobodys_fall(
 
 
 def test_a_host_that_wakes_up_puts_no_blame_on_what_it_does_next(
-    monkeypatch: pytest.MonkeyPatch,
+    monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     lab = open_lab().lab_id
     host = Host("first")
@@ -270,7 +279,8 @@ def test_a_host_that_wakes_up_puts_no_blame_on_what_it_does_next(
     said: list[str] = []
     monkeypatch.setattr(host.announcer, "say", said.append)
 
-    host.renewed_at -= 10 * limits.LEASE_MS / 1000
+    clock.advance(limits.LEASE_MS / 1000 + 1)
+    mailbox.watch(lab, limits.FORGET_S)
     host._begin_work(lab)
     host._begin_work(lab)
     host._look()

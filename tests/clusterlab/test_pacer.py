@@ -1,7 +1,5 @@
 """How long a learner waits: pace Auto, played with the real engine and a clock of its own."""
 
-import time
-
 import pytest
 
 from clusterlab.runtime import limits, pacer
@@ -79,7 +77,7 @@ def test_touching_the_speed_leaves_auto() -> None:
     pacer.asked(pace, {"speed": 4})
 
     assert pace.mode == "manual"
-    assert pacer.speed_now(pace, 0, None, time.monotonic()) == 4
+    assert pacer.speed_now(pace, 0, None, 0.0) == 4
 
 
 def test_auto_does_not_hurry_towards_what_only_repeats() -> None:

@@ -6,7 +6,6 @@ import os
 import signal
 import subprocess
 import sys
-import time
 import urllib.parse
 from collections.abc import Iterator
 from pathlib import Path
@@ -26,14 +25,33 @@ from tests.clusterlab.class_clients import (
     on_their_own,
 )
 from tests.clusterlab.compose_file import Composed
-from tests.clusterlab.faults import until_it_takes_labs, wait_until
+from tests.clusterlab.faults import until_it_takes_labs
 from tests.clusterlab.postgres import a_database
-from tests.clusterlab.running import PATIENCE_S, QUIET, ROOT, House, Viewer
+from tests.clusterlab.running import (
+    QUIET,
+    ROOT,
+    TEST_SETTINGS,
+    House,
+    Viewer,
+    house_for_tests,
+    wait_until,
+)
 from tests.clusterlab.update_guide import commands
 from tools.machine import postgres
 
+ON_POSTGRES = [
+    "test_runtime.py",
+    "test_host_failures.py",
+    "test_release_upgrades.py",
+    "test_learner_identity.py",
+    "test_course.py",
+]
+EVERY_PROCESS_DIES = "test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"
 BINARIES = postgres()
-pytestmark = pytest.mark.skipif(BINARIES is None, reason="there is no Postgres on this machine")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(BINARIES is None, reason="there is no Postgres on this machine"),
+]
 
 
 @pytest.fixture(scope="module")
@@ -44,17 +62,17 @@ def database_url() -> Iterator[str]:
 
 
 @pytest.mark.parametrize(
-    "tests",
+    ("marks", "tests"),
     [
-        ["test_runtime.py", "test_host_failures.py", "test_release_upgrades.py"],
-        ["test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"],
-        ["test_learner_identity.py", "test_course.py"],
+        ("not slow and not soak", ON_POSTGRES),
+        pytest.param("slow or soak", [*ON_POSTGRES, EVERY_PROCESS_DIES], marks=pytest.mark.soak),
     ],
-    ids=["journals and hosts", "the death of every process", "learners"],
+    ids=["quick tests", "slow tests"],
 )
-def test_on_postgres(database_url: str, tests: list[str]) -> None:
+def test_on_postgres(database_url: str, marks: str, tests: list[str]) -> None:
+    paths = [f"tests/clusterlab/{each}" for each in tests]
     told = subprocess.run(
-        [sys.executable, "-m", "pytest", *(f"tests/clusterlab/{each}" for each in tests)],
+        [sys.executable, "-m", "pytest", "-m", marks, *paths],
         cwd=ROOT,
         env={**os.environ, "DATABASE_URL": database_url},
         capture_output=True,
@@ -84,9 +102,7 @@ def test_labs_go_on_while_postgres_stands_still_and_after_it_cut_all_connections
     database_url: str, tmp_path: Path
 ) -> None:
     folder = Path(urllib.parse.unquote(urllib.parse.urlparse(database_url).netloc.split("@")[1]))
-    house = House(tmp_path, os.environ["REDIS_URL"])
-    house.environ["DATABASE_URL"] = database_url
-    try:
+    with house_for_tests(tmp_path, DATABASE_URL=database_url) as house:
         house.migrate()
         house.start_worker()
         house.start_web()
@@ -102,8 +118,6 @@ def test_labs_go_on_while_postgres_stands_still_and_after_it_cut_all_connections
             others = "FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND backend_type LIKE 'client%'"
             admin.execute(f"SELECT pg_terminate_backend(pid) {others}")
         on = lab.ask({"do": "power-on", "node": "worker-3"})
-    finally:
-        house.end()
 
     assert held["reason"]["key"] == "database-away"
     assert on["t"] == "applied"
@@ -159,6 +173,7 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(database_url: str, tmp_pat
     house = House(tmp_path / "state", os.environ["REDIS_URL"])
     composed = Composed(SECRET_KEY="a secret", DB_PASSWORD="with/slash", ALLOWED_HOSTS="127.0.0.1")
     beside = {"REDIS_PREFIX": "composed:", "HOSTNAME": "c0ffee", "DATABASE_URL": database_url}
+    beside |= TEST_SETTINGS
     path = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     environ = {**os.environ, **composed.environment, **house.environ, **beside, "PATH": path}
     own = {
@@ -175,10 +190,7 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(database_url: str, tmp_pat
                     command, cwd=ROOT, env=environ, preexec_fn=die_with_parent, **QUIET
                 )
             )  # type: ignore[call-overload]
-        deadline = time.monotonic() + PATIENCE_S
-        while not house.is_ready():
-            assert time.monotonic() < deadline, "the parts did not find each other"
-            time.sleep(0.2)
+        wait_until(house.is_ready)
 
         viewer = house.open_lab()
         viewer.until(lambda message: message["t"] == "snapshot")
@@ -199,6 +211,7 @@ def test_a_class_on_two_web_servers_and_two_workers_survives_losing_one_of_each(
         try:
             for machine in (doomed, spare):
                 machine.environ |= {"DATABASE_URL": url, "SECRET_KEY": "the same on both"}
+                machine.environ |= {**TEST_SETTINGS, "CELERY_SKIP_CHECKS": "1"}
             doomed.migrate()
             for machine in (doomed, spare):
                 machine.start_worker()

@@ -204,12 +204,14 @@ def test_every_address_still_answers() -> None:
 @pytest.mark.parametrize(
     "target", ["run", "test", "test ARGS=tests/js", "check", "fix", "bench", "golden", "fuzz"]
 )
+@pytest.mark.slow
 def test_what_is_typed_is_still_known(target: str) -> None:
     told = subprocess.run(["make", "-n", *target.split()], cwd=ROOT, capture_output=True, text=True)
 
     assert told.returncode == 0, told.stderr
 
 
+@pytest.mark.slow
 def test_every_setting_still_has_its_effect(tmp_path: Path) -> None:
     """Settings are read, and nothing is opened: the names lead nowhere."""
     given = {

@@ -1,12 +1,12 @@
 """Everything in Redis has an end: no family of keys grows for ever, and none is left behind."""
 
 import re
-import time
 from pathlib import Path
 
 import pytest
 from django.test import RequestFactory
 
+from clusterlab import clock
 from clusterlab.classroom import presence
 from clusterlab.labs import persons, views
 from clusterlab.runtime import (
@@ -44,7 +44,7 @@ def a_short_life() -> None:
     host = Host("short-lived")
     host._look()
     hosted = host.labs[lab]
-    mailbox.watch(lab, 15)
+    mailbox.watch(lab, limits.FORGET_S)
     mailbox.post(lab, Message("command", "c", "", "", {"do": "power-off", "node": "worker-3"}))
     host._serve([hosted])
     keeping.checkpoint(host.storage, hosted)
@@ -54,20 +54,19 @@ def a_short_life() -> None:
     lookback._stop(lab, hosted.universe, hosted.seq)
     opening.restart(lab)
     crashes.ban(lab, crashes.Suspect(crashes.QUERY, "q"), is_certain=False)
-    watchdog_process._record(keys.connection(), keys.verdict(host.name), b"ended", 60)
+    watchdog_process._record(keys.connection(), keys.verdict(host.name), b"ended", limits.FORGET_S)
     persons.code_for("token")
     ageing.may_go("short-lived")
     sharing.is_ours(sharing.name_of_this_site())
     # A class looks on.
     presence.say("class", {1})
-    reporting.listen("class", [lab], 15)
+    reporting.listen("class", [lab], limits.FORGET_S)
     hosted.reporter.audience = "class"
     reporting.keep([hosted.reporter])
 
 
 def test_every_key_has_a_time_to_live_and_every_family_was_looked_at() -> None:
     client = keys.connection()
-    client.flushdb()
     new_labs._copies.clear()
 
     a_short_life()
@@ -97,7 +96,7 @@ def test_a_bell_is_rung_no_more_often_than_anybody_listens() -> None:
 
 def test_hosts_that_died_are_forgotten() -> None:
     client = keys.connection()
-    client.zadd(keys.HOSTS, {"long dead": time.time() - limits.HOST_FORGOTTEN_S - 1})
+    client.zadd(keys.HOSTS, {"long dead": clock.time() - limits.HOST_FORGOTTEN_S - 1})
 
     ownership.renew([], "alive")
 
@@ -107,7 +106,6 @@ def test_hosts_that_died_are_forgotten() -> None:
 
 def test_labs_that_were_asked_for_longest_ago_make_room(monkeypatch: pytest.MonkeyPatch) -> None:
     client = keys.connection()
-    client.delete(keys.WANTED)
     monkeypatch.setattr(limits, "WANTED_MAX", 2)
 
     for lab in ("first", "second", "third"):
@@ -118,8 +116,7 @@ def test_labs_that_were_asked_for_longest_ago_make_room(monkeypatch: pytest.Monk
 
 def test_a_lab_that_nobody_asked_for_in_a_while_is_not_taken_over() -> None:
     client = keys.connection()
-    client.delete(keys.WANTED)
-    now = time.time()
+    now = clock.time()
     client.zadd(keys.WANTED, {"old": now - limits.ACTIVE_S - 1, "new": now - limits.ACTIVE_S + 60})
 
     assert ownership.orphans() == ["new"]
@@ -127,8 +124,6 @@ def test_a_lab_that_nobody_asked_for_in_a_while_is_not_taken_over() -> None:
 
 
 def test_a_redis_that_another_installation_uses_is_noticed() -> None:
-    keys.connection().delete(keys.SITE)
-
     assert sharing.is_ours("one")
     assert sharing.is_ours("one")
     assert not sharing.is_ours("another")

@@ -1,7 +1,6 @@
 """Looking back shows what was, without disturbing what is."""
 
 import json
-import time
 import zlib
 from typing import Any
 
@@ -16,6 +15,7 @@ from clusterlab.runtime.opening import open_lab
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.projection.frame import FrameFolder
+from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def queued(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
     """Return the tasks that are put into the queue from now on; nobody but `work` does them."""
     queue: list[tuple[str, str]] = []
-    monkeypatch.setattr(limits, "LOOK_BUDGET_S", 600.0)
+    monkeypatch.setattr(limits, "LOOK_EXPIRES_S", 600)
     monkeypatch.setattr(lookback, "_enqueue", lambda lab, token: queue.append((lab, token)))
     return queue
 
@@ -214,14 +214,14 @@ def test_a_viewer_has_one_wish_the_latest(living: Hosted, monkeypatch: pytest.Mo
 
 
 def test_a_wish_that_nobody_waits_for_any_more_costs_nothing(
-    living: Hosted, monkeypatch: pytest.MonkeyPatch
+    living: Hosted, monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     queue, told = queued(monkeypatch), told_by(monkeypatch)
     monkeypatch.setattr(lookback, "moment", lambda *_: pytest.fail("too late"))
 
     lookback.ask(living.id, MINUTE, "q", "s")
-    later = time.time() + limits.LOOK_EXPIRES_S + 1
-    monkeypatch.setattr(lookback.time, "time", lambda: later)
+    # Only the request expires. Redis still has it.
+    clock.elapsed_s += limits.LOOK_EXPIRES_S + 1
     work(queue)
 
     assert told == []

@@ -4,13 +4,14 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from clusterlab.runtime import archive, keys, ownership
+from clusterlab.runtime import archive, keys, limits, ownership
 from clusterlab.runtime.host import Host
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
 from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
 from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
+from tests.clusterlab.fake_clock import FakeClock
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}
@@ -103,7 +104,7 @@ def test_a_lab_that_is_let_go_comes_back_as_it_was() -> None:
     assert lab.falls == []
 
 
-def test_one_labs_trouble_is_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_one_labs_trouble_is_its_own(monkeypatch: pytest.MonkeyPatch, clock: FakeClock) -> None:
     bad, good = open_lab().lab, open_lab().lab
     host = Host("a")
     host._take(bad.id)
@@ -111,8 +112,7 @@ def test_one_labs_trouble_is_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
     broken, sound = host.labs[bad.id], host.labs[good.id]
     monkeypatch.setattr(broken.universe.world, "handlers", {})
     broken.universe.world.timeline.at(broken.universe.now, "nobody/knows")
-    broken.last -= 1
-    sound.last -= 1
+    clock.advance(1)
 
     host._serve([broken, sound])
 
@@ -123,7 +123,7 @@ def test_one_labs_trouble_is_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
     assert list(host.labs) == [good.id]
 
 
-def test_a_button_knows_the_kinds_that_its_lab_has_defined() -> None:
+def test_a_button_knows_the_kinds_that_its_lab_has_defined(clock: FakeClock) -> None:
     host = Host("a")
     ids = [open_lab().lab.id for _ in range(2)]
     for id in ids:
@@ -131,18 +131,19 @@ def test_a_button_knows_the_kinds_that_its_lab_has_defined() -> None:
     defined, other = (host.labs[id] for id in ids)
     applied(defined.universe, CRD)
     applied(defined.universe, cron_tab())
+    assert defined.universe.world.store.list("CronTab")
     post(defined.id, delete := Message("command", "c1", "owner", "", NIGHTLY))
     host._serve([other])
 
     for _ in range(3):
         host._serve([defined])
-        defined.last -= 1
+        clock.advance(1)
 
     assert not defined.universe.refusal_of(delete.id)
     assert defined.universe.world.store.list("CronTab") == []
 
 
-def test_a_quiet_lab_says_what_time_it_is_once_a_second() -> None:
+def test_a_quiet_lab_says_what_time_it_is_once_a_second(clock: FakeClock) -> None:
     lab = open_lab().lab
     host = Host("a")
     host._take(lab.id)
@@ -152,9 +153,9 @@ def test_a_quiet_lab_says_what_time_it_is_once_a_second() -> None:
     hosted.told.folder.delta()
 
     early = hosted.frames()
-    hosted.told.told_at -= 1.0
+    clock.advance(1)
     late = hosted.frames()
-    hosted.told.told_at -= 1.0
+    clock.advance(1)
     paused = hosted.frames()
 
     assert early == []
@@ -162,12 +163,12 @@ def test_a_quiet_lab_says_what_time_it_is_once_a_second() -> None:
     assert paused == []
 
 
-def test_a_lab_that_nobody_looks_at_sleeps_until_somebody_does() -> None:
+def test_a_lab_that_nobody_looks_at_sleeps_until_somebody_does(clock: FakeClock) -> None:
     lab = open_lab().lab
     host = Host("a")
     host._look()
-    keys.connection().delete(keys.watched(lab.id))
-    host.labs[lab.id].idle_at = 0.0
+    assert lab.id in host.labs
+    clock.advance(limits.IDLE_S + 1)
 
     host._look()
     host._look()

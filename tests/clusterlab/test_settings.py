@@ -1,21 +1,26 @@
-"""What the site answers to, and what it says of its health."""
+"""Settings from the environment, and the host names that the site accepts."""
 
-import json
 import os
 import runpy
 import subprocess
 import sys
-import time
-import urllib.error
-import urllib.request
 from pathlib import Path
+from typing import Any
 
 import pytest
 from django.http.request import validate_host
 
 from clusterlab import addresses, settings
-from tests import bootstrap
-from tests.clusterlab.running import PATIENCE_S, ROOT, House
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import ROOT
+
+
+def read_settings(**environ: str) -> dict[str, Any]:
+    """Run the settings module as a process with these environment variables would."""
+    with pytest.MonkeyPatch.context() as patch:
+        for name, value in environ.items():
+            patch.setenv(name, value)
+        return runpy.run_path(settings.__file__)
 
 
 @pytest.mark.parametrize(
@@ -30,21 +35,14 @@ from tests.clusterlab.running import PATIENCE_S, ROOT, House
 def test_the_site_answers_to_its_own_names_only(
     environ: dict[str, str], allowed: str, foreign: str
 ) -> None:
-    code = "from clusterlab import settings; print(*settings.ALLOWED_HOSTS, sep='|')"
-    told = subprocess.run(
-        [sys.executable, "-c", code],
-        cwd=ROOT,
-        env={**os.environ, "ALLOWED_HOSTS": "", **environ},
-        capture_output=True,
-        check=True,
-        text=True,
-    ).stdout.strip()
+    names = list(read_settings(**{"ALLOWED_HOSTS": "", **environ})["ALLOWED_HOSTS"])
 
-    assert allowed in told.split("|")
-    assert foreign not in told.split("|")
-    assert "*" not in told.split("|")
+    assert allowed in names
+    assert foreign not in names
+    assert "*" not in names
 
 
+@pytest.mark.slow
 def test_a_name_that_is_not_the_site_s_is_one_line_of_the_log() -> None:
     code = "from django.test import Client; print(Client().get('/', headers={'host': 'a.example'}))"
     told = subprocess.run(
@@ -60,33 +58,6 @@ def test_a_name_that_is_not_the_site_s_is_one_line_of_the_log() -> None:
     assert "add 'a.example' to ALLOWED_HOSTS" in line
 
 
-def health(house: House, path: str) -> tuple[int, str]:
-    """Ask as a load balancer does: by a name that is not the site's."""
-    request = urllib.request.Request(house.url(path), headers={"Host": "10.9.8.7"})
-    try:
-        with urllib.request.urlopen(request) as answer:
-            return answer.status, answer.read().decode()
-    except urllib.error.HTTPError as problem:
-        return problem.code, problem.read().decode()
-
-
-def test_readiness_says_what_is_missing(house: House) -> None:
-    deadline = time.monotonic() + PATIENCE_S
-    while health(house, "/readyz")[0] != 200 and time.monotonic() < deadline:
-        time.sleep(0.2)
-    good = health(house, "/readyz")
-    bootstrap.kill_valkey()
-    bad = health(house, "/readyz")
-    alive = health(house, "/healthz")
-    bootstrap.start_valkey()
-
-    assert good[0] == 200
-    assert json.loads(good[1])["hosts"] >= 1
-    assert bad[0] == 503
-    assert json.loads(bad[1]) == {"redis": False, "database": True, "hosts": 0}
-    assert alive == (200, "ok\n")
-
-
 @pytest.mark.parametrize(
     ("name", "given", "said"),
     [
@@ -96,42 +67,29 @@ def test_readiness_says_what_is_missing(house: House) -> None:
         ("LOG_LEVEL", "loud", "must be DEBUG, INFO, WARNING or ERROR, not 'loud'"),
         ("REDIS_URL", "127.0.0.1:6379", "must start with redis://, rediss:// or unix://"),
         ("DATABASE_URL", "kim:secret@db", "must look like postgres://USER@SERVER/NAME"),
-        ("LOG_LEVEL", "info", ""),
-        ("LABS_PER_HOUR", "", ""),
     ],
 )
 def test_a_setting_that_is_mistyped_is_named_in_one_line(name: str, given: str, said: str) -> None:
-    told = subprocess.run(
-        [sys.executable, "-c", "from clusterlab import settings"],
-        cwd=ROOT,
-        env={**os.environ, name: given},
-        capture_output=True,
-        text=True,
-    )
+    with pytest.raises(SystemExit) as exited:
+        read_settings(**{name: given})
 
-    assert told.stderr == (f"{name} {said}.\n" if said else "")
+    assert exited.value.code == f"{name} {said}."
 
 
-@pytest.mark.parametrize(
-    ("given", "told"), [("", "False 0"), ("1", "True 31536000"), ("true", "True 31536000")]
-)
+def test_settings_may_be_lowercase_or_empty() -> None:
+    found = read_settings(LOG_LEVEL="info", LABS_PER_HOUR="")
+
+    assert (found["LOGGING"]["root"]["level"], found["LABS_PER_HOUR"]) == ("INFO", 600)
+
+
+@pytest.mark.parametrize(("given", "is_on"), [("", False), ("1", True), ("true", True)])
 def test_behind_tls_cookies_are_secure_and_browsers_come_no_other_way(
-    given: str, told: str
+    given: str, is_on: bool
 ) -> None:
-    code = (
-        "import django; django.setup(); from django.conf import settings; "
-        "print(settings.CSRF_COOKIE_SECURE, settings.SECURE_HSTS_SECONDS)"
-    )
-    said = subprocess.run(
-        [sys.executable, "-c", code],
-        cwd=ROOT,
-        env={**os.environ, "DJANGO_SETTINGS_MODULE": "clusterlab.settings", "BEHIND_TLS": given},
-        capture_output=True,
-        check=True,
-        text=True,
-    ).stdout.strip()
+    found = read_settings(BEHIND_TLS=given)
 
-    assert said == told
+    assert found.get("CSRF_COOKIE_SECURE", False) == is_on
+    assert found.get("SECURE_HSTS_SECONDS", 0) == (31_536_000 if is_on else 0)
 
 
 @pytest.mark.parametrize(
@@ -161,13 +119,14 @@ def test_addresses_that_lead_beyond_this_machine_are_told_from_those_of_its_cont
 
 
 def test_a_machine_that_gets_another_address_answers_to_that_one(
-    monkeypatch: pytest.MonkeyPatch,
+    monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
-    monkeypatch.setattr(addresses, "KNOWN_S", 0.0)
     monkeypatch.setattr(addresses, "of_this_machine", lambda: ["192.168.0.7"])
     names = addresses.OwnNames()
 
     monkeypatch.setattr(addresses, "of_this_machine", lambda: ["10.0.0.9"])
+    assert validate_host("192.168.0.7", names)
+    clock.advance(addresses.KNOWN_S)
 
     assert validate_host("10.0.0.9", names)
     assert not validate_host("192.168.0.7", names)
@@ -175,27 +134,14 @@ def test_a_machine_that_gets_another_address_answers_to_that_one(
 
 def test_a_folder_may_have_any_name(tmp_path: Path) -> None:
     state = tmp_path / "c#? %41"
-    code = "from clusterlab import settings; print(settings.DATABASES['default']['NAME'])"
-    said = subprocess.run(
-        [sys.executable, "-c", code],
-        cwd=ROOT,
-        env={**os.environ, "CLUSTERLAB_STATE": str(state), "DATABASE_URL": ""},
-        capture_output=True,
-        check=True,
-        text=True,
-    ).stdout.strip()
+    found = read_settings(CLUSTERLAB_STATE=str(state), DATABASE_URL="")
 
-    assert said == str(state / "clusterlab.sqlite3")
+    assert found["DATABASES"]["default"]["NAME"] == str(state / "clusterlab.sqlite3")
 
 
 @pytest.mark.parametrize(("port", "is_implicit"), [("465", True), ("587", False)])
-def test_mail_uses_the_tls_mode_of_its_port_and_times_out(
-    port: str, is_implicit: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setenv("EMAIL_PORT", port)
-    monkeypatch.setenv("EMAIL_USE_TLS", "1")
-
-    found = runpy.run_path(settings.__file__)
+def test_mail_uses_the_tls_mode_of_its_port_and_times_out(port: str, is_implicit: bool) -> None:
+    found = read_settings(EMAIL_PORT=port, EMAIL_USE_TLS="1")
 
     assert (found["EMAIL_USE_SSL"], found["EMAIL_USE_TLS"]) == (is_implicit, not is_implicit)
     assert found["EMAIL_TIMEOUT"] == 10

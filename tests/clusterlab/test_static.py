@@ -1,8 +1,6 @@
 """Files of the page arrive whole, compressed or not, and Django is asked for nothing but pages."""
 
-import os
-import subprocess
-import sys
+import shutil
 import zlib
 from pathlib import Path
 from typing import Any
@@ -10,9 +8,11 @@ from typing import Any
 import pytest
 from asgiref.testing import ApplicationCommunicator
 from django.conf import settings
+from django.core.management import call_command
 from django.test import override_settings
 
 from clusterlab.labs.files import Files
+from tests.clusterlab.running import PATIENCE_S
 
 STATIC = Path(settings.BASE_DIR, "static")
 LARGEST = max(STATIC.rglob("*.js"), key=lambda path: path.stat().st_size)
@@ -29,7 +29,7 @@ async def asked(files: Files, path: str, **headers: str) -> tuple[int, dict[str,
     named = [(name.replace("_", "-").encode(), value.encode()) for name, value in headers.items()]
     scope = {"type": "http", "method": "GET", "path": path, "headers": named}
     client = ApplicationCommunicator(files, scope)
-    begins, body = await client.receive_output(), await client.receive_output()
+    begins, body = await client.receive_output(PATIENCE_S), await client.receive_output(PATIENCE_S)
     found = {name.decode(): value.decode() for name, value in begins["headers"]}
     return begins["status"], found, body["body"]
 
@@ -37,16 +37,21 @@ async def asked(files: Files, path: str, **headers: str) -> tuple[int, dict[str,
 @pytest.mark.parametrize("collected", [False, True])
 @pytest.mark.parametrize("encoding", ["identity", "gzip"])
 async def test_a_file_arrives_whole(collected: bool, encoding: str, tmp_path: Path) -> None:
-    if collected:
-        argv = [sys.executable, "manage.py", "collectstatic", "--noinput", "-v", "0"]
-        environ = {**os.environ, "CLUSTERLAB_STATE": str(tmp_path)}
-        subprocess.run(argv, cwd=settings.BASE_DIR, env=environ, check=True)
-    root = tmp_path / "staticfiles"
-    with override_settings(STATIC_ROOT=root, SERVESTATIC_USE_FINDERS=not collected):
+    source = tmp_path / "static"
+    source.mkdir()
+    shutil.copy(LARGEST, source)
+    with override_settings(
+        STATICFILES_DIRS=[source],
+        STATIC_ROOT=tmp_path / "root",
+        SERVESTATIC_USE_FINDERS=not collected,
+    ):
+        if collected:
+            call_command("collectstatic", interactive=False, verbosity=0)
         files = Files(django)
 
-    path = f"/static/{LARGEST.relative_to(STATIC)}"
-    status, headers, content = await asked(files, path, accept_encoding=encoding)
+    status, headers, content = await asked(
+        files, f"/static/{LARGEST.name}", accept_encoding=encoding
+    )
 
     assert status == 200
     if headers.get("content-encoding") == "gzip":

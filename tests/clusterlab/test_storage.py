@@ -8,13 +8,17 @@ from django.db import OperationalError
 
 from clusterlab.runtime import limits, storage
 from clusterlab.runtime.storage import Away, Storage
+from tests.clusterlab.fake_clock import FakeClock
+from tests.clusterlab.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
-def database() -> Iterator[Storage]:
-    """A host's way to the database, with a thread of its own."""
+def database(monkeypatch: pytest.MonkeyPatch) -> Iterator[Storage]:
+    """A host's way to the database. It waits for its thread for as long as a busy machine takes."""
+    monkeypatch.setattr(limits, "PATIENCE_S", PATIENCE_S)
+    monkeypatch.setattr(limits, "PATIENCE_MAX_S", PATIENCE_S)
     found = Storage()
     found.start()
     yield found
@@ -30,19 +34,17 @@ def wait_for(database: Storage) -> None:
     """Wait until an act that took too long has ended."""
     under_way = database._under_way
     if under_way is not None:
-        under_way.exception(10)
+        under_way.exception(PATIENCE_S)
 
 
 def test_what_takes_too_long_goes_on_without_the_host(
-    database: Storage, monkeypatch: pytest.MonkeyPatch
+    database: Storage,
 ) -> None:
-    monkeypatch.setattr(limits, "PATIENCE_S", 0.01)
-    monkeypatch.setattr(limits, "PATIENCE_MAX_S", 0.01)
     database._patience_s = 0.01
     is_let_go, done = threading.Event(), []
 
     with pytest.raises(Away):
-        database.do(lambda: done.append(is_let_go.wait(10)))
+        database.do(lambda: done.append(is_let_go.wait(PATIENCE_S)))
     with pytest.raises(Away):
         database.do(lambda: done.append("asked meanwhile"))
     assert not database.answers
@@ -54,16 +56,17 @@ def test_what_takes_too_long_goes_on_without_the_host(
 
 
 def test_a_database_that_is_only_slow_is_not_said_to_be_away(
-    database: Storage, monkeypatch: pytest.MonkeyPatch
+    database: Storage, clock: FakeClock
 ) -> None:
     database._patience_s = 0.01
     is_let_go = threading.Event()
 
     with pytest.raises(Away):
-        database.do(lambda: is_let_go.wait(10))
+        database.do(lambda: is_let_go.wait(PATIENCE_S))
     assert not database.answers
+    clock.advance(limits.AWAY_S - 1)
     assert not database.is_away, "a busy machine takes a moment"
-    monkeypatch.setattr(limits, "AWAY_S", 0.0)
+    clock.advance(1)
     assert database.is_away
     is_let_go.set()
     wait_for(database)
@@ -71,19 +74,16 @@ def test_a_database_that_is_only_slow_is_not_said_to_be_away(
     assert not database.is_away
 
 
-def test_an_act_that_may_take_its_time_is_waited_for(
-    database: Storage, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_act_that_may_take_its_time_is_waited_for(database: Storage) -> None:
     database._patience_s = 0.01
     is_late = threading.Event()
 
-    assert not database.do(lambda: is_late.wait(0.1), limits.LEAVING_S)
+    assert not database.do(lambda: is_late.wait(0.1), PATIENCE_S)
 
 
 def test_after_a_failure_it_is_only_asked_now_and_then_whether_it_takes_writes(
-    database: Storage, monkeypatch: pytest.MonkeyPatch
+    database: Storage, monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
-    monkeypatch.setattr(limits, "PROBE_S", 3_600.0)
     with pytest.raises(OperationalError, match="disk full"):
         database.do(fail)
     with pytest.raises(Away):
@@ -91,9 +91,10 @@ def test_after_a_failure_it_is_only_asked_now_and_then_whether_it_takes_writes(
     asked: list[str] = []
     monkeypatch.setattr(storage, "probe", lambda: asked.append("?"))
     assert not database.answers
+    wait_for(database)
     assert not asked
 
-    database._ask_at = 0.0
+    clock.advance(limits.PROBE_S)
     assert not database.answers, "the answer is not there yet"
     wait_for(database)
 
@@ -107,3 +108,19 @@ def test_a_mistake_of_ours_is_no_outage(database: Storage) -> None:
         database.do(lambda: 1 // 0)
 
     assert database.answers
+
+
+@pytest.mark.parametrize(("took_s", "patience_s"), [(0.0, 100), (75.0, 150), (900.0, 200)])
+def test_a_slow_database_is_given_twice_as_long_as_it_last_took(
+    database: Storage,
+    monkeypatch: pytest.MonkeyPatch,
+    clock: FakeClock,
+    took_s: float,
+    patience_s: int,
+) -> None:
+    monkeypatch.setattr(limits, "PATIENCE_S", 100)
+    monkeypatch.setattr(limits, "PATIENCE_MAX_S", 200)
+
+    database.do(lambda: clock.advance(took_s))
+
+    assert round(database._patience_s) == patience_s

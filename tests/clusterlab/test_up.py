@@ -1,5 +1,6 @@
 """`manage.py up`: one command, one address, and nothing left behind."""
 
+import contextlib
 import errno
 import os
 import resource
@@ -13,13 +14,19 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from django.core.management import CommandError
 from django.test import override_settings
 
 from clusterlab.runtime import state_folder, supervisor
-from clusterlab.runtime.management.commands.up import _why_not
+from clusterlab.runtime.management.commands.up import _host_workers, _why_not
 from clusterlab.runtime.web import direct_url, public_url
-from tests.clusterlab.faults import wait_until
-from tests.clusterlab.running import PATIENCE_S, ROOT, free_port
+from tests.clusterlab.running import (
+    PATIENCE_S,
+    ROOT,
+    free_port,
+    is_ready,
+    wait_until,
+)
 
 
 def children_of(pid: int) -> list[int]:
@@ -106,14 +113,14 @@ def refused(**environ: str) -> str:
     return told.stderr
 
 
+@pytest.mark.slow
 def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     up: tuple, tmp_path: Path
 ) -> None:
     process, port = up
 
     line = wait_for_address(process)
-    with urllib.request.urlopen(f"http://127.0.0.1:{port}/readyz") as answer:
-        ready = answer.status
+    wait_until(lambda: is_ready(f"http://127.0.0.1:{port}"))
     link = wait_for_address(process).strip()
     proxied = urllib.request.Request(link, headers={"X-Real-IP": "192.0.2.7"})
     with urllib.request.urlopen(proxied) as answer:
@@ -124,18 +131,23 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
     process.wait(timeout=PATIENCE_S)
 
     assert str(port) in line
-    assert ready == 200
     assert 'name="password2"' in setup_page
     assert f"already using this state folder: http://127.0.0.1:{port}/" in other
     assert len(children) >= 4
-    assert not any(map(is_alive, children))
+    assert process.returncode == 0
+    wait_until(lambda: not any(map(is_alive, children)))
 
 
+@pytest.mark.slow
 def test_children_get_more_open_files_and_die_when_it_is_killed(up: tuple, tmp_path: Path) -> None:
     process, _ = up
     wait_for_address(process)
     children = children_of(process.pid)
-    open_files = {resource.prlimit(pid, resource.RLIMIT_NOFILE)[0] for pid in children}
+    open_files = set()
+    for pid in children:
+        # Some are short-lived helpers of a worker that is starting.
+        with contextlib.suppress(ProcessLookupError):
+            open_files.add(resource.prlimit(pid, resource.RLIMIT_NOFILE)[0])
     folders = list(tmp_path.glob("clusterlab-*"))
 
     process.kill()
@@ -147,6 +159,7 @@ def test_children_get_more_open_files_and_die_when_it_is_killed(up: tuple, tmp_p
     wait_until(lambda: not list(tmp_path.glob("clusterlab-*")))
 
 
+@pytest.mark.slow
 def test_a_port_that_is_taken_is_said_plainly(tmp_path: Path) -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
@@ -165,6 +178,7 @@ def test_a_port_that_is_taken_is_said_plainly(tmp_path: Path) -> None:
         ("REDIS_URL", "redis://127.0.0.1:1/0", "Can't connect to Redis."),
     ],
 )
+@pytest.mark.slow
 def test_a_server_that_is_not_there_is_named(
     name: str, url: str, said: str, tmp_path: Path
 ) -> None:
@@ -174,10 +188,15 @@ def test_a_server_that_is_not_there_is_named(
 
 
 @pytest.mark.parametrize("number", ["0", "65", "two"])
-def test_how_many_processes_run_labs_is_a_number(number: str, tmp_path: Path) -> None:
-    said = refused(HOST_WORKERS=number, CLUSTERLAB_STATE=str(tmp_path))
+def test_how_many_processes_run_labs_is_a_number(
+    number: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("HOST_WORKERS", number)
 
-    assert f"HOST_WORKERS must be a number from 1 to 64, not '{number}'" in said
+    with pytest.raises(
+        CommandError, match=f"HOST_WORKERS must be a number from 1 to 64, not '{number}'"
+    ):
+        _host_workers()
 
 
 @pytest.mark.parametrize(
@@ -221,6 +240,7 @@ def test_the_public_url_is_one_that_the_site_accepts(host: str, more: dict, url:
         assert public_url(host, 8000) == url
 
 
+@pytest.mark.slow
 def test_windows_gets_one_sentence_instead_of_an_import_error() -> None:
     code = """
 import django, sys
@@ -239,6 +259,7 @@ up.run_from_argv(["clusterlab", "up"])
     assert "use WSL 2 or Docker Desktop" in line
 
 
+@pytest.mark.slow
 def test_a_redis_that_is_too_old_is_not_taken(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

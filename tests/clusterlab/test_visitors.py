@@ -6,7 +6,6 @@ import pytest
 from django.test import RequestFactory
 
 from clusterlab.labs import views, visitors
-from clusterlab.runtime import keys
 
 ONE, TWO = "203.0.113.7", "203.0.113.8"
 
@@ -39,8 +38,6 @@ def test_an_address_opens_so_many_labs_an_hour_and_its_neighbour_is_not_counted(
 ) -> None:
     settings.TRUSTED_PROXIES = 1
     settings.LABS_PER_HOUR = 2
-    for key in keys.connection().scan_iter("cl:opened:*"):
-        keys.connection().delete(key)
 
     def opens(address: str) -> int:
         request = RequestFactory().post("/", headers={"X-Forwarded-For": address})

@@ -14,6 +14,8 @@ import pytest
 from tests.clusterlab.running import PATIENCE_S, ROOT, free_port
 from tools.version import version
 
+pytestmark = pytest.mark.slow
+
 OURS = ("REDIS_URL", "CLUSTERLAB_STATE", "DJANGO_SETTINGS_MODULE", "PYTHONPATH")
 
 

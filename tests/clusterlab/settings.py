@@ -1,0 +1,15 @@
+"""Settings for the server processes that tests start.
+
+They switch off the limits that measure how fast the machine is. Tests with a fake clock cover those.
+"""
+
+from clusterlab.labs import limits as web_limits
+from clusterlab.runtime import limits
+from clusterlab.settings import *  # noqa: F403
+
+HOUR_S = 3_600
+
+limits.TURN_MS_MAX = 1000 * HOUR_S
+limits.LEAVING_S = limits.WORK_S = HOUR_S
+web_limits.SILENCE_MAX_S = web_limits.LINGER_S = HOUR_S
+PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
