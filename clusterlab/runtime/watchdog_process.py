@@ -106,7 +106,9 @@ def main() -> None:
                 line = f"ERROR watchdog: Host process {orders.pid} {violation}. Ending it.\n"
                 os.write(2, line.encode())
             os.kill(orders.pid, EXIT_SIGNAL)
-            time.sleep(wait_s)
+            deadline = time.monotonic() + wait_s
+            while os.getppid() == orders.pid and time.monotonic() < deadline:
+                time.sleep(POLL_S)
             if os.getppid() == orders.pid:
                 os.kill(orders.pid, signal.SIGKILL)
 

@@ -15,8 +15,11 @@ MINUTE_S = 60
 
 
 @pytest.fixture(autouse=True)
-def clock(monkeypatch: pytest.MonkeyPatch) -> FakeClock:
-    """The clock of all server code that runs in the test's own process."""
+def clock(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> FakeClock | None:
+    """Give the test a fake clock and an empty Redis, unless it shares both with real processes."""
+    if "shared_house" in request.fixturenames:
+        return None
+    keys.connection().flushdb()
     fake = FakeClock()
     for name in clusterlab.clock.__all__:
         monkeypatch.setattr(clusterlab.clock, name, getattr(fake, name))
@@ -27,13 +30,6 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> FakeClock:
         monkeypatch.setattr(limits, name, 20 * MINUTE_S)
     monkeypatch.setattr(class_limits, "LISTEN_S", 20 * MINUTE_S)
     return fake
-
-
-@pytest.fixture(autouse=True)
-def empty_redis(request: pytest.FixtureRequest) -> None:
-    """Remove what earlier tests left in Redis, unless running processes still use it."""
-    if "shared_house" not in request.fixturenames:
-        keys.connection().flushdb()
 
 
 @pytest.fixture(autouse=True)

@@ -91,7 +91,7 @@ class House:
 
     def migrate(self) -> None:
         """Make the tables."""
-        argv = [sys.executable, "manage.py", "migrate", "-v", "0"]
+        argv = [sys.executable, "manage.py", "migrate", "--skip-checks", "-v", "0"]
         subprocess.run(argv, cwd=ROOT, env={**os.environ, **self.environ}, check=True)
 
     def collect_files(self) -> None:

@@ -15,11 +15,11 @@ from django.db import OperationalError, connection, connections
 from clusterlab.asgi import application
 from clusterlab.labs import hub as hubs
 from clusterlab.labs import limits
-from clusterlab.labs.closing import OUT_OF_REACH, TOO_MANY_REFUSALS
+from clusterlab.labs.closing import MOVED, NOT_HERE, OUT_OF_REACH, TOO_MANY_REFUSALS
 from clusterlab.labs.consumer import LabConsumer
 from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime.models import Lab, Link
-from clusterlab.runtime.opening import open_lab
+from clusterlab.runtime.opening import open_lab, start_over
 from simulation.lab.genesis import ENGINE, STATE
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.sockets import Socket
@@ -289,3 +289,20 @@ async def test_a_lab_that_needs_a_newer_release_says_so_at_once() -> None:
     assert (hello["t"], trouble["t"]) == ("hello", "trouble")
     params = {"engine": ENGINE + 1, "state": STATE}
     assert trouble["reason"] == {"key": "needs-newer-release", "params": params}
+
+
+async def test_a_late_visitor_is_told_where_the_lab_moved_or_that_it_is_gone() -> None:
+    link = await sync_to_async(open_lab)()
+
+    async def visit() -> tuple[dict[str, str], int]:
+        path = f"/ws/lab/{link.lab_id}?k={link.secret}"
+        socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
+        assert (await socket.connect())[0]
+        return await socket.receive_json_from(), await close_code(socket)
+
+    await sync_to_async(start_over)(link.lab_id)
+    new = await Lab.objects.exclude(id=link.lab_id).aget()
+    assert await visit() == ({"t": "moved", "to": new.id}, MOVED)
+
+    await Lab.objects.all().adelete()
+    assert await visit() == ({"t": "gone"}, NOT_HERE)

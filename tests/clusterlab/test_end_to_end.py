@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from clusterlab.runtime import keys, publishing
+from clusterlab.runtime.mailbox import Message, post
 from tests import bootstrap
 from tests.clusterlab.faults import frozen, until_it_takes_labs
 from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer
@@ -148,8 +149,8 @@ def test_a_viewer_that_reads_nothing_gets_one_merged_delta_when_it_wakes(house: 
     viewer.until(lambda message: message["t"] == "snapshot")
     viewer.acknowledges = False
     for number in range(40):
-        viewer.send({"do": "load", "route": "shop.local/", "rps": 100 + number, "id": f"l{number}"})
-        viewer.until(lambda m, id=f"l{number}": (m["t"], m.get("id")) == ("applied", id))
+        load = {"do": "load", "route": "shop.local/", "rps": 100 + number, "id": f"l{number}"}
+        assert ask_once(viewer, load)["t"] == "applied"
     owed = viewer.seq
     loaded = viewer.state["route"]["shop.local/"]["rps"]
 
@@ -199,10 +200,7 @@ def test_what_came_true_survives_the_end_of_every_process(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")
     watch = {"id": "plug", "stops": {"goal": {"when": '!machine("worker-3").on'}}}
-    house.run(
-        "from clusterlab.runtime.mailbox import Message, post\n"
-        f"post({viewer.lab!r}, Message('scene', 's', 'link:1', '', {{'watch': {watch!r}}}))"
-    )
+    post(viewer.lab, Message("scene", "s", "link:1", "", {"watch": watch}))
     viewer.until(lambda message: (message.get("watch") or {}).get("id") == "plug")
 
     viewer.send({"do": "power-off", "node": "worker-3", "id": "off"})

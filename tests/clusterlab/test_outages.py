@@ -13,10 +13,10 @@ from http.cookiejar import CookieJar
 import pytest
 from websockets.exceptions import ConnectionClosed
 
-from clusterlab.labs.closing import MOVED, NOT_HERE, OUT_OF_REACH
+from clusterlab.labs.closing import OUT_OF_REACH
 from tests import bootstrap
 from tests.clusterlab.faults import database, full, locked, restarted, without_web
-from tests.clusterlab.running import PATIENCE_S, House, Viewer, wait_until
+from tests.clusterlab.running import House, Viewer, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -94,58 +94,29 @@ def test_who_opens_a_lab_on_a_full_disk_reads_why_it_does_not_open(house: House)
     assert "/lab/" in opened.geturl()
 
 
-def last_words(viewer: Viewer) -> tuple[dict[str, str], int]:
-    """Return the last thing a socket is told, and the code with which it is closed then."""
-    assert viewer.connection is not None
-    said: dict[str, str] = {}
-    while True:
-        try:
-            said = json.loads(viewer.connection.recv(timeout=PATIENCE_S))
-        except ConnectionClosed as closed:
-            assert closed.rcvd is not None
-            return said, closed.rcvd.code
-
-
-def test_who_comes_late_is_told_where_the_lab_is_or_that_it_is_gone(house: House) -> None:
-    viewer = house.open_lab()
-    anew = (
-        "from clusterlab.runtime import opening, models\n"
-        f"opening.start_over({viewer.lab!r})\n"
-        "print(models.Link.objects.latest('lab__created_at').lab_id)"
-    )
-
-    to = house.run(anew).strip()
-    viewer.connect()
-    moved = last_words(viewer)
-    house.run("from clusterlab.runtime import models; models.Lab.objects.all().delete()")
-    viewer.connect()
-    gone = last_words(viewer)
-
-    assert to != viewer.lab
-    assert moved == ({"t": "moved", "to": to}, MOVED)
-    assert gone == ({"t": "gone"}, NOT_HERE)
+def close_code(viewer: Viewer) -> int:
+    """Wait until a socket is closed, and return the code."""
+    with pytest.raises(ConnectionClosed) as closed:
+        viewer.until(lambda _: False)
+    assert closed.value.rcvd is not None
+    return closed.value.rcvd.code
 
 
 def test_a_page_that_opens_while_valkey_is_away_sees_its_lab_soon_after(house: House) -> None:
-    opening = "from clusterlab.runtime.opening import open_lab"
-    told = house.run(
-        f"{opening}\nfor _ in 'ab': link = open_lab(); print(link.lab_id, link.secret)"
-    )
+    labs = [house.open_lab() for _ in range(2)]
     seen = []
 
     # The first page finds a new web server that isn't subscribed to any lab. The second doesn't.
     with without_web(house):
-        for line in told.splitlines():
+        for lab in labs:
             bootstrap.kill_valkey()
             try:
-                seen.append(Viewer(house, *line.split()))
-                assert last_words(seen[-1])[1] == OUT_OF_REACH
+                seen.append(Viewer(house, lab.lab, lab.secret))
+                assert close_code(seen[-1]) == OUT_OF_REACH
             finally:
                 bootstrap.start_valkey()
             for viewer in seen:
                 viewer.advances_within()
-
-    assert len(seen) == 2
 
 
 def test_readiness_says_what_is_missing(house: House) -> None:
