@@ -7,7 +7,7 @@ from pathlib import Path
 from django.conf import settings
 
 from clusterlab.labs.glossary import TERMS
-from clusterlab.lessons import beginnings, limits
+from clusterlab.lessons import limits
 from clusterlab.lessons.beginnings import BESIDE
 from clusterlab.lessons.documentation import PAGES
 from clusterlab.lessons.problems import Problem, meant
@@ -96,9 +96,7 @@ def _scene(written: Written, scene: Setup, files: dict[str, str], *path: str | i
     elif not 0 <= scene.workers <= WORKERS_MAX:
         written.wrong(f"Set workers to a number from 1 to {WORKERS_MAX}.", *path, "workers")
     elif is_there:
-        for file, line, text in beginnings.problems_of(files, scene):
-            folder = written.file.partition("/")[0]
-            written.problems.append(Problem(f"{folder}/{file}", line, text))
+        written.setups.append(scene)
 
 
 def _ids(written: Written, structure: Structure) -> None:

@@ -27,9 +27,9 @@ LOOK_PERIOD_S = 1.0
 """Between two looks at whether an author changed anything."""
 
 
-def read(folder: Path) -> Lesson:
+def read(folder: Path, try_labs: bool = True) -> Lesson:
     """Return the lesson that a folder holds; raise Mistakes."""
-    return reading.read(folder, COURSE if folder.parent == FOLDER else SCHOOL)
+    return reading.read(folder, COURSE if folder.parent == FOLDER else SCHOOL, try_labs)
 
 
 class Known(msgspec.Struct):
@@ -170,7 +170,8 @@ def _changed(folder: Path) -> tuple[tuple[str, int, int], ...]:
 @lru_cache(maxsize=2 * limits.SCHOOL_LESSONS_MAX)
 def _read_as_of(folder: Path, changed: tuple[tuple[str, int, int], ...]) -> Lesson | Mistakes:
     try:
-        return read(folder)
+        # The tests start the course's labs. Doing it here would delay the first page by seconds.
+        return read(folder, try_labs=folder.parent != FOLDER)
     except Mistakes as mistakes:
         log.error("Skipping lesson %s:\n%s", folder.name, mistakes)
         return mistakes

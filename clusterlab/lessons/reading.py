@@ -78,8 +78,11 @@ class Lesson(msgspec.Struct, eq=False):
         return found
 
 
-def read(folder: Path, source: str) -> Lesson:
-    """Return a lesson of the course or of a school; raise Mistakes."""
+def read(folder: Path, source: str, try_labs: bool = True) -> Lesson:
+    """Return a lesson of the course or of a school; raise Mistakes.
+
+    With `try_labs`, also check that each of its labs can start, which takes most of the time.
+    """
     number, name = named(folder, source)
     written, structure = _structure(folder)
     problems = written.problems
@@ -100,6 +103,9 @@ def read(folder: Path, source: str) -> Lesson:
             text = f"number is {structure.number}. Set it to {number} to match the folder name."
             written.wrong(text, "number")
         coherence.check(written, structure, beside)
+        for setup in written.setups if try_labs else ():
+            for file, line, text in beginnings.problems_of(beside, setup):
+                problems.append(Problem(f"{folder.name}/{file}", line, text))
         for language, (_, root) in read_in.items():
             file = f"{folder.name}/{language}.md"
             problems += fitting.problems_of(file, structure, root)

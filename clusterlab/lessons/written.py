@@ -12,6 +12,7 @@ import msgspec
 import yaml
 
 from clusterlab.lessons.problems import Problem, meant
+from clusterlab.lessons.structure import Setup
 from simulation.scenarios.script import parse_duration
 from simulation.shell.errors import CommandError
 
@@ -41,6 +42,8 @@ class Written:
         self.problems: list[Problem] = []
         self.lines: dict[Path, int] = {}
         self.conditions: dict[Path, str] = {}
+        self.setups: list[Setup] = []
+        """The lab setups whose files all exist."""
 
     def line(self, *path: str | int) -> int:
         """Return the line of a part, or of the nearest one around it."""

@@ -18,7 +18,7 @@ from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 MODEL = content.FOLDER / "07-a-node-dies"
 PAGES = ("notes", "projector", "results", "results.csv")
@@ -190,7 +190,8 @@ def test_a_lesson_without_a_rule_leaves_nothing_to_look_up(school: Write) -> Non
 def test_a_lesson_is_read_however_an_editor_saved_it(
     school: Write, encoding: str, ends: str
 ) -> None:
-    plain, saved = school("plain"), school("saved")
+    school("plain")
+    saved = school("saved")
     for path in saved.iterdir():
         text = path.read_text(encoding="utf-8").replace("\n", ends)
         path.write_bytes(text.encode(encoding))
@@ -200,7 +201,6 @@ def test_a_lesson_is_read_however_an_editor_saved_it(
     assert told() == []
     assert found["saved"].words == found["plain"].words
     assert found["saved"].structure == found["plain"].structure
-    assert plain != saved
 
 
 def test_what_korean_windows_calls_ansi_is_read_and_a_western_letter_is_named(
@@ -288,3 +288,16 @@ def test_a_class_outlives_its_lesson(school: Write, becomes: str) -> None:
     left = sheet_of(room)
     assert [cue.minute for cue in left.cues] == [0, 5, 9, 20]
     assert left.cues[3].after == {"en": [[["text", "That was it."]]]}
+
+
+def test_a_school_s_lesson_whose_lab_cannot_start_is_reported_and_not_offered(
+    school: Write,
+) -> None:
+    folder = school("our-shop")
+    (folder / "more.yaml").write_text("manifests: 'kind: Pod'")
+    change(folder / "lesson.yaml", "{scenario: default}", "{scenario: default, adds: ./more.yaml}")
+
+    (problem,) = told()
+
+    assert problem.startswith("our-shop/more.yaml:1: Cannot start a lab")
+    assert content.of_school() == {}
