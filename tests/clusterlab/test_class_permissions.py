@@ -82,6 +82,7 @@ def why_not(cast: Cast, who: str, claimed: str, act: str) -> str:
     return ""
 
 
+@pytest.mark.slow
 def test_the_table_names_every_act_and_whoever_claims_a_role_has_to_have_it(cast: Cast) -> None:
     known = {*acts.ACTS, answering.DO}
     assert known | set(PAGES) | {"state"} == set(RIGHTS)

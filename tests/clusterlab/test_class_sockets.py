@@ -59,6 +59,7 @@ async def test_a_question_that_could_not_be_stored_is_taken_when_the_page_says_i
     await socket.disconnect()
 
 
+@pytest.mark.slow
 def test_who_goes_on_before_their_lab_can_be_copied_waits_in_the_class(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -21,7 +21,7 @@ from tests.clusterlab.classroom import Hall, an_instructor
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import ROOT
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def test_the_ready_class_goes_from_its_code_to_its_results() -> None:
@@ -127,11 +127,10 @@ def test_the_ready_class_can_be_taught_to_its_end_and_the_lab_decides_every_ques
     assert taught(hall) == [] and hall.room.questions.count() == 6
 
 
-QUICK_LESSONS = ("container-or-virtual-machine", "who-repairs-it-at-night", "why-three-not-four")
+QUICK_LESSONS = ("container-or-virtual-machine", "who-repairs-it-at-night", "who-decides-who-works")
 """test_lessons.py plays every lesson. These three show that a class can play them too."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [

@@ -12,7 +12,7 @@ from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def at_the_plug() -> Learner:

@@ -16,7 +16,7 @@ from simulation.kernel.units import SECOND
 from simulation.lab import commands
 from simulation.scenarios import catalogue
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 OFF = {"do": "power-off", "node": "worker-3"}
 
 

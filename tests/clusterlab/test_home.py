@@ -19,7 +19,7 @@ from simulation.scenarios import catalogue
 from tests.clusterlab.classroom import Hall
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 DRAWINGS = Path(settings.BASE_DIR) / "templates" / "drawings"
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
 

@@ -15,7 +15,7 @@ from clusterlab.lessons.texts import plain
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def a_browser() -> Client:

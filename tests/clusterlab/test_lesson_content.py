@@ -23,6 +23,7 @@ def told(folder: Path) -> list[str]:
 
 
 @pytest.mark.parametrize("folder", list(content.folders()), ids=lambda folder: folder.name)
+@pytest.mark.slow
 def test_every_lesson_can_be_read(folder: Path) -> None:
     lesson = content.read(folder)
 
@@ -137,6 +138,7 @@ def test_a_mistake_is_named_where_it_stands(
         ),
     ],
 )
+@pytest.mark.slow
 def test_a_lab_that_could_not_begin_is_told_before_anybody_waits_for_it(
     copied: Path, more: str, said: str
 ) -> None:

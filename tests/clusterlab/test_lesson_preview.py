@@ -11,7 +11,7 @@ from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

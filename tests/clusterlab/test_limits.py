@@ -586,6 +586,7 @@ def test_a_delta_that_no_socket_takes_becomes_a_gap(monkeypatch: pytest.MonkeyPa
     assert told == ["gap", 3, 6, 7]
 
 
+@pytest.mark.slow
 def test_how_a_turn_is_cut_by_the_clock_changes_nothing_in_a_lab(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -19,7 +19,7 @@ from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
 from tests.laws.test_memory_laws import ACTS, LINES
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture(autouse=True)
@@ -80,7 +80,6 @@ def rises_again(host: Host, lab: str) -> None:
     "leaves",
     [is_let_go, is_fenced, loses_its_lease, breaks_in_its_turn, cannot_be_stored, rises_again],
 )
-@pytest.mark.slow
 def test_nothing_of_a_lab_stays_with_the_host_that_it_left(
     leaves: Callable[[Host, str], None],
 ) -> None:

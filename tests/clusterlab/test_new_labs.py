@@ -61,6 +61,7 @@ def births(monkeypatch: pytest.MonkeyPatch) -> list[Genesis]:
     [*map(content_of, names()), with_control_plane(content_of(DEFAULT), 5), small()],
     ids=[*names(), "five control plane nodes", "small"],
 )
+@pytest.mark.slow
 def test_a_copy_is_the_lab_that_would_have_been_born_that_day(
     content: str, births: list[Genesis]
 ) -> None:
@@ -195,6 +196,7 @@ def test_a_full_disk_keeps_no_part_of_a_copy(monkeypatch: pytest.MonkeyPatch) ->
     assert list((Path(settings.STATE_DIR) / "new-labs").iterdir()) == []
 
 
+@pytest.mark.slow
 def test_the_sizes_that_home_offers_can_be_prepared(
     monkeypatch: pytest.MonkeyPatch, births: list[Genesis]
 ) -> None:
@@ -210,6 +212,7 @@ def test_the_sizes_that_home_offers_can_be_prepared(
 
 
 @pytest.mark.django_db(transaction=True)
+@pytest.mark.slow
 def test_a_host_that_has_nothing_to_do_prepares_for_the_first_visitor(
     births: list[Genesis], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -17,6 +17,7 @@ BORN_AT = 1_763_942_400
 
 
 @pytest.mark.parametrize(("seed", "kill_after_s"), [(7, 5), (7, 31), (2, 12), (3, 47)])
+@pytest.mark.slow
 def test_from_a_kill_to_calm_a_learner_waits_25_to_40_seconds(seed: int, kill_after_s: int) -> None:
     lab = Lab.create(Genesis(seed, DEFAULT, content_of(DEFAULT), BORN_AT))
     lab.advance(lab.now + kill_after_s * SECOND)

@@ -39,13 +39,6 @@ from tests.clusterlab.running import (
 from tests.clusterlab.update_guide import commands
 from tools.machine import postgres
 
-ON_POSTGRES = [
-    "test_runtime.py",
-    "test_host_failures.py",
-    "test_release_upgrades.py",
-    "test_learner_identity.py",
-    "test_course.py",
-]
 EVERY_PROCESS_DIES = "test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"
 BINARIES = postgres()
 pytestmark = [
@@ -62,17 +55,20 @@ def database_url() -> Iterator[str]:
 
 
 @pytest.mark.parametrize(
-    ("marks", "tests"),
+    "tests",
     [
-        ("not slow and not soak", ON_POSTGRES),
-        pytest.param("slow or soak", [*ON_POSTGRES, EVERY_PROCESS_DIES], marks=pytest.mark.soak),
+        ["test_runtime.py", "test_host_failures.py", "test_learner_identity.py"],
+        pytest.param(
+            ["test_release_upgrades.py", "test_course.py", EVERY_PROCESS_DIES],
+            marks=pytest.mark.soak,
+        ),
     ],
-    ids=["quick tests", "slow tests"],
+    ids=["journals, hosts and learners", "upgrades, lessons and the death of every process"],
 )
-def test_on_postgres(database_url: str, marks: str, tests: list[str]) -> None:
+def test_on_postgres(database_url: str, tests: list[str]) -> None:
     paths = [f"tests/clusterlab/{each}" for each in tests]
     told = subprocess.run(
-        [sys.executable, "-m", "pytest", "-m", marks, *paths],
+        [sys.executable, "-m", "pytest", *paths],
         cwd=ROOT,
         env={**os.environ, "DATABASE_URL": database_url},
         capture_output=True,

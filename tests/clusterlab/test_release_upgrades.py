@@ -28,7 +28,7 @@ from simulation.lab.migrations import Tree
 from simulation.lab.setup.initial_world import OPENS_AT
 from tests.stored import SAMPLES, Sample, StoredLab
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 LABS = [
     pytest.param(sample, name, id=f"{sample.folder.name} {name}")
     for sample in SAMPLES

@@ -18,7 +18,7 @@ from simulation.projection.frame import FrameFolder
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 
 def queued(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:

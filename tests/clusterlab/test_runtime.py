@@ -10,8 +10,8 @@ from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
 from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
-from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
 from tests.clusterlab.fake_clock import FakeClock
+from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 POWER_OFF = {"do": "power-off", "node": "worker-3"}
