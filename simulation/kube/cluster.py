@@ -1,72 +1,113 @@
-"""Base cluster context: clock, randomness, machines, network links and stored API state.
+"""Shared cluster facts: the clock, randomness, machines, network links and stored API state.
 
-Each package has a class like this one that adds its own components (`etcd/cluster.py`, `api/cluster.py` and
-so on), so a function's signature shows what it may use. A component that others in its package depend on
-declares its own dependencies in its own file. `World` combines them all.
-
-The abstract methods in these classes are notifications: a component reports a change, and `World` routes it
-to the components that are affected.
+Components never import `World`. Each one declares a protocol that extends `CoreCluster` with the components and
+callbacks that it uses (`etcd/cluster.py`, `kubelet/cluster.py` and so on), so a function's signature shows what
+it can touch. A component reports a change by calling a callback, and `World` passes it on to the components that
+are affected. `World` satisfies all of these protocols structurally, and inherits only from `Cluster`.
 """
 
-from abc import abstractmethod
+from typing import NoReturn, Protocol
 
-from simulation.kernel.reasons import Reason
-from simulation.kube.objects.kinds import AnyObject
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.dice import Dice
+from simulation.kernel.reasons import Reason, Refused
+from simulation.kernel.timeline import Timeline
+from simulation.kernel.units import Instant
 from simulation.kube.settings import Settings
 from simulation.kube.store.events import EventLog
 from simulation.kube.store.ledger import Ledger
-from simulation.kube.store.store import Change, Store
-from simulation.machines.machine import CONTROL_PLANE, ON, WORKER
-from simulation.machines.room import Room
+from simulation.kube.store.store import Store
+from simulation.machines.cables import Links
+from simulation.machines.machine import CONTROL_PLANE, ON, SERVER, VIRTUAL, WORKER, Machine
+from simulation.machines.room import ExternalState, Room
 
 
-class Cluster(Room):
-    """Reality and belief, without any process that acts upon them."""
+class CoreCluster(Protocol):
+    """The facts that every component may use."""
 
+    now: Instant
+    dice: Dice
+    calendar: Calendar
+    timeline: Timeline
+    machines: dict[str, Machine]
+    links: Links
+    outside: ExternalState
     settings: Settings
     store: Store
     ledger: Ledger
     events: EventLog
     quota: dict[str, int]
     last_fault: int
-    """The number of the latest act upon reality in the ledger."""
+    """The ledger number of the latest fault or repair."""
+
+    def is_up(self, name: str) -> bool:
+        """Return whether a machine is on. Places that aren't machines always are."""
+
+    def runs(self, node: str, process: str) -> bool:
+        """Return whether one of a machine's system processes is running."""
+
+    def control_plane(self) -> list[str]:
+        """Return the names of the control plane machines."""
+
+    def story(
+        self, key: str, subject: str, /, causes: tuple[int, ...] = (), **params: str | int
+    ) -> int:
+        """Record an event in the ledger, and return its number."""
+
+
+class Cluster(Room):
+    """Implements the queries on the shared facts. It knows about no component."""
+
+    store: Store
+    ledger: Ledger
+    removed: dict[str, Instant]
+    """When each removed machine was removed, oldest first."""
     _control_plane: list[str] | None = None
 
     def is_up(self, name: str) -> bool:
-        """Tell whether a machine runs programs; places that are no machine always do."""
         machine = self.machines.get(name)
         return machine is None or machine.power == ON
 
     def runs(self, node: str, process: str) -> bool:
-        """Tell whether a process that belongs to a machine runs there."""
         machine = self.machines.get(node)
         return machine is not None and machine.is_on and process not in machine.stopped
 
     def control_plane(self) -> list[str]:
-        """Return the names of the control plane machines."""
         if self._control_plane is None:
             named = sorted(self.machines.items())
             self._control_plane = [name for name, each in named if each.role == CONTROL_PLANE]
         return self._control_plane
 
+    def machines_changed(self) -> None:
+        self._control_plane = None
+
     def workers(self) -> list[str]:
-        """Return the names of the workers."""
         return sorted(n for n, each in self.machines.items() if each.role == WORKER)
 
-    def machines_changed(self) -> None:
-        """A machine was plugged in or taken away."""
-        self._control_plane = None
+    def servers(self) -> list[str]:
+        return [name for name, each in self.machines.items() if each.role == SERVER]
+
+    def virtual_on(self, host: str) -> list[Machine]:
+        return [
+            each for each in self.machines.values() if each.role == VIRTUAL and each.host == host
+        ]
+
+    def machine(self, name: str) -> Machine:
+        found = self.machines.get(name)
+        if found is not None:
+            return found
+        since = self.removed.get(name)
+        if since is None:
+            raise Refused("machine-unknown", node=name)
+        raise Refused("machine-removed", node=name, since=since)
+
+    def refuse_missing(self, kind: str, key: str) -> NoReturn:
+        since = self.store.deleted_at(kind, key)
+        if since is None:
+            raise Refused("not-found", kind=kind, key=key)
+        raise Refused("not-found-since", kind=kind, key=key, since=since)
 
     def story(
         self, key: str, subject: str, /, causes: tuple[int, ...] = (), **params: str | int
     ) -> int:
-        """Write down in the ledger that something happened, and return its number."""
         return self.ledger.add(self.now, Reason(key, params), subject, causes)
-
-    @abstractmethod
-    def unstored(self, kind: str, key: str, verb: str) -> AnyObject | None:
-        """Return an object that is there without lying in the store, if a verb can change it."""
-
-    @abstractmethod
-    def committed(self, change: Change) -> None:
-        """The store has a new change."""

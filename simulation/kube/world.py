@@ -2,7 +2,7 @@
 
 The world creates the components and routes notifications between them: physical changes to the components
 that they affect, store changes to watches, and watch events to processes. It makes no decisions itself. Only
-code outside kube/ may refer to it; components refer to its base classes.
+code outside kube/ may refer to it; components see it through their own protocols (see `cluster.py`).
 """
 
 from collections.abc import Callable
@@ -17,37 +17,31 @@ from simulation.containers.script_analysis import Asking
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.change_tracker import ChangeTracker
 from simulation.kernel.dice import Dice
-from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Timeline
 from simulation.kernel.units import Duration, Instant
 from simulation.kube import controllers
 from simulation.kube.api import health, kubernetes_service, reads, server, watches
-from simulation.kube.api.health import ServerHealth, ServerHealthState
-from simulation.kube.api.rbac.bootstrap_policy import BINDING, ROLE
+from simulation.kube.api.health import ServerHealth
 from simulation.kube.api.registry import custom_resources
-from simulation.kube.api.server import Api, ApiState
-from simulation.kube.api.watches import Watch, Watches, WatchesState
+from simulation.kube.api.server import Api
+from simulation.kube.api.watches import Watch, Watches
+from simulation.kube.cluster import Cluster
 from simulation.kube.controllers import leases
 from simulation.kube.controllers.framework import heartbeats, leader_election, manager
-from simulation.kube.controllers.framework.heartbeats import Heartbeats, HeartbeatsState
-from simulation.kube.controllers.framework.leader_election import (
-    LeaderElection,
-    LeaderElectionState,
-)
-from simulation.kube.controllers.framework.manager import ControllerManager, ManagerState
+from simulation.kube.controllers.framework.heartbeats import Heartbeats
+from simulation.kube.controllers.framework.leader_election import LeaderElection
+from simulation.kube.controllers.framework.manager import ControllerManager
 from simulation.kube.etcd import leadership
 from simulation.kube.etcd.group import RaftGroup
-from simulation.kube.etcd.leadership import LeadershipObserver, LeadershipState
-from simulation.kube.etcd.state import RaftGroupState
+from simulation.kube.etcd.leadership import LeadershipObserver
 from simulation.kube.faults import control_plane, disks, impact, membership, power, processes
-from simulation.kube.faults.cluster import FaultsCluster
-from simulation.kube.faults.impact import FaultImpact
-from simulation.kube.faults.membership import Members, MembersState
+from simulation.kube.faults.membership import Members
+from simulation.kube.faults.recorder import record_fault
 from simulation.kube.kubelet import apiserver_liveness, eviction, kubelet, timer_handlers
 from simulation.kube.kubelet.checkpoint import compact_kubelet_state, restore_kubelet_state
 from simulation.kube.kubelet.pod_state import ProgramResult, ScriptResult
 from simulation.kube.kubelet.programs import web_server
-from simulation.kube.kubelet.state import Kubelets, KubeletsState
+from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.kubelet.volumes import filesystem
 from simulation.kube.network import policies, service_colors
 from simulation.kube.network.checkpoint import (
@@ -58,61 +52,21 @@ from simulation.kube.network.checkpoint import (
 from simulation.kube.network.metrics import api
 from simulation.kube.network.metrics.server import MetricsApi
 from simulation.kube.network.routes import Traffic
-from simulation.kube.network.state import TrafficState
 from simulation.kube.network.traffic import clients, solver
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.scheduler import scheduler
 from simulation.kube.scheduler.scheduler import Scheduler
-from simulation.kube.scheduler.state import SchedulerState
-from simulation.kube.settings import Settings
-from simulation.kube.store.events import EventLog, EventLogState
-from simulation.kube.store.ledger import Ledger
-from simulation.kube.store.store import Change, Store, StoreState, compact_for_checkpoint
+from simulation.kube.store.events import EventLog
+from simulation.kube.store.store import Change, Store, compact_for_checkpoint
 from simulation.kube.store.writes import Refused
-from simulation.machines.cables import Links, LinksState
-from simulation.machines.machine import Machine
-from simulation.machines.room import ExternalState
+from simulation.kube.world_state import WorldState
+from simulation.machines.cables import Links
 from simulation.raft.roles import Role
 
 
-class WorldState(State):
-    """The given: everything a checkpoint holds."""
-
-    now: Instant = 0
-    last_fault: int = 0
-    aftermath: FaultImpact | None = None
-    """The latest fault that silences a node, and what came of it."""
-    workers_made: int = 0
-    settings: Settings = msgspec.field(default_factory=Settings)
-    machines: dict[str, Machine] = {}
-    removed: dict[str, Instant] = {}
-    """Machines that were taken away, and when, the earliest first."""
-    links: LinksState = msgspec.field(default_factory=LinksState)
-    consensus: RaftGroupState | None = None
-    store: StoreState = msgspec.field(default_factory=StoreState)
-    api: ApiState = msgspec.field(default_factory=ApiState)
-    watches: WatchesState = msgspec.field(name="readers", default_factory=WatchesState)
-    manager: ManagerState = msgspec.field(default_factory=ManagerState)
-    scheduler: SchedulerState | None = None
-    kubelets: KubeletsState = msgspec.field(default_factory=KubeletsState)
-    heartbeats: HeartbeatsState = msgspec.field(default_factory=HeartbeatsState)
-    leader_election: LeaderElectionState | None = msgspec.field(name="offices", default=None)
-    traffic: TrafficState = msgspec.field(default_factory=TrafficState)
-    leadership: LeadershipState = msgspec.field(default_factory=LeadershipState)
-    members: MembersState = msgspec.field(default_factory=MembersState)
-    ledger: Ledger = msgspec.field(default_factory=Ledger)
-    events: EventLogState = msgspec.field(default_factory=EventLogState)
-    quota: dict[str, int] = {}
-    timeline: list[Event] = []
-    server_health: ServerHealthState = msgspec.field(default_factory=ServerHealthState)
-    outside: ExternalState = msgspec.field(default_factory=ExternalState)
-    remembered: PackedProxyCaches = msgspec.field(default_factory=PackedProxyCaches)
-    """In a checkpoint: what `traffic.frozen` holds while the lab lives."""
-
-
-class World(FaultsCluster):
-    """All parts of one lab, and who hears of what."""
+class World(Cluster):
+    """One lab's components, and the callbacks that connect them."""
 
     def __init__(self, dice: Dice, calendar: Calendar, state: WorldState) -> None:
         self.state = state
@@ -128,8 +82,18 @@ class World(FaultsCluster):
         self.outside = state.outside
         self.store = Store(state.store)
         self.kinds = custom_resources.custom_kinds(self.store)
-        """Those that its CustomResourceDefinitions bring."""
-        self.api = Api(state.api)
+        """The kinds that this lab's CustomResourceDefinitions define."""
+        self.consensus = RaftGroup(
+            self.timeline,
+            dice,
+            self.links,
+            _weakly(self, World._on_applied),
+            on_restore=_weakly(self, World._on_restored),
+            on_change=_weakly(self, World._on_member_changed),
+            state=state.consensus,
+            tick=self.settings.raft_tick,
+        )
+        self.api = Api(state.api, self.consensus, state.leadership)
         self.server_health = ServerHealth(state.server_health)
         self.watches = Watches(state.watches)
         self.manager = ControllerManager(controllers.RECONCILERS, state.manager)
@@ -150,20 +114,9 @@ class World(FaultsCluster):
         self.aftermath = state.aftermath
         self.marks = ChangeTracker()
         self.moves = 0
-        """Events and commands so far, for those who ask whether anything can have changed."""
-        self.consensus = RaftGroup(
-            self.timeline,
-            dice,
-            self.links,
-            _weakly(self, World._applied),
-            on_restore=_weakly(self, World._restored),
-            on_change=_weakly(self, World._member_changed),
-            state=state.consensus,
-            tick=self.settings.raft_tick,
-        )
+        """Counts events and commands, so that readers can tell whether anything has changed."""
         self.sessions: Any = None
         """The terminal's sessions; set by the lab, which knows kubectl."""
-        self.placement: dict[str, list[str]] = {}
         self.observers: list[Callable[[Change], None]] = []
         self.handlers: dict[str, Callable[[World, Event], None]] = {
             **server.HANDLERS,
@@ -192,75 +145,80 @@ class World(FaultsCluster):
             "api/ignored": lambda world, subject, data, results: None,
         }
 
-    def given(self) -> WorldState:
-        """Return all that is not derived, brought up to date."""
+    def snapshot(self) -> WorldState:
+        """Bring the stored state up to date and return it. It is shared with the world, not copied."""
         state = self.state
         state.now, state.last_fault = self.now, self.last_fault
         state.aftermath, state.workers_made = self.aftermath, self.workers_made
         state.timeline = self.timeline.events()
         state.consensus = self.consensus.state
-        state.events = self.events.given(self.now)
+        state.events = self.events.snapshot(self.now)
         state.scheduler = self.scheduler.state
         state.leader_election = self.leader_election.state
-        state.watches = self.watches.given()
+        state.watches = self.watches.snapshot()
         lagging = min((each.seen for each in self.watches.state.watches.values()), default=0)
         self.store.keep_changes_since(lagging)
         return state
 
-    def stored(self) -> WorldState:
+    def checkpoint(self) -> WorldState:
         """Return the state to save in a checkpoint, with shared data stored only once."""
-        given = self.given()
+        state = self.snapshot()
         return msgspec.structs.replace(
-            given,
-            store=compact_for_checkpoint(given.store),
-            kubelets=compact_kubelet_state(given.kubelets, self.store),
-            traffic=msgspec.structs.replace(given.traffic, frozen={}),
-            remembered=pack_proxy_caches(given.traffic.frozen),
+            state,
+            store=compact_for_checkpoint(state.store),
+            kubelets=compact_kubelet_state(state.kubelets, self.store),
+            traffic=msgspec.structs.replace(state.traffic, frozen={}),
+            remembered=pack_proxy_caches(state.traffic.frozen),
         )
 
-    # --- what one part asks about another
+    # --- queries that one component makes about another
 
-    def can_renew(self, node: str) -> bool:
+    def has_quorum(self) -> bool:
+        return any(map(self.api.can_write_from, self.control_plane()))
+
+    def controller_manager(self) -> str:
+        return self.manager.state.holder
+
+    def can_renew_lease(self, node: str) -> bool:
         if not self.kubelets.is_alive(self, node):
             return False
         watch = self.watches.state.watches.get(node)
-        return watch is not None and bool(watch.server) and self.can_write_from(watch.server)
+        return watch is not None and bool(watch.server) and self.api.can_write_from(watch.server)
 
-    def unstored(self, kind: str, key: str, verb: str) -> AnyObject | None:
-        # The holder of a lease recreates it at its next heartbeat.
-        can_change = kind in (ROLE, BINDING, "ConfigMap", "GatewayClass", "ServiceCIDR") or (
-            kind == "Lease" and verb == "delete"
-        )
-        return reads.lookup_by_key(self, kind, key) if can_change else None
+    def lookup_virtual(self, kind: str, key: str, verb: str) -> AnyObject | None:
+        return reads.lookup_virtual(self, kind, key, verb)
 
-    def silent_leases(self) -> list[AnyObject]:
-        return leases.compute_leases(self)
+    def compute_leases(self) -> list[AnyObject]:
+        return leases.compute_leases(self, self.heartbeats, self.leader_election)
 
-    def kubelet_works(self, node: str) -> bool:
+    def is_kubelet_working(self, node: str) -> bool:
         return self.kubelets.works(self, node)
 
-    def liveness_fails_at(self, node: str, container: str, since: Instant) -> Instant | None:
+    def liveness_failure_time(self, node: str, container: str, since: Instant) -> Instant | None:
         return apiserver_liveness.liveness_failure_time(self, node, container, since)
 
     def requests_served(self, pod: str) -> list[tuple[str, int]]:
-        routes = self.traffic.state.routes
-        rates = ((name, dict(routes[name].rates.pods).get(pod, 0)) for name in sorted(routes))
-        return [(name, rate // 1000) for name, rate in rates if rate]
+        return self.traffic.requests_served(pod)
 
-    # --- what one part has to say to others
+    # --- notifications from one component to others
 
-    def committed(self, change: Change) -> None:
+    def fault(self, key: str, subject: str, **params: str | int) -> int:
+        return record_fault(self, key, subject, params)
+
+    def queue_node(self, node: str, causes: tuple[int, ...]) -> None:
+        self.manager.queue(self, heartbeats.CONTROLLER, node, causes)
+
+    def on_commit(self, change: Change) -> None:
         if change.kind == "Pod":
             self.traffic.pod_changed(change.key)
         else:
-            self._noted(change)
+            self._on_non_pod_commit(change)
         if policies.affects_filtering(self, change):
             self.traffic_changed()
         for observer in self.observers:
             observer(change)
 
-    def _noted(self, change: Change) -> None:
-        """Something other than a pod was committed."""
+    def _on_non_pod_commit(self, change: Change) -> None:
         if change.kind == "Node" and change.old is None and change.new is not None:
             self.heartbeats.add(self, change.key, self.now)
         if change.kind == "Node" and change.new is None:
@@ -296,61 +254,69 @@ class World(FaultsCluster):
         self.api.released(self)
         self.reality_changed(cause)
 
-    def leader_elected(self) -> None:
+    def on_leader_elected(self) -> None:
         self.watches.connections_changed(self)
 
-    def review_writers(self) -> None:
+    def on_server_ready(self) -> None:
+        self.watches.connections_changed(self)
+
+    def on_server_lost(self, server: str) -> None:
+        self.watches.server_lost(self, server)
+
+    def on_writability_changed(self) -> None:
         self._review()
         self.traffic_changed()
 
     def traffic_changed(self, cause: int = 0) -> None:
         self.traffic.changed(self)
 
-    def serves_otherwise(self, pod: str) -> None:
-        self.traffic.serves_otherwise(self, pod)
+    def on_listening_changed(self, pod: str) -> None:
+        self.traffic.on_listening_changed(self, pod)
 
-    def asked_from(self) -> set[str]:
+    def machines_routing_traffic(self) -> set[str]:
         return solver.machines_routing_traffic(self)
 
-    def page(self, pod: Pod, port: int, path: str, client: str = "") -> WebResponse | None:
+    def serve_from_pod(
+        self, pod: Pod, port: int, path: str, client: str = ""
+    ) -> WebResponse | None:
         return web_server.serve_from_pod(self, pod, port, path, client)
 
-    def traffic_solved(self) -> None:
+    def on_traffic_solved(self) -> None:
         impact.update_impact(self)
 
-    def memory_taken(self, node: str, owner: str = "") -> None:
+    def on_usage_increased(self, node: str, owner: str = "") -> None:
         eviction.on_usage_increased(self, node, owner)
 
-    def shutdown_done(self, node: str) -> None:
+    def on_shutdown_complete(self, node: str) -> None:
         power.lose_power(self, node)
 
-    def container_started(self, node: str, container: str) -> None:
+    def on_container_started(self, node: str, container: str) -> None:
         self.marks.add(node)
         processes.on_container_started(self, node, container)
         control_plane.on_component_started(self, node, container)
 
-    def client_started(self, pod: Pod, container: str, asks: Asking) -> None:
+    def on_client_started(self, pod: Pod, container: str, asks: Asking) -> None:
         clients.add_client(self, pod, container, asks)
 
-    def looked_up(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
+    def run_network_command(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
         return self.sessions.looked_up(self, pod, words) if self.sessions is not None else None
 
-    def played(
+    def run_entrypoint(
         self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
     ) -> ScriptResult | None:
         if self.sessions is None:
             return None
         return self.sessions.played(self, pod, name, words, begun, until)
 
-    def container_ended(self, node: str, container: str) -> None:
+    def on_container_exited(self, node: str, container: str) -> None:
         self.marks.add(node)
         control_plane.on_component_exited(self, node, container)
         processes.on_container_exited(self, node, container)
 
-    def process_exits(self, node: str, process: str, cause: int) -> None:
+    def on_component_exit(self, node: str, process: str, cause: int) -> None:
         control_plane.stop_component(self, node, process, cause)
 
-    def liveness_failed(self, node: str, container: str, text: str) -> None:
+    def on_liveness_failed(self, node: str, container: str, text: str) -> None:
         apiserver_liveness.fail_liveness_probe(self, node, container, text)
 
     def set_load(
@@ -362,10 +328,10 @@ class World(FaultsCluster):
     def metrics_api(self) -> MetricsApi:
         return MetricsApi(self)
 
-    def aggregated(self, path: str) -> dict[str, Any] | Refused | None:
+    def serve_aggregated_api(self, path: str) -> dict[str, Any] | Refused | None:
         return api.serve_metrics_path(self, path)
 
-    def watch_connected(self, watch: Watch) -> None:
+    def on_watch_connected(self, watch: Watch) -> None:
         self.marks.add(watch.name)
         if watch.name in self.machines:
             processes.on_watch_connected(self, watch.name)
@@ -373,18 +339,18 @@ class World(FaultsCluster):
                 kubelet.on_connected(self, watch.name)
             self.heartbeats.review_one(self, watch.name)
 
-    def watch_lost(self, watch: Watch) -> None:
+    def on_watch_lost(self, watch: Watch) -> None:
         self.marks.add(watch.name)
         if watch.name in self.machines:
             solver.freeze_proxy_cache(self, watch.name)
             kubelet.on_disconnected(self, watch.name)
 
-    def heard(self, watch: Watch, changes: list[Change]) -> None:
+    def on_watch_events(self, watch: Watch, changes: list[Change]) -> None:
         if watch.name == manager.PROCESS:
-            self.manager.heard(self, changes)
-            self.heartbeats.heard(self, changes)
+            self.manager.on_watch_events(self, changes)
+            self.heartbeats.on_watch_events(self, changes)
         elif watch.name == scheduler.PROCESS:
-            self.scheduler.heard(self, changes)
+            self.scheduler.on_watch_events(self, changes)
         else:
             kubelet.on_watch_events(self, watch.name, changes)
             are_routed = [each.kind in watches.ROUTING_KINDS for each in changes]
@@ -393,31 +359,33 @@ class World(FaultsCluster):
             if True in are_routed:
                 solver.schedule_proxy_sync(self, watch.name)
 
-    def relisted(self, watch: Watch) -> None:
+    def on_relist(self, watch: Watch) -> None:
         if watch.name == manager.PROCESS:
             self.manager.relist(self)
         elif watch.name == scheduler.PROCESS:
-            self.scheduler.relisted(self)
+            self.scheduler.relist(self)
         else:
             self.marks.add(watch.name)
             kubelet.on_relist(self, watch.name)
             solver.schedule_proxy_sync(self, watch.name)
 
-    def lease_won(self, lease: str, holder: str) -> None:
+    def on_started_leading(self, lease: str, holder: str) -> None:
         part = self.manager if lease == manager.PROCESS else self.scheduler
         part.start(self, holder)
 
-    def lease_lost(self, lease: str, holder: str) -> None:
+    def on_stopped_leading(self, lease: str, holder: str) -> None:
         part = self.manager if lease == manager.PROCESS else self.scheduler
         part.stop(self)
 
-    def _applied(self, member: str, index: int, term: int, data: Any, now: Instant) -> None:
+    def _on_applied(self, member: str, index: int, term: int, data: Any, now: Instant) -> None:
         self.api.applied(self, member, index, term, data if isinstance(data, int) else None)
+        if member in self.api.state.servers:
+            self.watches.news(self, member)
 
-    def _restored(self, member: str, index: int, term: int, now: Instant) -> None:
-        self.api.applied(self, member, index, term, None)
+    def _on_restored(self, member: str, index: int, term: int, now: Instant) -> None:
+        self._on_applied(member, index, term, None, now)
 
-    def _member_changed(self, member: str, role: Role, term: int, now: Instant) -> None:
+    def _on_member_changed(self, member: str, role: Role, term: int, now: Instant) -> None:
         self.leadership.member_changed(self, member, role, term)
 
 
@@ -433,10 +401,10 @@ CONSENSUS_PURPOSES = (
 
 
 def _weakly(world: World, method: Callable[..., None]) -> Callable[..., None]:
-    """Return a call of a world's own method for a part of that world to keep.
+    """Bind a world's method through a weak reference, so that a component can keep it.
 
-    A part that held its world would make a cycle, and hosts run without the garbage collector: a
-    world that is dropped has to be freed by that alone.
+    A component that held its world would create a reference cycle. Hosts run without the garbage
+    collector, so reference counting alone has to free a world.
     """
     held = ref(world)
 
@@ -449,7 +417,7 @@ def _weakly(world: World, method: Callable[..., None]) -> Callable[..., None]:
 
 
 def _marked(handler: Callable[..., None]) -> Callable[[World, Event], None]:
-    """Note on which machine a kubelet's timer is due: what really runs there may change."""
+    """Wrap a kubelet timer handler so that it marks its machine as changed."""
 
     def handle(world: World, event: Event) -> None:
         world.marks.add(event.subject)
@@ -459,11 +427,11 @@ def _marked(handler: Callable[..., None]) -> Callable[[World, Event], None]:
 
 
 def _marked_reply(reply: Callable[..., None]) -> Callable[..., None]:
-    def take(world: World, node: str, data: Any, results: Any) -> None:
+    def handle(world: World, node: str, data: Any, results: Any) -> None:
         world.marks.add(node)
         reply(world, node, data, results)
 
-    return take
+    return handle
 
 
 def _consensus_event(world: World, event: Event) -> None:

@@ -19,7 +19,8 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.api.registry.migration import migrate_objects
 from simulation.kube.objects.kinds import KINDS
-from simulation.kube.world import World, WorldState
+from simulation.kube.world import World
+from simulation.kube.world_state import WorldState
 from simulation.kubectl.session import SessionsState
 from simulation.lab import migrations
 from simulation.lab.commands import Command
@@ -153,7 +154,7 @@ class Lab:
 
     def freeze(self) -> bytes:
         """Return a checkpoint: the given, from which all else is derived."""
-        state = LabState(self.world.stored(), self.sessions.state, self._refusals, self._actors)
+        state = LabState(self.world.checkpoint(), self.sessions.state, self._refusals, self._actors)
         return _packed(_ENCODER.encode(state))
 
     def update_engine(self) -> bool:

@@ -130,7 +130,7 @@ def test_a_host_without_labs_gives_back_what_nothing_else_frees(
     monkeypatch.setattr(host, "_sleep", lambda: None)
     host._turn()
     world = host.labs[lab].universe.world
-    world.observers.append(world.committed)
+    world.observers.append(world.on_commit)
     held = weakref.ref(world)
     del world
 

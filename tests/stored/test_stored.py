@@ -29,7 +29,7 @@ def tree(checkpoint: bytes, state: int = STATE) -> Any:
 
 def whole(lab: Lab) -> Any:
     """Return all that a lab holds: its own checkpoints have only once what stands at several places."""
-    content = lab.world.given(), lab.sessions.state, lab._refusals, lab._actors
+    content = lab.world.snapshot(), lab.sessions.state, lab._refusals, lab._actors
     return msgspec.msgpack.decode(msgspec.msgpack.encode(LabState(*content)))
 
 

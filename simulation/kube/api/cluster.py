@@ -1,46 +1,22 @@
-"""The cluster interface for API clients."""
+"""The cluster interface for serving API reads."""
 
-from abc import abstractmethod
-from typing import Any
+from typing import Any, Protocol
 
-from simulation.kube.api.health import HealthCluster, ServerHealth
-from simulation.kube.etcd.leadership import LeadershipObserver
+from simulation.kube.api.health import ServerHealth
+from simulation.kube.api.server import Api
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Refused
 
 
-class ApiCluster(HealthCluster):
-    """What can be reached through an API."""
+class ApiCluster(CoreCluster, Protocol):
+    """What reads and the `kubernetes` Service use."""
 
-    leadership: LeadershipObserver
+    api: Api
     server_health: ServerHealth
 
-    def can_write_from(self, name: str) -> bool:
-        """Tell whether writes through a control plane node's API server can be committed."""
-        server = self.api.state.servers.get(name)
-        if server is None or not server.alive or self.leadership.state.is_missed:
-            return False
-        return self.is_in_quorum(name)
+    def compute_leases(self) -> list[AnyObject]:
+        """Return the node and leader election Leases, whose renewals aren't stored."""
 
-    def has_quorum(self) -> bool:
-        """Tell whether any control plane node can get a write committed."""
-        return any(map(self.can_write_from, self.control_plane()))
-
-    def server_has_news(self, server: str) -> None:
-        self.watches.news(self, server)
-
-    def server_lost(self, server: str) -> None:
-        self.watches.server_lost(self, server)
-
-    def connections_changed(self) -> None:
-        self.watches.connections_changed(self)
-
-    # --- what is read and never stored
-
-    @abstractmethod
-    def silent_leases(self) -> list[AnyObject]:
-        """Return the leases whose renewals are silent writes."""
-
-    @abstractmethod
-    def aggregated(self, path: str) -> dict[str, Any] | Refused | None:
-        """Return what a server behind the API server answers to a path; None if it is none of theirs."""
+    def serve_aggregated_api(self, path: str) -> dict[str, Any] | Refused | None:
+        """Return an aggregated API server's response, or None if none of them serves the path."""

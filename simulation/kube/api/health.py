@@ -8,12 +8,14 @@ pods (livenessProbe 10 s, 8 failures), pkg/registry/core/rest/storage_core.go ("
 and Port allocation check").
 """
 
-from abc import abstractmethod
+from typing import Protocol
 
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
-from simulation.kube.api.watches import Watches, WatchesCluster
+from simulation.kube.api.server import Api
+from simulation.kube.api.watches import Watches
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.limits import CACHE_KEPT
 from simulation.machines.machine import process_of
 
@@ -42,26 +44,29 @@ class ServerHealthState(State):
     servers: dict[str, Health] = {}
 
 
-class HealthCluster(WatchesCluster):
-    """What an API server is as a container: its kubelet probes it, and may end it."""
+class HealthCluster(CoreCluster, Protocol):
+    """What the health checks use. An API server runs in a container that its kubelet probes."""
 
+    api: Api
     watches: Watches
 
-    @abstractmethod
-    def kubelet_works(self, node: str) -> bool:
-        """Tell whether a machine's kubelet can do anything to containers."""
+    def is_kubelet_working(self, node: str) -> bool:
+        """Return whether a machine's kubelet can start and stop containers."""
 
-    @abstractmethod
-    def liveness_fails_at(self, node: str, container: str, since: Instant) -> Instant | None:
-        """Return when a container's liveness probe has failed too often, if it fails from an instant."""
+    def liveness_failure_time(self, node: str, container: str, since: Instant) -> Instant | None:
+        """Return when a liveness probe that starts failing at `since` reaches its threshold."""
 
-    @abstractmethod
-    def liveness_failed(self, node: str, container: str, text: str) -> None:
-        """A container's liveness probe has failed too often."""
+    def on_liveness_failed(self, node: str, container: str, text: str) -> None:
+        """Called when a container's liveness probe reaches its failure threshold."""
 
-    @abstractmethod
-    def process_exits(self, node: str, process: str, cause: int) -> None:
-        """A process of the control plane ends by its own decision."""
+    def on_component_exit(self, node: str, process: str, cause: int) -> None:
+        """Called when a control plane process decides to exit."""
+
+    def on_server_ready(self) -> None:
+        """Called when an API server starts accepting connections."""
+
+    def on_server_lost(self, server: str) -> None:
+        """Called when an API server drops its watches."""
 
 
 class ServerHealth:
@@ -83,7 +88,7 @@ class ServerHealth:
         """Reality changed: see which API servers have lost their etcd or have it again."""
         for name in sorted(cluster.api.state.servers):
             health = self.of(name)
-            is_healthy = cluster.is_in_quorum(name)
+            is_healthy = cluster.api.consensus.is_in_quorum(name)
             if health.is_starting:
                 if is_healthy:
                     self._serve(cluster, name, health, cause)
@@ -98,7 +103,7 @@ class ServerHealth:
         data = (health.attempt,)
         due = cluster.now + CACHE_KEPT
         cluster.timeline.at(due, "server-health/cache-lost", name, data, Phase.REALITY)
-        fails = cluster.liveness_fails_at(name, API_SERVER, cluster.now)
+        fails = cluster.liveness_failure_time(name, API_SERVER, cluster.now)
         if fails is not None:
             due = fails + CHECK_TIMEOUT
             cluster.timeline.at(due, "server-health/unwell", name, data, Phase.REALITY)
@@ -108,15 +113,17 @@ class ServerHealth:
         _recover(health)
         causes = (cause,) if cause else ()
         cluster.story("api-server-ready", f"Machine/{name}", causes, node=name)
-        cluster.api.returned(cluster, name)
+        cluster.api.returned(name)
+        cluster.on_server_ready()
 
     def process_started(self, cluster: HealthCluster, name: str, cause: int = 0) -> None:
         """An API server's process started: it serves as soon as its etcd answers."""
         health = self.of(name)
         _recover(health)
-        if cluster.is_in_quorum(name):
+        if cluster.api.consensus.is_in_quorum(name):
             health.is_starting = False
-            cluster.api.returned(cluster, name)
+            cluster.api.returned(name)
+            cluster.on_server_ready()
             return
         health.is_starting = True
         causes = (cause,) if cause else ()
@@ -149,20 +156,20 @@ class ServerHealth:
         cluster.story("api-cache-lost", f"Machine/{name}", causes, node=name, seconds=seconds)
         watching = [each for each in cluster.watches.state.watches.values() if each.server == name]
         if any(cluster.api.pick(cluster, each.machine) != name for each in watching):
-            cluster.watches.server_lost(cluster, name)
+            cluster.on_server_lost(name)
 
     def unwell(self, cluster: HealthCluster, event: Event) -> None:
         """The liveness probe failed too often: the kubelet restarts the API server."""
         name = event.subject
         if self._is_stale(event):
             return
-        if not cluster.kubelet_works(name):
+        if not cluster.is_kubelet_working(name):
             due = cluster.now + PROBE_PERIOD
             cluster.timeline.at(due, event.purpose, name, event.data, Phase.REALITY)
             return
         causes = (cluster.last_fault,) if cluster.last_fault else ()
         cluster.story("api-server-unwell", f"Machine/{name}", causes, node=name)
-        cluster.liveness_failed(name, API_SERVER, UNWELL)
+        cluster.on_liveness_failed(name, API_SERVER, UNWELL)
 
     def gave_up(self, cluster: HealthCluster, event: Event) -> None:
         """A starting API server had no etcd for a minute: its process ends."""
@@ -176,7 +183,7 @@ class ServerHealth:
             return
         causes = (cluster.last_fault,) if cluster.last_fault else ()
         cause = cluster.story("api-server-gave-up", f"Machine/{name}", causes, node=name)
-        cluster.process_exits(name, API_SERVER, cause)
+        cluster.on_component_exit(name, API_SERVER, cause)
 
 
 def _recover(health: Health) -> None:

@@ -93,7 +93,7 @@ def reconcile(cluster: "ApiCluster", event: Event) -> None:
     writes = _wanted(cluster)
     if not writes:
         return
-    servers = [name for name in cluster.control_plane() if cluster.can_write_from(name)]
+    servers = [name for name in cluster.control_plane() if cluster.api.can_write_from(name)]
     if servers:
         reply = Reply("api/ignored", KEY)
         cluster.api.send(cluster, "kube-apiserver", servers[0], writes, reply)

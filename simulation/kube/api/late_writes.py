@@ -5,8 +5,9 @@ overwritten by another entry, or is in no member's log. The story reports the ou
 """
 
 from simulation.kernel.records import Record
-from simulation.kube.etcd import views as views
-from simulation.kube.etcd.cluster import EtcdCluster
+from simulation.kube.cluster import CoreCluster
+from simulation.kube.etcd import views
+from simulation.kube.etcd.state import RaftGroupState
 
 
 class LateWrite(Record):
@@ -19,15 +20,14 @@ class LateWrite(Record):
     """Ledger number of the happening that told of it."""
 
 
-def report_applied(cluster: EtcdCluster, late: LateWrite, index: int) -> None:
+def report_applied(cluster: CoreCluster, late: LateWrite, index: int) -> None:
     """Report a write that was applied after its client timed out."""
     params: dict[str, str | int] = {"client": late.client, "index": index}
     cluster.story("late-write-applied", f"Entry/{index}", (late.cause,), **params)
 
 
-def report_lost(cluster: EtcdCluster, waiting: dict[int, LateWrite]) -> None:
+def report_lost(cluster: CoreCluster, state: RaftGroupState, waiting: dict[int, LateWrite]) -> None:
     """Report and forget the writes that can never be applied."""
-    state = cluster.consensus.state
     for request in list(waiting):
         late = waiting[request]
         if not late.batch or not views.is_proposal_pending(state, late.batch):

@@ -57,7 +57,7 @@ def list_kind(cluster: "ApiCluster", kind: str) -> list[AnyObject]:
         return [(made | stored)[key] for key in sorted(made | stored)]
     if kind == "Lease":
         return sorted(
-            [*cluster.store.list(Lease), *cluster.silent_leases()],
+            [*cluster.store.list(Lease), *cluster.compute_leases()],
             key=lambda each: (each.metadata.namespace, each.metadata.name),
         )
     return cluster.store.list(kind)
@@ -77,6 +77,15 @@ def lookup_by_key(cluster: "ApiCluster", kind: str, key: str) -> AnyObject | Non
     """Return the object with a key ("namespace/name", or only a name), or None."""
     namespace, _, name = key.rpartition("/")
     return lookup_object(cluster, kind, namespace, name)
+
+
+def lookup_virtual(cluster: "ApiCluster", kind: str, key: str, verb: str) -> AnyObject | None:
+    """Return an object that exists without being stored, if the verb can change it."""
+    # The holder of a lease recreates it at its next heartbeat.
+    can_change = kind in (ROLE, BINDING, "ConfigMap", "GatewayClass", "ServiceCIDR") or (
+        kind == "Lease" and verb == "delete"
+    )
+    return lookup_by_key(cluster, kind, key) if can_change else None
 
 
 def _names_of(rows: list[EventRow], born: int) -> list[str]:
@@ -172,7 +181,7 @@ def _component_statuses(cluster: "ApiCluster") -> list[AnyObject]:
         )
         found.append(_component_status(name, is_healthy, message))
     if server:
-        has_etcd = cluster.can_write_from(server)
+        has_etcd = cluster.api.can_write_from(server)
         found.append(
             _component_status("etcd-0", has_etcd, "ok" if has_etcd else "context deadline exceeded")
         )

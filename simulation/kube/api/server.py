@@ -5,17 +5,20 @@ its local etcd member, and responds once that member has applied it. `dispatch.c
 the entry is applied. A request that times out is *Unknown*: it may still be applied later.
 """
 
-from abc import abstractmethod
 from collections.abc import Callable
+from typing import Protocol
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.timeline import Datum, Event, Phase
 from simulation.kernel.units import Duration, Instant
 from simulation.kube.api import late_writes
 from simulation.kube.api.late_writes import LateWrite
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.dispatch import commit
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.etcd.batches import Batch, BatchItem, summarize_applied_item
-from simulation.kube.etcd.cluster import EtcdCluster
+from simulation.kube.etcd.group import RaftGroup
+from simulation.kube.etcd.leadership import LeadershipState
 from simulation.kube.limits import BATCHES_KEPT_MAX, LATE_WRITES_MAX, REQUESTS_PENDING_MAX
 from simulation.kube.store.writes import Refused, Result, Unknown, Unreachable, Write
 
@@ -86,34 +89,34 @@ class ApiState(State):
     """From this request on none has an event for the end of its time; 0 while a look at them is not due."""
 
 
-class ServersCluster(EtcdCluster):
-    """What API servers have to tell: answers to clients, and news to those who watch."""
+class ServersCluster(CoreCluster, Protocol):
+    """What API servers use to notify their clients."""
 
     replies: dict[str, Callable[..., None]]
-    """Purpose of a reply to what takes the answers of the API in."""
+    """The response handler for each `Reply.purpose`."""
 
-    @abstractmethod
-    def server_has_news(self, server: str) -> None:
-        """An API server has applied something."""
-
-    @abstractmethod
-    def server_lost(self, server: str) -> None:
-        """An API server's process is gone."""
-
-    @abstractmethod
-    def connections_changed(self) -> None:
-        """It may be that other API servers can be reached than before."""
+    def on_server_lost(self, server: str) -> None:
+        """Called when an API server drops its watches."""
 
 
 class Api:
     """All API servers and the health-checked endpoint in front of them."""
 
-    def __init__(self, state: ApiState | None = None) -> None:
-        self.state = state or ApiState()
+    def __init__(self, state: ApiState, consensus: RaftGroup, leadership: LeadershipState) -> None:
+        self.state = state
+        self.consensus = consensus
+        self._leadership = leadership
         self._rolls: dict[str, int] = {}
         """Where the balancer sends each machine, as a number to be divided by the choices."""
 
-    def pick(self, cluster: ServersCluster, machine: str, wanted: str = "") -> str:
+    def can_write_from(self, name: str) -> bool:
+        """Return whether writes through a control plane node's API server can be committed."""
+        server = self.state.servers.get(name)
+        if server is None or not server.alive or self._leadership.is_missed:
+            return False
+        return self.consensus.is_in_quorum(name)
+
+    def pick(self, cluster: CoreCluster, machine: str, wanted: str = "") -> str:
         """Return the API server that a machine talks to, or an empty text.
 
         A control plane node's own processes use its own server; all other clients come through
@@ -133,7 +136,7 @@ class Api:
         ]
         if named or not open_to:
             return open_to[0] if open_to else ""
-        led = [name for name in open_to if cluster.consensus.leader_known_by(name)]
+        led = [name for name in open_to if self.consensus.leader_known_by(name)]
         among = led or open_to
         if machine not in self._rolls:
             self._rolls[machine] = cluster.dice.roll("balancer", machine)
@@ -141,7 +144,7 @@ class Api:
 
     def send(
         self,
-        cluster: ServersCluster,
+        cluster: CoreCluster,
         client: str,
         machine: str,
         writes: tuple[Write, ...],
@@ -165,7 +168,7 @@ class Api:
             self._set_out(cluster, request)
         return number
 
-    def _set_out(self, cluster: ServersCluster, request: Request) -> None:
+    def _set_out(self, cluster: CoreCluster, request: Request) -> None:
         lag = cluster.links.lag(request.machine, request.server, "request", request.id)
         if lag is not None:
             due = cluster.now + HOP + lag
@@ -176,7 +179,7 @@ class Api:
             self.state.untimed = request.id
             cluster.timeline.at(cluster.now + timeout // 2, "api/look", "", (), Phase.API)
 
-    def look(self, cluster: ServersCluster, event: Event) -> None:
+    def look(self, cluster: CoreCluster, event: Event) -> None:
         """Time the requests that still wait: nearly all are answered within milliseconds."""
         state = self.state
         for request in state.requests.values():
@@ -185,13 +188,13 @@ class Api:
                 cluster.timeline.at(request.expires, "api/expire", request.server, data, Phase.API)
         state.untimed = 0
 
-    def _finish(self, cluster: ServersCluster, request: Request, result: Result) -> None:
+    def _finish(self, cluster: CoreCluster, request: Request, result: Result) -> None:
         request.results = [result for _ in request.writes]
         cluster.timeline.at(
             cluster.now + HOP, "api/reply", request.client, (request.id,), Phase.API
         )
 
-    def arrive(self, cluster: ServersCluster, event: Event) -> None:
+    def arrive(self, cluster: CoreCluster, event: Event) -> None:
         """A request reaches its server: collect it into the batch of the next milliseconds."""
         request = self.state.requests.get(int(event.data[0]))
         server = self.state.servers.get(event.subject)
@@ -209,7 +212,7 @@ class Api:
             cluster.timeline.at(due, "api/flush", server.name, (), Phase.API)
         server.waiting.append(request.id)
 
-    def flush(self, cluster: ServersCluster, event: Event) -> None:
+    def flush(self, cluster: CoreCluster, event: Event) -> None:
         """Propose the collected batch as one log entry."""
         server = self.state.servers.get(event.subject)
         if server is None or not server.alive or not server.waiting:
@@ -224,7 +227,7 @@ class Api:
             number = self._keep(Batch(server.name, tuple(items)))
             for item in items:
                 self.state.requests[item.request].batch = number
-            cluster.consensus.propose(server.name, number, cluster.now)
+            self.consensus.propose(server.name, number, cluster.now)
 
     def _keep(self, batch: Batch) -> int:
         """Keep what an entry holds beside the log, and return the number for the entry."""
@@ -236,7 +239,7 @@ class Api:
             state.batches.pop(state.next_batch - len(state.batches), None)
         return number
 
-    def expire(self, cluster: ServersCluster, event: Event) -> None:
+    def expire(self, cluster: CoreCluster, event: Event) -> None:
         """Nothing came back within etcd's request timeout: say so."""
         request = self.state.requests.get(int(event.data[0]))
         if request is None:
@@ -250,15 +253,15 @@ class Api:
             self._finish(cluster, request, Unknown())
             self._is_late(cluster, request, told)
 
-    def _is_late(self, cluster: ServersCluster, request: Request, told: int) -> None:
+    def _is_late(self, cluster: CoreCluster, request: Request, told: int) -> None:
         late = self.state.late
         late[request.id] = LateWrite(request.client, request.batch, told)
-        late_writes.report_lost(cluster, late)
+        late_writes.report_lost(cluster, self.consensus.state, late)
         if len(late) > LATE_WRITES_MAX:
             del late[next(iter(late))]
 
     def applied(
-        self, cluster: ServersCluster, member: str, index: int, term: int, number: int | None
+        self, cluster: RegistryCluster, member: str, index: int, term: int, number: int | None
     ) -> None:
         """A member of etcd applied an entry: the first one to do so changes the store."""
         state = self.state
@@ -269,9 +272,9 @@ class Api:
                 items = tuple([self._commit(cluster, item, index) for item in batch.items])
                 state.batches[number] = Batch(batch.server, items, index, term, cluster.now)
             state.version_at[index] = cluster.store.version
-            self._forget_indexes(cluster)
+            self._forget_indexes()
         if state.late:
-            late_writes.report_lost(cluster, state.late)
+            late_writes.report_lost(cluster, self.consensus.state, state.late)
         server = state.servers.get(member)
         if server is None:
             return
@@ -279,9 +282,8 @@ class Api:
         server.seen = max(server.seen, state.version_at.get(index, server.seen))
         if batch is not None and batch.server == member:
             self._answer(cluster, batch)
-        cluster.server_has_news(server.name)
 
-    def _commit(self, cluster: ServersCluster, item: BatchItem, index: int) -> BatchItem:
+    def _commit(self, cluster: RegistryCluster, item: BatchItem, index: int) -> BatchItem:
         """Carry out the writes of one request, and return what is kept of them for reading."""
         results = [commit(cluster, write, item.client, item.causes) for write in item.writes]
         request = self.state.requests.get(item.request)
@@ -293,7 +295,7 @@ class Api:
             late_writes.report_applied(cluster, late, index)
         return summarize_applied_item(item, results, unanswered)
 
-    def _answer(self, cluster: ServersCluster, batch: Batch) -> None:
+    def _answer(self, cluster: CoreCluster, batch: Batch) -> None:
         for item in batch.items:
             request = self.state.requests.get(item.request)
             if request is None:
@@ -326,7 +328,7 @@ class Api:
         handler = cluster.replies[request.reply.purpose]
         handler(cluster, request.reply.subject, request.reply.data, results)
 
-    def released(self, cluster: ServersCluster) -> None:
+    def released(self, cluster: CoreCluster) -> None:
         """Resume the messages that were waiting on links that are no longer held."""
         waiting, self.state.held = self.state.held, []
         for purpose, number in waiting:
@@ -341,9 +343,9 @@ class Api:
             subject = request.server if purpose == "api/arrive" else request.client
             cluster.timeline.at(cluster.now + HOP, purpose, subject, (number,), Phase.API)
 
-    def _forget_indexes(self, cluster: ServersCluster) -> None:
+    def _forget_indexes(self) -> None:
         # A member that was off for long is handed a snapshot of one that runs, never what is older.
-        oldest = cluster.consensus.oldest_held()
+        oldest = self.consensus.oldest_held()
         if len(self.state.version_at) > 2 * (self.state.applied - oldest) + 64:
             for index in [i for i in self.state.version_at if i < oldest]:
                 del self.state.version_at[index]
@@ -358,13 +360,12 @@ class Api:
                 self._finish(cluster, request, Unknown("etcdserver: request timed out"))
                 if request.batch:
                     self._is_late(cluster, request, cluster.last_fault)
-        cluster.server_lost(name)
+        cluster.on_server_lost(name)
 
-    def returned(self, cluster: ServersCluster, name: str) -> None:
+    def returned(self, name: str) -> None:
         """An API server's process started again."""
         server = self.state.servers[name]
         server.alive = server.joined = True
-        cluster.connections_changed()
 
 
 HANDLERS = {

@@ -5,16 +5,17 @@ process. It is a cursor on one API server. When the connection breaks, the curso
 working from its last known state.
 """
 
-from abc import abstractmethod
 from bisect import insort
 from collections.abc import Collection
+from typing import Protocol
 
 import msgspec
 
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.api.server import Api, ServersCluster
+from simulation.kube.api.server import Api
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -48,30 +49,25 @@ class WatchesState(State):
     """API servers whose news are on their way."""
 
 
-class WatchesCluster(ServersCluster):
-    """What watches bring their news to."""
+class WatchesCluster(CoreCluster, Protocol):
+    """What watches use to connect and to deliver events."""
 
     api: Api
 
-    @abstractmethod
-    def watch_connected(self, watch: Watch) -> None:
-        """A watch reached an API server."""
+    def machines_routing_traffic(self) -> set[str]:
+        """Return the machines whose proxies forward requests. Others don't need routing events."""
 
-    @abstractmethod
-    def watch_lost(self, watch: Watch) -> None:
-        """The connection of a watch broke."""
+    def on_watch_connected(self, watch: Watch) -> None:
+        """Called when a watch connects to an API server."""
 
-    @abstractmethod
-    def heard(self, watch: Watch, changes: list[Change]) -> None:
-        """A watch got news."""
+    def on_watch_lost(self, watch: Watch) -> None:
+        """Called when a watch loses its connection."""
 
-    @abstractmethod
-    def asked_from(self) -> set[str]:
-        """Return the machines whose proxies lead requests on: others need not hear of routes."""
+    def on_watch_events(self, watch: Watch, changes: list[Change]) -> None:
+        """Called when a watch receives changes."""
 
-    @abstractmethod
-    def relisted(self, watch: Watch) -> None:
-        """Handle a watch that was disconnected for too long and has to relist."""
+    def on_relist(self, watch: Watch) -> None:
+        """Called when a watch has fallen too far behind and has to relist."""
 
 
 class News:
@@ -102,18 +98,21 @@ class News:
                 if node:
                     self.own.setdefault(node, []).append(change)
 
-    def concerned(self, cluster: "WatchesCluster", machines: Collection[str]) -> list[str]:
+    def concerned(self, cluster: WatchesCluster, machines: Collection[str]) -> list[str]:
         """Return the machines that hear any of it."""
         if self.too_late or self.is_for_all:
             return list(machines)
-        names = {**self.own, **dict.fromkeys(cluster.asked_from() if self.common else ())}
+        names = {
+            **self.own,
+            **dict.fromkeys(cluster.machines_routing_traffic() if self.common else ()),
+        }
         return [name for name in names if name in machines]
 
-    def concerns(self, cluster: "WatchesCluster", machine: str) -> bool:
+    def concerns(self, cluster: WatchesCluster, machine: str) -> bool:
         """Tell whether a machine hears any of it."""
         if self.too_late or self.is_for_all or machine in self.own:
             return True
-        return bool(self.common) and machine in cluster.asked_from()
+        return bool(self.common) and machine in cluster.machines_routing_traffic()
 
     def of(self, machine: str) -> list[Change]:
         """Return what a machine hears of them."""
@@ -166,7 +165,7 @@ class Watches:
             del self.state.watches[name]
             self._names.remove(name)
 
-    def view(self, cluster: WatchesCluster, name: str) -> View:
+    def view(self, cluster: CoreCluster, name: str) -> View:
         """Return belief as a watch has brought it."""
         return View(cluster.store, self.seen(name))
 
@@ -175,7 +174,7 @@ class Watches:
         watch = self.state.watches.get(name)
         return watch is not None and bool(watch.server)
 
-    def news(self, cluster: WatchesCluster, server: str) -> None:
+    def news(self, cluster: CoreCluster, server: str) -> None:
         """An API server has applied something: tell its watches soon."""
         if not self.state.delivering.get(server):
             self.state.delivering[server] = True
@@ -231,7 +230,7 @@ class Watches:
         front = self._fronts.get(watch.server)
         return max(watch.seen, front.seen) if front and name in front.names else watch.seen
 
-    def given(self) -> WatchesState:
+    def snapshot(self) -> WatchesState:
         """Return the state for a checkpoint, brought up to date."""
         for front in self._fronts.values():
             for name in front.names:
@@ -253,9 +252,9 @@ class Watches:
 
     def _tell(self, cluster: WatchesCluster, watch: Watch, changes: list[Change] | None) -> None:
         if changes is None:
-            cluster.relisted(watch)
+            cluster.on_relist(watch)
         elif changes:
-            cluster.heard(watch, changes)
+            cluster.on_watch_events(watch, changes)
 
     def _usable(self, cluster: WatchesCluster, watch: Watch) -> bool:
         servers = cluster.api.state.servers
@@ -276,7 +275,7 @@ class Watches:
             return
         watch.server, watch.since = server, cluster.now
         self._front(server).others[watch.name] = True
-        cluster.watch_connected(watch)
+        cluster.on_watch_connected(watch)
         seen = cluster.api.state.servers[server].seen
         if watch.seen < seen:
             self._advance(cluster, watch, seen)
@@ -298,7 +297,7 @@ class Watches:
                 cluster.timeline.at(due, "watch/reconnect", name, (), Phase.WATCH)
 
     def _lose(self, cluster: WatchesCluster, watch: Watch) -> None:
-        cluster.watch_lost(watch)
+        cluster.on_watch_lost(watch)
         self._leave(watch)
         watch.server, watch.since = "", cluster.now
         due = cluster.now + RECONNECT_AFTER
@@ -312,7 +311,7 @@ class Watches:
                 self._lose(cluster, watch)
 
 
-def _fresh(cluster: WatchesCluster, seen: int, until: int) -> list[Change] | None:
+def _fresh(cluster: CoreCluster, seen: int, until: int) -> list[Change] | None:
     """Return the changes after one version up to another, None if they are forgotten."""
     changes = cluster.store.changes_since(seen)
     return None if changes is None else [each for each in changes if each.version <= until]

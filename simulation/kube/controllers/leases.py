@@ -3,22 +3,20 @@
 Renewals aren't stored. This module computes the time of the latest renewal on read.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.units import SECOND, Instant
+from simulation.kube.cluster import CoreCluster
+from simulation.kube.controllers.framework.heartbeats import Heartbeats
+from simulation.kube.controllers.framework.leader_election import LeaderElection
 from simulation.kube.objects.config import Lease, LeaseSpec
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node
 from simulation.kube.rules import names
 
-if TYPE_CHECKING:
-    from simulation.kube.controllers.cluster import ControllersCluster
 
-
-def _made(
-    cluster: "ControllersCluster", namespace: str, name: str, first: Instant
-) -> dict[str, Any]:
+def _made(cluster: CoreCluster, namespace: str, name: str, first: Instant) -> dict[str, Any]:
     """Return the identity and creation time of a lease. A deleted lease is created again."""
     key = f"{namespace}/{name}"
     incarnation = cluster.store.incarnation("Lease", key)
@@ -28,26 +26,26 @@ def _made(
     }
 
 
-def compute_leases(cluster: "ControllersCluster") -> list[AnyObject]:
+def compute_leases(
+    cluster: CoreCluster, heartbeats: Heartbeats, election: LeaderElection
+) -> list[AnyObject]:
     """Return the Leases of all nodes and both elected components, with computed renewal times."""
     found: list[AnyObject] = []
     for node in cluster.store.list(Node):
         name = node.metadata.name
-        renewed = cluster.heartbeats.last_renewal(cluster, name)
+        renewed = heartbeats.last_renewal(cluster, name)
         meta = ObjectMeta(
             name=name,
             namespace="kube-node-lease",
             **_made(cluster, "kube-node-lease", name, node.metadata.creation_timestamp or 0),
         )
         found.append(Lease(meta, "coordination.k8s.io/v1", {}, LeaseSpec(name, 40, None, renewed)))
-    for name in sorted(cluster.leader_election.state.leases):
-        held = cluster.leader_election.state.leases[name]
+    for name in sorted(election.state.leases):
+        held = election.state.leases[name]
         made = _made(cluster, "kube-system", name, 0)
         meta = ObjectMeta(name=name, namespace="kube-system", **made)
         seconds = cluster.settings.leader_lease_duration // SECOND
-        identity = cluster.leader_election.identity(cluster, name)
-        spec = LeaseSpec(
-            identity, seconds, held.since, cluster.leader_election.renewed_at(cluster, name)
-        )
+        identity = election.identity(cluster, name)
+        spec = LeaseSpec(identity, seconds, held.since, election.renewed_at(cluster, name))
         found.append(Lease(meta, "coordination.k8s.io/v1", {}, spec))
     return found

@@ -29,6 +29,7 @@ from simulation.kube.etcd.ticker import AFTER_ALL, Ticker
 from simulation.kube.limits import ENTRIES_KEPT
 from simulation.raft.member import Member
 from simulation.raft.messages import NO_MEMBER, Entry, Membership, MessageType
+from simulation.raft.quorum import VoteResult, vote_result
 from simulation.raft.roles import RaftConfig, Role
 
 TICK: Duration = 100
@@ -261,6 +262,25 @@ class RaftGroup:
             instance.member.log for instance in self.state.instances.values() if instance.running
         ]
         return min((log.snapshot_index for log in running), default=0)
+
+    def is_running(self, name: str) -> bool:
+        """Return whether a machine's member is running."""
+        return self.state.running(name) is not None
+
+    def reachable_members(self, name: str) -> list[str]:
+        """Return the running members that a member can talk to, including itself."""
+        if not self.is_running(name):
+            return []
+        everyone = self.membership().everyone()
+        return [
+            each for each in everyone if self.is_running(each) and self._wires.both_ways(name, each)
+        ]
+
+    def is_in_quorum(self, name: str) -> bool:
+        """Return whether a member can talk to a majority of the voters."""
+        reachable, membership = self.reachable_members(name), self.membership()
+        votes = {each: each in reachable for each in membership.everyone()}
+        return vote_result(membership, votes) is VoteResult.WON
 
     def has_quorum_view(self, name: str) -> bool:
         """Tell whether a member could serve a linearizable read now."""

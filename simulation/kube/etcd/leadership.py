@@ -48,7 +48,7 @@ class LeadershipObserver:
             cluster.story(
                 "etcd-leader-elected", f"Member/{member}", (cluster.last_fault,), **params
             )
-            cluster.leader_elected()
+            cluster.on_leader_elected()
         if role is Role.CANDIDATE:
             standing[member] = term
         elif member in standing:
@@ -82,7 +82,7 @@ class LeadershipObserver:
         """Find out whether there is a leader, or could not be one anyway."""
         state = self.state
         if cluster.consensus.leader() or not any(
-            map(cluster.is_in_quorum, cluster.control_plane())
+            map(cluster.consensus.is_in_quorum, cluster.control_plane())
         ):
             state.none_since = -1
             if state.is_missed:
@@ -102,7 +102,7 @@ class LeadershipObserver:
         if is_told:
             return
         voters = cluster.consensus.membership().voters
-        up = sum(cluster.etcd_runs(name) for name in voters)
+        up = sum(cluster.consensus.is_running(name) for name in voters)
         params: dict[str, str | int] = {
             "up": up, "members": len(voters), "quorum": quorum_size(len(voters)),
         }  # fmt: skip
@@ -115,10 +115,10 @@ class LeadershipObserver:
         if event.data == (self.state.none_since,) and not self.state.is_missed:
             self.state.is_missed = True
             cluster.story("etcd-leader-lost", "Member/etcd", (cluster.last_fault,))
-            cluster.review_writers()
+            cluster.on_writability_changed()
 
 
 HANDLERS = {
     "etcd/leaderless": lambda cluster, event: cluster.leadership.missed(cluster, event),
-    "etcd/led": lambda cluster, event: cluster.review_writers(),
+    "etcd/led": lambda cluster, event: cluster.on_writability_changed(),
 }

@@ -48,7 +48,7 @@ def on_component_exited(cluster: "FaultsCluster", node: str, process: str, cause
     if not known or process in machine.stopped:
         return
     machine.stopped[process] = cluster.now
-    if process == ETCD and cluster.etcd_runs(node):
+    if process == ETCD and cluster.consensus.is_running(node):
         cluster.consensus.power_off(node, cluster.now)
     if process == API_SERVER and node in cluster.api.state.servers:
         cluster.api.crashed(cluster, node)
@@ -98,7 +98,7 @@ def on_booted(cluster: "FaultsCluster", node: str) -> None:
 
 def on_power_lost(cluster: "FaultsCluster", node: str) -> None:
     """Handle power loss on a control plane node."""
-    if cluster.etcd_runs(node):
+    if cluster.consensus.is_running(node):
         cluster.consensus.power_off(node, cluster.now)
     if node in cluster.api.state.servers:
         cluster.api.crashed(cluster, node)

@@ -25,7 +25,7 @@ def fill_disk(cluster: "FaultsCluster", name: str, percent: int) -> None:
         raise Refused("process-on-machine-off", node=name)
     cluster.fault("disk-filled", f"Machine/{name}", node=name, percent=percent)
     machine.filled = machine.disk * percent // 100
-    cluster.memory_taken(name)
+    cluster.on_usage_increased(name)
 
 
 def slow_disk(cluster: "FaultsCluster", name: str, ms: Duration) -> None:

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 def force_split_vote(cluster: "FaultsCluster") -> None:
     """Expire the election timers of all connected members simultaneously."""
     consensus = cluster.consensus
-    heard = {name: cluster.members_in_touch(name) for name in consensus.state.instances}
+    heard = {name: cluster.consensus.reachable_members(name) for name in consensus.state.instances}
     voters = consensus.membership().voters
     among = max(heard.values(), key=len, default=[])
     rivals = [n for n in voters if n in among and set(among) <= set(heard[n])]

@@ -5,11 +5,14 @@ the learner does later. This module observes traffic, machines and committed sta
 fault that has ended stays ended, so scaling something an hour later doesn't count toward it.
 """
 
+from typing import Protocol
+
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.cluster import ControllersCluster
-from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.cluster import CoreCluster
+from simulation.kube.controllers.framework.heartbeats import Heartbeats
+from simulation.kube.network.routes import Traffic
 from simulation.kube.network.state import Route
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
@@ -76,11 +79,13 @@ class FaultImpact(State):
     over_at: Instant | None = None
 
 
-class AftermathCluster(ControllersCluster, NetworkCluster):
-    """What a fault does harm to."""
+class AftermathCluster(CoreCluster, Protocol):
+    """What impact tracking uses."""
 
+    heartbeats: Heartbeats
+    traffic: Traffic
     aftermath: FaultImpact | None
-    """The latest fault that silences a node, and what came of it."""
+    """The latest fault that stopped a node's heartbeats, and its effects."""
 
 
 def stops_heartbeats(reason: Reason) -> bool:

@@ -197,7 +197,7 @@ class Members:
             cluster.reality_changed(move.cause)
         elif consensus.leader() == move.node:
             heirs = [each for each in now.voters if each != move.node]
-            running = [each for each in heirs if cluster.etcd_runs(each)]
+            running = [each for each in heirs if cluster.consensus.is_running(each)]
             if running:
                 consensus.transfer(running[0], cluster.now)
         elif not now.outgoing:
@@ -228,7 +228,7 @@ STAGES = {
 
 def _in_touch(cluster: "FaultsCluster", names: "tuple[str, ...] | list[str]") -> int:
     leader = cluster.consensus.leader()
-    return sum(each in names for each in cluster.members_in_touch(leader))
+    return sum(each in names for each in cluster.consensus.reachable_members(leader))
 
 
 def _rules(cluster: "FaultsCluster") -> RaftConfig:

@@ -36,7 +36,7 @@ def leak_memory(cluster: "FaultsCluster", pod_key: str, memory: int) -> None:
         raise Refused("leak-out-of-range", node=machine.name, limit_bytes=machine.memory)
     cluster.fault("memory-leaks", f"Pod/{pod_key}", pod=pod_key, bytes=memory)
     running[0].memory += memory
-    cluster.memory_taken(machine.name)
+    cluster.on_usage_increased(machine.name)
 
 
 def kill_container(

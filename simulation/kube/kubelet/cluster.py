@@ -1,54 +1,52 @@
-"""Cluster context for kubelets, including the notifications that they send about containers."""
+"""The cluster interface for kubelets."""
 
-from abc import abstractmethod
+from typing import Protocol
 
 from simulation.containers.script_analysis import Asking
 from simulation.kernel.units import Instant
-from simulation.kube.api.cluster import ApiCluster
+from simulation.kube.api.server import Api
+from simulation.kube.api.watches import Watches
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.kubelet.pod_state import ProgramResult, ScriptResult
 from simulation.kube.kubelet.state import Kubelets
 from simulation.kube.objects.pod import Pod
 
 
-class KubeletCluster(ApiCluster):
-    """What runs pods."""
+class KubeletCluster(CoreCluster, Protocol):
+    """What kubelets use."""
 
+    api: Api
+    watches: Watches
     kubelets: Kubelets
 
-    @abstractmethod
-    def memory_taken(self, node: str, owner: str = "") -> None:
-        """Something on a machine takes more memory or disk; owner: if it is a single pod."""
-
-    @abstractmethod
     def requests_served(self, pod: str) -> list[tuple[str, int]]:
-        """Return (route, requests a second) of the users that a pod serves now."""
+        """Return (route, requests per second) for the user traffic that a pod is serving."""
 
-    @abstractmethod
-    def shutdown_done(self, node: str) -> None:
-        """A machine's pods have stopped in order."""
+    def run_network_command(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
+        """Return the result of a command in a pod that makes one network request."""
 
-    @abstractmethod
-    def container_started(self, node: str, container: str) -> None:
-        """A container runs on a machine."""
-
-    @abstractmethod
-    def serves_otherwise(self, pod: str) -> None:
-        """A program of a pod began or ceased to listen."""
-
-    @abstractmethod
-    def client_started(self, pod: Pod, container: str, asks: Asking) -> None:
-        """A program runs that asks for something again and again."""
-
-    @abstractmethod
-    def looked_up(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
-        """Return what comes of a program in a pod that asks the network once."""
-
-    @abstractmethod
-    def played(
+    def run_entrypoint(
         self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
     ) -> ScriptResult | None:
-        """Return what a container's command does between two instants, or None if that is unknown."""
+        """Return what a container's command does between two instants, or None if it's unknown."""
 
-    @abstractmethod
-    def container_ended(self, node: str, container: str) -> None:
-        """A container's process ended on a machine that runs on."""
+    def traffic_changed(self, cause: int = 0) -> None:
+        """Report that something on the path of a request changed."""
+
+    def on_container_started(self, node: str, container: str) -> None:
+        """Called when a container starts."""
+
+    def on_container_exited(self, node: str, container: str) -> None:
+        """Called when a container exits while its machine keeps running."""
+
+    def on_client_started(self, pod: Pod, container: str, asks: Asking) -> None:
+        """Called when a container starts sending requests in a loop."""
+
+    def on_listening_changed(self, pod: str) -> None:
+        """Called when one of a pod's containers starts or stops listening."""
+
+    def on_usage_increased(self, node: str, owner: str = "") -> None:
+        """Called when memory or disk usage grows. `owner` is the pod's UID if only one pod grew."""
+
+    def on_shutdown_complete(self, node: str) -> None:
+        """Called when a graceful node shutdown has stopped all pods."""

@@ -151,7 +151,7 @@ def on_container_started(
     cpu = pod_resize.base_cpu_usage(container, behaviour)
     runtime.start(cluster.machines[kubelet.node], wanted, behaviour, cluster.now, cluster.dice, cpu)
     words = behaviour.looks_up
-    each.answer = cluster.looked_up(run.pod, words) if words else None
+    each.answer = cluster.run_network_command(run.pod, words) if words else None
     entrypoint.run_entrypoint(cluster, kubelet, run, each, container, behaviour)
     entrypoint.store_post_start_files(cluster, kubelet, run, each)
     if each.is_server:
@@ -167,12 +167,12 @@ def on_container_started(
     each.is_starting = container.startup_probe is not None
     worker.start_probes(cluster, kubelet, run, each, container, behaviour)
     pod_resize.apply_allocation_on_start(cluster, run, each)
-    cluster.memory_taken(kubelet.node, run.uid)
-    cluster.container_started(kubelet.node, each.name)
+    cluster.on_usage_increased(kubelet.node, run.uid)
+    cluster.on_container_started(kubelet.node, each.name)
     pod = cluster.store.get(Pod, run.key) if behaviour.asks else None
     if pod is not None and behaviour.asks:
-        cluster.client_started(pod, each.name, behaviour.asks)
-    cluster.serves_otherwise(run.key)
+        cluster.on_client_started(pod, each.name, behaviour.asks)
+    cluster.on_listening_changed(run.key)
     replace_if_outdated(cluster, kubelet, run, each)
     if each.stage == "running" and post_start.post_start_fails(container, behaviour):
         post_start.on_post_start_failed(cluster, kubelet, run, each)
@@ -234,7 +234,7 @@ def on_memory_allocated(
     """Charge a container for all the memory that its program uses. The kernel enforces the limit."""
     program = infer_process(effective_spec(run, each), cluster.dice)
     if runtime.allocate_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
-        cluster.memory_taken(kubelet.node, run.uid)
+        cluster.on_usage_increased(kubelet.node, run.uid)
 
 
 def on_probe_failed(
@@ -273,11 +273,11 @@ def end_process(
     if each.stage not in ("running", "stopping"):
         return
     runtime.remove_process(cluster.machines[kubelet.node], run.uid, each.name)
-    cluster.serves_otherwise(run.key)
+    cluster.on_listening_changed(run.key)
     stop_event_series(cluster, run, each.name)
     each.attempt += 1
     each.ended_at, each.ended_code = cluster.now, code
-    cluster.container_ended(kubelet.node, each.name)
+    cluster.on_container_exited(kubelet.node, each.name)
     schedule_exit_detection(cluster, kubelet, run, each)
 
 

@@ -64,7 +64,7 @@ def run_entrypoint(
         _guess(cluster, run, each, container, behaviour)
         return
     now = cluster.now
-    played = cluster.played(run.pod, each.name, words, now, now + FOREVER)
+    played = cluster.run_entrypoint(run.pod, each.name, words, now, now + FOREVER)
     if played is not None:
         # What is in /tmp comes and goes by the clock, as far as the script's text tells.
         timed = [one.path for one in behaviour.files or () if one.path.startswith(TMP_DIR)]
@@ -126,7 +126,9 @@ def store_post_start_files(
     hook = (spec_of(run, each.name).rest.get("lifecycle") or {}).get("postStart") or {}
     words = tuple(map(str, (hook.get("exec") or {}).get("command") or ()))
     now = cluster.now
-    played = cluster.played(run.pod, each.name, words, now, now + FOREVER) if words else None
+    played = (
+        cluster.run_entrypoint(run.pod, each.name, words, now, now + FOREVER) if words else None
+    )
     if played is not None:
         filesystem.write_files(cluster, kubelet, run, each, played.written)
 

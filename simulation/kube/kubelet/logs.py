@@ -148,7 +148,7 @@ def _followed(
     """Return what a script has printed that is known from its first step on."""
     if answer.goes_on:
         words = container.command + container.args
-        played = cluster.played(pod, container.name, words, begun, until)
+        played = cluster.run_entrypoint(pod, container.name, words, begun, until)
         if played is not None and not played.breaks_off:
             return list(played.lines)
     lines = [

@@ -54,7 +54,7 @@ def step(cluster: KubeletCluster, happened: Event) -> None:
         data = (boots, cluster.now, 1)
         cluster.timeline.at(cluster.now + SECOND, "kubelet/shutdown", kubelet.node, data)
     else:
-        cluster.shutdown_done(kubelet.node)
+        cluster.on_shutdown_complete(kubelet.node)
 
 
 def _group(kubelet: KubeletState, critical: bool) -> list[PodRun]:

@@ -191,7 +191,7 @@ def _bring_about(
         cpu = base_cpu_usage(container, infer_process(container, cluster.dice))
         if process is not None and cpu:
             process.idle_cpu = cpu
-    cluster.memory_taken(kubelet.node, run.uid)
+    cluster.on_usage_increased(kubelet.node, run.uid)
     _settle(cluster, run)
 
 

@@ -6,7 +6,7 @@ For the kubelet's behavior, see `kubelet/kubelet.py`.
 from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import State
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.kubelet.pod_state import KubeletState, actual_state_label
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, PodStatus
@@ -31,7 +31,7 @@ class Kubelets:
         self.latest: dict[str, tuple[tuple[object, ...], PodStatus]] = {}
         """By a pod's uid the status that was worked out last, behind the facts that led to it."""
 
-    def add(self, cluster: Cluster, node: str, connected: bool = False) -> None:
+    def add(self, cluster: CoreCluster, node: str, connected: bool = False) -> None:
         """Install a kubelet on a machine; it has not listed anything yet."""
         is_known = cluster.store.get(Node, node) is not None
         state = KubeletState(node=node, connected=connected, registered=is_known)
@@ -45,12 +45,12 @@ class Kubelets:
         """Return the kubelet of a machine."""
         return self.state.kubelets[node]
 
-    def is_alive(self, cluster: Cluster, node: str) -> bool:
+    def is_alive(self, cluster: CoreCluster, node: str) -> bool:
         """Tell whether the process of a machine's kubelet runs."""
         machine = cluster.machines.get(node)
         return machine is not None and machine.is_on and KUBELET not in machine.stopped
 
-    def works(self, cluster: Cluster, node: str) -> bool:
+    def works(self, cluster: CoreCluster, node: str) -> bool:
         """Tell whether a kubelet can do anything to containers: its runtime has to run too."""
         return self.is_alive(cluster, node) and RUNTIME not in cluster.machines[node].stopped
 

@@ -92,7 +92,7 @@ def terminate_container(
         return
     ending = runtime.stop(machine, run.uid, each.name, behaviour, hook, grace)
     if ending.was_running:
-        cluster.serves_otherwise(run.key)
+        cluster.on_listening_changed(run.key)
     own = time_until_exit(cluster, each, behaviour)
     if own is not None and own < ending.after:
         after, code = own, exit_code_of(cluster, run, each)

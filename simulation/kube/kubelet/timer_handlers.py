@@ -151,7 +151,7 @@ def _probe_failed(cluster: KubeletCluster, happened: Event) -> None:
 def _serves(
     cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: ContainerRun
 ) -> None:
-    cluster.serves_otherwise(run.key)
+    cluster.on_listening_changed(run.key)
 
 
 HANDLERS: dict[str, Callable[[KubeletCluster, Event], None]] = {

@@ -21,7 +21,7 @@ def attach_response(cluster: NetworkCluster, done: Trace, path: str, method: str
     page = (
         proxy_health.serve_proxy_path(cluster, pod, done.port, path)
         if is_proxy
-        else cluster.page(pod, done.port, path, done.client)
+        else cluster.serve_from_pod(pod, done.port, path, done.client)
     )
     if page is None:
         return done

@@ -7,7 +7,7 @@ served plus requests failed. `kube/network/traffic/solver.py` computes the rates
 from simulation.kernel.records import Record
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.network.ingress.annotations.rate_limit import Bucket
 from simulation.kube.network.ingress.routing import match_rule
 from simulation.kube.network.ingress.tables import (
@@ -59,9 +59,15 @@ class Traffic:
         route = self.state.routes.get(name)
         return route.rps if route else 0
 
+    def requests_served(self, pod: str) -> list[tuple[str, int]]:
+        """Return (route, requests per second) for the user traffic that a pod is serving."""
+        routes = self.state.routes
+        rates = ((name, dict(routes[name].rates.pods).get(pod, 0)) for name in sorted(routes))
+        return [(name, rate // 1000) for name, rate in rates if rate]
+
     def set_load(
         self,
-        cluster: Cluster,
+        cluster: CoreCluster,
         name: str,
         rps: int,
         shape: str = "",
@@ -81,13 +87,13 @@ class Traffic:
         else:
             self._step(cluster, name, route)
 
-    def step(self, cluster: Cluster, event: Event) -> None:
+    def step(self, cluster: CoreCluster, event: Event) -> None:
         """The next step of a course."""
         route = self.state.routes[event.subject]
         if event.data[0] == route.turns:
             self._step(cluster, event.subject, route)
 
-    def _step(self, cluster: Cluster, name: str, route: Route) -> None:
+    def _step(self, cluster: CoreCluster, name: str, route: Route) -> None:
         course = route.course
         assert course is not None, f"{name} has no course"
         rps = course.rate_at(cluster.now)
@@ -100,7 +106,7 @@ class Traffic:
         due = cluster.now + course.step
         cluster.timeline.at(due, "traffic/step", name, (route.turns,), Phase.TRAFFIC)
 
-    def is_routed(self, cluster: Cluster, name: str) -> bool:
+    def is_routed(self, cluster: CoreCluster, name: str) -> bool:
         """Tell whether any rule of an Ingress means a route, as the newest belief has it."""
         if cluster.outside.balancer:
             return name in cluster.outside.balancer
@@ -108,7 +114,7 @@ class Traffic:
         rules = build_ingress_tables(View(cluster.store)).rules
         return match_rule(list(rules), host, slash + path) is not None
 
-    def changed(self, cluster: Cluster) -> None:
+    def changed(self, cluster: CoreCluster) -> None:
         """Schedule a solve for the end of this instant, because something on a request's path changed."""
         self.solved = None
         if self.state.solve_due != cluster.now:
@@ -120,14 +126,14 @@ class Traffic:
         if self.solved is not None and self.solved.meets(key):
             self.solved = None
 
-    def serves_otherwise(self, cluster: Cluster, key: str) -> None:
-        """A program of a pod began or ceased to listen."""
+    def on_listening_changed(self, cluster: CoreCluster, key: str) -> None:
+        """Schedule a solve, because one of a pod's containers started or stopped listening."""
         self.pod_changed(key)
         if cluster.now not in (self.state.solve_due, self._looked_at):
             self._looked_at = cluster.now
             cluster.timeline.at(cluster.now, "traffic/solve", PODS, (cluster.now,), Phase.TRAFFIC)
 
-    def settle(self, cluster: Cluster) -> None:
+    def settle(self, cluster: CoreCluster) -> None:
         """Add what happened since the last change to the totals."""
         elapsed = cluster.now - self.state.solved_at
         self.state.solved_at = cluster.now

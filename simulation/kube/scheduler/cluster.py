@@ -1,19 +1,11 @@
-"""Cluster state that the scheduler uses."""
+"""The cluster interface for the scheduler."""
 
-from simulation.kube.api.cluster import ApiCluster
-from simulation.kube.objects.pod import Pod
+from typing import Protocol
+
+from simulation.kube.api.watches import Watches, WatchesCluster
 
 
-class SchedulerCluster(ApiCluster):
-    """What has pods to be placed."""
+class SchedulerCluster(WatchesCluster, Protocol):
+    """What the scheduler uses: it opens a watch and sends requests to the API server."""
 
-    placement: dict[str, list[str]]
-    """Where a scenario wants the first pods of a workload, while the lab is being created."""
-
-    def placed_at_start(self, pod: Pod) -> str:
-        """Return where the scenario wants a pod of a new lab, or an empty text."""
-        meta = pod.metadata
-        owner = next((each.name for each in meta.owner_references if each.controller), meta.name)
-        workload = owner.rpartition("-")[0] if meta.owner_references else owner
-        wanted = self.placement.get(f"{meta.namespace}/{workload}")
-        return wanted.pop(0) if wanted else ""
+    watches: Watches

@@ -50,6 +50,8 @@ class Scheduler:
 
     def __init__(self, state: SchedulerState | None = None) -> None:
         self.state = state or SchedulerState()
+        self.placement: dict[str, list[str]] = {}
+        """The nodes that a scenario chose for each workload's first pods. Not checkpointed."""
         self._turns = ActiveQueue()
         self._table: SchedulerCache | None = None
         self._latest = PodInfoCache()
@@ -69,7 +71,7 @@ class Scheduler:
         cluster.watches.remove(PROCESS)
         watch = cluster.watches.add(cluster, PROCESS, holder)
         if watch.server:
-            self.relisted(cluster)
+            self.relist(cluster)
 
     def stop(self, cluster: "SchedulerCluster") -> None:
         """The lease is lost: whatever was queued or assumed is forgotten."""
@@ -79,7 +81,7 @@ class Scheduler:
         self._table = None
         cluster.watches.remove(PROCESS)
 
-    def relisted(self, cluster: "SchedulerCluster") -> None:
+    def relist(self, cluster: "SchedulerCluster") -> None:
         """Rebuild the cache and queue every unscheduled pod after the watch restarts."""
         if not self.state.holder:
             return
@@ -93,7 +95,7 @@ class Scheduler:
                 self._enqueue(cluster, pod, earlier.causes if earlier else ())
         self._wake(cluster)
 
-    def heard(self, cluster: "SchedulerCluster", changes: Iterable[Change]) -> None:
+    def on_watch_events(self, cluster: "SchedulerCluster", changes: Iterable[Change]) -> None:
         """The watch brought news."""
         if not self.state.holder:
             return
@@ -222,13 +224,21 @@ class Scheduler:
         if snapshot.nodes:
             self.state.start_index = (start + outcome.visited) % len(snapshot.nodes)
         if isinstance(outcome, ScheduleResult):
-            node = cluster.placed_at_start(pod) or outcome.node
+            node = self._take_initial_placement(pod) or outcome.node
             self._nodes(cluster).place(info, node)
             self._reserve(cluster, info, node, waiting)
             if not self.state.assumed[waiting.key].claims:
                 self._bind(cluster, pod, node, waiting)
         else:
             self._give_up(cluster, pod, waiting, outcome)
+
+    def _take_initial_placement(self, pod: Pod) -> str:
+        """Return the node that the scenario chose for a pod in a new lab, or an empty string."""
+        meta = pod.metadata
+        owner = next((each.name for each in meta.owner_references if each.controller), meta.name)
+        workload = owner.rpartition("-")[0] if meta.owner_references else owner
+        wanted = self.placement.get(f"{meta.namespace}/{workload}")
+        return wanted.pop(0) if wanted else ""
 
     def _reserve(
         self, cluster: "SchedulerCluster", pod: PodInfo, node: str, waiting: QueuedPodInfo

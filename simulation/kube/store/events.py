@@ -101,7 +101,7 @@ class EventLog:
         self.state = state
         self._rows: Rows = OrderedDict((_key(row), row) for row in state.rows)
 
-    def given(self, now: Instant) -> EventLogState:
+    def snapshot(self, now: Instant) -> EventLogState:
         """Return the state for a checkpoint, brought up to date."""
         self.state.rows = list(self._rows.values())
         heard = self.state.heard

@@ -86,7 +86,7 @@ def get_raw(world: "World", call: Call, server: str) -> Output | None:
         return None if answered is None else Output(answered)
     if answered.code == 404 and place is not None:
         raise not_found_error(world, RESOURCES[place.kind.kind], place.namespace, place.name)
-    is_there = world.aggregated(path) is not None
+    is_there = world.serve_aggregated_api(path) is not None
     if answered.code == 404 and not is_there and path.strip("/").split("/")[0] in ROOTS:
         raise CommandError(not_simulated(f"kubectl get --raw {path}", "/api/v1/nodes"))
     raise CommandError(refusal_text(answered))

@@ -160,4 +160,4 @@ def _known_alone(world: "World", call: Call) -> str:
 
 def can_read(world: "World", server: str) -> bool:
     """Return whether an API server can serve a read, for which it needs etcd's current commit index."""
-    return world.can_write_from(server) if server else world.has_quorum()
+    return world.api.can_write_from(server) if server else world.has_quorum()

@@ -287,7 +287,7 @@ def members(facts: Facts) -> list[Fact]:
     return [
         {
             "name": name,
-            "up": world.etcd_runs(name),
+            "up": world.consensus.is_running(name),
             "voter": membership.is_voter(name),
             "leader": name == leading,
         }

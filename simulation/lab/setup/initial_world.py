@@ -31,7 +31,8 @@ from simulation.kube.objects.workload import DaemonSet
 from simulation.kube.rules.zones import POOL_LABEL
 from simulation.kube.settings import Settings
 from simulation.kube.store.writes import Committed, Refused, Write
-from simulation.kube.world import World, WorldState
+from simulation.kube.world import World
+from simulation.kube.world_state import WorldState
 from simulation.lab.setup import initial_pods, servers
 from simulation.lab.setup.bootstrap import storage_classes, system_objects
 from simulation.machines.machine import CONTROL_PLANE, WORKER, Machine
@@ -85,7 +86,9 @@ def _found(world: World, scenario: dict[str, Any], calendar: Calendar) -> None:
             _commit(world, write.object)
     if scenario.get("settled"):
         initial_pods.create_initial_pods(world)
-    world.placement = {key: list(nodes) for key, nodes in scenario.get("placement", {}).items()}
+    world.scheduler.placement = {
+        key: list(nodes) for key, nodes in scenario.get("placement", {}).items()
+    }
     for server in world.api.state.servers.values():
         server.seen = world.store.version
     _elect_processes(world)

@@ -187,12 +187,12 @@ def _status_json(world: "World", address: str, name: str, member: dict[str, Any]
 
 
 def _errors(world: "World", name: str) -> str:
-    return "" if world.can_write_from(name) else "etcdserver: no leader"
+    return "" if world.api.can_write_from(name) else "etcdserver: no leader"
 
 
 def _health(world: "World", asked: Asked) -> Output:
     found = [
-        (address, bool(name) and world.can_write_from(name))
+        (address, bool(name) and world.api.can_write_from(name))
         for address, name in _endpoints(world, asked)
     ]
     status = 0 if all(is_healthy for _, is_healthy in found) else 1

@@ -209,7 +209,7 @@ class NodeWorld(Ring):
         )
         change = self.put(new)
         self.changed(change)
-        self.heartbeats.heard(self, [change])
+        self.heartbeats.on_watch_events(self, [change])
 
     def taints(self, name: str) -> list[str]:
         """Return the taints of a node as "key:effect"."""

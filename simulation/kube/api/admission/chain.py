@@ -4,7 +4,7 @@ They see the object as it would be stored, with its name and the mutating plugin
 """
 
 from simulation.kube.api.admission import limit_ranger, pod_security, resource_quotas
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.field_errors import invalid_value
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
@@ -18,7 +18,7 @@ CLIENT_SIGNER, MASTERS = "kubernetes.io/kube-apiserver-client", "system:masters"
 
 
 def validate_admission(
-    cluster: Cluster, obj: AnyObject, before: AnyObject | None = None
+    cluster: CoreCluster, obj: AnyObject, before: AnyObject | None = None
 ) -> Refused | None:
     """Return the error if a plugin rejects an object, or None.
 

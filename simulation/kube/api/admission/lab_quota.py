@@ -6,7 +6,7 @@ mirror pods don't count, because their number follows the number of nodes.
 
 import msgspec
 
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.limits import (
     ANNOTATIONS_BYTES_MAX,
     AUTOSCALERS_MAX,
@@ -52,13 +52,13 @@ OBJECTS_PER_NODE = 10
 """Its Node, its Lease, and its own pods."""
 
 
-def pod_usage(cluster: Cluster, namespace: str) -> tuple[int, int]:
+def pod_usage(cluster: CoreCluster, namespace: str) -> tuple[int, int]:
     """Return a namespace's pod count and its limit."""
     used = cluster.store.indexes.count("pod/namespace", namespace)
     return used, cluster.quota.get(namespace, PODS_PER_NAMESPACE_MAX)
 
 
-def list_quotas(cluster: Cluster) -> list[ResourceQuota]:
+def list_quotas(cluster: CoreCluster) -> list[ResourceQuota]:
     """Return every namespace's quota as an object. They aren't stored, so no client can raise them."""
     found = []
     for each in cluster.store.list(Namespace):
@@ -76,7 +76,7 @@ def list_quotas(cluster: Cluster) -> list[ResourceQuota]:
     return found
 
 
-def check_object_count(cluster: Cluster, obj: AnyObject, kind: str) -> Refused | None:
+def check_object_count(cluster: CoreCluster, obj: AnyObject, kind: str) -> Refused | None:
     """Return the error if one more object would exceed the quota, or None."""
     room = max(OBJECTS_MAX, 4 * _pods_max(cluster)) + OBJECTS_PER_NODE * len(cluster.machines)
     if _held(cluster) >= room:
@@ -131,11 +131,11 @@ def _too_many_bytes(obj: AnyObject, what: str, size: int, most: int) -> Refused:
 _ENCODER = msgspec.json.Encoder()
 
 
-def _held(cluster: Cluster) -> int:
+def _held(cluster: CoreCluster) -> int:
     return sum(map(len, cluster.store.state.objects.values()))
 
 
-def _pods_max(cluster: Cluster) -> int:
+def _pods_max(cluster: CoreCluster) -> int:
     return cluster.quota.get(WHOLE_LAB, PODS_MAX)
 
 

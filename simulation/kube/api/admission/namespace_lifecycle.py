@@ -1,6 +1,6 @@
 """NamespaceLifecycle admission plugin: rejects new objects in a missing or terminating namespace."""
 
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.writes import Refused, Result, not_found
@@ -8,7 +8,7 @@ from simulation.kube.store.writes import Refused, Result, not_found
 ENDING = "because it is being terminated"
 
 
-def check_namespace(cluster: Cluster, obj: AnyObject) -> Refused | None:
+def check_namespace(cluster: CoreCluster, obj: AnyObject) -> Refused | None:
     """Return the error if an object's namespace is missing or terminating. Runs before validation."""
     info, meta = KINDS.get(kind_of(obj)), obj.metadata
     if info is None or not info.namespaced:

@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 
 from simulation.kube.api.rbac.bootstrap_policy import BINDING, RBAC_GROUP, ROLE, bootstrap_objects
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
@@ -32,7 +32,7 @@ ROLES = ("ClusterRole", "Role")
 BINDINGS = ("ClusterRoleBinding", "RoleBinding")
 
 
-def list_cluster_rbac(cluster: Cluster, kind: str) -> dict[str, AnyObject]:
+def list_cluster_rbac(cluster: CoreCluster, kind: str) -> dict[str, AnyObject]:
     """Return the ClusterRoles or ClusterRoleBindings by name, including the built-in ones.
 
     Aggregated roles include the rules that they aggregate (clusterroleaggregation).
@@ -70,7 +70,7 @@ def _selector(given: dict[str, Any]) -> LabelSelector:
 
 
 def rules_for(
-    cluster: Cluster, who: Requester, namespace: str
+    cluster: CoreCluster, who: Requester, namespace: str
 ) -> tuple[list[PolicyRule], list[str]]:
     """Return a user's rules in a namespace, and an error for each bound role that doesn't exist."""
     rules: list[PolicyRule] = []
@@ -89,7 +89,7 @@ def rules_for(
     return rules, missing
 
 
-def _bindings(cluster: Cluster, who: Requester, namespace: str) -> Iterator[AnyObject]:
+def _bindings(cluster: CoreCluster, who: Requester, namespace: str) -> Iterator[AnyObject]:
     """Yield the bindings that name somebody: those of the whole cluster, then the namespace's."""
     every = [*list_cluster_rbac(cluster, BINDING).values()]
     every += [
@@ -114,7 +114,7 @@ def _means(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
     return name == who.name
 
 
-def authorize(cluster: Cluster, who: Requester, asked: RequestAttributes) -> tuple[bool, str]:
+def authorize(cluster: CoreCluster, who: Requester, asked: RequestAttributes) -> tuple[bool, str]:
     """Return whether a request is allowed, and the reason that the API server adds if it isn't."""
     if MASTERS in who.groups:
         return True, ""
@@ -125,7 +125,7 @@ def authorize(cluster: Cluster, who: Requester, asked: RequestAttributes) -> tup
     return False, f"RBAC: {listed}" if missing else ""
 
 
-def check_access(cluster: Cluster, who: Requester, asked: RequestAttributes) -> Refused | None:
+def check_access(cluster: CoreCluster, who: Requester, asked: RequestAttributes) -> Refused | None:
     """Return the Forbidden error for a request, or None if it is allowed."""
     is_allowed, reason = authorize(cluster, who, asked)
     if is_allowed:
@@ -159,7 +159,7 @@ def request_attributes(
     )
 
 
-def check_write_access(cluster: Cluster, write: Write) -> Refused | None:
+def check_write_access(cluster: CoreCluster, write: Write) -> Refused | None:
     """Return the error if a write's requester may not make it, or None."""
     who, obj = write.requester, write.object
     if who is None or MASTERS in who.groups:
@@ -174,7 +174,7 @@ def check_write_access(cluster: Cluster, write: Write) -> Refused | None:
     return _escalation(cluster, who, obj) if kind in (*ROLES, *BINDINGS) else None
 
 
-def _escalation(cluster: Cluster, who: Requester, obj: AnyObject) -> Refused | None:
+def _escalation(cluster: CoreCluster, who: Requester, obj: AnyObject) -> Refused | None:
     """Return why somebody may not give rights that they do not have (rbac/escalation_check.go)."""
     kind, meta = kind_of(obj), obj.metadata
     wanted, asked = obj, request_attributes("escalate", kind, meta.namespace, meta.name)

@@ -5,7 +5,7 @@ them, and a deleted one reappears immediately. Roles for control plane component
 requests skip authorization.
 """
 
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
@@ -138,7 +138,7 @@ BINDINGS = {
 """Role to those who have it in the whole cluster, by a binding of the same name."""
 
 
-def bootstrap_objects(cluster: Cluster, kind: str) -> dict[str, Unsimulated]:
+def bootstrap_objects(cluster: CoreCluster, kind: str) -> dict[str, Unsimulated]:
     """Return the built-in objects of a kind, by name."""
     if kind == BINDING:
         return {name: _made(cluster, kind, name, _binding(name), {}) for name in BINDINGS}
@@ -148,7 +148,7 @@ def bootstrap_objects(cluster: Cluster, kind: str) -> dict[str, Unsimulated]:
 
 
 def _made(
-    cluster: Cluster, kind: str, name: str, rest: dict[str, object], labels: dict[str, str]
+    cluster: CoreCluster, kind: str, name: str, rest: dict[str, object], labels: dict[str, str]
 ) -> Unsimulated:
     meta = ObjectMeta(
         name=name,

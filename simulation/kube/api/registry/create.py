@@ -26,6 +26,7 @@ from simulation.kube.api.admission.mutation import (
 from simulation.kube.api.admission.namespace_lifecycle import check_namespace
 from simulation.kube.api.patches.managed_fields import update_managers
 from simulation.kube.api.registry import custom_resources
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.migration import migrate_object
 from simulation.kube.api.registry.storage import (
     CLIENT,
@@ -35,7 +36,6 @@ from simulation.kube.api.registry.storage import (
 )
 from simulation.kube.api.registry.warnings import collect_warnings
 from simulation.kube.api.registry.write_budget import run_within_budget
-from simulation.kube.cluster import Cluster
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta
 from simulation.kube.objects.pod import Pod
@@ -60,7 +60,9 @@ GATED = Condition(
 """What the API server notes on a new pod that must not be scheduled yet."""
 
 
-def create_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def create_object(
+    cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]
+) -> Result:
     """Check and store a new object, generating a name if it has none."""
     obj = write.object
     kind = kind_of(obj)
@@ -98,7 +100,7 @@ def create_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ..
     return Committed(change.version, change.new, change.id, told)
 
 
-def _next_of_template(cluster: Cluster, obj: AnyObject) -> Pod | None:
+def _next_of_template(cluster: RegistryCluster, obj: AnyObject) -> Pod | None:
     """Return a pod as the one before it of the same template; None if it has to be judged by itself.
 
     What the API server fills in and objects to depends on the template and POD_ADMISSION_KINDS. Only names and
@@ -118,7 +120,7 @@ def _next_of_template(cluster: Cluster, obj: AnyObject) -> Pod | None:
     return replace(before, metadata=meta)
 
 
-def _born(cluster: Cluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
+def _born(cluster: RegistryCluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
     """Return the metadata of a new object with what tells it from all others."""
     key = f"{meta.namespace}/{meta.name}" if meta.namespace else meta.name
     incarnation = cluster.store.incarnation(kind, key)
@@ -130,7 +132,7 @@ def _born(cluster: Cluster, kind: str, meta: ObjectMeta) -> ObjectMeta:
     )
 
 
-def dry_run_create(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
+def dry_run_create(cluster: RegistryCluster, obj: AnyObject) -> AnyObject | Refused:
     """Return what creating a named object would store, or the error, without storing it."""
     # A request may have been on its way when the release changed.
     obj = migrate_object(obj, cluster.calendar)
@@ -142,7 +144,7 @@ def dry_run_create(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
     refused = check_service_allocation(cluster, obj)
     if refused is not None:
         return refused
-    if cluster.store.get(kind, key) or cluster.unstored(kind, key, "create"):
+    if cluster.store.get(kind, key) or cluster.lookup_virtual(kind, key, "create"):
         return already_exists(qualified_resource(obj), name)
     refused = lab_quota.check_object_count(cluster, obj, kind)
     if refused is not None:
@@ -176,7 +178,9 @@ def dry_run_create(cluster: Cluster, obj: AnyObject) -> AnyObject | Refused:
     return chain.validate_admission(cluster, obj) or lab_quota.check_object_size(obj) or obj
 
 
-def with_server_fields(cluster: Cluster, new: AnyObject, current: AnyObject | None) -> AnyObject:
+def with_server_fields(
+    cluster: RegistryCluster, new: AnyObject, current: AnyObject | None
+) -> AnyObject:
     """Return an object with the fields that the API server maintains on every write."""
     if isinstance(new, DaemonSet):
         return with_template_generation(new, current if isinstance(current, DaemonSet) else None)
@@ -187,7 +191,7 @@ def with_server_fields(cluster: Cluster, new: AnyObject, current: AnyObject | No
     return new
 
 
-def _new_pod(cluster: Cluster, pod: Pod) -> Pod:
+def _new_pod(cluster: RegistryCluster, pod: Pod) -> Pod:
     """Return a pod with what its class and namespace give it, and how it begins."""
     pod = runtime_classes.with_runtime_class(pod, cluster.store)
     pod = limit_ranger.with_default_resources(
@@ -201,7 +205,9 @@ def _new_pod(cluster: Cluster, pod: Pod) -> Pod:
     return replace(pod, status=status)
 
 
-def check_service_allocation(cluster: Cluster, obj: AnyObject, key: str = "") -> Refused | None:
+def check_service_allocation(
+    cluster: RegistryCluster, obj: AnyObject, key: str = ""
+) -> Refused | None:
     """Return the error if a Service's IP addresses or ports can't be allocated, or None."""
     if not isinstance(obj, Service):
         return None

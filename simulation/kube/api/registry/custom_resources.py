@@ -10,10 +10,10 @@ from typing import Any
 
 import msgspec
 
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.schema import cel_rules, structural
 from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.validation.crds import validate_crd
-from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.field_errors import ErrorList
 from simulation.kube.objects.kind_info import KindInfo
@@ -105,7 +105,7 @@ UNCHECKED = (
 )
 
 
-def with_accepted_names(cluster: Cluster, obj: AnyObject) -> AnyObject:
+def with_accepted_names(cluster: RegistryCluster, obj: AnyObject) -> AnyObject:
     """Return a new CRD with its initial status, which reports whether its names are accepted."""
     if not isinstance(obj, Unsimulated) or kind_of(obj) != CRD_KIND:
         return obj

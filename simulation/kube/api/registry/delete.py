@@ -8,10 +8,10 @@ import msgspec
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.kube.api.admission.mutation import SYSTEM_PRIORITY_CLASSES
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.disruption_budgets import check_eviction, covers_pod
 from simulation.kube.api.registry.storage import put_object, qualified_resource, remove_object
 from simulation.kube.api.registry.update import check_preconditions
-from simulation.kube.cluster import Cluster
 from simulation.kube.limits import SECONDS_MAX
 from simulation.kube.objects.config import Namespace, NamespaceStatus
 from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
@@ -30,7 +30,9 @@ EVICTED = ("EvictionByEvictionAPI", "Eviction API: evicting")
 """Reason and message of the condition that tells a pod's eviction from a mere deletion."""
 
 
-def delete_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def delete_object(
+    cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]
+) -> Result:
     """Remove an object, or mark it for deletion until its finalizers and grace period are done."""
     current, refused = check_preconditions(cluster, write)
     if current is None or refused is not None:
@@ -101,7 +103,7 @@ def _grace(pod: Pod, write: Write) -> int:
     return 30 if grace is None else int(grace)
 
 
-def evict_pod(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def evict_pod(cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check an eviction against the pod's disruption budgets, then delete the pod."""
     current, refused = check_preconditions(cluster, write)
     if not isinstance(current, Pod) or refused is not None:

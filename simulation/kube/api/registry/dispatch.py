@@ -5,10 +5,10 @@ result is either a change to the store or an error with Kubernetes' own message.
 """
 
 from simulation.kube.api.rbac import authorizer
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.create import create_object
 from simulation.kube.api.registry.delete import delete_object, evict_pod
 from simulation.kube.api.registry.update import update_object
-from simulation.kube.cluster import Cluster
 from simulation.kube.store.writes import Result, Write
 
 VERBS = {
@@ -20,7 +20,7 @@ VERBS = {
 }
 
 
-def commit(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def commit(cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
     """Check a write against the current store and apply it."""
     refused = authorizer.check_write_access(cluster, write) if write.requester is not None else None
     return refused or VERBS[write.verb](cluster, write, by, causes)

@@ -13,6 +13,7 @@ from simulation.kube.api.admission.namespace_lifecycle import check_namespace
 from simulation.kube.api.admission.storage import check_claim_resize
 from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.patches import managed_fields, patcher
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
 from simulation.kube.api.serialization.conversion import is_served, to_storage_version
@@ -29,7 +30,6 @@ from simulation.kube.api.validation.updates import (
     validate_selector_update,
     validate_update,
 )
-from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.field_errors import invalid_value
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
@@ -46,7 +46,7 @@ CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 
 
 def decode_manifest(
-    cluster: Cluster, kind: str, content: Json, live: AnyObject | None = None
+    cluster: RegistryCluster, kind: str, content: Json, live: AnyObject | None = None
 ) -> AnyObject | Refused:
     """Return a manifest's object with defaults applied, or the error.
 
@@ -85,7 +85,7 @@ def decode_manifest(
         return _bad_request(handled + text, [(malformed.path, malformed.text)])
 
 
-def patch_object(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
+def patch_object(cluster: RegistryCluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
     """Return an object with a patch applied, or the error."""
     kind, before = kind_of(live), to_json(live, cluster.calendar)
     content = patcher.apply_patch(kind, before, patch)
@@ -98,7 +98,7 @@ def patch_object(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject |
     return replace_object(cluster, live, content)
 
 
-def replace_object(cluster: Cluster, live: AnyObject, content: Json) -> AnyObject | Refused:
+def replace_object(cluster: RegistryCluster, live: AnyObject, content: Json) -> AnyObject | Refused:
     """Return an object with its content replaced, or the error.
 
     Server-managed fields are kept: the status, the UID and the metadata timestamps.
@@ -190,7 +190,7 @@ def _invalid(kind: str, content: Json, found: ErrorList) -> Refused:
     return replace(refused, causes=tuple(found))
 
 
-def _without_namespace(cluster: Cluster, kind: str, content: Json) -> Refused | None:
+def _without_namespace(cluster: RegistryCluster, kind: str, content: Json) -> Refused | None:
     """Return why an object has no namespace to live in: that is found before its own faults.
 
     One without faults is sent, and told so when it arrives.

@@ -11,10 +11,10 @@ import msgspec
 from msgspec import UNSET
 
 from simulation.kube.api.patches import patcher
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.manifests import decode_manifest
 from simulation.kube.api.serialization.codec import format_resources, to_json
 from simulation.kube.api.validation.objects import prune_unknown_fields
-from simulation.kube.cluster import Cluster
 from simulation.kube.objects.field_errors import ErrorList, forbidden, invalid_value
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, ResourceRequirements
@@ -30,7 +30,7 @@ ONLY = "only cpu and memory resources are mutable"
 OF_POD = "pods with pod-level resources cannot be resized"
 
 
-def resize_pod(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
+def resize_pod(cluster: RegistryCluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     """Return a pod with the resources from a patch, or the error."""
     name, before = pod.metadata.name, to_json(pod, cluster.calendar)
     if MIRROR_ANNOTATION in pod.metadata.annotations:

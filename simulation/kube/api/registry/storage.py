@@ -2,7 +2,7 @@
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry import custom_resources
-from simulation.kube.cluster import Cluster
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.store.store import Change
@@ -20,7 +20,7 @@ def qualified_resource(obj: AnyObject) -> str:
 
 
 def put_object(
-    cluster: Cluster,
+    cluster: RegistryCluster,
     key: str,
     kind: str,
     new: AnyObject | None,
@@ -31,12 +31,12 @@ def put_object(
     """Store an object, or remove it if `new` is None, and notify the cluster."""
     number = cluster.ledger.add(cluster.now, because, f"{kind}/{key}", causes, by)
     change = cluster.store.put(kind, key, new, cluster.now, by, because, causes, number)
-    cluster.committed(change)
+    cluster.on_commit(change)
     return change
 
 
 def remove_object(
-    cluster: Cluster, obj: AnyObject, by: str, because: Reason, causes: tuple[int, ...]
+    cluster: RegistryCluster, obj: AnyObject, by: str, because: Reason, causes: tuple[int, ...]
 ) -> Change:
     """Remove an object. For a CustomResourceDefinition, remove its custom resources first."""
     for each in (*custom_resources.custom_resources_of(cluster.store, obj), obj):
@@ -45,7 +45,7 @@ def remove_object(
 
 
 def store_quota_usage(
-    cluster: Cluster, quotas: list[ResourceQuota], obj: AnyObject, by: str, change: Change
+    cluster: RegistryCluster, quotas: list[ResourceQuota], obj: AnyObject, by: str, change: Change
 ) -> None:
     """Store the quotas whose usage an object increased."""
     for each in quotas:

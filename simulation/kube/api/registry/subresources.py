@@ -14,6 +14,7 @@ from msgspec import UNSET
 from simulation.kube.api.patches import patcher
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.printing.common import selector_to_string
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.manifests import decode_manifest
 from simulation.kube.api.registry.resize import resize_pod
 from simulation.kube.api.registry.scale import scale_of
@@ -23,7 +24,6 @@ from simulation.kube.api.validation.ephemeral_containers import (
     validate_ephemeral_update,
 )
 from simulation.kube.api.validation.objects import prune_unknown_fields
-from simulation.kube.cluster import Cluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
@@ -70,7 +70,9 @@ def _has_status(obj: AnyObject) -> bool:
     return hasattr(obj, "status")
 
 
-def patch_subresource(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
+def patch_subresource(
+    cluster: RegistryCluster, live: AnyObject, patch: Patch
+) -> AnyObject | Refused:
     """Return an object with a patch applied to one of its subresources, or the error."""
     shown = subresource_view(live, patch.subresource)
     if isinstance(shown, Refused):
@@ -84,7 +86,7 @@ def patch_subresource(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObj
     return _reported(cluster, live, patch)
 
 
-def _joined(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
+def _joined(cluster: RegistryCluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     """Return a pod with the ephemeral containers that a patch adds; the rest of it is passed over."""
     if MIRROR_ANNOTATION in pod.metadata.annotations:
         return invalid("Pod", pod.metadata.name, STATIC_POD_ERROR)
@@ -105,7 +107,9 @@ def _joined(cluster: Cluster, pod: Pod, patch: Patch) -> AnyObject | Refused:
     return invalid("Pod", pod.metadata.name, *(text for _, text in found)) if found else new
 
 
-def _rescaled(cluster: Cluster, live: AnyObject, scale: Json, patch: Patch) -> AnyObject | Refused:
+def _rescaled(
+    cluster: RegistryCluster, live: AnyObject, scale: Json, patch: Patch
+) -> AnyObject | Refused:
     try:
         # A Scale has no lists, so a strategic merge and a plain one are the same.
         merge = apply_json_patch if patch.type == "json" else apply_merge_patch
@@ -126,7 +130,7 @@ def _rescaled(cluster: Cluster, live: AnyObject, scale: Json, patch: Patch) -> A
     return replace(whole, spec=replace(whole.spec, replicas=wanted))
 
 
-def _reported(cluster: Cluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
+def _reported(cluster: RegistryCluster, live: AnyObject, patch: Patch) -> AnyObject | Refused:
     """Return an object with another status: what a patch says of the rest of it is passed over."""
     kind, before = kind_of(live), to_json(live, cluster.calendar)
     content = patcher.apply_patch(kind, before, patch)

@@ -8,6 +8,7 @@ from simulation.kube.api.admission import chain, lab_quota, resource_quotas
 from simulation.kube.api.admission.mutation import mutate_object
 from simulation.kube.api.patches.managed_fields import check_conflicts, update_managers
 from simulation.kube.api.registry import custom_resources
+from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.create import check_service_allocation, with_server_fields
 from simulation.kube.api.registry.manifests import patch_object, replace_object
 from simulation.kube.api.registry.storage import (
@@ -20,7 +21,6 @@ from simulation.kube.api.registry.subresources import patch_subresource
 from simulation.kube.api.registry.warnings import collect_warnings
 from simulation.kube.api.registry.write_budget import run_within_budget
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kube.cluster import Cluster
 from simulation.kube.limits import WRITTEN_FIELDS_MAX
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import AnyObject, Unsimulated, key_of, kind_of
@@ -48,11 +48,13 @@ BOUND_TO = "spec.node_name"
 """What a binding sets, beside what a pod asks for (registry/core/pod/storage/storage.go)."""
 
 
-def check_preconditions(cluster: Cluster, write: Write) -> tuple[AnyObject | None, Refused | None]:
+def check_preconditions(
+    cluster: RegistryCluster, write: Write
+) -> tuple[AnyObject | None, Refused | None]:
     """Return the object that a write targets, or the error if it is missing or a precondition fails."""
     obj = write.object
     kind, key = kind_of(obj), key_of(obj)
-    current = cluster.store.get(kind, key) or cluster.unstored(kind, key, write.verb)
+    current = cluster.store.get(kind, key) or cluster.lookup_virtual(kind, key, write.verb)
     name = obj.metadata.name
     if current is None:
         return None, not_found(qualified_resource(obj), name)
@@ -67,7 +69,9 @@ def check_preconditions(cluster: Cluster, write: Write) -> tuple[AnyObject | Non
     return current, None
 
 
-def update_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ...]) -> Result:
+def update_object(
+    cluster: RegistryCluster, write: Write, by: str, causes: tuple[int, ...]
+) -> Result:
     """Check and apply an update or a patch. A no-op keeps the resourceVersion."""
     outcome = run_within_budget(lambda: dry_run_update(cluster, write))
     if isinstance(outcome, Refused):
@@ -95,7 +99,7 @@ def update_object(cluster: Cluster, write: Write, by: str, causes: tuple[int, ..
 
 
 def dry_run_update(
-    cluster: Cluster, write: Write
+    cluster: RegistryCluster, write: Write
 ) -> tuple[AnyObject, AnyObject | Refused] | tuple[None, Refused]:
     """Return the current object and what an update or a patch would store, without storing it.
 
@@ -126,7 +130,7 @@ def dry_run_update(
 
 
 def _managed(
-    cluster: Cluster, current: AnyObject, new: AnyObject | Refused, write: Write
+    cluster: RegistryCluster, current: AnyObject, new: AnyObject | Refused, write: Write
 ) -> AnyObject | Refused:
     """Return an object that says who manages what was changed, or whose fields that would be."""
     if isinstance(new, Refused):
@@ -137,7 +141,7 @@ def _managed(
 
 
 def _prepared(
-    cluster: Cluster, current: AnyObject, new: AnyObject, write: Write
+    cluster: RegistryCluster, current: AnyObject, new: AnyObject, write: Write
 ) -> AnyObject | Refused:
     """Return what is stored in an object's place, or why it does not fit."""
     # All that a pod lacked was filled in when it was created.

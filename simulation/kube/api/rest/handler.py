@@ -106,14 +106,14 @@ def handle_get(cluster: "ApiCluster", server: str, url: str) -> str | Refused | 
     """Return a server's response, or None if the request needs an etcd quorum and there is none."""
     path, _, query = url.partition("?")
     asked = parse_qs(query, keep_blank_values=True)
-    has_quorum = cluster.can_write_from(server)
+    has_quorum = cluster.api.can_write_from(server)
     if path in CHECKS:
         return _health(path, "verbose" in asked) if has_quorum else _unhealthy(path)
     if path == "/version":
         return VERSION
     place = parse_request_path(path)
     if place is None:
-        found = cluster.aggregated(path) or discovery_document(
+        found = cluster.serve_aggregated_api(path) or discovery_document(
             path, f"{cluster.machines[server].address}:6443"
         )
         if found is None:

@@ -4,7 +4,7 @@ They aren't stored until a client changes them, and a deleted one stays deleted.
 cmd/kubeadm/app/phases/addons (manifests.go) and the ClusterConfiguration that `kubeadm init` uploads.
 """
 
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import ConfigMap, Namespace
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.rules import names
@@ -133,17 +133,17 @@ SETTINGS: dict[str, dict[str, str]] = {
 LABELS = {"kube-system/kube-proxy": {"app": "kube-proxy"}}
 
 
-def built_in_config_maps(cluster: Cluster) -> dict[str, ConfigMap]:
+def built_in_config_maps(cluster: CoreCluster) -> dict[str, ConfigMap]:
     """Return the built-in ConfigMaps that haven't been deleted, by "namespace/name"."""
     return {key: _made(cluster, key) for key in SETTINGS if _is_there(cluster, key)}
 
 
-def _is_there(cluster: Cluster, key: str) -> bool:
+def _is_there(cluster: CoreCluster, key: str) -> bool:
     has_namespace = cluster.store.get(Namespace, key.partition("/")[0]) is not None
     return has_namespace and cluster.store.deleted_at(KIND, key) is None
 
 
-def _made(cluster: Cluster, key: str) -> ConfigMap:
+def _made(cluster: CoreCluster, key: str) -> ConfigMap:
     namespace, _, name = key.partition("/")
     meta = ObjectMeta(
         name=name,

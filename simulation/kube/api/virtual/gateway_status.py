@@ -4,7 +4,7 @@ from typing import Any
 
 import msgspec
 
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.meta import ObjectMeta
@@ -23,7 +23,7 @@ replace = msgspec.structs.replace
 VERSION = "gateway.networking.k8s.io/v1"
 
 
-def list_gateway_classes(cluster: Cluster) -> list[AnyObject]:
+def list_gateway_classes(cluster: CoreCluster) -> list[AnyObject]:
     """Return the lab's built-in GatewayClass and those that users created."""
     if not cluster.control_plane():
         return []
@@ -41,17 +41,17 @@ def list_gateway_classes(cluster: Cluster) -> list[AnyObject]:
     return [_accepted(cluster, found[name]) for name in sorted(found)]
 
 
-def _listed(cluster: Cluster, kind: str) -> list[Unsimulated]:
+def _listed(cluster: CoreCluster, kind: str) -> list[Unsimulated]:
     return [each for each in cluster.store.list(kind) if isinstance(each, Unsimulated)]
 
 
-def _accepted(cluster: Cluster, each: Unsimulated) -> AnyObject:
+def _accepted(cluster: CoreCluster, each: Unsimulated) -> AnyObject:
     if get_string(get_map(each.rest, "spec"), "controllerName") != GATEWAY_CONTROLLER:
         return each
     return _with(each, {"conditions": [_condition(cluster, each, "Accepted")]})
 
 
-def list_gateways(cluster: Cluster) -> list[AnyObject]:
+def list_gateways(cluster: CoreCluster) -> list[AnyObject]:
     """Return the Gateways, with an address for each one that is served."""
     known = cluster.store.list("GatewayClass")
     routes = _listed(cluster, "HTTPRoute")
@@ -88,7 +88,7 @@ def _key(route: Unsimulated, reference: dict[str, Any]) -> str:
     return f"{get_string(reference, 'namespace', route.metadata.namespace)}/{get_string(reference, 'name')}"
 
 
-def list_http_routes(cluster: Cluster) -> list[AnyObject]:
+def list_http_routes(cluster: CoreCluster) -> list[AnyObject]:
     """Return the HTTPRoutes, with the Gateways that accepted them."""
     served = {
         key_of(each)
@@ -111,7 +111,7 @@ def _with(each: Unsimulated, status: dict[str, Any]) -> AnyObject:
     return replace(each, rest={**each.rest, "status": status})
 
 
-def _condition(cluster: Cluster, each: Unsimulated, sort: str) -> dict[str, Any]:
+def _condition(cluster: CoreCluster, each: Unsimulated, sort: str) -> dict[str, Any]:
     return {
         "lastTransitionTime": cluster.calendar.rfc3339(each.metadata.creation_timestamp or 0),
         "message": "",

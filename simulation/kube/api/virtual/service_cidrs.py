@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 
 from simulation.kube.api.admission.service_allocator import FAMILY, HEADLESS, SERVICE_CIDR
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import ObjectMeta
@@ -26,7 +26,7 @@ LABELS = {
 }
 
 
-def list_service_cidrs(cluster: Cluster) -> list[AnyObject]:
+def list_service_cidrs(cluster: CoreCluster) -> list[AnyObject]:
     """Return the cluster's default ServiceCIDR and those that users added."""
     if not cluster.control_plane():
         return []
@@ -36,7 +36,7 @@ def list_service_cidrs(cluster: Cluster) -> list[AnyObject]:
     return [_ready(cluster, found[name]) for name in sorted(found)]
 
 
-def _ready(cluster: Cluster, each: AnyObject) -> AnyObject:
+def _ready(cluster: CoreCluster, each: AnyObject) -> AnyObject:
     """Return a ServiceCIDR with the status that its controller would set immediately."""
     since = each.metadata.creation_timestamp or 0
     condition = {
@@ -50,7 +50,7 @@ def _ready(cluster: Cluster, each: AnyObject) -> AnyObject:
     return replace(each, metadata=meta, rest={**each.rest, "status": {"conditions": [condition]}})
 
 
-def list_ip_addresses(cluster: Cluster) -> list[AnyObject]:
+def list_ip_addresses(cluster: CoreCluster) -> list[AnyObject]:
     """Return an IPAddress for each allocated Service IP."""
     found = {
         service.spec.cluster_ip: service.metadata
@@ -73,7 +73,7 @@ def _parent(meta: ObjectMeta) -> dict[str, Any]:
 
 
 def _made(
-    cluster: Cluster,
+    cluster: CoreCluster,
     kind: str,
     name: str,
     rest: dict[str, Any],

@@ -7,8 +7,8 @@ an effect: the first check that finds an expired lease, the first check that fin
 again, the check after a node's condition changes, and each waiting node's turn to get a NoExecute taint.
 """
 
-from abc import abstractmethod
 from collections.abc import Iterator, Mapping
+from typing import Protocol
 
 import msgspec
 
@@ -16,7 +16,8 @@ from simulation.kernel.reasons import Reason
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event, Phase
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.api.cluster import ApiCluster
+from simulation.kube.api.watches import Watches
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.rules import zones
@@ -61,32 +62,31 @@ class HeartbeatsState(State):
     """The look that is to go through all nodes."""
 
 
-class HeartbeatsCluster(ApiCluster):
-    """What has nodes that are to be heard of, and a controller that looks at them."""
+class HeartbeatsCluster(CoreCluster, Protocol):
+    """What node heartbeats use."""
 
-    @abstractmethod
-    def can_renew(self, node: str) -> bool:
-        """Tell whether a node's kubelet can renew its lease."""
+    watches: Watches
 
-    @abstractmethod
+    def can_renew_lease(self, node: str) -> bool:
+        """Return whether a node's kubelet can renew its lease."""
+
     def controller_manager(self) -> str:
-        """Return on which node the elected controller manager works, an empty text if none does."""
+        """Return the node that runs the elected controller manager, or an empty string."""
 
-    @abstractmethod
     def queue_node(self, node: str, causes: tuple[int, ...]) -> None:
-        """Let the node controller visit a node."""
+        """Add a node to the node lifecycle controller's work queue."""
 
 
 class Noticed(Mapping[str, Instant]):
     """Node to when the controller last noticed a renewal, worked out when it is asked for."""
 
-    def __init__(self, heartbeats: "Heartbeats", cluster: HeartbeatsCluster) -> None:
-        self._heartbeats, self._world = heartbeats, cluster
+    def __init__(self, heartbeats: "Heartbeats", cluster: CoreCluster) -> None:
+        self._heartbeats, self._cluster = heartbeats, cluster
 
     def __getitem__(self, node: str) -> Instant:
         if node not in self._heartbeats.state.leases:
             raise KeyError(node)
-        return self._heartbeats.noticed_at(self._world, node)
+        return self._heartbeats.noticed_at(self._cluster, node)
 
     def __iter__(self) -> Iterator[str]:
         return iter(sorted(self._heartbeats.state.leases))
@@ -101,7 +101,7 @@ class Heartbeats:
     def __init__(self, state: HeartbeatsState | None = None) -> None:
         self.state = state or HeartbeatsState()
 
-    def add(self, cluster: HeartbeatsCluster, node: str, last: Instant) -> None:
+    def add(self, cluster: CoreCluster, node: str, last: Instant) -> None:
         """A node registered, or a Node was created by hand, without a kubelet."""
         phase = cluster.dice.below(cluster.settings.lease_renew_interval, "lease phase", node)
         lease = NodeLease(True, last - phase, last)
@@ -114,7 +114,7 @@ class Heartbeats:
         """A node object is gone."""
         self.state.leases.pop(node, None)
 
-    def last_renewal(self, cluster: HeartbeatsCluster, node: str) -> Instant:
+    def last_renewal(self, cluster: CoreCluster, node: str) -> Instant:
         """Return when a node's lease was last renewed."""
         lease = self.state.leases[node]
         if not lease.renewing:
@@ -135,7 +135,7 @@ class Heartbeats:
     def review_one(self, cluster: HeartbeatsCluster, node: str, cause: int = 0) -> None:
         """Something changed for one machine: find out whether it renews."""
         lease = self.state.leases.get(node)
-        able = cluster.can_renew(node)
+        able = cluster.can_renew_lease(node)
         if lease is None or able == lease.renewing:
             return
         last = self.last_renewal(cluster, node)
@@ -146,7 +146,7 @@ class Heartbeats:
         lease.cause = cause or cluster.last_fault
         self._expect(cluster, node, lease)
 
-    def watched_by(self, cluster: HeartbeatsCluster, holder: str) -> None:
+    def watched_by(self, cluster: CoreCluster, holder: str) -> None:
         """A controller manager won its lease: it gives every node a fresh start."""
         self.state.looks_from = cluster.now
         self.state.memory = NodeMonitorState()
@@ -156,12 +156,12 @@ class Heartbeats:
             if not self.state.leases[node].renewing:
                 self._expect(cluster, node, self.state.leases[node])
 
-    def _expect(self, cluster: HeartbeatsCluster, node: str, lease: NodeLease) -> None:
+    def _expect(self, cluster: CoreCluster, node: str, lease: NodeLease) -> None:
         due = self.judged_at(cluster, node)
         data = (lease.epoch, self.state.looks_from)
         cluster.timeline.at(due, "heartbeats/look", node, data)
 
-    def judged_at(self, cluster: HeartbeatsCluster, node: str) -> Instant:
+    def judged_at(self, cluster: CoreCluster, node: str) -> Instant:
         """Return the look that will find a silent node's lease too old, or a renewed one young."""
         lease = self.state.leases[node]
         if lease.renewing:
@@ -169,17 +169,17 @@ class Heartbeats:
         grace = self._grace(cluster, node)
         return self._look_after(cluster, self.noticed_at(cluster, node) + grace + 1)
 
-    def _grace(self, cluster: HeartbeatsCluster, name: str) -> Duration:
+    def _grace(self, cluster: CoreCluster, name: str) -> Duration:
         lease, settings = self.state.leases[name], cluster.settings
         is_new = not lease.leased and self._is_new(cluster, name)
         return settings.node_startup_grace if is_new else settings.node_monitor_grace
 
-    def _is_new(self, cluster: HeartbeatsCluster, name: str) -> bool:
+    def _is_new(self, cluster: CoreCluster, name: str) -> bool:
         """Tell whether the status of a node has never been posted."""
         node = cluster.store.get(Node, name)
         return node is not None and get_condition(node, "Ready") is None
 
-    def noticed_at(self, cluster: HeartbeatsCluster, node: str) -> Instant:
+    def noticed_at(self, cluster: CoreCluster, node: str) -> Instant:
         """Return when the controller last noticed a renewal, by its own looks."""
         lease = self.state.leases[node]
         if lease.renewing:
@@ -192,19 +192,19 @@ class Heartbeats:
         seen = self._look_after(cluster, lease.last + SEEN_AFTER)
         return max(seen, self.state.memory.fresh_from)
 
-    def last_look(self, cluster: HeartbeatsCluster) -> Instant:
+    def last_look(self, cluster: CoreCluster) -> Instant:
         """Return the controller's latest look: what it finds between two looks has to wait."""
         start, period = self.state.looks_from, cluster.settings.node_monitor_period
         return start + max(0, cluster.now - start) // period * period
 
-    def _look_after(self, cluster: HeartbeatsCluster, instant: Instant) -> Instant:
+    def _look_after(self, cluster: CoreCluster, instant: Instant) -> Instant:
         """Return the controller's first look at or after an instant."""
         period, start = cluster.settings.node_monitor_period, self.state.looks_from
         if instant <= start:
             return start
         return start + -(-(instant - start) // period) * period
 
-    def noticed(self, cluster: HeartbeatsCluster) -> Noticed:
+    def noticed(self, cluster: CoreCluster) -> Noticed:
         """Return for every node when a renewal was last noticed."""
         return Noticed(self, cluster)
 
@@ -217,7 +217,7 @@ class Heartbeats:
         cluster.queue_node(event.subject, (cause,))
         self._pass_at(cluster, cluster.now)
 
-    def _missed(self, cluster: HeartbeatsCluster, name: str, lease: NodeLease) -> int:
+    def _missed(self, cluster: CoreCluster, name: str, lease: NodeLease) -> int:
         """Write down that a look finds a lease too old, and return the number; 0 if it does not.
 
         What came of a silence is caused by what was not there, so that is told when it is found:
@@ -247,7 +247,7 @@ class Heartbeats:
 
     # --- looking at all nodes together: zones, and whose turn it is
 
-    def heard(self, cluster: HeartbeatsCluster, changes: list[Change]) -> None:
+    def on_watch_events(self, cluster: CoreCluster, changes: list[Change]) -> None:
         """The controller's informer got news: its next look finds them."""
         fresh = [
             each for each in changes if each.kind == "Node" and _facts(each.old) != _facts(each.new)
@@ -274,7 +274,7 @@ class Heartbeats:
         del orders[change.key]
         return True
 
-    def _pass_at(self, cluster: HeartbeatsCluster, due: Instant) -> None:
+    def _pass_at(self, cluster: CoreCluster, due: Instant) -> None:
         if cluster.now <= self.state.pass_at <= due:
             return
         self.state.pass_at = due
@@ -302,7 +302,7 @@ class Heartbeats:
         holder = cluster.controller_manager()
         return bool(holder) and cluster.is_up(holder) and PROCESS in cluster.watches.state.watches
 
-    def _seen(self, cluster: HeartbeatsCluster, node: Node) -> ObservedNode:
+    def _seen(self, cluster: CoreCluster, node: Node) -> ObservedNode:
         name, labels = node.metadata.name, node.metadata.labels
         return ObservedNode(
             name,
@@ -312,7 +312,7 @@ class Heartbeats:
             execute_taint(node),
         )
 
-    def _status(self, cluster: HeartbeatsCluster, node: Node) -> str:
+    def _status(self, cluster: CoreCluster, node: Node) -> str:
         name = node.metadata.name
         ready = get_condition(node, "Ready")
         if name in self.state.leases and not self.state.leases[name].renewing:
@@ -326,7 +326,7 @@ class Heartbeats:
         causes = (lease.judged or lease.cause,) if lease is not None else ()
         cluster.queue_node(node, causes)
 
-    def _expect_turn(self, cluster: HeartbeatsCluster, zone: str) -> None:
+    def _expect_turn(self, cluster: CoreCluster, zone: str) -> None:
         due = zones.next_taint_at(self.state.memory.zones[zone], cluster.now)
         if due is not None:
             data = (self.state.looks_from,)

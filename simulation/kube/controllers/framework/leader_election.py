@@ -6,14 +6,15 @@ the lease after seeing no renewal for 15 s on its own clock. Routine renewals ar
 takeover are.
 """
 
-from abc import abstractmethod
+from typing import Protocol
 
 import msgspec
 
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.api.cluster import ApiCluster
+from simulation.kube.api.server import Api
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.rules import names
 
 ELECTED_COMPONENTS = ("kube-controller-manager", "kube-scheduler")
@@ -42,16 +43,19 @@ class LeaderElectionState(State):
     leases: dict[str, Lease] = msgspec.field(name="offices", default_factory=dict)
 
 
-class ElectionCluster(ApiCluster):
-    """What has processes of which one works at a time."""
+class ElectionCluster(CoreCluster, Protocol):
+    """What leader election uses."""
 
-    @abstractmethod
-    def lease_won(self, lease: str, holder: str) -> None:
-        """A process won its lease."""
+    api: Api
 
-    @abstractmethod
-    def lease_lost(self, lease: str, holder: str) -> None:
-        """A process lost its lease."""
+    def on_started_leading(self, lease: str, holder: str) -> None:
+        """Called when a process acquires its lease."""
+
+    def on_stopped_leading(self, lease: str, holder: str) -> None:
+        """Called when a process loses its lease."""
+
+    def on_component_exit(self, node: str, process: str, cause: int) -> None:
+        """Called when a control plane process decides to exit."""
 
 
 class LeaderElection:
@@ -68,9 +72,9 @@ class LeaderElection:
         lease.term += 1
         causes = (lease.cause,)
         cluster.story("office-taken", f"Lease/kube-system/{name}", causes, office=name, node=holder)
-        cluster.lease_won(name, holder)
+        cluster.on_started_leading(name, holder)
 
-    def identity(self, cluster: ElectionCluster, name: str) -> str:
+    def identity(self, cluster: CoreCluster, name: str) -> str:
         """Return the holderIdentity of a lease: its process calls itself by its host and a UUID."""
         lease = self.state.leases[name]
         if not lease.recorded:
@@ -78,7 +82,7 @@ class LeaderElection:
         own = names.generate_uid(cluster.dice, "Lease holder", "kube-system", name, lease.since)
         return f"{lease.recorded}_{own}"
 
-    def renewed_at(self, cluster: ElectionCluster, name: str) -> Instant:
+    def renewed_at(self, cluster: CoreCluster, name: str) -> Instant:
         """Return when a lease was last renewed: every other second while its holder can."""
         lease = self.state.leases[name]
         if not lease.renewing:
@@ -119,7 +123,7 @@ class LeaderElection:
             left = lease.last_renewal + cluster.settings.leader_lease_duration - cluster.now
             params["seconds"] = -(-left // SECOND)
         happened = cluster.story(told, f"Lease/kube-system/{name}", (lease.cause,), **params)
-        cluster.lease_lost(name, holder)
+        cluster.on_stopped_leading(name, holder)
         return happened
 
     def deadline(self, cluster: ElectionCluster, event: Event) -> None:
@@ -130,7 +134,7 @@ class LeaderElection:
             holder = lease.holder
             cause = self._stop(cluster, name, lease, "office-lost")
             self._await(cluster, name, lease, lease.last_renewal)
-            cluster.process_exits(holder, name, cause)
+            cluster.on_component_exit(holder, name, cause)
 
     def _await(self, cluster: ElectionCluster, name: str, lease: Lease, seen: Instant) -> None:
         """Work out when the first candidate that can write may take the lease."""
@@ -170,7 +174,7 @@ class LeaderElection:
 
 
 def _is_able(cluster: ElectionCluster, node: str, name: str) -> bool:
-    return cluster.can_write_from(node) and cluster.runs(node, name)
+    return cluster.api.can_write_from(node) and cluster.runs(node, name)
 
 
 HANDLERS = {

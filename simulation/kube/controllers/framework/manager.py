@@ -6,7 +6,6 @@ reconciler and applies the writes it returns, one batch at a time. A batch start
 one succeeds. All of this state is lost when the process exits, so the next leader starts with a fresh list.
 """
 
-from abc import abstractmethod
 from collections.abc import Callable, Iterable, Mapping
 from typing import Protocol
 
@@ -18,12 +17,9 @@ from simulation.kernel.timeline import Datum, Event, Phase
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.api.admission.namespace_lifecycle import is_namespace_terminating
 from simulation.kube.api.server import Reply
+from simulation.kube.api.watches import Watches, WatchesCluster
 from simulation.kube.controllers.framework import pod_control
-from simulation.kube.controllers.framework.heartbeats import (
-    CONTROLLER,
-    Heartbeats,
-    HeartbeatsCluster,
-)
+from simulation.kube.controllers.framework.heartbeats import CONTROLLER, Heartbeats
 from simulation.kube.controllers.framework.predicates import WatchFilter
 from simulation.kube.controllers.framework.workqueue import InFlightWrites, Note, QueueState
 from simulation.kube.limits import VISITS_PER_TURN_MAX
@@ -134,14 +130,14 @@ class ManagerState(State):
     """Node to when this holder last noticed a heartbeat, by its own clock."""
 
 
-class ManagerCluster(HeartbeatsCluster):
-    """What controllers work for, and where they hear of more than their watch brings."""
+class ManagerCluster(WatchesCluster, Protocol):
+    """What the controller manager uses."""
 
+    watches: Watches
     heartbeats: Heartbeats
 
-    @abstractmethod
     def metrics_api(self) -> MetricsClient:
-        """Return what answers questions about usage."""
+        """Return a client for the metrics APIs."""
 
 
 class ControllerManager:
@@ -207,7 +203,7 @@ class ControllerManager:
             if objects[kind]:
                 self._wake(cluster, name, due)
 
-    def heard(self, cluster: ManagerCluster, changes: list[Change]) -> None:
+    def on_watch_events(self, cluster: ManagerCluster, changes: list[Change]) -> None:
         """The informers got news: queue the keys whose business they are."""
         due = cluster.now + cluster.settings.controller_latency
         queues = self.state.queues
@@ -285,7 +281,7 @@ class ControllerManager:
         waiting = queue.queued.pop(key)
         queue.wait_for.pop(key, None)
         kept = self._kept.setdefault(name, {})
-        tools = _tools(cluster, name, queue, queue.refused.get(key, ""), kept)
+        tools = _tools(cluster, self.state.holder, name, queue, queue.refused.get(key, ""), kept)
         outcome = self.reconcilers[name].reconcile(key, view, cluster.now, tools)
         queue.remember(outcome.notes, outcome.decisions)
         if outcome.again_in is not None:
@@ -393,13 +389,13 @@ def _empty(cluster: ManagerCluster) -> QueueState:
 
 def _tools(
     cluster: ManagerCluster,
+    holder: str,
     controller: str,
     queue: QueueState,
     refused: str,
     kept: dict[str, object],
 ) -> SyncContext:
     """Return what a controller may use beside its view."""
-    holder = cluster.controller_manager()
     source = SOURCES.get(controller, controller)
 
     def event(regarding: AnyObject, type: str, reason: str, message: str, by: str = "") -> None:

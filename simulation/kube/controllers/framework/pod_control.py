@@ -6,7 +6,7 @@ don't. The CronJob controller reports on its Jobs in the same way.
 """
 
 from simulation.kube.api.admission.namespace_lifecycle import is_namespace_terminating
-from simulation.kube.cluster import Cluster
+from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.writes import Committed, Refused, Result, Write
 
@@ -33,7 +33,7 @@ STATEFUL = "statefulset"
 GONE = "NotFound"
 
 
-def record_write_result(cluster: Cluster, by: str, write: Write, result: Result) -> str:
+def record_write_result(cluster: CoreCluster, by: str, write: Write, result: Result) -> str:
     """Record an event for a pod or Job write. Return the error message if it was refused."""
     made, source = write.object, SPEAKERS.get(by)
     what = write.verb, kind_of(made)
@@ -66,7 +66,7 @@ def _as_statefulset(owner: AnyObject, write: Write) -> str:
     return f"{write.verb} Pod {write.object.metadata.name} in StatefulSet {owner.metadata.name} "
 
 
-def _owner(cluster: Cluster, made: AnyObject) -> AnyObject | None:
+def _owner(cluster: CoreCluster, made: AnyObject) -> AnyObject | None:
     for each in made.metadata.owner_references:
         if each.controller:
             return cluster.store.get(each.kind, f"{made.metadata.namespace}/{each.name}")

@@ -108,7 +108,7 @@ def _lost(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun, each: Con
             name = found[1]
             answer = None
             if name not in (*blocks, "localhost", "unix"):
-                answer = cluster.looked_up(run.pod, ("nslookup", name))
+                answer = cluster.run_network_command(run.pod, ("nslookup", name))
             if answer is not None and answer.exit_code:
                 line = text.count("\n", 0, found.start(1)) + 1
                 return f'nginx: [emerg] host not found in upstream "{name}" in {path}:{line}'

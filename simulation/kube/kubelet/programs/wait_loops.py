@@ -111,7 +111,7 @@ def _answer(
             else ProgramResult("", 0, 0)
         )
     # Of what lies outside of the lab nobody knows anything bad.
-    return cluster.looked_up(run.pod, words) or ProgramResult("", 0, 0)
+    return cluster.run_network_command(run.pod, words) or ProgramResult("", 0, 0)
 
 
 def _go_on(

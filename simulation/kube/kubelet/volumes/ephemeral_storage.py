@@ -137,7 +137,7 @@ def charge_volume_memory(
     process = machine.processes.get(process_key(run.uid, each.name))
     if grown and process is not None and memory_volume_free_space(run, machine, volume) is not None:
         process.memory = max(0, process.memory + grown)
-        cluster.memory_taken(kubelet.node, run.uid)
+        cluster.on_usage_increased(kubelet.node, run.uid)
 
 
 def _empty_dirs(run: PodRun) -> list[dict[str, Any]]:

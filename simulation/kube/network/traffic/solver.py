@@ -66,7 +66,7 @@ def solve(cluster: NetworkCluster, event: Event) -> None:
     if _can_wait(cluster, event) or _is_as_solved(cluster):
         # The rates stay, so the totals can be settled later, and come out the same.
         _measure(cluster)
-        cluster.traffic_solved()
+        cluster.on_traffic_solved()
         return
     cluster.traffic.settle(cluster)
     _check_rotation(cluster)
@@ -88,7 +88,7 @@ def solve(cluster: NetworkCluster, event: Event) -> None:
         cluster, before, failures.failing_services(state.routes), crowded
     )
     cluster.traffic.solved = _solved(cluster, controllers)
-    cluster.traffic_solved()
+    cluster.on_traffic_solved()
 
 
 def _measure(cluster: NetworkCluster) -> None:

@@ -37,7 +37,7 @@ def test_a_killed_process_is_started_again_by_its_kubelet_and_counted(process: s
     assert (again, by_hand) == ("process-not-running", "process-started-by-kubelet")
     assert lab.world.machines["cp-2"].stopped == {}
     assert restarts(lab, process, "cp-2") == 1
-    assert lab.world.can_write_from("cp-2")
+    assert lab.world.api.can_write_from("cp-2")
     assert lab.world.consensus.is_silent()
 
 
@@ -54,7 +54,7 @@ def test_the_leader_of_etcd_killed_costs_one_election_and_its_machine_runs_on():
     leader = lab.world.consensus.leader()
 
     do(lab, do="kill-process", node=leader, process="etcd")
-    alone = lab.world.can_write_from(leader)
+    alone = lab.world.api.can_write_from(leader)
     lab.advance(lab.now + 3 * SECOND)
 
     assert not alone
@@ -71,7 +71,7 @@ def test_without_its_kubelet_a_killed_process_stays_away():
     do(lab, wait=60, do="start-process", node="cp-2", process="kubelet")
 
     assert stayed_away
-    assert lab.world.can_write_from("cp-2")
+    assert lab.world.api.can_write_from("cp-2")
 
 
 @pytest.mark.parametrize("office", ["kube-controller-manager", "kube-scheduler"])

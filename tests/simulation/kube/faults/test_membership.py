@@ -41,7 +41,7 @@ def test_a_fourth_member_learns_first_and_votes_when_it_has_caught_up():
     assert {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"} <= {
         *static_pods(lab, "cp-4")
     }
-    assert lab.world.can_write_from("cp-4")
+    assert lab.world.api.can_write_from("cp-4")
     assert lab.world.consensus.is_silent()
 
 
@@ -64,7 +64,7 @@ def test_a_joining_node_that_loses_power_goes_on_when_it_is_back():
     do(lab, wait=120, do="power-on", node="cp-4")
 
     assert voters(lab) == ("cp-1", "cp-2", "cp-3", "cp-4")
-    assert lab.world.can_write_from("cp-4")
+    assert lab.world.api.can_write_from("cp-4")
 
 
 def test_the_control_plane_grows_to_seven_and_an_eighth_is_refused():

@@ -88,7 +88,7 @@ class SmallWorld:
             self.add_worker(f"worker-{number}", f"10.0.0.{number}", f"10.244.{number}.0/24")
         self.pending.clear()
 
-    def unstored(self, kind: str, key: str, verb: str) -> None:
+    def lookup_virtual(self, kind: str, key: str, verb: str) -> None:
         """Return nothing: every object lies in the store."""
 
     def add_worker(self, name: str, address: str, pods: str) -> None:
@@ -103,7 +103,7 @@ class SmallWorld:
         result = commit(self, Write("create", obj, BECAUSE), "test", ())
         assert isinstance(result, Committed), result
 
-    def committed(self, change: Change) -> None:
+    def on_commit(self, change: Change) -> None:
         self.pending.append(change)
         self.timeline.at(self.now + 5, "test/heard", "", (change.version,))
 
@@ -113,20 +113,17 @@ class SmallWorld:
     def traffic_changed(self, cause: int) -> None:
         """Nobody asks for anything here."""
 
-    def serves_otherwise(self, pod: str) -> None:
+    def on_listening_changed(self, pod: str) -> None:
         pass
 
-    def container_ended(self, node: str, container: str) -> None:
+    def on_container_exited(self, node: str, container: str) -> None:
         """No container has a part in the machine here."""
 
-    def memory_taken(self, node: str, owner: str = "") -> None:
+    def on_usage_increased(self, node: str, owner: str = "") -> None:
         """There is always enough here."""
 
-    def container_started(self, node: str, container: str) -> None:
+    def on_container_started(self, node: str, container: str) -> None:
         """No container has a part in the machine here."""
-
-    def placed_at_start(self, pod: Pod) -> str:
-        return ""
 
     def is_up(self, name: str) -> bool:
         return name not in self.machines or self.machines[name].is_on
@@ -158,7 +155,7 @@ class SmallWorld:
     def pod(self, name: str) -> Any:
         return self.store.get("Pod", f"default/{name}")
 
-    def played(self, *command: Any) -> None:
+    def run_entrypoint(self, *command: Any) -> None:
         """Know of no command what it does: there is no terminal here, whose shell would run it."""
 
     def advance(self, seconds: float) -> None:
@@ -177,7 +174,7 @@ class SmallWorld:
 
     def _deliver(self, version: int) -> None:
         changes = [change for change in self.pending if change.version == version]
-        self.scheduler.heard(self, changes)
+        self.scheduler.on_watch_events(self, changes)
         for name in sorted(self.machines):
             if name not in self.cut:
                 kubelet.on_watch_events(self, name, changes)
