@@ -13,8 +13,7 @@ from pathlib import Path
 from babel.messages import pofile
 
 from clusterlab.labs.glossary import TERMS
-from simulation.kernel.message_catalog import CATALOG
-from simulation.kube.reasons import REASONS
+from simulation.lab.catalogs import CATALOG, REASONS
 from tools.catalogues import CATALOGUES, compile_catalogues
 
 ROOT = Path(__file__).resolve().parents[1]

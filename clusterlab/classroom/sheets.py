@@ -27,7 +27,7 @@ from clusterlab.lessons.scenes import AS_IT_IS, END, LATE, Scene
 from clusterlab.lessons.structure import FIRST, NEW, Step
 from clusterlab.lessons.texts import Section
 from clusterlab.runtime import pacer
-from simulation.lab.commands.words import VERBS
+from simulation.lab.commands import FAULTS
 from simulation.lab.conditions.expressions import compile_expression
 from simulation.scenarios import catalogue, script
 from simulation.scenarios.script import ScriptError, parse_duration
@@ -281,7 +281,7 @@ class Reader:
 
     def _act(self, cue: Cue, line: Line) -> None:
         text = f"{line.word} {line.rest}".strip()
-        if line.word not in {*VERBS, *script.TERMINAL_COMMANDS, *script.SCRIPT_VERBS}:
+        if line.word not in {*FAULTS, *script.TERMINAL_COMMANDS, *script.SCRIPT_VERBS}:
             raise ScriptError(
                 line.number, f'Unknown command "{line.word}". {_first_word(line.word)}'
             )
@@ -432,7 +432,7 @@ def _split_word(text: str) -> tuple[str, str]:
 
 def _first_word(word: str) -> str:
     """Return a sentence that suggests the closest command, or lists all commands."""
-    own, acts = ["cue", *_WORDS], sorted({*VERBS, "kubectl", "curl", "etcdctl"} - _WORDS.keys())
+    own, acts = ["cue", *_WORDS], sorted({*FAULTS, "kubectl", "curl", "etcdctl"} - _WORDS.keys())
     if close := get_close_matches(word.lower(), [*own, *acts], n=1):
         return f'Did you mean "{close[0]}"?'
     return f"Cue commands: {', '.join(own)}. Lab commands: {', '.join(acts)}."

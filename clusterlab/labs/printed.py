@@ -8,7 +8,8 @@ from typing import TypedDict
 
 from django.utils.translation import gettext
 
-from simulation.kernel.message_catalog import CATALOG, LINES, PARTS
+from simulation.kernel.message_catalog import LINES, PARTS
+from simulation.lab.catalogs import CATALOG
 
 
 class Printed(TypedDict):

@@ -16,7 +16,7 @@ from django.utils.translation import get_language, gettext
 
 from clusterlab.labs.glossary import TERMS
 from clusterlab.labs.spellings import SPELLINGS
-from simulation.kube.reasons import REASONS
+from simulation.lab.catalogs import REASONS
 
 PAGE_WORDS: dict[str, list[str]] = json.loads(
     Path(__file__).with_name("page_words.json").read_text("utf-8")

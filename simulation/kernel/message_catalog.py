@@ -18,7 +18,7 @@ LINES = {
     "help-etcdctl": "  etcdctl          Check on etcd: etcdctl endpoint status -w table",
     "help-ssh": "  ssh NODE         Log in to a node to use systemctl, journalctl and crictl",
     "help-clear": "  clear            Clear the screen",
-    "help-lab": "Lab commands (run help COMMAND for the syntax, as in help cut):",
+    "help-lab": "Lab commands (run help COMMAND for details, as in help cut):",
     "help-power": "  Power            {commands}",
     "help-nodes": "  Nodes            {commands}",
     "help-network": "  Network          {commands}",

@@ -35,6 +35,7 @@ from simulation.kube.etcd import leadership
 from simulation.kube.etcd.group import RaftGroup
 from simulation.kube.etcd.leadership import LeadershipObserver
 from simulation.kube.faults import control_plane, disks, impact, membership, power, processes
+from simulation.kube.faults.declaration import Declaration
 from simulation.kube.faults.membership import Members
 from simulation.kube.faults.recorder import record_fault
 from simulation.kube.kubelet import apiserver_liveness, eviction, kubelet, timer_handlers
@@ -112,6 +113,7 @@ class World(Cluster):
         self.quota = state.quota
         self.last_fault = state.last_fault
         self.aftermath = state.aftermath
+        self.fault_declarations: dict[str, Declaration] = {}
         self.marks = ChangeTracker()
         self.moves = 0
         """Counts events and commands, so that readers can tell whether anything has changed."""

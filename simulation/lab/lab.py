@@ -23,7 +23,8 @@ from simulation.kube.world import World
 from simulation.kube.world_state import WorldState
 from simulation.kubectl.session import SessionsState
 from simulation.lab import migrations
-from simulation.lab.commands import Command
+from simulation.lab.commands import FAULTS
+from simulation.lab.commands.base import CommandRecord
 from simulation.lab.countdowns import Countdown, next_countdown
 from simulation.lab.genesis import ENGINE, STATE, Genesis
 from simulation.lab.limits import ACTORS_KEPT_MAX, REFUSALS_KEPT_MAX
@@ -123,6 +124,7 @@ class Lab:
         self._actors = actors or {}
         self._awaited_at: tuple[int, Instant] | None = None
         self._awaited: Countdown | None = None
+        world.fault_declarations = FAULTS
         self.sessions = attach_terminal(world, terminals or SessionsState())
 
     @property
@@ -175,7 +177,7 @@ class Lab:
         """Return when something will happen by itself, None if never."""
         return self.world.timeline.next_due()
 
-    def submit(self, command: Command, id: str, actor: str) -> Applied | RefusedCommand:
+    def submit(self, command: CommandRecord, id: str, actor: str) -> Applied | RefusedCommand:
         """Let a command take effect now."""
         self.world.moves += 1
         before = self.world.ledger.next_id - 1

@@ -7,9 +7,9 @@ stop at each of twenty pods, and at every retry for hours.
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
+from simulation.kube.faults.declaration import BAD, GOOD, INFO
 from simulation.kube.store.ledger import Entry, Ledger
-
-GOOD, BAD, INFO = "good", "bad", "info"
+from simulation.lab.commands import STORIES
 
 NOTABLE: dict[str, str] = {
     "api-server-ready": GOOD,
@@ -20,47 +20,15 @@ NOTABLE: dict[str, str] = {
     "autoscaler-scales-in-steps": INFO,
     "autoscaler-scales-to-its-bound": INFO,
     "autoscaler-shrinks-late": INFO,
-    "cable-cut": BAD,
-    "cable-delayed": BAD,
-    "cable-healed": GOOD,
-    "cable-held": BAD,
-    "cable-lossy": BAD,
-    "cable-released": GOOD,
     "container-crashes": BAD,
-    "container-killed": BAD,
     "container-out-of-memory": BAD,
-    "disk-filled": BAD,
-    "disk-healthy": GOOD,
-    "disk-slow": BAD,
-    "election-timers-set": INFO,
     "etcd-leader-elected": INFO,
     "etcd-leader-lost": BAD,
     "etcd-split-vote": INFO,
     "image-pull-failed": BAD,
-    "incoming-cut": BAD,
-    "incoming-delayed": BAD,
-    "incoming-held": BAD,
-    "incoming-lossy": BAD,
     "job-completed": GOOD,
     "job-failed": BAD,
     "lab-updated": INFO,
-    "machine-back": GOOD,
-    "machine-booting": INFO,
-    "machine-started": GOOD,
-    "program-crashed": BAD,
-    "machine-off": BAD,
-    "machine-shutting-down": BAD,
-    "member-joins": INFO,
-    "member-leaves": INFO,
-    "member-promoted": GOOD,
-    "member-removed": INFO,
-    "memory-leaks": BAD,
-    "network-cut": BAD,
-    "network-delayed": BAD,
-    "network-healed": GOOD,
-    "network-held": BAD,
-    "network-lossy": BAD,
-    "network-released": GOOD,
     "node-not-ready": BAD,
     "node-ready-again": GOOD,
     "node-reports-pressure": BAD,
@@ -68,43 +36,26 @@ NOTABLE: dict[str, str] = {
     "office-lost": BAD,
     "office-taken": GOOD,
     "office-vacant": BAD,
-    "outgoing-cut": BAD,
-    "outgoing-delayed": BAD,
-    "outgoing-held": BAD,
-    "outgoing-lossy": BAD,
     "pod-evicted": BAD,
     "pod-outgrew-storage": BAD,
     "pod-sacrificed": BAD,
     "pod-unschedulable": BAD,
-    "pool-booting": INFO,
-    "pool-off": BAD,
     "manifest-removed": INFO,
     "manifest-written": INFO,
-    "process-killed": BAD,
-    "process-started": GOOD,
     "quorum-apart": BAD,
     "quorum-lost": BAD,
     "quorum-restored": GOOD,
-    "zone-booting": INFO,
-    "zone-off": BAD,
     "quota-refused": BAD,
     "rollout-begins": INFO,
     "rollout-finished": GOOD,
     "rollout-returns": INFO,
     "rollout-stuck": BAD,
-    "server-full": INFO,
     "users-fail": BAD,
     "users-recover": GOOD,
     "virtual-out-of-memory": BAD,
-    "virtual-removed": INFO,
-    "way-cut": BAD,
-    "way-delayed": BAD,
-    "way-held": BAD,
-    "way-lossy": BAD,
-    "worker-added": INFO,
-    "worker-removed": INFO,
+    **{key: story.severity for key, story in STORIES.items() if story.notable},
 }
-"""Reason to its colour; these stop a step."""
+"""The severity of each reason that stops a step."""
 
 TOLD: dict[str, str] = {
     "api-cache-lost": BAD,
@@ -136,10 +87,6 @@ TOLD: dict[str, str] = {
     "late-write-applied": INFO,
     "late-write-lost": INFO,
     "late-write-overwritten": INFO,
-    "load-changes": INFO,
-    "load-set": INFO,
-    "load-unled": BAD,
-    "member-learns": INFO,
     "node-tainted-no-execute": BAD,
     "node-registers": GOOD,
     "owner-gone": INFO,
@@ -168,9 +115,10 @@ TOLD: dict[str, str] = {
     "volume-made": INFO,
     "volume-released": INFO,
     "write-timed-out": BAD,
+    **{key: story.severity for key, story in STORIES.items()},
     **NOTABLE,
 }
-"""Reason to its colour; these make the story."""
+"""The severity of each reason that the story shows."""
 
 
 class Series(Record):

@@ -13,6 +13,8 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import ready_since
 from simulation.kube.store.ledger import Entry
 from simulation.kubectl.cmd.last_applied import get_last_applied
+from simulation.lab.commands import FAULTS
+from simulation.lab.commands.usage import arguments_of
 from simulation.lab.etcd_log import describe_log_index
 from simulation.lab.input_validation import require_serializable
 from simulation.lab.lab import Lab
@@ -160,6 +162,14 @@ def _kubectl(lab: Lab, question: dict[str, Any]) -> Any:
     }
 
 
+def _faults(lab: Lab, question: dict[str, Any]) -> Any:
+    """Return what tab completion needs to know about each fault."""
+    return {
+        verb: {"labs": fault.labs, "kinds": [each.kind for each in arguments_of(fault.usage)]}
+        for verb, fault in FAULTS.items()
+    }
+
+
 def _line(lab: Lab, question: dict[str, Any]) -> Any:
     inside = tuple(str(word) for word in question.get("inside") or ())
     status = int(question.get("status") or 0) % 256
@@ -183,6 +193,7 @@ _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {
     "why": _why,
     "explain-scheduling": _explain,
     "kubectl": _kubectl,
+    "faults": _faults,
     "line": _line,
     "session": _session,
 }

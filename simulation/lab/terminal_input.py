@@ -17,8 +17,7 @@ from simulation.kubectl.cmd import config
 from simulation.kubectl.cmd.last_applied import LAST_APPLIED
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
-from simulation.lab.commands import to_json
-from simulation.lab.commands.words import VERBS, parse_action, to_commands
+from simulation.lab.commands import FAULTS, parse_fault, to_json
 from simulation.lab.lab import Lab
 from simulation.shell import parser
 from simulation.shell.command_line import (
@@ -50,7 +49,7 @@ def handle_line(
     status: the exit status of the previous line, for $?.
 
     Result keys: `before` is stderr output that precedes the rest. `waits` means send `argv` as a session.
-    `to_commands` lists commands to send. `edit` is an object to open. `behind` means that the next line needn't wait
+    `orders` lists commands to send. `edit` is an object to open. `behind` means that the next line needn't wait
     for this one. `opens` is a manifest to open once it has been written. `more` means that the input is
     incomplete and continues on the next line. `enters` means that later lines are typed in a container, and the
     page passes its value back as `inside`.
@@ -64,13 +63,9 @@ def handle_line(
     try:
         typed, is_behind = pipelines.split_background(pipelines.split_line(line))
         words = list(typed)
-        if words == ["help"]:
-            return _said(terminal.help_text(lab.world))
-        if words[:1] == ["help"] and words[1:2] and words[1] in VERBS:
-            return _said(f"{VERBS[words[1]].usage}\n")
-        if words and words[0] in VERBS:
-            given = to_commands(lab.world, parse_action(words))
-            return _said() | {"orders": [to_json(each) for each in given]}  # type: ignore[arg-type]
+        if words and words[0] in FAULTS:
+            given = parse_fault(words).resolve(lab.world)
+            return _said() | {"orders": [to_json(each) for each in given]}
         edited = _file(lab, words) or _edited(lab, words)
     except CommandError as problem:
         return _said("", f"{problem.text}\n", problem.exit_code)

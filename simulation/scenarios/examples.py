@@ -8,7 +8,7 @@ import re
 
 import msgspec
 
-from simulation.lab.commands import Command
+from simulation.lab.commands.base import CommandRecord
 from simulation.lab.commands.terminal import Kubectl
 from simulation.scenarios.catalogue import read_example
 
@@ -42,7 +42,7 @@ def with_examples(argv: tuple[str, ...], files: dict[str, str]) -> dict[str, str
     return added
 
 
-def attach_examples(command: Command) -> Command:
+def attach_examples(command: CommandRecord) -> CommandRecord:
     """Return a command with the examples that it refers to added to its files."""
     if not isinstance(command, Kubectl):
         return command

@@ -12,7 +12,6 @@ from simulation.kubectl.printers.output import split_stderr
 from simulation.kubectl.session import DONE, WAITING, SessionsState
 from simulation.lab import commands
 from simulation.lab.commands.base import CommandRecord
-from simulation.lab.commands.words import VERBS, parse_action, to_commands
 from simulation.lab.conditions.observer import Observer
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab, RefusedCommand
@@ -102,7 +101,7 @@ class Player:
                 self.say(f"{MORE}{line}")
 
     def _one(self, statement: Statement) -> None:
-        if statement.verb in VERBS:
+        if statement.verb in commands.FAULTS:
             self._act(statement)
         elif statement.verb == "wait":
             self._advance(self.lab.now + parse_duration(statement.words[1]))
@@ -115,14 +114,14 @@ class Player:
 
     def _act(self, statement: Statement) -> None:
         try:
-            given = to_commands(self.lab.world, parse_action(list(statement.words)))
+            given = commands.parse_fault(list(statement.words)).resolve(self.lab.world)
         except CommandError as problem:
             raise ScriptError(statement.line, problem.text) from None
         for command in given:
             self._submit(statement, command)
 
     def _submit(self, statement: Statement, command: CommandRecord) -> None:
-        answer = self.lab.submit(command, f"line-{statement.line}", "script")  # type: ignore[arg-type]
+        answer = self.lab.submit(command, f"line-{statement.line}", "script")
         if isinstance(answer, RefusedCommand):
             raise ScriptError(statement.line, format_reason(answer.reason))
 

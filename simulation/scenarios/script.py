@@ -15,9 +15,9 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.kube.controllers import RECONCILERS
 from simulation.kube.objects.kinds import KINDS
-from simulation.kubectl.cli.durations import parse_duration as duration
+from simulation.kubectl.cli import durations
 from simulation.kubectl.cli.parser import parse
-from simulation.lab.commands.words import VERBS, parse_action
+from simulation.lab.commands import FAULTS, parse_fault
 from simulation.raft.limits import MEMBERS_MAX
 from simulation.scenarios.catalogue import DEFAULT, content_of, names
 from simulation.scenarios.limits import LINES_MAX
@@ -188,10 +188,10 @@ def _statement(
     statement = Statement(number, command, verb, words, stdin, behind)
     if verb in TERMINAL_COMMANDS:
         _check_kubectl(statement)
-    elif verb in VERBS or verb in SCRIPT_VERBS:
+    elif verb in FAULTS or verb in SCRIPT_VERBS:
         _check_words(statement)
     elif verb not in defined:
-        known = ", ".join(sorted([*VERBS, *SCRIPT_VERBS]))
+        known = ", ".join(sorted([*FAULTS, *SCRIPT_VERBS]))
         raise ScriptError(
             number,
             f'unknown command "{verb}". Use a terminal command such as kubectl, or one of: {known}',
@@ -237,7 +237,7 @@ def _check_words(statement: Statement) -> None:
     words = list(statement.words)
     try:
         if statement.verb not in SCRIPT_VERBS:
-            parse_action(words)
+            parse_fault(words)
             return
         least, most, usage = SCRIPT_VERBS[statement.verb]
         if not least <= len(words) - 1 <= most:
@@ -253,7 +253,7 @@ def _check_words(statement: Statement) -> None:
 def parse_duration(text: str) -> Duration:
     """Parse a duration such as `50s` into milliseconds. Raise CommandError if it is invalid."""
     try:
-        length = duration(text)
+        length = durations.parse_duration(text)
     except CommandError:
         length = -1
     if length < 0:

@@ -2,7 +2,7 @@
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MIB, SECOND, Instant
-from simulation.kube.reasons import REASONS
+from simulation.lab.catalogs import REASONS
 from simulation.lab.setup.initial_world import OPENS_AT
 
 

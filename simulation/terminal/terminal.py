@@ -12,7 +12,6 @@ import msgspec
 
 from simulation.kernel.budget import BudgetExceeded, charge, use_budget
 from simulation.kernel.messages import message
-from simulation.kubectl.cli.help_pages import docker_help, terminal_help
 from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd.read_verbs import run_read
 from simulation.kubectl.errors import internal_error_text, over_limit_text, summarize_exception
@@ -43,6 +42,7 @@ from simulation.terminal.pipelines import (
 )
 from simulation.terminal.programs import docker, etcdctl, request
 from simulation.terminal.programs.curl import curl
+from simulation.terminal.programs.help import show_help
 from simulation.terminal.programs.network import download_path
 
 if TYPE_CHECKING:
@@ -141,16 +141,11 @@ def _run(world: "World", words: list[str], server: str) -> Output:
     raise CommandError(f"bash: {name}: {why}", 127)
 
 
-def help_text(world: "World") -> str:
-    """Return what `help` prints."""
-    return docker_help() if world.servers() else terminal_help()
-
-
 PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
     "clear": lambda world, words: Output(),
     "curl": curl,
     "etcdctl": etcdctl.etcdctl,
-    "help": lambda world, words: Output(help_text(world)),
+    "help": show_help,
     "request": request.request,
     "ssh": lambda world, words: ssh(world, words, run_program),
     "watch": lambda world, words: Output("", "", 0, waits=True),

@@ -42,7 +42,7 @@ export function drawStage(store, now) {
     stageChart(store, now),
   ], $("stage-side"));
   const { event } = store.past;
-  put("stage-sentence", event ? eventSentence(event.marks) : headline(store, now));
+  put("stage-sentence", event ? eventSentence(event.marks, store.clocks) : headline(store, now));
   const where = { at: clock(store.past.place ?? now), now: clock(store.liveNow()) };
   put("stage-past", store.isPast ? t("Viewing the past at {at} · The lab is now at {now}", where) : "");
 }

@@ -4,7 +4,8 @@ import re
 
 from django.test import Client
 
-from simulation.kernel.message_catalog import CATALOG, LINES, PARTS
+from simulation.kernel.message_catalog import LINES, PARTS
+from simulation.lab.catalogs import CATALOG
 
 PLACEHOLDER = re.compile(r"\{\w+\}")
 

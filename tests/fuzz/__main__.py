@@ -118,7 +118,7 @@ def _print(
         print("\nActs upon labs")
         for act in sorted(acts):
             print(f"{acts[act]:>10}  {act}")
-        holes += [each for each in sorted(labs.VERBS) if not acts[each]]
+        holes += [each for each in labs.VERBS if not acts[each]]
     return holes
 
 

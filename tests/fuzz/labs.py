@@ -8,6 +8,7 @@ from its checkpoint is the lab, and stays so when both delete an owner of a cust
 """
 
 from collections import Counter
+from collections.abc import Sequence
 from functools import cache
 
 import yaml
@@ -19,6 +20,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.world import World
 from simulation.lab import commands
+from simulation.lab.commands.usage import arguments_of, flags_of
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
 from simulation.machines.cables import Links
@@ -72,14 +74,18 @@ class Adventure:
 
     # --- acts
 
-    def act(self, number: int) -> None:
+    def act(self, number: int, verbs: Sequence[str]) -> None:
         """Do something to the lab, sensible or not."""
         world = self.lab.world
         names = sorted(world.machines)
         a = self.dice.pick(names, "a", number)
         b = self.dice.pick([*names, ""], "b", number)
-        verb = self.dice.pick(sorted(VERBS), "verb", number)
-        given = {"do": verb, **VERBS[verb](self, a, b, number)}
+        verb = self.dice.pick(verbs, "verb", number)
+        if verb in TARGETED:
+            given = {"do": verb, **TARGETED[verb](self, a, b, number)}
+        else:
+            (command,) = commands.parse_fault(self.words(verb, a, b, number)).resolve(world)
+            given = commands.to_json(command)
         try:
             outcome = self.lab.submit(commands.parse(given), str(number), "somebody")
         except Refused as refused:
@@ -108,9 +114,22 @@ class Adventure:
         """Choose where an act makes sense, if it does anywhere."""
         return self.dice.pick(sensible, "sensible", self.lab.now) if sensible else otherwise
 
-    def way(self, number: int) -> dict[str, bool]:
-        """Choose whether a fault of a cable is meant one way only."""
-        return {"one_way": self.dice.chance(1, 3, "way", number)}
+    def words(self, verb: str, a: str, b: str, number: int) -> list[str]:
+        """Return a fault's line, with a random value for each argument in its usage."""
+        values = {
+            "machine": [a, b],
+            "process": [self.dice.pick(PROCESSES, "process", number)],
+            "pod": [self.dice.pick(("web", "cart", "pay"), "pod", number)],
+            "container": [""],
+            "metric": ["queue"],
+            "ms": [self.dice.between(1, 3_000, "ms", number)],
+            "percent": [self.dice.between(1, 100, "percent", number)],
+            "number": [self.dice.between(0, 100, "number", number)],
+        }
+        usage = commands.FAULTS[verb].usage
+        words = [str(values[each.kind].pop(0)) for each in arguments_of(usage)]
+        flags = flags_of(usage) if self.dice.chance(1, 3, "way", number) else []
+        return [verb, *words, *flags]
 
     # --- what always holds
 
@@ -255,17 +274,8 @@ def _held(lab: Lab) -> list[str]:
     return [f"{a}|{b}" for a, b in ends if links.way(a, b or "*").held]
 
 
-VERBS = {
-    "power-off": lambda self, a, b, n: {"node": a},
+TARGETED = {
     "power-on": lambda self, a, b, n: {"node": self.one_of(_dark(self.lab), a)},
-    "cut": lambda self, a, b, n: {"a": a, "b": b, **self.way(n)},
-    "delay": lambda self, a, b, n: {
-        "a": a, "b": b, "ms": self.dice.between(1, 3_000, "ms", n), **self.way(n)
-    },
-    "loss": lambda self, a, b, n: {
-        "a": a, "b": b, "percent": self.dice.between(1, 100, "percent", n), **self.way(n)
-    },
-    "hold": lambda self, a, b, n: {"a": a, "b": b, **self.way(n)},
     "release": lambda self, a, b, n: dict(
         zip("ab", self.one_of(_held(self.lab), f"{a}|{b}").split("|"), strict=True)
     ),
@@ -273,14 +283,9 @@ VERBS = {
         "node": self.one_of(list(_members(self.lab.world)), a),
         "ms": self.dice.between(0, 3_000, "fsync", n),
     },
-    "provoke-split-vote": lambda self, a, b, n: {},
     "heal": lambda self, a, b, n: dict(
         zip("ab", self.one_of(_cut(self.lab), f"{a}|{b}").split("|"), strict=True)
     ),
-    "add-worker": lambda self, a, b, n: {},
-    "kill-process": lambda self, a, b, n: {
-        "node": a, "process": self.dice.pick(PROCESSES, "process", n)
-    },
     "load": lambda self, a, b, n: {
         "route": "shop.local/cart", "rps": self.dice.between(0, 400, "rps", n)
     },
@@ -288,16 +293,28 @@ VERBS = {
         "kind": "Deployment", "key": "default/web", "replicas": self.dice.between(1, 7, "size", n)
     },
 }  # fmt: skip
-"""What befalls a lab, by the verb of the command."""
+"""Fields for the commands that random arguments would rarely make sense for."""
+LASTING = {"add-control-plane", "fill-disk", "leak", "remove-control-plane", "remove-worker"}
+"""Faults that `mend` can't undo. Only `sittings` tries them."""
+VERBS = sorted(
+    {verb for verb, each in commands.FAULTS.items() if "kubernetes" in each.labs and verb not in each.aliases}
+    - LASTING
+    | TARGETED.keys()
+)  # fmt: skip
+PINNED_VERBS = (
+    "add-worker", "cut", "delay", "heal", "hold", "kill-process", "load", "loss", "power-off", "power-on",
+    "provoke-split-vote", "release", "scale", "slow-disk",
+)  # fmt: skip
+"""For seeds that must keep their history when a fault is added."""
 
 
-def live(seed: int, acts: int = ACTS) -> Adventure:
+def live(seed: int, acts: int = ACTS, verbs: Sequence[str] = VERBS) -> Adventure:
     """Live through faults and the calm after them, judging all the while."""
     adventure = Adventure(seed)
     for number in range(acts):
         wait = adventure.dice.between(0, 25 * SECOND, "wait", number)
         adventure.advance(adventure.lab.now + wait)
-        adventure.act(number)
+        adventure.act(number, verbs)
         adventure.cluster_holds()
     adventure.calm()
     adventure.use_custom_kind()

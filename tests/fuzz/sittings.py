@@ -25,6 +25,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.kube.api.serialization.codec import to_json
 from simulation.lab import commands, queries
+from simulation.lab.commands.usage import arguments_of, flags_of
 from simulation.lab.lab import Lab
 from simulation.projection.deltas import apply
 from simulation.projection.frame import FrameFolder
@@ -100,14 +101,15 @@ UPDATES = (
     "kubectl wait {pod} --for=delete --timeout=5s",
     "curl http://{host}/{name}",
 )
-FAULTS = (
-    "power-off {node}", "power-off {node}", "power-on {node}", "power-on {node}", "power-on {node}", "shut-down {node}",
-    "cut {node}", "cut {node} {node}", "cut {node} --one-way", "delay {node} {few}ms", "delay {node} 2500ms", "loss {node} {few}%",
-    "hold {node}", "release {node}", "heal", "heal", "heal", "kill-process {node} {process}", "start-process {node} {process}",
-    "kill-container {podname}", "leak {podname} {quantity}", "fill-disk {node} 95%", "fill-disk {node} 0%", "slow-disk {node} {few}ms",
-    "load {number}/s http://shop.local/", "load 300/s http://{host}/", "add-worker", "remove-worker {node}", "add-control-plane",
-    "remove-control-plane {node}", "provoke-split-vote",
-)  # fmt: skip
+ARGUMENTS = {
+    "machine": ("{node}",), "process": ("{process}",), "pod": ("{podname}",), "container": ("{name}",), "metric": ("{name}",),
+    "ms": ("{few}ms", "2500ms"), "percent": ("{few}%", "95%"), "bytes": ("{quantity}",), "number": ("{number}",),
+    "rate": ("{number}/s", "300/s"), "route": ("http://shop.local/", "http://{host}/"),
+}  # fmt: skip
+"""What to type for each kind of argument."""
+FAULTS = tuple(verb for verb, each in commands.FAULTS.items() if "kubernetes" in each.labs)
+REPAIRS = ("power-on {node}", "heal")
+"""Typed more often than the other faults, so that a lab doesn't stay broken."""
 READS = (
     "kubectl get all,ing,cm,pdb,ep,endpointslices,events -A -o wide",
     "kubectl get {any} -o yaml",
@@ -158,8 +160,10 @@ class Sitting:
     def go_on(self) -> None:
         """Do one thing, let time pass, and look whether the lab is well."""
         chance = self.random.random()
-        if chance < 0.15:
-            self._type(self._filled(self.random.choice(FAULTS)))
+        if chance < 0.03:
+            self._type(self._filled(self.random.choice(REPAIRS)))
+        elif chance < 0.15:
+            self._type(self._filled(self._fault()))
         elif chance < 0.5:
             self._type(self._filled(self.random.choice(UPDATES)))
         elif chance < 0.65:
@@ -195,6 +199,18 @@ class Sitting:
             self._submit(order)
         if body["waits"]:
             self._submit({"do": "kubectl", "argv": body["argv"], "files": files or {}})
+
+    def _fault(self) -> str:
+        """Return the template of a random fault, with some of its optional words."""
+        verb = self.random.choice(FAULTS)
+        usage = commands.FAULTS[verb].usage
+        words = [
+            self.random.choice(ARGUMENTS[each.kind])
+            for each in arguments_of(usage)
+            if not each.is_optional or self.random.random() < 0.3
+        ]
+        flags = [flag for flag in flags_of(usage) if self.random.random() < 0.3]
+        return " ".join((verb, *words, *flags))
 
     def _submit(self, given: dict[str, Any]) -> None:
         try:

@@ -37,6 +37,12 @@ def test_storms_that_once_never_ended_end_in_agreement(seed: int):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", (*range(LAB_SEEDS), *OLD_FAILURES_OF_LABS))
+@pytest.mark.parametrize("seed", range(LAB_SEEDS))
 def test_a_lab_keeps_its_promises_under_faults_and_settles_when_they_end(seed: int):
     labs.live(seed)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", OLD_FAILURES_OF_LABS)
+def test_labs_that_once_broke_a_promise_keep_it(seed: int):
+    labs.live(seed, verbs=labs.PINNED_VERBS)

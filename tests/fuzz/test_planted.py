@@ -84,4 +84,6 @@ def test_a_ticked_twin_finds_a_silence_that(bug: str):
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", LAB_BUGS)
 def test_the_labs_judge_finds_a_world_that(bug: str):
-    assert_found(bug, LAB_BUGS[bug], labs.live, SEEDS_OF_LABS)
+    assert_found(
+        bug, LAB_BUGS[bug], lambda seed: labs.live(seed, verbs=labs.PINNED_VERBS), SEEDS_OF_LABS
+    )

@@ -11,7 +11,13 @@ const TABLES = {
   workload: { a: { kind: "Deployment", ns: "default", name: "web" }, b: { kind: "DaemonSet", ns: "kube-system", name: "kindnet" } },
   route: { "shop.local/cart": {} },
 };
-const WORLD = { table: (name) => TABLES[name] ?? {}, files: ["web.yaml"] };
+const FAULTS = {
+  "power-off": { labs: ["kubernetes", "docker"], kinds: ["machine"] },
+  "power-on": { labs: ["kubernetes", "docker"], kinds: ["machine"] },
+  "kill-process": { labs: ["kubernetes"], kinds: ["machine", "process"] },
+  "add-vm": { labs: ["docker"], kinds: ["server", "image"] },
+};
+const WORLD = { table: (name) => TABLES[name] ?? {}, files: ["web.yaml"], faults: FAULTS };
 
 test("each place of a line has its own words", () => {
   const cases = [
@@ -26,6 +32,15 @@ test("each place of a line has its own words", () => {
     ["etcdctl member ", ["list"]], ["curl http", ["http://shop.local/cart"]], ["nonsense ", []],
   ];
   for (const [text, options] of cases) assert.deepEqual(complete(text, WORLD).options, options, text);
+});
+
+test("a lab offers only its own faults, also after help", () => {
+  const servers = { ...WORLD, table: (name) => (name === "server" ? { "server-a": {} } : {}) };
+  assert.deepEqual(complete("help ", WORLD).options, ["kill-process", "power-off", "power-on"]);
+  assert.deepEqual(complete("help ", servers).options, ["add-vm", "power-off", "power-on"]);
+  assert.deepEqual(complete("add", WORLD).options, []);
+  assert.deepEqual(complete("add-vm ", servers).options, ["server-a"]);
+  assert.deepEqual(complete("power-off worker-1 ", WORLD).options, []);
 });
 
 test("files are completed from where the terminal stands, one folder after the other", () => {

@@ -75,6 +75,8 @@ test("what has happened is news for a while, and never again", () => {
 test("of several marks of one instant the gravest is told", () => {
   const mark = (id, key) => ({ id, at: 5, reason: { key, params: { node: "worker-3" } } });
   assert.match(eventSentence([mark(1, "node-tainted-no-execute"), mark(2, "node-not-ready")]), /^node not ready/);
+  const marks = [mark(1, "node-not-ready"), mark(2, "network-cut")];
+  assert.match(eventSentence(marks, { fault: "network-cut" }), /^network cut/);
 });
 
 test("every sentence has Korean words with the same places", () => {

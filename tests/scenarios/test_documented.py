@@ -8,11 +8,12 @@ from pathlib import Path
 import pytest
 
 from simulation.kubectl.cli.verbs import VERBS as KUBECTL_VERBS
-from simulation.lab.commands.words import VERBS
+from simulation.lab.commands import FAULTS
 from simulation.scenarios.player import Player
 from simulation.scenarios.script import HEADERS, SCRIPT_VERBS, parse_script
 from simulation.terminal import terminal
 from simulation.terminal.hosts import workstation
+from tools import faults
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 PAGE = (DOCS / "scripts.md").read_text(encoding="utf-8")
@@ -46,10 +47,15 @@ def test_the_example_in_python_runs() -> None:
     assert re.search(r"worker-3 +NotReady", printed.getvalue())
 
 
-def test_every_line_that_there_is_stands_there() -> None:
-    known = {*VERBS, *SCRIPT_VERBS, *(f"# {name}" for name in HEADERS)}
+def test_the_tables_list_exactly_the_commands_and_settings_that_scripts_have() -> None:
+    listed = re.findall(r"^\| `(# [\w-]+|[\w-]+)", PAGE, re.MULTILINE)
+    aliases = re.findall(r"`([\w-]+)` is an alias", PAGE)
 
-    assert [name for name in sorted(known) if f"`{name}" not in PAGE] == []
+    assert {*listed, *aliases} == {*FAULTS, *SCRIPT_VERBS, *(f"# {name}" for name in HEADERS)}
+
+
+def test_the_table_of_lab_commands_is_up_to_date() -> None:
+    assert faults.page() == PAGE, "run python -m tools.faults"
 
 
 def test_the_terminal_page_lists_every_kubectl_command_and_program() -> None:

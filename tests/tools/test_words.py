@@ -10,6 +10,7 @@ from simulation.kube.reasons import (
     SCHEDULER,
     USERS,
 )
+from simulation.lab.commands import STORIES
 from tools.catalogues import unbroken
 from tools.words import korean
 
@@ -35,6 +36,7 @@ def test_no_sentence_of_the_story_begins_with_a_name_that_would_lose_its_capital
     # The page goes on with it after "because", with a small letter (`within` of words.js).
     groups = (MACHINES, CONTROL_PLANE, SCHEDULER, KUBELETS, CONTROLLERS, USERS)
     first = {text.split()[0] for group in groups for text in group.values()}
+    first |= {story.sentence.split()[0] for story in STORIES.values()}
 
     assert {word for word in first if word[0].isupper()} <= ORDINARY
 

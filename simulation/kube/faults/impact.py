@@ -12,6 +12,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.controllers.framework.heartbeats import Heartbeats
+from simulation.kube.faults.declaration import Declaration
 from simulation.kube.network.routes import Traffic
 from simulation.kube.network.state import Route
 from simulation.kube.objects.node import Node
@@ -21,7 +22,6 @@ from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.rules.pods import get_condition, is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE, SLICES_BY_SERVICE
 
-FAULTS = ("machine-off", "network-cut")
 HEARTBEATS = ("container-runtime", "kubelet")
 """Processes that a node needs for its heartbeats. Its pods can keep running without them."""
 
@@ -86,12 +86,16 @@ class AftermathCluster(CoreCluster, Protocol):
     traffic: Traffic
     aftermath: FaultImpact | None
     """The latest fault that stopped a node's heartbeats, and its effects."""
+    fault_declarations: dict[str, Declaration]
+    """By verb. The lab provides them."""
 
 
-def stops_heartbeats(reason: Reason) -> bool:
-    """Return whether a fault stops a node's heartbeats."""
-    killed = reason.key == "process-killed" and reason.params.get("process") in HEARTBEATS
-    return killed or reason.key in FAULTS
+def stops_heartbeats(cluster: AftermathCluster, reason: Reason) -> bool:
+    """Return whether a fault stops a node's heartbeats. If it names a process, they must depend on it."""
+    if "process" in reason.params and reason.params["process"] not in HEARTBEATS:
+        return False
+    stories = (each.stories.get(reason.key) for each in cluster.fault_declarations.values())
+    return any(story is not None and story.silences for story in stories)
 
 
 def capture_baseline(cluster: AftermathCluster, number: int) -> FaultImpact:

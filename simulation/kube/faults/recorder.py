@@ -14,6 +14,6 @@ def record_fault(
     pod = cluster.store.get(Pod, str(params.get("pod", "")))
     cluster.marks.add(pod.spec.node_name if pod is not None else str(params.get("node", "")))
     # Without a control plane there are no heartbeats to miss.
-    if cluster.control_plane() and impact.stops_heartbeats(Reason(key, params)):
+    if cluster.control_plane() and impact.stops_heartbeats(cluster, Reason(key, params)):
         cluster.aftermath = impact.capture_baseline(cluster, cluster.last_fault)
     return cluster.last_fault

@@ -1,4 +1,4 @@
-"""Help pages: kubectl's overview, each command's page and the terminal's own help.
+"""Help pages: kubectl's overview and each command's page.
 
 Help doesn't depend on the cluster, so it is the same in every lab. The overview follows
 k8s.io/kubectl/pkg/util/templates, plus one line that lists the commands that aren't simulated.
@@ -20,50 +20,6 @@ EXAMPLES_SHOWN = 2
 """Of a group's commands: enough to see how they are written."""
 NAME_MIN, NAME_GAP = 11, 3
 """The room for a name, and what follows it, as cobra and kubectl's templates have them."""
-
-
-def terminal_help() -> str:
-    """Return what `help` prints in a Kubernetes lab."""
-    tools = ("kubectl", "watch", "curl", "etcdctl", "ssh", "clear")
-    rows = [
-        *(message(f"help-{row}") for row in ("start", "try-get", "try-scale", "try-power-off")),
-        "",
-        *(message(f"help-{row}") for row in ("tools", *tools)),
-        message("help-filters", commands="| grep WORD, | head, | jq, | wc -l"),
-        message("help-pipes", commands="| kubectl apply -f -, | xargs kubectl delete"),
-        message("help-files", commands="ls, cat, vi, kubectl get deploy web -o yaml > web.yaml"),
-        message("help-bash"),
-        "",
-        message("help-lab"),
-        message("help-power", commands="power-off, power-on, shut-down"),
-        message(
-            "help-nodes",
-            commands="add-worker, remove-worker, add-control-plane, remove-control-plane",
-        ),
-        message("help-network", commands="cut, heal, delay, slow, loss, hold, release"),
-        message("help-resources", commands="slow-disk, fill-disk, leak"),
-        message(
-            "help-processes",
-            commands="kill-process, start-process, kill-container, provoke-split-vote",
-        ),
-        message("help-traffic", commands="load, metric"),
-    ]
-    return "".join(f"{row}\n" for row in rows)
-
-
-def docker_help() -> str:
-    """Return what `help` prints in a Docker lab."""
-    tools = ("docker", "docker-once", "docker-switch", "docker-curl", "docker-files", "docker-edit")
-    rows = [
-        *(message(f"help-{row}") for row in ("tools", *tools)),
-        message("help-filters", commands="| grep WORD, | head, | tail, | wc, | sort, | uniq"),
-        "",
-        message("help-lab"),
-        message("help-servers", commands="power-off, power-on, add-vm, remove-vm, fill"),
-        message("help-network", commands="cut, heal"),
-        message("help-traffic", commands="load"),
-    ]
-    return "".join(f"{row}\n" for row in rows)
 
 
 def kubectl_help() -> str:

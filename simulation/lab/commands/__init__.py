@@ -1,71 +1,40 @@
 """Lab commands: one module per group of verbs, and one record per command.
 
 A command is parsed into a record before it is journaled, so the journal holds only valid commands.
-Anything that goes through the cluster's API is a kubectl session. Each action on the machines themselves
-has a separate verb.
+Anything that goes through the cluster's API is a kubectl session. Everything else is a `Fault`, whose
+declaration is the source of the tables here.
 """
 
-from typing import Any
+from typing import Any, Union
 
 import msgspec
 
 from simulation.kernel.reasons import Refused
-from simulation.lab.commands.cables import Cut, Delay, Heal, Hold, Loss, Release
-from simulation.lab.commands.clients import Load, Metric
-from simulation.lab.commands.containers import KillContainer, Leak
-from simulation.lab.commands.machines import (
-    AddControlPlane,
-    AddWorker,
-    FillDisk,
-    PowerOff,
-    PowerOn,
-    ProvokeSplitVote,
-    RemoveControlPlane,
-    RemoveWorker,
-    ShutDown,
-    SlowDisk,
+from simulation.lab.commands import (  # noqa: F401 (importing a module registers its faults)
+    cables,
+    clients,
+    containers,
+    machines,
+    processes,
+    servers,
 )
-from simulation.lab.commands.processes import KillProcess, StartProcess
-from simulation.lab.commands.servers import AddVirtual, Fill, RemoveVirtual
+from simulation.lab.commands.base import CommandRecord, Fault
 from simulation.lab.commands.terminal import Cancel, Kubectl, from_button
 from simulation.lab.input_validation import require_serializable
 
-Command = (
-    AddControlPlane
-    | AddVirtual
-    | AddWorker
-    | Cancel
-    | Cut
-    | Delay
-    | Fill
-    | FillDisk
-    | Heal
-    | Hold
-    | KillContainer
-    | KillProcess
-    | Kubectl
-    | Leak
-    | Load
-    | Loss
-    | Metric
-    | PowerOff
-    | PowerOn
-    | ProvokeSplitVote
-    | Release
-    | RemoveControlPlane
-    | RemoveVirtual
-    | RemoveWorker
-    | ShutDown
-    | SlowDisk
-    | StartProcess
-)
+_FAULTS = Fault.__subclasses__()
+_RECORDS = {verb: fault for fault in _FAULTS for verb in fault.declaration.verbs}
 
-
+Command: Any = Union[Cancel, Kubectl, *_FAULTS]
+"""The type that the journal is decoded with."""
+FAULTS = {verb: fault.declaration.for_verb(verb) for verb, fault in _RECORDS.items()}
+"""Declarations by verb, including aliases."""
+STORIES = {key: story for each in FAULTS.values() for key, story in each.stories.items()}
 BUTTONS = ("apply", "delete", "delete-pod", "scale")
 """Verbs of buttons that are kubectl commands in disguise; the page shows the command."""
 
 
-def parse(given: dict[str, Any]) -> Command:
+def parse(given: dict[str, Any]) -> CommandRecord:
     """Return the command that a JSON object means; raise Refused if it means none."""
     require_serializable(given)
     content = {key: value for key, value in given.items() if key != "id"}
@@ -77,9 +46,14 @@ def parse(given: dict[str, Any]) -> Command:
         raise Refused("command-malformed", detail=str(problem)) from None
 
 
-def to_json(command: Command) -> dict[str, Any]:
+def parse_fault(words: list[str]) -> Fault:
+    """Parse a line that starts with a verb in FAULTS. Raise CommandError if its syntax is wrong.
+
+    This needs no world, so a script's errors are found before it runs. Call `resolve` on the result.
+    """
+    return _RECORDS[words[0]].from_words(FAULTS[words[0]].usage, words[1:])
+
+
+def to_json(command: CommandRecord) -> dict[str, Any]:
     """Return the JSON object of a command."""
     return dict(msgspec.to_builtins(command))
-
-
-__all__ = ["BUTTONS", "Command", "parse", "to_json"]

@@ -1,16 +1,41 @@
-"""Base class for lab commands."""
+"""Base classes for lab commands."""
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, ClassVar, Self
 
 import msgspec
+
+from simulation.kube.faults.declaration import Declaration
+from simulation.lab.commands.usage import arguments_of, parse_words
+from simulation.terminal.programs.request import resolve_pod_key
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
 class CommandRecord(msgspec.Struct, frozen=True, tag_field="do", forbid_unknown_fields=True):
-    """A command: data that can be journaled, and its effect upon a world."""
+    """A command: data that can be journaled, and its effect on a world."""
 
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Take effect now; raise Refused if it makes no sense here."""
+        """Take effect now. Raise Refused if the command makes no sense here."""
         raise AssertionError(f"{type(self).__name__} has no effect")
+
+
+class Fault(CommandRecord, frozen=True):
+    """A command that is typed as `VERB ARGUMENTS` and changes reality. Subclassing registers it."""
+
+    declaration: ClassVar[Declaration]
+
+    @classmethod
+    def from_words(cls, usage: str, words: list[str]) -> Self:
+        """Parse the words after the verb into the fields, in order. Raise CommandError if they are invalid."""
+        return cls(*parse_words(usage, words))
+
+    def resolve(self, world: "World") -> list[CommandRecord]:
+        """Return the commands that the typed line means in a world. A POD may name a workload."""
+        fields = zip(self.__struct_fields__, arguments_of(self.declaration.usage), strict=False)
+        pods = {
+            name: resolve_pod_key(world, getattr(self, name))
+            for name, argument in fields
+            if argument.kind == "pod"
+        }
+        return [msgspec.structs.replace(self, **pods)]

@@ -1,23 +1,29 @@
 """Commands that set external load and external metrics."""
 
-from typing import TYPE_CHECKING, Literal
+import re
+from typing import TYPE_CHECKING, Literal, Self
 
+from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
-from simulation.lab.commands.base import CommandRecord
+from simulation.kube.faults.declaration import BAD, INFO, Declaration, Story
+from simulation.kubectl.cli.durations import parse_duration
+from simulation.lab.commands.base import Fault
 from simulation.lab.limits import LOAD_MAX_RPS, LOAD_SECONDS_MAX, METRICS_MAX
+from simulation.shell.errors import CommandError
+from simulation.terminal.programs.urls import parse_url
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
+RATE = re.compile(r"([0-9]{1,9})(/s)?")
+SHAPES = ("--ramp", "--spike", "--wave")
 DRAGGED = 2 * SECOND
 """Changes of a load that come so soon after one another are one."""
 
 
-class Load(CommandRecord, frozen=True, tag="load", omit_defaults=True):
-    """Set the requests per second that clients send to a route, either immediately or following a load curve."""
-
+class Load(Fault, frozen=True, tag="load", omit_defaults=True):
     route: str
     rps: int
     shape: Literal["", "ramp", "spike", "wave"] = ""
@@ -26,8 +32,62 @@ class Load(CommandRecord, frozen=True, tag="load", omit_defaults=True):
     keeps: bool = False
     """Whether they keep their connections."""
 
+    declaration = Declaration(
+        usage="load 500/s http://shop.local/ [--ramp=5m|--spike=5m|--wave=5m] [--keep]",
+        group="traffic",
+        description="Set the rate of user requests: immediately, gradually (--ramp), temporarily (--spike) or up and down (--wave). --keep uses long-lived connections.",
+        stories={
+            "load-set": Story(
+                "Traffic to {route} changed from {old} to {rps} requests per second",
+                INFO,
+                notable=False,
+            ),
+            "load-changes": Story(
+                "Traffic to {route} started shifting from {old} to {rps} requests per second",
+                INFO,
+                notable=False,
+            ),
+            "load-unled": Story(
+                "No Ingress rule matches {route}, so those requests get a 404", BAD, notable=False
+            ),
+        },
+        refusals={
+            "load-too-large": "A lab can handle up to {limit} requests per second, so {rps} is too many",
+            "load-time-out-of-range": "A traffic change must last between 1 and {limit} s",
+        },
+        labs=("kubernetes", "docker"),
+    )
+
+    @classmethod
+    def from_words(cls, usage: str, words: list[str]) -> Self:
+        """Parse the rate and the URL in either order, and a shape with its duration."""
+        names, shape, over, keeps = [], "", 0, False
+        words = list(words)
+        while words:
+            word, equals, time = words.pop(0).partition("=")
+            if word in SHAPES and (equals or words) and not shape:
+                time = time if equals else words.pop(0)
+                shape, over = word.removeprefix("--"), parse_duration(time, word) // SECOND
+            elif word == "--keep":
+                keeps = True
+            elif word.startswith("-"):
+                raise CommandError(
+                    message("unexpected-option", command="load", option=word, usage=usage), 2
+                )
+            else:
+                names.append(f"{word}{equals}{time}")
+        if len(names) != 2:
+            raise CommandError(message("wrong-arguments", command="load", usage=usage), 2)
+        rate, route = names if RATE.fullmatch(names[0]) else names[::-1]
+        found = RATE.fullmatch(rate)
+        if found is None:
+            raise CommandError(
+                message("invalid-rate", text=route, example="load 500/s http://shop.local/"), 2
+            )
+        url = parse_url(route)
+        return cls(url.host + url.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Set the rate."""
         if not 0 <= self.rps <= LOAD_MAX_RPS:
             raise Refused("load-too-large", rps=self.rps, limit=LOAD_MAX_RPS)
         if self.shape and not 1 <= self.over_s <= LOAD_SECONDS_MAX:
@@ -54,15 +114,19 @@ class Load(CommandRecord, frozen=True, tag="load", omit_defaults=True):
         world.story(key, subject, route=self.route, rps=self.rps, old=old)
 
 
-class Metric(CommandRecord, frozen=True, tag="metric"):
-    """Let something outside the cluster report a number, such as the length of a queue."""
-
+class Metric(Fault, frozen=True, tag="metric"):
     name: str
     value: int
     """In thousandths."""
 
+    declaration = Declaration(
+        usage="metric queue_messages_ready 90",
+        group="traffic",
+        description="Set an external metric that an autoscaler can follow.",
+        refusals={"too-many-metrics": "A lab can have up to {limit} external metrics"},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Note the number for the external metrics API."""
         numbers = world.traffic.state.numbers
         if self.name not in numbers and len(numbers) >= METRICS_MAX:
             raise Refused("too-many-metrics", limit=METRICS_MAX)

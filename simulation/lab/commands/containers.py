@@ -6,34 +6,49 @@ from simulation.containers import engine
 from simulation.docker.lookup import find_container
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import processes
-from simulation.lab.commands.base import CommandRecord
+from simulation.kube.faults.declaration import BAD, Declaration, Story
+from simulation.lab.commands.base import Fault
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class Leak(CommandRecord, frozen=True, tag="leak"):
-    """Let the program of a pod take so many bytes of memory more."""
-
+class Leak(Fault, frozen=True, tag="leak"):
     pod: str
     memory: int
 
+    declaration = Declaration(
+        usage="leak POD 2Gi",
+        group="resources",
+        description="Make a pod use this much more memory.",
+        stories={"memory-leaks": Story("{pod} is using {bytes} more memory", BAD)},
+        refusals={
+            "leak-out-of-range": "{node} has only {limit_bytes} of memory; choose a smaller amount"
+        },
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Take it."""
         processes.leak_memory(world, self.pod, self.memory)
 
 
-class KillContainer(CommandRecord, frozen=True, tag="kill-container"):
-    """Kill a container's process; the pod stays and the kubelet restarts it.
-
-    On servers without an orchestrator `pod` is the container, as server-a/web or web.
-    """
+class KillContainer(Fault, frozen=True, tag="kill-container"):
+    """On servers without an orchestrator, `pod` is the container: server-a/web or web."""
 
     pod: str
     container: str = ""
 
+    declaration = Declaration(
+        usage="kill-container POD [CONTAINER]",
+        group="processes",
+        description="Kill a container. The kubelet restarts it, with a longer delay each time.",
+        stories={
+            "container-killed": Story("A container in {pod} was killed", BAD),
+            "program-crashed": Story("The app in {container} on {node} crashed", BAD),
+        },
+        refusals={"no-such-container": "There is no running container named {container}"},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Kill."""
         if world.servers():
             _crash(world, self.pod)
         else:

@@ -3,103 +3,210 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.faults import disks, elections, power, workers
-from simulation.lab.commands.base import CommandRecord
+from simulation.kube.faults.declaration import BAD, GOOD, INFO, Declaration, Story
+from simulation.lab.commands.base import Fault
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class PowerOff(CommandRecord, frozen=True, tag="power-off"):
-    """Switch a machine off, without warning."""
-
+class PowerOff(Fault, frozen=True, tag="power-off"):
     node: str
 
+    declaration = Declaration(
+        usage="power-off NODE|zone/ZONE|pool/POOL",
+        group="power",
+        description="Cut the power to a machine, or to every machine in a zone or pool.",
+        stories={
+            "machine-off": Story("{node} was powered off", BAD, silences=True),
+            "zone-off": Story("Every machine in zone {zone} was powered off", BAD),
+            "pool-off": Story("Every machine in the {pool} pool was powered off", BAD),
+        },
+        refusals={
+            "zone-already-off": "Every machine in zone {zone} is already off",
+            "pool-already-off": "Every machine in the {pool} pool is already off",
+        },
+        labs=("kubernetes", "docker"),
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Cut the power."""
         power.power_off(world, self.node)
 
 
-class PowerOn(CommandRecord, frozen=True, tag="power-on"):
-    """Switch a machine on; it boots."""
-
+class PowerOn(Fault, frozen=True, tag="power-on"):
     node: str
 
+    declaration = Declaration(
+        usage="power-on NODE|zone/ZONE|pool/POOL",
+        group="power",
+        description="Power on a machine, or every machine in a zone or pool.",
+        stories={
+            "machine-booting": Story("{node} was powered on and is booting", INFO),
+            "machine-back": Story("{node} is back up", GOOD),
+            "zone-booting": Story(
+                "The machines in zone {zone} were powered on and are booting", INFO
+            ),
+            "pool-booting": Story(
+                "The machines in the {pool} pool were powered on and are booting", INFO
+            ),
+        },
+        refusals={
+            "machine-already-on": "{node} is already powered on",
+            "zone-already-on": "Every machine in zone {zone} is already on",
+            "pool-already-on": "Every machine in the {pool} pool is already on",
+        },
+        labs=("kubernetes", "docker"),
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Give power."""
         power.power_on(world, self.node)
 
 
-class ShutDown(CommandRecord, frozen=True, tag="shut-down"):
-    """Shut a machine down in order; pods are stopped first where kubelets are set up to do so."""
-
+class ShutDown(Fault, frozen=True, tag="shut-down"):
     node: str
 
+    declaration = Declaration(
+        usage="shut-down NODE",
+        group="power",
+        description="Shut a node down. Its kubelet stops the pods first if graceful node shutdown is enabled.",
+        stories={"machine-shutting-down": Story("{node} is shutting down", BAD)},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Begin."""
         power.shut_down(world, self.node)
 
 
-class FillDisk(CommandRecord, frozen=True, tag="fill-disk"):
-    """Fill a machine's disk up to a share of it with something that is no image."""
-
+class FillDisk(Fault, frozen=True, tag="fill-disk"):
     node: str
     percent: int
 
+    declaration = Declaration(
+        usage="fill-disk NODE 95%",
+        group="resources",
+        description="Fill a node's disk to this level. The kubelet evicts pods when space runs low.",
+        stories={"disk-filled": Story("Other data filled the disk on {node} to {percent}%", BAD)},
+        refusals={"fill-out-of-range": "Disk usage must be between 0% and 100%"},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Fill."""
         disks.fill_disk(world, self.node, self.percent)
 
 
-class SlowDisk(CommandRecord, frozen=True, tag="slow-disk"):
-    """Let the disk of a control plane node take so many ms for each fsync; 0 ends it."""
-
+class SlowDisk(Fault, frozen=True, tag="slow-disk"):
     node: str
     ms: int
 
+    declaration = Declaration(
+        usage="slow-disk NODE 3000ms",
+        group="resources",
+        description="Make each etcd fsync on a control plane node take this long. 0ms restores normal speed.",
+        stories={
+            "disk-slow": Story(
+                "The disk on {node} slowed down, so each etcd fsync takes {ms} ms", BAD
+            ),
+            "disk-healthy": Story("The disk on {node} is back to normal speed", GOOD),
+        },
+        refusals={
+            "disk-not-slow": "The disk on {node} is already at normal speed",
+            "fsync-out-of-range": "The fsync time must be between 1 and {limit} ms, or 0 for normal speed",
+        },
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Slow it down."""
         disks.slow_disk(world, self.node, self.ms)
 
 
-class ProvokeSplitVote(CommandRecord, frozen=True, tag="provoke-split-vote"):
-    """Let all members of etcd stand for election at the same instant."""
+class ProvokeSplitVote(Fault, frozen=True, tag="provoke-split-vote"):
+    declaration = Declaration(
+        usage="provoke-split-vote",
+        group="processes",
+        description="Make the etcd members run for leader at the same moment.",
+        stories={
+            "election-timers-set": Story(
+                "The election timers on {members} were set to expire at the same time", INFO
+            )
+        },
+        refusals={
+            "split-vote-alone": "A split vote needs a majority of members that can all reach each other, but only {up} can",
+            "split-vote-too-far": "The latency between members is too high for them to start an election at the same time",
+        },
+    )
 
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Set their timers."""
         elections.force_split_vote(world)
 
 
-class AddWorker(CommandRecord, frozen=True, tag="add-worker"):
-    """Set up one more worker; it boots and joins."""
+class AddWorker(Fault, frozen=True, tag="add-worker"):
+    declaration = Declaration(
+        usage="add-worker",
+        group="nodes",
+        description="Add a worker node, which boots and joins the cluster.",
+        stories={
+            "worker-added": Story("{node} was added and is booting", INFO),
+            "machine-started": Story("{node} finished booting", GOOD),
+        },
+        refusals={
+            "too-many-workers": "This lab is limited to {limit} workers to keep the diagram responsive"
+        },
+    )
 
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Plug it in."""
         workers.add_worker(world)
 
 
-class RemoveWorker(CommandRecord, frozen=True, tag="remove-worker"):
-    """Take a worker out: switch it off and delete its Node object."""
-
+class RemoveWorker(Fault, frozen=True, tag="remove-worker"):
     node: str
 
+    declaration = Declaration(
+        usage="remove-worker NODE",
+        group="nodes",
+        description="Power off a worker node for good and delete its Node object.",
+        stories={"worker-removed": Story("{node} was permanently removed", INFO)},
+        refusals={"not-a-worker": "{node} isn’t a worker node"},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Unplug it for good."""
         workers.remove_worker(world, self.node)
 
 
-class AddControlPlane(CommandRecord, frozen=True, tag="add-control-plane"):
-    """Set up one more control plane node; it boots, learns, and is promoted."""
+class AddControlPlane(Fault, frozen=True, tag="add-control-plane"):
+    declaration = Declaration(
+        usage="add-control-plane",
+        group="nodes",
+        description="Add a control plane node. Its etcd member can vote once it has caught up.",
+        stories={
+            "member-joins": Story("{node} was added and is joining the control plane", INFO),
+            "member-learns": Story(
+                "{node} is copying the etcd log and can’t vote yet", INFO, notable=False
+            ),
+            "member-promoted": Story("{node} caught up and is now a voting member", GOOD),
+        },
+        refusals={
+            "too-many-members": "The control plane can have up to {limit} members",
+            "members-unhealthy": "Adding a member requires {needed} healthy etcd members, but the cluster has only {up}",
+        },
+    )
 
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Plug it in."""
         world.members.add(world)
 
 
-class RemoveControlPlane(CommandRecord, frozen=True, tag="remove-control-plane"):
-    """Take a control plane node out: its member of etcd, its machine, its Node."""
-
+class RemoveControlPlane(Fault, frozen=True, tag="remove-control-plane"):
     node: str
 
+    declaration = Declaration(
+        usage="remove-control-plane NODE",
+        group="nodes",
+        description="Remove a control plane node and its etcd member.",
+        stories={
+            "member-leaves": Story("{node} is leaving the control plane", INFO),
+            "member-removed": Story("{node} is no longer part of the control plane", INFO),
+        },
+        refusals={
+            "last-control-plane-node": "{node} is the last control plane node, so it can’t be removed",
+            "members-would-lose-quorum": "Removing this node would break quorum: etcd would need {needed} members, but only {up} would be up",
+        },
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Begin; it is gone when the others have agreed."""
         world.members.remove(world, self.node)

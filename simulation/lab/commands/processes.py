@@ -3,29 +3,38 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.faults import processes
-from simulation.lab.commands.base import CommandRecord
+from simulation.kube.faults.declaration import BAD, GOOD, Declaration, Story
+from simulation.lab.commands.base import Fault
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class KillProcess(CommandRecord, frozen=True, tag="kill-process"):
-    """Kill one process on a machine. The machine and its other processes keep running."""
-
+class KillProcess(Fault, frozen=True, tag="kill-process"):
     node: str
     process: str
 
+    declaration = Declaration(
+        usage="kill-process NODE PROCESS",
+        group="processes",
+        description="Kill one process on a node, such as kubelet or etcd.",
+        stories={"process-killed": Story("{process} on {node} was killed", BAD, silences=True)},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Kill."""
         processes.kill_process(world, self.node, self.process)
 
 
-class StartProcess(CommandRecord, frozen=True, tag="start-process"):
-    """Start a process that was killed."""
-
+class StartProcess(Fault, frozen=True, tag="start-process"):
     node: str
     process: str
 
+    declaration = Declaration(
+        usage="start-process NODE PROCESS",
+        group="processes",
+        description="Start a process that was killed.",
+        stories={"process-started": Story("{process} started on {node}", GOOD)},
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Start."""
         processes.start_process(world, self.node, self.process)

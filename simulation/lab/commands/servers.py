@@ -4,21 +4,30 @@ from typing import TYPE_CHECKING
 
 from simulation.containers import server_fill, virtual_machines
 from simulation.kernel.reasons import Refused
-from simulation.lab.commands.base import CommandRecord
+from simulation.kube.faults.declaration import INFO, Declaration, Story
+from simulation.lab.commands.base import Fault
 from simulation.machines.machine import SERVER, VIRTUAL
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-class AddVirtual(CommandRecord, frozen=True, tag="add-vm"):
-    """Make a virtual machine for a program on a server, and switch it on."""
-
+class AddVirtual(Fault, frozen=True, tag="add-vm"):
     host: str
     program: str
 
+    declaration = Declaration(
+        usage="add-vm SERVER IMAGE",
+        group="servers",
+        description="Add a virtual machine, with its own operating system, to a server without Kubernetes.",
+        refusals={
+            "program-unknown": "No registry has an image named {program}",
+            "too-many-virtual": "This lab can have up to {limit} virtual machines",
+        },
+        labs=("docker",),
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Make it."""
         host = world.machine(self.host)
         if host.role != SERVER:
             raise Refused("not-a-server", node=self.host)
@@ -27,13 +36,19 @@ class AddVirtual(CommandRecord, frozen=True, tag="add-vm"):
         virtual_machines.switch_on(world, made)
 
 
-class RemoveVirtual(CommandRecord, frozen=True, tag="remove-vm"):
-    """Take a virtual machine away, with all that is on it."""
-
+class RemoveVirtual(Fault, frozen=True, tag="remove-vm"):
     node: str
 
+    declaration = Declaration(
+        usage="remove-vm VM",
+        group="servers",
+        description="Remove a virtual machine and everything on it.",
+        stories={"virtual-removed": Story("{node} was removed, along with everything on it", INFO)},
+        refusals={"not-virtual": "{node} isn’t a virtual machine"},
+        labs=("docker",),
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Remove it."""
         machine = world.machine(self.node)
         if machine.role != VIRTUAL:
             raise Refused("not-virtual", node=self.node)
@@ -41,12 +56,22 @@ class RemoveVirtual(CommandRecord, frozen=True, tag="remove-vm"):
         virtual_machines.remove(world, machine)
 
 
-class Fill(CommandRecord, frozen=True, tag="fill"):
-    """Start one container after the other on a server, until the next has no room."""
-
+class Fill(Fault, frozen=True, tag="fill"):
     node: str
     image: str
 
+    declaration = Declaration(
+        usage="fill SERVER IMAGE",
+        group="servers",
+        description="Start containers on a server without Kubernetes until it's full.",
+        stories={
+            "server-full": Story(
+                "{node} is full: another {image} needs {needed_bytes} of memory, and only {free_bytes} is free",
+                INFO,
+            )
+        },
+        labs=("docker",),
+    )
+
     def run(self, world: "World", id: str, actor: str) -> None:
-        """Begin."""
         server_fill.start_fill(world, world.machine(self.node), self.image)

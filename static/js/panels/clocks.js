@@ -116,10 +116,8 @@ function machineClock(store, fault, now) {
   if (process) return one("machine-clock", t("Machine"), t("{process} stopped for {span}", { process, span: span(between(fault.fault_at, now)) }), t("The machine and its pods are still running, but nothing is managing the pods."), "bad");
   if (machine.power === "booting") return one("machine-clock", t("Machine"), t("starting for {span}", { span: since }), "", "warn");
   const back = { span: span(between(fault.back_at ?? machine.since, now)) };
-  const word = {
-    "machine-off": t("back on for {span}", back),
-    "network-cut": t("reconnected {span} ago", back),
-  }[fault.fault] ?? t("{process} restarted {span} ago", { ...back, process: fault.process });
+  const word = fault.process ? t("{process} restarted {span} ago", { ...back, process: fault.process })
+    : machine.since > fault.fault_at ? t("back on for {span}", back) : t("reconnected {span} ago", back);
   return one("machine-clock", t("Machine"), word, "", "good");
 }
 

@@ -18,20 +18,10 @@ const WORKLOADS = {
 const canonical = (word) => Object.keys(KINDS).find((kind) => kind === word || KINDS[kind].includes(word));
 
 const PROCESSES = ["kubelet", "container-runtime", "kube-proxy", "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
-/** Verbs of machines, and what each word after them names. */
-const MACHINE = {
-  "power-on": ["machine"], "power-off": ["machine"], "shut-down": ["machine"], cut: ["machine", "machine"],
-  heal: ["machine", "machine"], "remove-worker": ["machine"], "remove-control-plane": ["machine"],
-  "kill-process": ["machine", "process"], "start-process": ["machine", "process"], "fill-disk": ["machine"],
-  "kill-container": ["pod"], load: ["route"], metric: [], "add-worker": [], "add-control-plane": [], delay: ["machine", "machine"],
-  loss: ["machine", "machine"], hold: ["machine", "machine"], release: ["machine", "machine"], leak: ["pod"],
-  slow: ["machine", "machine"], "slow-disk": ["machine"], "provoke-split-vote": [], request: ["route"],
-  "add-vm": ["server", "image"], "remove-vm": ["vm"], fill: ["server", "image"], ssh: ["machine"],
-};
-/** Only servers without an orchestrator know these. */
-const OF_SERVERS = ["add-vm", "remove-vm", "fill"];
-const FIRST = ["kubectl", "curl", "etcdctl", "watch", "help", "clear", "cat", "cd", "ls", "mkdir", ...Object.keys(MACHINE).filter((each) => !OF_SERVERS.includes(each))];
-const FIRST_ON_SERVERS = ["docker", "curl", "ls", "cat", "nano", "rm", "sed", "help", "clear", "power-off", "power-on", "cut", "heal", "load", ...OF_SERVERS];
+/** The kind of each argument of the programs that aren't faults. The lab reports the faults' kinds. */
+const ARGUMENTS = { request: ["route"], ssh: ["machine"] };
+const FIRST = ["kubectl", "curl", "etcdctl", "watch", "help", "clear", "cat", "cd", "ls", "mkdir", ...Object.keys(ARGUMENTS)];
+const FIRST_ON_SERVERS = ["docker", "curl", "ls", "cat", "nano", "rm", "sed", "help", "clear"];
 const DOCKER = [
   "build", "context", "create", "diff", "exec", "history", "images", "inspect", "kill", "login", "logs", "port", "ps", "pull", "push",
   "rename", "restart", "rm", "rmi", "run", "start", "stats", "stop", "system", "tag", "top", "version", "volume", "wait",
@@ -69,7 +59,7 @@ const LONG = { "--output": "-o", "--namespace": "-n", "--filename": "-f", "--kus
 /**
  * Return what could stand at the end of a text, and where that begins.
  * @param {string} text the line up to the cursor
- * @param {{table: (name: string) => Object<string, any>, files: string[]}} world
+ * @param {{table: (name: string) => Object<string, any>, files: string[], faults?: Object<string, {labs: string[], kinds: string[]}>}} world
  * @returns {{from: number, options: string[]}}
  */
 export function complete(text, world) {
@@ -85,15 +75,18 @@ export function complete(text, world) {
 function after(words, last, world) {
   if (words[0] === "watch") return words.length === 1 ? ["kubectl"] : after(words.slice(1), last, world);
   const hasServers = Object.keys(world.table("server")).length > 0;
-  if (words.length === 0) return hasServers ? FIRST_ON_SERVERS : FIRST;
+  const faults = world.faults ?? {};
+  const verbs = Object.keys(faults).filter((verb) => faults[verb].labs.includes(hasServers ? "docker" : "kubernetes"));
+  if (words.length === 0) return [...(hasServers ? FIRST_ON_SERVERS : FIRST), ...verbs];
   const [program, ...rest] = words;
   if (program === "kubectl" || program === "k") return ofKubectl(rest, last, world);
+  if (program === "help") return rest.length ? [] : verbs;
   if (program === "docker") return ofDocker(rest, world);
   if (program === "cd" || program === "rmdir") return ofFolders(world, last);
   if (OF_FILES.has(program) || last.startsWith("./")) return ofFiles(hasServers ? { ...world, files: [] } : world, last);
   if (program === "etcdctl") return ETCDCTL[rest.join(" ")] ?? [];
   if (program === "curl") return Object.keys(world.table("route")).map((route) => `http://${route}`);
-  return MACHINE[program] ? ofMachine(MACHINE[program][rest.length], world) : [];
+  return ofMachine((faults[program]?.kinds ?? ARGUMENTS[program])?.[rest.length], world);
 }
 
 function ofFiles(world, last) {

@@ -39,6 +39,8 @@ export class Terminal {
     this.forwards = [];
     /** Puts what the terminal says itself into the reader's language. */
     this.translate = (text) => text;
+    /** The lab commands that Tab completes, by verb. */
+    this.faults = {};
     this.place = element("div", "screen");
     this.stop = element("button", "waiting");
     this.stop.type = "button";
@@ -52,6 +54,7 @@ export class Terminal {
   }
 
   async load() {
+    this.lab.ask({ ask: "faults" }).then((faults) => { this.faults = faults; }, () => {});
     const words = printed().catch(() => this.translate);
     this.screen = await openScreen(this.place, {
       data: (sent) => this.typed(sent),
@@ -157,7 +160,7 @@ export class Terminal {
   /** Complete the word before the cursor as far as there is one way only; else say which ways there are. */
   complete() {
     const { text, at } = this.line;
-    const world = { table: this.lab.table, files: Object.keys(this.lab.files()) };
+    const world = { table: this.lab.table, files: Object.keys(this.lab.files()), faults: this.faults };
     const { from, options } = complete(text.slice(0, at), world);
     const shared = common(options);
     if (options.length === 1) this.line = write(this.line, /[=/]$/.test(shared) ? shared : `${shared} `, from);

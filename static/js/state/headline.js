@@ -153,15 +153,18 @@ function unwhole(state) {
 /** The same seconds as those of the clocks beside it. */
 const left = (due, now) => span(between(now, due));
 
+/** Stands for the fault that silenced a node. */
+const SILENCING = Symbol("silencing");
 /** How much the reasons of one instant weigh: the state beside them, a step there says the first. */
 const WEIGHT = [
-  "quorum-lost", "quorum-apart", "quorum-restored", "users-fail", "users-recover", "machine-off", "network-cut",
+  "quorum-lost", "quorum-apart", "quorum-restored", "users-fail", "users-recover", SILENCING,
   "node-not-ready", "pod-evicted", "node-ready-again", "rollout-stuck", "image-pull-failed", "container-crashes",
 ];
 
-/** Return the sentence of a mark, or of the gravest of several marks of one instant. */
-export function eventSentence(marks) {
-  const weight = ({ reason }) => (WEIGHT.includes(reason.key) ? WEIGHT.indexOf(reason.key) : WEIGHT.length);
+/** Return the sentence of a mark, or of the gravest of several marks of one instant. `clocks` names the fault that silenced a node. */
+export function eventSentence(marks, clocks = null) {
+  const keys = WEIGHT.map((key) => (key === SILENCING ? clocks?.fault : key));
+  const weight = ({ reason }) => (keys.includes(reason.key) ? keys.indexOf(reason.key) : keys.length);
   const [gravest] = [...marks].sort((a, b) => weight(a) - weight(b) || a.id - b.id);
   return gravest ? unstopped(because(gravest.reason)) : "";
 }

@@ -1,13 +1,10 @@
 """A line of the page's terminal, and what the page is told to do about it."""
 
 import re
-from pathlib import Path
 
 import pytest
 
-from simulation.kubectl.cli.help_pages import docker_help
 from simulation.lab import commands, queries
-from simulation.lab.commands.words import VERBS, parse_action
 from simulation.lab.lab import Applied
 from tests.simulation.kubectl.terminals import a_lab
 
@@ -106,18 +103,6 @@ def test_every_order_that_a_form_gives_can_be_sent_back():
             assert isinstance(outcome, Applied)
 
 
-def test_help_names_every_act_and_how_each_is_written_and_the_page_completes_it():
-    told = ask("help")["stdout"] + docker_help()
-    named = set(re.findall(r"[a-z-]+", told))
-    completing = (Path(__file__).parents[3] / "static/js/panels/complete.js").read_text()
-    table = completing.partition("const MACHINE = {")[2].partition("};")[0]
-
-    for verb, form in VERBS.items():
-        assert verb in named
-        assert ask(f"help {verb}")["stdout"] == f"{form.usage}\n"
-        assert f'{verb}": [' in table or f" {verb}: [" in table, verb
-
-
 def test_help_leads_with_three_things_that_can_be_tried():
     lines = ask("help")["stdout"].splitlines()
 
@@ -126,13 +111,6 @@ def test_help_leads_with_three_things_that_can_be_tried():
         tried = re.split(r"\s{2,}", line.strip())[0]
         assert not ask(tried)["stderr"], tried
     assert len(lines) <= 24
-
-
-def test_a_form_says_how_it_is_written():
-    for verb, form in VERBS.items():
-        assert form.usage.split()[0] == verb
-        sample = [each for each in form.usage.replace("[--one-way]", "").split() if "[" not in each]
-        assert parse_action(sample).verb == verb
 
 
 @pytest.mark.parametrize(

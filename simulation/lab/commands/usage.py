@@ -1,0 +1,100 @@
+"""Usage lines such as `delay NODE [NODE] 200ms [--one-way]`, and the parser for the words that they describe.
+
+A placeholder determines its argument's kind. The kind determines how the word is parsed, what Tab offers
+and what the fuzzers try.
+"""
+
+import re
+from collections.abc import Callable
+from functools import partial
+
+from simulation.formats.quantities import int_value, milli_value
+from simulation.kernel.messages import message
+from simulation.kernel.records import Record
+from simulation.lab.limits import NUMBER_DIGITS_MAX
+from simulation.shell.errors import CommandError
+
+PLACEHOLDERS = {
+    "machine": r"NODE(\|\S+)?",
+    "server": "SERVER",
+    "vm": "VM",
+    "image": "IMAGE",
+    "process": "PROCESS",
+    "pod": "POD",
+    "container": "CONTAINER",
+    "route": r"http://\S+",
+    "metric": r"[a-z_]+",
+    "ms": r"\d+ms",
+    "percent": r"\d+%",
+    "bytes": r"\d+[MG]i",
+    "rate": r"\d+/s",
+    "number": r"\d+",
+}
+"""The pattern of each kind's placeholders."""
+
+
+class Argument(Record):
+    """A positional argument in a usage line."""
+
+    placeholder: str
+    kind: str
+    is_optional: bool
+
+
+def arguments_of(usage: str) -> list[Argument]:
+    """Return the positional arguments of a usage line."""
+    found = []
+    for word in usage.split()[1:]:
+        if not word.startswith("[--"):
+            name = word.strip("[]")
+            kinds = [kind for kind, pattern in PLACEHOLDERS.items() if re.fullmatch(pattern, name)]
+            assert kinds, f"{usage}: {name} isn't in PLACEHOLDERS"
+            found.append(Argument(name, kinds[0], name != word))
+    return found
+
+
+def flags_of(usage: str) -> list[str]:
+    """Return the flags of a usage line that take no value."""
+    return re.findall(r"\[(--[a-z-]+)\]", usage)
+
+
+def parse_words(usage: str, words: list[str]) -> list[str | int | bool]:
+    """Return a value for each argument, then for each flag. An omitted argument is an empty string."""
+    verb, arguments, flags = usage.split()[0], arguments_of(usage), flags_of(usage)
+    given = [word for word in words if word not in flags]
+    for word in given:
+        if word.startswith("--"):
+            raise CommandError(
+                message("unexpected-option", command=verb, option=word, usage=usage), 2
+            )
+    if not sum(not each.is_optional for each in arguments) <= len(given) <= len(arguments):
+        raise CommandError(message("wrong-arguments", command=verb, usage=usage), 2)
+    for place in reversed(range(len(arguments))):
+        if arguments[place].is_optional and len(given) < len(arguments):
+            given.insert(len(given) - (len(arguments) - 1 - place), "")
+    return [*map(_parse_value, arguments, given), *(flag in words for flag in flags)]
+
+
+def _parse_value(argument: Argument, text: str) -> str | int:
+    if argument.kind not in _NUMBERS:
+        return text
+    try:
+        return _NUMBERS[argument.kind](text)
+    except ValueError:
+        key = "invalid-number" if argument.kind == "number" else "invalid-amount"
+        raise CommandError(message(key, text=text, example=argument.placeholder), 2) from None
+
+
+def _parse_whole(unit: str, text: str) -> int:
+    number = text.removesuffix(unit)
+    if not (number.isascii() and number.isdigit()) or len(number) > NUMBER_DIGITS_MAX:
+        raise ValueError(text)
+    return int(number)
+
+
+_NUMBERS: dict[str, Callable[[str], int]] = {
+    "ms": partial(_parse_whole, "ms"),
+    "percent": partial(_parse_whole, "%"),
+    "bytes": int_value,
+    "number": milli_value,
+}

@@ -1,0 +1,57 @@
+"""The terminal's `help` command. Each row is a separate message, so that it is translated separately."""
+
+from typing import TYPE_CHECKING, get_args
+
+from simulation.kernel.messages import Message, message, record
+from simulation.kube.faults.declaration import Group
+from simulation.shell.output import Output
+
+if TYPE_CHECKING:
+    from simulation.kube.world import World
+
+
+def show_help(world: "World", words: list[str]) -> Output:
+    """Print the overview, or the usage and description of one lab command."""
+    fault = world.fault_declarations.get(words[1]) if len(words) > 1 else None
+    if fault is not None:
+        rows = [fault.usage, record(Message(description_key(words[1]), {}, fault.description))]
+    elif world.servers():
+        rows = [*_docker_tools(), *_lab_commands(world, "docker")]
+    else:
+        rows = [*_kubernetes_tools(), *_lab_commands(world, "kubernetes")]
+    return Output("".join(f"{row}\n" for row in rows))
+
+
+def description_key(verb: str) -> str:
+    """Return the message key of a lab command's description."""
+    return f"about-{verb}"
+
+
+def _kubernetes_tools() -> list[str]:
+    tools = ("kubectl", "watch", "curl", "etcdctl", "ssh", "clear")
+    return [
+        *(message(f"help-{row}") for row in ("start", "try-get", "try-scale", "try-power-off")),
+        "",
+        *(message(f"help-{row}") for row in ("tools", *tools)),
+        message("help-filters", commands="| grep WORD, | head, | jq, | wc -l"),
+        message("help-pipes", commands="| kubectl apply -f -, | xargs kubectl delete"),
+        message("help-files", commands="ls, cat, vi, kubectl get deploy web -o yaml > web.yaml"),
+        message("help-bash"),
+    ]
+
+
+def _docker_tools() -> list[str]:
+    tools = ("docker", "docker-once", "docker-switch", "docker-curl", "docker-files", "docker-edit")
+    return [
+        *(message(f"help-{row}") for row in ("tools", *tools)),
+        message("help-filters", commands="| grep WORD, | head, | tail, | wc, | sort, | uniq"),
+    ]
+
+
+def _lab_commands(world: "World", lab: str) -> list[str]:
+    rows = ["", message("help-lab")]
+    offered = {verb: each for verb, each in world.fault_declarations.items() if lab in each.labs}
+    for group in get_args(Group):
+        if verbs := [verb for verb, each in offered.items() if each.group == group]:
+            rows.append(message(f"help-{group}", commands=", ".join(verbs)))
+    return rows
