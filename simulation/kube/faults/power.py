@@ -1,4 +1,4 @@
-"""Power faults: power off, power on and graceful shutdown.
+"""Power faults: power off, power on, graceful shutdown and reboot.
 
 Each action is recorded in the ledger first, so its effects can cite it as their cause. An invalid fault is
 rejected with a reason and changes nothing.
@@ -123,14 +123,25 @@ def power_on(cluster: "FaultsCluster", name: str) -> None:
     if machine.role == hardware.VIRTUAL:
         virtual_machines.require_host_capacity(cluster, machine)
     cluster.fault("machine-booting", f"Machine/{name}", node=name)
-    if machine.role == hardware.VIRTUAL:
-        virtual_machines.switch_on(cluster, machine)
-        return
+    _boot(cluster, machine)
+
+
+def reboot(cluster: "FaultsCluster", name: str) -> None:
+    """Stop everything on a running machine, and boot it again."""
+    machine = cluster.machine(name)
+    if machine.power == hardware.OFF:
+        raise Refused("reboot-while-off", node=name)
+    if machine.power == hardware.BOOTING:
+        raise Refused("reboot-while-booting", node=name)
+    lose_power(cluster, name, "machine-rebooting")
     _boot(cluster, machine)
 
 
 def _boot(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
     cluster.marks.add(machine.name)
+    if machine.role == hardware.VIRTUAL:
+        virtual_machines.switch_on(cluster, machine)
+        return
     due = hardware.switch_on(machine, cluster.now, cluster.settings.boot_duration, cluster.dice)
     cluster.timeline.at(due, "machine/booted", machine.name, (machine.boots,), Phase.REALITY)
 

@@ -76,6 +76,25 @@ class ShutDown(Fault, frozen=True, tag="shut-down"):
         power.shut_down(world, self.node)
 
 
+class Reboot(Fault, frozen=True, tag="reboot"):
+    node: str
+
+    declaration = Declaration(
+        usage="reboot NODE",
+        group="power",
+        description="Restart a machine. A node is usually back before it's marked NotReady, and its pods restart in place.",
+        stories={"machine-rebooting": Story("{node} started rebooting", BAD, silences=True)},
+        refusals={
+            "reboot-while-off": "{node} is powered off, so it can’t reboot; power it on instead",
+            "reboot-while-booting": "{node} is still booting; try again when it’s up",
+        },
+        labs=("kubernetes", "docker"),
+    )
+
+    def run(self, world: "World", id: str, actor: str) -> None:
+        power.reboot(world, self.node)
+
+
 class FillDisk(Fault, frozen=True, tag="fill-disk"):
     node: str
     percent: int
