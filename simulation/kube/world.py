@@ -6,7 +6,7 @@ code outside kube/ may refer to it; components see it through their own protocol
 """
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, Self
 from weakref import ref
 
 import msgspec
@@ -40,6 +40,7 @@ from simulation.kube.faults.membership import Members
 from simulation.kube.faults.recorder import record_fault
 from simulation.kube.kubelet import apiserver_liveness, eviction, kubelet, timer_handlers
 from simulation.kube.kubelet.checkpoint import compact_kubelet_state, restore_kubelet_state
+from simulation.kube.kubelet.command_runner import CommandRunner
 from simulation.kube.kubelet.pod_state import ProgramResult, ScriptResult
 from simulation.kube.kubelet.programs import web_server
 from simulation.kube.kubelet.state import Kubelets
@@ -117,10 +118,10 @@ class World(Cluster):
         self.marks = ChangeTracker()
         self.moves = 0
         """Counts events and commands, so that readers can tell whether anything has changed."""
-        self.sessions: Any = None
-        """The terminal's sessions; set by the lab, which knows kubectl."""
+        self.runner: CommandRunner[Self] | None = None
+        """Runs containers' commands. The lab sets it once the initial objects exist."""
         self.observers: list[Callable[[Change], None]] = []
-        self.handlers: dict[str, Callable[[World, Event], None]] = {
+        self.handlers: dict[str, Callable[[Self, Event], None]] = {
             **server.HANDLERS,
             **power.HANDLERS,
             **disks.HANDLERS,
@@ -300,15 +301,15 @@ class World(Cluster):
     def on_client_started(self, pod: Pod, container: str, asks: Asking) -> None:
         clients.add_client(self, pod, container, asks)
 
-    def run_network_command(self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
-        return self.sessions.looked_up(self, pod, words) if self.sessions is not None else None
+    def run_network_command(self: Self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
+        return self.runner.run_network_command(self, pod, words) if self.runner else None
 
     def run_entrypoint(
-        self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
+        self: Self, pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
     ) -> ScriptResult | None:
-        if self.sessions is None:
+        if self.runner is None:
             return None
-        return self.sessions.played(self, pod, name, words, begun, until)
+        return self.runner.run_entrypoint(self, pod, name, words, begun, until)
 
     def on_container_exited(self, node: str, container: str) -> None:
         self.marks.add(node)

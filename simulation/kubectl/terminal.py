@@ -5,15 +5,15 @@ both, and it implements these protocols.
 """
 
 from collections.abc import Mapping
-from typing import Protocol, TypeVar
+from typing import Protocol, Self
 
+from simulation.kube.kubelet.command_runner import WorldT
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.writes import Requester
+from simulation.kube.world import World
 from simulation.kubectl.session import SessionsState
 from simulation.shell.coreutils.exec_context import ExecContext
 from simulation.shell.output import Output
-
-WorldT = TypeVar("WorldT", contravariant=True)
 
 
 class ContainerShell(Protocol):
@@ -62,3 +62,9 @@ class Terminal(Protocol[WorldT]):
 
     def run_network_program(self, world: WorldT, pod: Pod, words: tuple[str, ...]) -> Output:
         """Run a network tool in a pod. Raise CommandError if the tool is unknown."""
+
+
+class KubectlWorld(World):
+    """A world with a terminal that kubectl runs in."""
+
+    sessions: Terminal[Self]

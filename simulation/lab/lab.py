@@ -19,7 +19,6 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.api.registry.migration import migrate_objects
 from simulation.kube.objects.kinds import KINDS
-from simulation.kube.world import World
 from simulation.kube.world_state import WorldState
 from simulation.kubectl.session import SessionsState
 from simulation.lab import migrations
@@ -33,6 +32,7 @@ from simulation.lab.setup import initial_world
 from simulation.lab.step_limit import step_end
 from simulation.lab.upgrade import upgrade_world
 from simulation.terminal.sessions.manager import attach_terminal
+from simulation.terminal.world import TerminalWorld
 
 if TYPE_CHECKING:
     from simulation.lab.conditions.observer import Observer
@@ -113,7 +113,7 @@ class Lab:
     def __init__(
         self,
         genesis: Genesis,
-        world: World,
+        world: TerminalWorld,
         terminals: SessionsState | None = None,
         refusals: dict[str, Reason] | None = None,
         actors: dict[int, str] | None = None,
@@ -128,7 +128,7 @@ class Lab:
         self.sessions = attach_terminal(world, terminals or SessionsState())
 
     @property
-    def world(self) -> World:
+    def world(self) -> TerminalWorld:
         """The lab's world. Accessing it also activates the custom kinds that are defined in it."""
         KINDS.are_also(self._world.kinds)
         return self._world
@@ -151,7 +151,7 @@ class Lab:
         state = _DECODER.decode(content)
         calendar = Calendar(genesis.born_at)
         migrate_objects(state.world.store.objects, calendar)
-        world = World(Dice(genesis.seed), calendar, state.world)
+        world = TerminalWorld(Dice(genesis.seed), calendar, state.world)
         return cls(genesis, world, state.sessions, state.refusals, state.actors)
 
     def freeze(self) -> bytes:
@@ -273,7 +273,7 @@ class Lab:
 class Look:
     """What there is to stop at while time passes."""
 
-    def __init__(self, world: World, stop_at: str, watch: "Observer | None") -> None:
+    def __init__(self, world: TerminalWorld, stop_at: str, watch: "Observer | None") -> None:
         self._world, self._ledger = world, world.ledger
         self._stop_at, self._watch = stop_at, watch
         self._seen = world.ledger.next_id - 1

@@ -9,7 +9,7 @@ from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd import port_forward
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
-from simulation.kubectl.session import DONE, WAITING, SessionsState
+from simulation.kubectl.session import DONE, WAITING
 from simulation.lab import commands
 from simulation.lab.commands.base import CommandRecord
 from simulation.lab.conditions.observer import Observer
@@ -25,7 +25,6 @@ from simulation.shell.command_line import BASH_C, with_status
 from simulation.shell.errors import CommandError
 from simulation.terminal import pipelines, terminal
 from simulation.terminal.programs import docker, request
-from simulation.terminal.sessions.manager import attach_terminal
 from simulation.terminal.sessions.status import WATCHES
 
 CREATED_AT = 1_763_942_400
@@ -74,8 +73,6 @@ class Player:
         self.told = self.lab.world.ledger.next_id - 1
         self.status = 0
         """How the latest line of the terminal ended."""
-        if self.lab.world.sessions is None:
-            attach_terminal(self.lab.world, SessionsState())
 
     def play(self) -> None:
         """Play all statements; raise Mistake where the script is wrong."""

@@ -6,7 +6,6 @@ A read-only line runs immediately. A line that changes something or takes lab ti
 
 import shlex
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -44,13 +43,11 @@ from simulation.terminal.programs import docker, etcdctl, request
 from simulation.terminal.programs.curl import curl
 from simulation.terminal.programs.help import show_help
 from simulation.terminal.programs.network import download_path
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
 def run_read_only(
-    world: "World", given: str | list[str] | tuple[str, ...], server: str = ""
+    world: TerminalWorld, given: str | list[str] | tuple[str, ...], server: str = ""
 ) -> Output:
     """Run a read-only line."""
     try:
@@ -92,7 +89,7 @@ def _stops_early(words: list[str]) -> bool:
     return "describe" in words or any(each.endswith(("json", "yaml")) for each in words)
 
 
-def _answered(world: "World", words: list[str], server: str) -> Output:
+def _answered(world: TerminalWorld, words: list[str], server: str) -> Output:
     line = shell_line_of(world, words)
     if line:
         return run_shell_line(world, line)
@@ -114,7 +111,7 @@ def _answered(world: "World", words: list[str], server: str) -> Output:
     return output
 
 
-def run_command(world: "World", words: list[str], server: str) -> Output:
+def run_command(world: TerminalWorld, words: list[str], server: str) -> Output:
     """Run the first command of a pipeline."""
     output = _run(world, words, server)
     # Most commands cost about as much as they print. Those that can cost more charge for it.
@@ -122,7 +119,7 @@ def run_command(world: "World", words: list[str], server: str) -> Output:
     return output
 
 
-def _run(world: "World", words: list[str], server: str) -> Output:
+def _run(world: TerminalWorld, words: list[str], server: str) -> Output:
     if not words:
         return Output()
     name = words[0]
@@ -141,7 +138,7 @@ def _run(world: "World", words: list[str], server: str) -> Output:
     raise CommandError(f"bash: {name}: {why}", 127)
 
 
-PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
+PROGRAMS: dict[str, Callable[[TerminalWorld, list[str]], Output]] = {
     "clear": lambda world, words: Output(),
     "curl": curl,
     "etcdctl": etcdctl.etcdctl,
@@ -153,7 +150,7 @@ PROGRAMS: dict[str, Callable[["World", list[str]], Output]] = {
 """What there is besides kubectl."""
 
 
-def shell_line_of(world: "World", words: Sequence[str], is_child: bool = False) -> str:
+def shell_line_of(world: TerminalWorld, words: Sequence[str], is_child: bool = False) -> str:
     """Return the line for the shell to run, or "" if the words don't need a shell.
 
     is_child: a shell is already running them.
@@ -184,7 +181,7 @@ def _saves(words: Sequence[str]) -> bool:
         return False
 
 
-def run_shell_line(world: "World", line: str) -> Output:
+def run_shell_line(world: TerminalWorld, line: str) -> Output:
     """Run a read-only shell line. One that changes something or takes time needs a session."""
     state = world.sessions.state.home
     before = state.env if state is not None else Env()
@@ -212,7 +209,7 @@ def run_shell_line(world: "World", line: str) -> Output:
     return Output("".join(said["stdout"]), "".join(said["stderr"]), progress.status)
 
 
-def run_program(world: "World", words: list[str], number: int) -> Output:
+def run_program(world: TerminalWorld, words: list[str], number: int) -> Output:
     """Run one command of a script. `number` is how many commands came before it in the line."""
     with world.sessions.repeats.counted(number - 1):
         if docker.is_docker_lab_command(world, words) and docker.writes_file(words):

@@ -5,7 +5,7 @@ no input, and Ctrl-C stops them as SIGINT would. With `--rm`, the pod is then de
 pkg/cmd/run/run.go.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -26,11 +26,9 @@ from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import ForbiddenError, authorize
 from simulation.kubectl.limits import BODIES_MAX
 from simulation.kubectl.session import INTERRUPTED, STDERR, Session, WaitTarget
+from simulation.kubectl.terminal import KubectlWorld
 from simulation.machines.machine import Machine, process_key
 from simulation.shell.errors import CommandError, not_simulated_error
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 replace = msgspec.structs.replace
 
@@ -107,7 +105,7 @@ def attach_to(session: Session, call: Call, container: str = "") -> None:
     session.last_said = NO_PROMPT if call.on("quiet") else ""
 
 
-def poll_attached(world: "World", session: Session, call: Call) -> bool:
+def poll_attached(world: KubectlWorld, session: Session, call: Call) -> bool:
     """Print new output. Return whether the program has exited, and plan what follows if so."""
     pod = world.store.get(Pod, session.aims[0].key)
     container = _attached(pod, session.shell_in) if pod is not None else None
@@ -161,7 +159,7 @@ def _goes_on_alone(session: Session, pod: Pod, machine: Machine | None, process:
 
 
 def _begin(
-    world: "World", session: Session, call: Call, pod: Pod, container: Container, runs: bool
+    world: KubectlWorld, session: Session, call: Call, pod: Pod, container: Container, runs: bool
 ) -> bool:
     """Say that one is attached, and print what has been printed until now; tell whether one may."""
     session.shown_at = world.now
@@ -188,7 +186,7 @@ def _begin(
     return True
 
 
-def interrupt(world: "World", session: Session) -> bool:
+def interrupt(world: KubectlWorld, session: Session) -> bool:
     """Forward Ctrl-C to the program. Return whether there is one."""
     pod = world.store.get(Pod, session.aims[0].key) if session.aims else None
     found = _attached(pod, session.shell_in) if pod is not None else None
@@ -213,7 +211,7 @@ def interactive_shell(session: Session) -> dict[str, Any] | None:
     return {"argv": [*words, *session.shell.split(), "-c"], "prompt": "/ # "}
 
 
-def _shell_of(world: "World", container: Container) -> str:
+def _shell_of(world: KubectlWorld, container: Container) -> str:
     """Return the shell that a container runs and that waits for lines, empty if it does something else."""
     if not infer_process(container, world.dice).is_shell:
         return ""
@@ -228,7 +226,9 @@ def _has_ended(pod: Pod, container: Container) -> bool:
     return any(state.terminated is not None for state in told)
 
 
-def _say_why_it_waits(world: "World", session: Session, pod: Pod, container: Container) -> None:
+def _say_why_it_waits(
+    world: KubectlWorld, session: Session, pod: Pod, container: Container
+) -> None:
     """Print why a container does not start, each time that the reason is another one."""
     states = (each.state for each in pod.status.every_container if each.name == container.name)
     waiting = next((each.waiting for each in states), None)
@@ -246,7 +246,7 @@ def _attached(pod: Pod, name: str) -> Container | None:
     return next((each for each in containers if each.rest.get("stdin")), containers[0])
 
 
-def _once(world: "World", pod: Pod, container: Container) -> str:
+def _once(world: KubectlWorld, pod: Pod, container: Container) -> str:
     """Return what a program prints that looks something up and ends, or what any other has said."""
     if _is_script(get_program_result(world, pod, container.name)):
         return ""
@@ -269,14 +269,14 @@ def _is_script(answer: ProgramResult | None) -> bool:
     return answer is not None and answer.is_script and not answer.goes_on
 
 
-def _say_all(world: "World", session: Session, pod: Pod, container: Container) -> None:
+def _say_all(world: KubectlWorld, session: Session, pod: Pod, container: Container) -> None:
     """Print what a program has said from its beginning to its end."""
     answer = get_program_result(world, pod, container.name)
     if answer is not None and _is_script(answer) and answer.text:
         session.say(world.now, answer.text)
 
 
-def _print_answers(world: "World", session: Session, process: str) -> None:
+def _print_answers(world: KubectlWorld, session: Session, process: str) -> None:
     """Print the answers that a program got since the last full second."""
     client = world.traffic.state.clients.get(process)
     if client is None or world.now < session.shown_at + SECOND:

@@ -7,7 +7,7 @@ clusters that a user adds are stored but can't be reached.
 import base64
 from collections.abc import Mapping
 from copy import deepcopy
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -20,12 +20,10 @@ from simulation.kubectl.paths import HOME_DIR, absolute_path, home_relative
 from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
 from simulation.kubectl.session import STDERR, Session, WorkstationState
+from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.errors import CommandError, UsageError, not_simulated_error
 from simulation.shell.interpreter import Env
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 Json = dict[str, Any]
 FILE = f"{HOME_DIR}/.kube/config"
@@ -64,13 +62,13 @@ OF_FILES = ("certificate-authority", "client-certificate", "client-key")
 DEFAULT = "default"
 
 
-def config_of(world: "World") -> Json:
+def config_of(world: KubectlWorld) -> Json:
     """Return what the file holds."""
     home = world.sessions.state.home
     return home.config if home is not None and home.config else USUAL
 
 
-def _keep(world: "World", config: Json) -> None:
+def _keep(world: KubectlWorld, config: Json) -> None:
     state = world.sessions.state
     state.home = state.home or WorkstationState(Env())
     state.home.config = config
@@ -89,7 +87,7 @@ def _put(config: Json, part: str, name: str, content: Json | None) -> None:
     config[part] = sorted([*kept, *made], key=lambda each: str(each["name"]))
 
 
-def context_of(world: "World", call: Call) -> Json:
+def context_of(world: KubectlWorld, call: Call) -> Json:
     """Return the context that a line means; raise CommandError if it leads nowhere."""
     config = config_of(world)
     name = call.flag("context") or config.get("current-context", "")
@@ -116,7 +114,7 @@ def context_of(world: "World", call: Call) -> Json:
     return context
 
 
-def apply_context(world: "World", call: Call) -> Call:
+def apply_context(world: KubectlWorld, call: Call) -> Call:
     """Return the call with its context's namespace and user. Raise CommandError if it points to another cluster."""
     if call.verb.startswith("config") or call.on("help"):
         return call
@@ -147,7 +145,7 @@ def apply_context(world: "World", call: Call) -> Call:
     )
 
 
-def _identity(world: "World", user: Json) -> dict[str, tuple[str, ...]]:
+def _identity(world: KubectlWorld, user: Json) -> dict[str, tuple[str, ...]]:
     """Return whom a certificate makes of a user, as flags; raise CommandError if nobody knows it."""
     name, text = user.get("client-certificate"), user.get("client-certificate-data", HIDDEN)
     if name:
@@ -177,7 +175,7 @@ def argv_with_context_user(argv: tuple[str, ...], before: Call, after: Call) -> 
 # --- looking
 
 
-def view(world: "World", call: Call) -> Output:
+def view(world: KubectlWorld, call: Call) -> Output:
     """Print what the file holds."""
     if call.args:
         raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
@@ -197,7 +195,7 @@ def view(world: "World", call: Call) -> Output:
     return Output(format_value(world, call.flag("output") or "yaml", config))
 
 
-def get_contexts(world: "World", call: Call) -> Output:
+def get_contexts(world: KubectlWorld, call: Call) -> Output:
     """Print the contexts."""
     config = config_of(world)
     names = [each["name"] for each in config["contexts"]]
@@ -218,7 +216,7 @@ def get_contexts(world: "World", call: Call) -> Output:
     return Output("".join(f"{line}\n" for line in render_table(rows)), said, int(bool(missing)))
 
 
-def print_names(world: "World", call: Call) -> Output:
+def print_names(world: KubectlWorld, call: Call) -> Output:
     """Print the current context, or the names of clusters or users."""
     config = config_of(world)
     if call.verb == "config current-context":
@@ -232,7 +230,7 @@ def print_names(world: "World", call: Call) -> Output:
 # --- changing
 
 
-def modify_config(world: "World", session: Session, call: Call) -> None:
+def modify_config(world: KubectlWorld, session: Session, call: Call) -> None:
     """Modify the kubeconfig and report the change."""
     config = deepcopy(config_of(world))
     if call.verb in ("config set-cluster", "config set-credentials"):

@@ -6,7 +6,6 @@ ends with that pod. Follows staging/src/k8s.io/kubectl/pkg/cmd/portforward/portf
 """
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from simulation.kube.controllers.endpointslice.controller import find_target_port
 from simulation.kube.kubelet.connectivity import dial_error
@@ -20,11 +19,9 @@ from simulation.kubectl.cmd.remote_command import resolve_pod
 from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.session import DONE, Session, WaitTarget
+from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import is_unsigned_int
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 GOAL = "forwarded"
 RANDOM_FIRST, RANDOM_LAST = 32_768, 60_999
@@ -32,7 +29,7 @@ RANDOM_FIRST, RANDOM_LAST = 32_768, 60_999
 LAST_PORT = 65_535
 
 
-def start_port_forward(world: "World", session: Session, call: Call) -> None:
+def start_port_forward(world: KubectlWorld, session: Session, call: Call) -> None:
     """Open the ports that a call specifies."""
     if len(call.args) < 2:
         raise usage_error(
@@ -84,7 +81,7 @@ def _addresses(call: Call) -> list[str]:
     ]
 
 
-def _pair(world: "World", call: Call, pod: Pod, text: str) -> tuple[int, int]:
+def _pair(world: KubectlWorld, call: Call, pod: Pod, text: str) -> tuple[int, int]:
     """Return (local port, port of the pod) of 8080:80, 80, :80 or 8080:http."""
     local, colon, remote = text.partition(":")
     remote = remote if colon else local
@@ -102,7 +99,7 @@ def _pair(world: "World", call: Call, pod: Pod, text: str) -> tuple[int, int]:
     return int(local), number
 
 
-def _remote(world: "World", call: Call, pod: Pod, text: str) -> int:
+def _remote(world: KubectlWorld, call: Call, pod: Pod, text: str) -> int:
     """Return the port of a pod that a port of a Service, a name or a number means."""
     kind, slash, name = call.args[0].rpartition("/")
     service = (
@@ -133,7 +130,7 @@ def _range(text: str) -> str:
     )
 
 
-def poll_port_forward(world: "World", session: Session, call: Call) -> bool:
+def poll_port_forward(world: KubectlWorld, session: Session, call: Call) -> bool:
     """Return whether the connection to the pod is lost."""
     aim = session.aims[0]
     pod = world.store.get(Pod, aim.key)

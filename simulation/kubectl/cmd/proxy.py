@@ -4,7 +4,6 @@ Clients need no token, because kubectl adds its credentials. Follows staging/src
 """
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from simulation.kube.store.writes import Requester
 from simulation.kubectl.cli.parser import Call, parse
@@ -12,18 +11,16 @@ from simulation.kubectl.cmd.port_forward import LAST_PORT, RANDOM_FIRST, RANDOM_
 from simulation.kubectl.errors import flag_error
 from simulation.kubectl.impersonation import LEARNER, impersonated_user
 from simulation.kubectl.session import DONE, Session, WaitTarget
+from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.integers import is_unsigned_int
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 GOAL = "proxied"
 USUAL_PORT = "8001"
 SIMULATED = ("as", "as-group", "address", "context", "disable-filter", "keepalive", "port")
 
 
-def start_proxy(world: "World", session: Session, call: Call) -> None:
+def start_proxy(world: KubectlWorld, session: Session, call: Call) -> None:
     """Open the port that a call specifies, 8001 by default."""
     other = next((name for name in call.flags if name not in SIMULATED), None)
     if other is not None:
@@ -42,7 +39,7 @@ def start_proxy(world: "World", session: Session, call: Call) -> None:
     session.goal = GOAL
 
 
-def poll_proxy(world: "World", session: Session, call: Call) -> bool:
+def poll_proxy(world: KubectlWorld, session: Session, call: Call) -> bool:
     """Return whether the proxy has stopped. It serves until it is interrupted."""
     return False
 

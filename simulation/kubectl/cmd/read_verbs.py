@@ -5,7 +5,6 @@ while no API server can serve it.
 """
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -31,13 +30,10 @@ from simulation.kubectl.cmd import (
 from simulation.kubectl.cmd.create import create
 from simulation.kubectl.cmd.explain import explain
 from simulation.kubectl.describe import describe
+from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-
-READ_HANDLERS: dict[str, Callable[["World", Call], Output]] = {
+READ_HANDLERS: dict[str, Callable[[KubectlWorld, Call], Output]] = {
     "api-resources": api_resources.api_resources,
     "api-versions": api_resources.api_versions,
     "cluster-info": cluster_info.cluster_info,
@@ -107,14 +103,14 @@ def needs_session(call: Call) -> bool:
     return True
 
 
-def run_read(world: "World", call: Call, server: str = "") -> Output:
+def run_read(world: KubectlWorld, call: Call, server: str = "") -> Output:
     """Run a read-only call, printing any warnings about its flags first."""
     output = dispatch_read(world, call, server)
     said = "" if output.waits else "".join(f"{each}\n" for each in flag_warnings(world, call))
     return msgspec.structs.replace(output, stderr=said + output.stderr)
 
 
-def flag_warnings(world: "World", call: Call) -> list[str]:
+def flag_warnings(world: KubectlWorld, call: Call) -> list[str]:
     """Return the warnings that kubectl prints about deprecated flags before it runs a command."""
     said = [text for name, text in DEPRECATED_FLAGS.items() if call.given(name)]
     if call.flag("dry-run") == "unchanged":
@@ -126,7 +122,7 @@ def flag_warnings(world: "World", call: Call) -> list[str]:
     return said
 
 
-def dispatch_read(world: "World", call: Call, server: str = "") -> Output:
+def dispatch_read(world: KubectlWorld, call: Call, server: str = "") -> Output:
     """Run a read-only call without the flag warnings."""
     if call.on("help") or call.verb == "help":
         return Output(command_help(call.verb, call.args))
@@ -150,7 +146,7 @@ def dispatch_read(world: "World", call: Call, server: str = "") -> Output:
     return READ_HANDLERS[call.verb](world, call)
 
 
-def _known_alone(world: "World", call: Call) -> str:
+def _known_alone(world: KubectlWorld, call: Call) -> str:
     """Return what some verbs print all the same when no API server answers."""
     if call.verb == "version":
         alone = msgspec.structs.replace(call, flags={**call.flags, "client": ("true",)})
@@ -158,6 +154,6 @@ def _known_alone(world: "World", call: Call) -> str:
     return cluster_info.DUMP_HINT if call.verb == "cluster-info" else ""
 
 
-def can_read(world: "World", server: str) -> bool:
+def can_read(world: KubectlWorld, server: str) -> bool:
     """Return whether an API server can serve a read, for which it needs etcd's current commit index."""
     return world.api.can_write_from(server) if server else world.has_quorum()

@@ -5,7 +5,6 @@ kubectl's words, and only then does the lab suggest an alternative.
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import message
 from simulation.kube.api.reads import lookup_object
@@ -32,18 +31,16 @@ from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.kustomize.build import build_kustomization
 from simulation.kubectl.paths import absolute_path
 from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.kubectl.terminal import KubectlWorld
 from simulation.machines.machine import process_key
 from simulation.shell.coreutils.ls import is_directory
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 SHELLS = ("bash", "fish", "powershell", "zsh")
 
 
-def run_exec(world: "World", call: Call, may_write: bool = False) -> Output:
+def run_exec(world: KubectlWorld, call: Call, may_write: bool = False) -> Output:
     """Run `kubectl exec`. `may_write` says whether the program can change files, which needs a session."""
     if not call.args and not call.has_files:
         raise CommandError("error: pod, type/name or --filename must be specified")
@@ -69,7 +66,7 @@ def run_exec(world: "World", call: Call, may_write: bool = False) -> Output:
     return Output(output.stdout, output.stderr + ended, output.exit_code)
 
 
-def _entered(world: "World", call: Call) -> Pod:
+def _entered(world: KubectlWorld, call: Call) -> Pod:
     """Return the pod whose container a call enters; raise CommandError if none can be."""
     pod = _reached(world, call) if call.args else select_pods(world, call)[0]
     if is_finished(pod):
@@ -81,7 +78,7 @@ def _entered(world: "World", call: Call) -> Pod:
     return pod
 
 
-def _running(world: "World", call: Call, pod: Pod) -> str:
+def _running(world: KubectlWorld, call: Call, pod: Pod) -> str:
     """Return the container that a call means; raise CommandError if it does not run."""
     name = call.flag("container") or default_container(pod)
     machine = world.machines.get(pod.spec.node_name)
@@ -93,7 +90,7 @@ def _running(world: "World", call: Call, pod: Pod) -> str:
     return name
 
 
-def plan_attach(world: "World", session: Session, call: Call) -> None:
+def plan_attach(world: KubectlWorld, session: Session, call: Call) -> None:
     """Plan `kubectl attach`: follow a program's output from now on, or open its shell for input."""
     if not call.args:
         raise CommandError("error: at least 1 argument is required for attach")
@@ -125,7 +122,7 @@ def _remote(call: Call) -> str:
     return remote[0]
 
 
-def run_cp(world: "World", call: Call, may_write: bool = False) -> Output:
+def run_cp(world: KubectlWorld, call: Call, may_write: bool = False) -> Output:
     """Run `kubectl cp`. `may_write` says whether the container's files can change, which needs a session."""
     remote = _remote(call)
     here = world.sessions.workstation(world)
@@ -176,7 +173,7 @@ def _copied(files: Mapping[str, str], source: str, target: str) -> dict[str, str
     }
 
 
-def resolve_pod(world: "World", call: Call) -> Pod:
+def resolve_pod(world: KubectlWorld, call: Call) -> Pod:
     """Return the pod that a call names, or the first pod of its workload or Service; raise CommandError."""
     kind, slash, name = call.args[0].rpartition("/")
     resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
@@ -186,7 +183,7 @@ def resolve_pod(world: "World", call: Call) -> Pod:
     return found if isinstance(found, Pod) else select_pods(world, call)[0]
 
 
-def _reached(world: "World", call: Call) -> Pod:
+def _reached(world: KubectlWorld, call: Call) -> Pod:
     """Return the pod that a call names; raise CommandError if it or its kubelet cannot be reached."""
     found = resolve_pod(world, call)
     meta = found.metadata
@@ -201,12 +198,12 @@ def _reached(world: "World", call: Call) -> Pod:
     return found
 
 
-def run_kustomize(world: "World", call: Call) -> Output:
+def run_kustomize(world: KubectlWorld, call: Call) -> Output:
     """Run `kubectl kustomize`."""
     return Output(*build_kustomization(world.outside.files, call.args[0] if call.args else "."))
 
 
-def run_completion(world: "World", call: Call) -> Output:
+def run_completion(world: KubectlWorld, call: Call) -> Output:
     """Run `kubectl completion`."""
     if not call.args:
         raise usage_error("Shell not specified.", "completion")
@@ -217,12 +214,12 @@ def run_completion(world: "World", call: Call) -> Output:
     return Output(message("completion-built-in", shell=call.args[0]) + "\n")
 
 
-def run_plugin_list(world: "World", call: Call) -> Output:
+def run_plugin_list(world: KubectlWorld, call: Call) -> Output:
     """Run `kubectl plugin list`."""
     raise CommandError("error: unable to find any kubectl plugins in your PATH")
 
 
-def run_options(world: "World", call: Call) -> Output:
+def run_options(world: KubectlWorld, call: Call) -> Output:
     """Print the global flags."""
     told = "\n".join(
         flag_help.format_flag_help("options", word) for word in sorted(GLOBAL_FLAGS.split())

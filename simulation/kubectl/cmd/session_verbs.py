@@ -1,7 +1,6 @@
 """Dispatch tables for verbs that run as a session: how each plans its writes and what it waits for."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from simulation.kube.objects.kinds import key_of
 from simulation.kubectl.cli.parser import Call
@@ -27,14 +26,12 @@ from simulation.kubectl.cmd import (
 )
 from simulation.kubectl.cmd.create import create
 from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.kubectl.terminal import KubectlWorld
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-Plan = Callable[["World", Session, Call], None]
+Plan = Callable[[KubectlWorld, Session, Call], None]
 
 
-def _follow(world: "World", session: Session, call: Call) -> None:
+def _follow(world: KubectlWorld, session: Session, call: Call) -> None:
     output = logs.logs(world, call)
     if output.stderr:
         session.say(world.now, output.stderr, STDERR)
@@ -46,7 +43,7 @@ def _follow(world: "World", session: Session, call: Call) -> None:
     session.goal = "followed"
 
 
-def _look_recreated(world: "World", session: Session, call: Call) -> bool:
+def _look_recreated(world: KubectlWorld, session: Session, call: Call) -> bool:
     """Tell whether what `replace --force` deleted is gone; then plan what comes in its place."""
     if not wait.poll_deleted(world, session, call):
         return False

@@ -7,6 +7,7 @@ import msgspec
 from simulation.kube.faults.declaration import Declaration
 from simulation.lab.commands.usage import arguments_of, parse_words
 from simulation.terminal.programs.request import resolve_pod_key
+from simulation.terminal.world import TerminalWorld
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
 class CommandRecord(msgspec.Struct, frozen=True, tag_field="do", forbid_unknown_fields=True):
     """A command: data that can be journaled, and its effect on a world."""
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: TerminalWorld, id: str, actor: str) -> None:
         """Take effect now. Raise Refused if the command makes no sense here."""
         raise AssertionError(f"{type(self).__name__} has no effect")
 

@@ -1,6 +1,6 @@
 """Commands that go through the API: terminal lines, and buttons that are shortcuts for them."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.kinds import KINDS
@@ -8,9 +8,7 @@ from simulation.lab.commands.base import CommandRecord
 from simulation.lab.limits import ARGV_WORDS_MAX, COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
 from simulation.shell.command_line import BASH_C
 from simulation.terminal.limits import SCRIPT_CHARACTERS_MAX
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
 class Kubectl(CommandRecord, frozen=True, tag="kubectl"):
@@ -19,7 +17,7 @@ class Kubectl(CommandRecord, frozen=True, tag="kubectl"):
     argv: tuple[str, ...]
     files: dict[str, str] = {}
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: TerminalWorld, id: str, actor: str) -> None:
         """Start the session."""
         if len(self.argv) > ARGV_WORDS_MAX:
             raise Refused("command-too-long", limit=ARGV_WORDS_MAX)
@@ -39,7 +37,7 @@ class Cancel(CommandRecord, frozen=True, tag="cancel"):
 
     session: str
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: TerminalWorld, id: str, actor: str) -> None:
         """Interrupt it."""
         world.sessions.cancel(world, self.session)
 

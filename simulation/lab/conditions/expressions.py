@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from functools import lru_cache, partial
 from math import isfinite
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.records import Record
 from simulation.kube.api.cel.cost import SCALAR, Estimator, Size, TooCostly
@@ -18,9 +18,7 @@ from simulation.lab.conditions import facts, server_facts
 from simulation.lab.conditions.fields import Facts
 from simulation.lab.conditions.totals import Mark
 from simulation.lab.limits import EXPRESSIONS_COMPILED_MAX
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 FUNCTIONS: dict[str, Callable[..., Any]] = {**facts.FUNCTIONS, **server_facts.FUNCTIONS}
 FIELDS = facts.FIELDS | server_facts.FIELDS
@@ -144,7 +142,7 @@ class _Calls:
 class Evaluator:
     """Evaluates expressions on one lab."""
 
-    def __init__(self, world: "World", marks: dict[str, Mark]) -> None:
+    def __init__(self, world: TerminalWorld, marks: dict[str, Mark]) -> None:
         self.facts = Facts(world, marks)
         self._calls = calls = _Calls(self.facts)
         self._runner = Runner({name: partial(calls.call, name) for name in FUNCTIONS}, calls.meter)

@@ -4,13 +4,11 @@ The tables in `facts` and `scaling_facts` define the objects and their fields.
 """
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.units import Instant
 from simulation.lab.conditions.totals import Mark
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 Fact = dict[str, Any]
 Field = tuple[Any, Callable[["Facts", Any], Any]]
@@ -22,7 +20,7 @@ class Facts:
 
     __slots__ = ("at", "marks", "wanted", "world")
 
-    def __init__(self, world: "World", marks: dict[str, Mark]) -> None:
+    def __init__(self, world: TerminalWorld, marks: dict[str, Mark]) -> None:
         self.world = world
         self.marks = marks
         self.at: Instant = world.now

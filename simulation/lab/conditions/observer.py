@@ -11,7 +11,7 @@ Observing never changes the lab.
 
 from bisect import bisect_left
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import SECOND, Duration, Instant
@@ -25,9 +25,7 @@ from simulation.lab.conditions.expressions import (
     compile_expression,
 )
 from simulation.lab.conditions.totals import Mark, create_mark
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 EVERYTHING = frozenset({BELIEF, REALITY, TIME, TRAFFIC})
 
@@ -80,7 +78,7 @@ class Watch(State):
 class Observer:
     """Evaluates a watch on a lab, and starts the watch if it hasn't started yet."""
 
-    def __init__(self, world: "World", watch: Watch) -> None:
+    def __init__(self, world: TerminalWorld, watch: Watch) -> None:
         self.watch = watch
         self.has_news = False
         """Whether something came true, or began or ceased to hold, since this was set back."""

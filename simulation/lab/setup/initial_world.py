@@ -37,6 +37,7 @@ from simulation.lab.setup import initial_pods, servers
 from simulation.lab.setup.bootstrap import storage_classes, system_objects
 from simulation.machines.machine import CONTROL_PLANE, WORKER, Machine
 from simulation.raft.limits import MEMBERS_MAX
+from simulation.terminal.world import TerminalWorld
 
 START: Instant = 0
 OPENS_AT: Instant = 2 * MINUTE
@@ -48,12 +49,12 @@ IN_SCENARIO = Reason("lab-born")
 replace = msgspec.structs.replace
 
 
-def create_world(seed: int, content: str, calendar: Calendar) -> World:
+def create_world(seed: int, content: str, calendar: Calendar) -> TerminalWorld:
     """Return a new world as a scenario describes it, at instant START."""
     scenario = yaml.safe_load(content)
     dice = Dice(seed)
     settings = msgspec.convert(scenario.get("settings", {}), Settings)
-    world = World(dice, calendar, WorldState(now=START, settings=settings))
+    world = TerminalWorld(dice, calendar, WorldState(now=START, settings=settings))
     world.traffic.state.solved_at = START
     if "servers" in scenario:
         servers.set_up_servers(world, scenario)

@@ -2,7 +2,6 @@
 
 import shlex
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -27,9 +26,7 @@ from simulation.terminal.hosts import remote
 from simulation.terminal.hosts.remote import NeedsSession, RemoteHost, run_line
 from simulation.terminal.programs import dns_tools, kill, network
 from simulation.terminal.programs.node.registry import NODE_PROGRAMS
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 SHELLS = ("ash", "bash", "sh")
 NOT_HERE = (
@@ -57,7 +54,7 @@ class ContainerHost(RemoteHost):
     """A container with a shell open in it. Writes are buffered here until they are requested."""
 
     def __init__(
-        self, world: "World", pod: Pod, name: str, mounted: Mapping[str, str] = {}
+        self, world: TerminalWorld, pod: Pod, name: str, mounted: Mapping[str, str] = {}
     ) -> None:
         """Enter a container.
 

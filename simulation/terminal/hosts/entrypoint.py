@@ -10,7 +10,6 @@ import shlex
 from collections import deque
 from collections.abc import Iterable, Mapping
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import UNSET
@@ -45,9 +44,7 @@ from simulation.terminal.limits import (
     SHELL_ROUNDS_AT_ONCE_MAX,
 )
 from simulation.terminal.programs import network, python
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 KNOWN = (
     *("cat", "chmod", "chown", "cp", "df", "free", "hostname", "id", "ls", "mkdir", "mv", "nproc", "ps", "pwd", "rm", "touch", "uname"),
@@ -79,7 +76,7 @@ class Process(ContainerHost):
 
     def __init__(
         self,
-        world: "World",
+        world: TerminalWorld,
         pod: Pod,
         name: str,
         begun: Instant,
@@ -251,7 +248,12 @@ class Screen(Sink):
 
 
 def simulate_entrypoint(
-    world: "World", pod: Pod, name: str, words: tuple[str, ...], begun: Instant, until: Instant
+    world: TerminalWorld,
+    pod: Pod,
+    name: str,
+    words: tuple[str, ...],
+    begun: Instant,
+    until: Instant,
 ) -> ScriptResult | None:
     """Run a container's command from one instant to another. Return None if its behavior is unknown."""
     program = words[0].rpartition("/")[2] if words else ""

@@ -1,7 +1,6 @@
 """A node as a shell host: its files, services and containers."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -25,9 +24,7 @@ from simulation.terminal.hosts.remote import REMOTE_BUILTINS, NeedsSession, Remo
 from simulation.terminal.hosts.workstation import ProgramRunner
 from simulation.terminal.programs import network
 from simulation.terminal.programs.node.registry import NODE_PROGRAMS
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 OF_CLUSTER = ("etcdctl", "k", "kubectl")
 """Programs that ask the cluster's own servers."""
@@ -57,7 +54,7 @@ class NodeHost(RemoteHost):
     where = "on-node"
 
     def __init__(
-        self, world: "World", machine: Machine, answer: ProgramRunner, given: str | None
+        self, world: TerminalWorld, machine: Machine, answer: ProgramRunner, given: str | None
     ) -> None:
         """Log in; given: what came through a pipe, None while nothing may change."""
         self.machine, self.answer, self.given, self.asked = machine, answer, given, 0
@@ -200,7 +197,7 @@ NODE_BUILTINS = {**REMOTE_BUILTINS, "sudo": _sudo}
 """What a shell on a node does by itself."""
 
 
-def _place(world: "World", machine: Machine, own: Mapping[str, str]) -> ExecContext:
+def _place(world: TerminalWorld, machine: Machine, own: Mapping[str, str]) -> ExecContext:
     known = {
         **filesystem.system_files(world, machine.name),
         **own,

@@ -6,7 +6,6 @@ They use the same shell as the workstation, but it lasts for only one line. Noth
 
 from abc import abstractmethod
 from collections.abc import Collection, Mapping
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -26,9 +25,7 @@ from simulation.shell.stepper import DONE, PAUSE, ScriptState, resume_script
 from simulation.shell.streams import STDERR, Input, Streams
 from simulation.terminal.limits import SHELL_ROUNDS_AT_ONCE_MAX
 from simulation.terminal.programs import network
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
 class NeedsSession(Exception):
@@ -43,7 +40,7 @@ class RemoteHost:
     """The message key that says where a command runs."""
     """How messages call it."""
 
-    def __init__(self, world: "World", place: ExecContext) -> None:
+    def __init__(self, world: TerminalWorld, place: ExecContext) -> None:
         """Look around; place: its files, its processes, and the folder in which one stands."""
         self.world, self.place = world, place
 

@@ -1,7 +1,5 @@
 """`ssh NODE`: opens a shell or runs one command on a node."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.machines.machine import OFF, ON, SERVER, VIRTUAL, Machine
@@ -10,9 +8,7 @@ from simulation.shell.output import Output
 from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost
 from simulation.terminal.hosts.remote import NeedsSession, run_line
 from simulation.terminal.hosts.workstation import ProgramRunner
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 WITH_VALUE = "BbcDEeFIiJLlmOopQRSWw"
 """Letters of options that take a value."""
@@ -34,7 +30,7 @@ def parse_ssh_args(words: list[str]) -> tuple[str, tuple[str, ...]]:
     return rest[0].rpartition("@")[2], tuple(rest[1:])
 
 
-def resolve_host(world: "World", host: str) -> Machine:
+def resolve_host(world: TerminalWorld, host: str) -> Machine:
     """Return the machine that a host name refers to; raise CommandError if it is unreachable."""
     known = (each for each in world.machines.values() if host in (each.name, each.address))
     found = next(known, None)
@@ -50,7 +46,7 @@ def resolve_host(world: "World", host: str) -> Machine:
 
 
 def ssh(
-    world: "World", words: list[str], answer: ProgramRunner, given: str | None = None
+    world: TerminalWorld, words: list[str], answer: ProgramRunner, given: str | None = None
 ) -> Output:
     """Run a line on a machine. The output waits if the line changes something and isn't yet allowed to.
 

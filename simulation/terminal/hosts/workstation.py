@@ -5,7 +5,6 @@ session, which puts them in the journal.
 """
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -31,9 +30,7 @@ from simulation.shell.output import Output
 from simulation.shell.streams import STDERR, STDOUT, Input
 from simulation.terminal.limits import HOME_BYTES_MAX, HOME_FILES_MAX
 from simulation.terminal.programs.openssl.command import openssl
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 DEFAULTS = {
     "HOME": HOME_DIR,
@@ -53,7 +50,7 @@ PROGRAMS = (*NON_FILTERS, *filters.NAMES)
 CLUSTER_PROGRAMS = ("curl", "etcdctl", "k", "kubectl", "watch")
 FileChanges = Mapping[str, str | None]
 """Files by their whole paths; None for those that are gone."""
-ProgramRunner = Callable[["World", list[str], int], Output]
+ProgramRunner = Callable[[TerminalWorld, list[str], int], Output]
 """Runs a program that the workstation doesn't implement, given its words and its position in the line."""
 
 
@@ -63,7 +60,7 @@ class Workstation:
     name = "bash"
 
     def __init__(
-        self, world: "World", answer: ProgramRunner, given: Mapping[str, str] = {}
+        self, world: TerminalWorld, answer: ProgramRunner, given: Mapping[str, str] = {}
     ) -> None:
         """Look at the computer.
 
@@ -240,20 +237,20 @@ def cwd_of(variables: Mapping[str, str]) -> str:
     return path if path.startswith("/") else HOME_DIR
 
 
-def current_directory(world: "World") -> str:
+def current_directory(world: TerminalWorld) -> str:
     """Return the terminal's working directory."""
     home = world.sessions.state.home
     return cwd_of(home.env.variables) if home is not None else HOME_DIR
 
 
-def list_home(world: "World") -> dict[str, str]:
+def list_home(world: TerminalWorld) -> dict[str, str]:
     """Return all files by their home-relative names, plus created directories, which end with a slash."""
     home = world.sessions.state.home
     folders = {f"{home_relative(each)}/": "" for each in home.folders} if home is not None else {}
     return {**world.outside.files, **folders}
 
 
-def prompt_fields(world: "World") -> dict[str, str]:
+def prompt_fields(world: TerminalWorld) -> dict[str, str]:
     """Return the working directory as the prompt shows it, or nothing in the home directory."""
     folder = current_directory(world)
     return {} if folder == HOME_DIR else {"folder": folder.replace(f"{HOME_DIR}/", "~/", 1)}

@@ -5,7 +5,6 @@ routes them all to one pod. With `-H "Connection: close"`, each request opens a 
 """
 
 import re
-from typing import TYPE_CHECKING
 from urllib.parse import urljoin
 
 import msgspec
@@ -29,9 +28,7 @@ from simulation.terminal.limits import REQUESTS_MAX
 from simulation.terminal.programs import localhost
 from simulation.terminal.programs.curl_options import CurlOptions, parse_curl_options
 from simulation.terminal.programs.urls import expand_url_range, parse_url
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 REDIRECTS_FOLLOWED = 50
 """What curl follows with -L."""
@@ -46,7 +43,7 @@ how to fix it, please visit the webpage mentioned above.
 Step = tuple[Request, Trace]
 
 
-def curl(world: "World", words: list[str], pod: Pod | None = None) -> Output:
+def curl(world: TerminalWorld, words: list[str], pod: Pod | None = None) -> Output:
     """Run curl, outside the cluster or in a pod."""
     options = parse_curl_options(words[1:])
     if not options.url:
@@ -61,7 +58,7 @@ def curl(world: "World", words: list[str], pod: Pod | None = None) -> Output:
     return Output(stdout, stderr, said[-1].exit_code, took_ms=took, written=saved)
 
 
-def responding_pods(world: "World", options: CurlOptions, pod: Pod | None) -> list[str]:
+def responding_pods(world: TerminalWorld, options: CurlOptions, pod: Pod | None) -> list[str]:
     """Return the pod that serves each URL, or "" where curl gets no page or fails."""
     found = []
     for steps in _visits(world, options, pod):
@@ -72,7 +69,7 @@ def responding_pods(world: "World", options: CurlOptions, pod: Pod | None) -> li
 
 
 def _visits(
-    world: "World", options: CurlOptions, pod: Pod | None, again: int = 0
+    world: TerminalWorld, options: CurlOptions, pod: Pod | None, again: int = 0
 ) -> list[list[Step]]:
     """Return the requests for each URL: one, or with -L one more for each redirect.
 
@@ -92,7 +89,7 @@ def _visits(
 
 
 def _asked(
-    world: "World", options: CurlOptions, pod: Pod | None, url: str, connection: int
+    world: TerminalWorld, options: CurlOptions, pod: Pod | None, url: str, connection: int
 ) -> Step:
     charge(250)
     wanted = msgspec.structs.replace(

@@ -1,21 +1,17 @@
 """Requests to the workstation's local ports, which kubectl forwards to a pod or an API server."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.messages import phrase
 from simulation.kube.kubelet.connectivity import exec_error
 from simulation.kube.network.hops import EMPTY_REPLY, REFUSED, Hop, Request, Trace
 from simulation.kube.network.trace import trace_via_kubelet
 from simulation.kube.objects.pod import Pod
 from simulation.kubectl.api_http import trace_proxy_request
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 LOCAL_HOSTS = ("localhost", "127.0.0.1")
 
 
-def trace_local_request(world: "World", request: Request) -> Trace:
+def trace_local_request(world: TerminalWorld, request: Request) -> Trace:
     """Trace a request to a port on the workstation."""
     who = world.sessions.proxies().get(request.port)
     if who is not None:

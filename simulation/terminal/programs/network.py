@@ -6,7 +6,6 @@ simulated, and every image is assumed to include them.
 
 import re
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from simulation.kube.network.dns import resolver
 from simulation.kube.network.dns.pod_config import get_pod_dns, render_hosts_file
@@ -20,9 +19,7 @@ from simulation.terminal.programs.curl import curl
 from simulation.terminal.programs.curl_options import curl_output_path as curl_saves
 from simulation.terminal.programs.wget import wget
 from simulation.terminal.programs.wget import wget_output_path as wget_saves
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 SUPPORTED_COMMANDS = (
     "sh, env, ls, cat, ps, nslookup NAME, curl URL, wget -qO- URL, nc -zv HOST PORT"
@@ -35,7 +32,7 @@ SITE = re.compile(
 SHELLS = ("sh", "bash", "ash", "/bin/sh", "/bin/bash")
 
 
-def run_network_program(world: "World", pod: Pod, words: tuple[str, ...]) -> Output:
+def run_network_program(world: TerminalWorld, pod: Pod, words: tuple[str, ...]) -> Output:
     """Return a command's output in a container; raise CommandError if the command is unknown."""
     if words[0] in SHELLS and len(words) == 3 and words[1] in ("-c", "-ec") and words[2].split():
         words = tuple(words[2].split())
@@ -45,7 +42,7 @@ def run_network_program(world: "World", pod: Pod, words: tuple[str, ...]) -> Out
     return program(world, pod, list(words))
 
 
-def calls_external_site(world: "World", pod: Pod, words: tuple[str, ...]) -> bool:
+def calls_external_site(world: TerminalWorld, pod: Pod, words: tuple[str, ...]) -> bool:
     """Return whether a command calls an internet site that the lab doesn't simulate."""
     found = (SITE.search(word) for word in words[1:])
     hosts = [each[1] for each in found if each is not None]
@@ -63,11 +60,11 @@ def download_path(words: tuple[str, ...]) -> str:
     return "" if name.startswith("/dev/") else name
 
 
-def _curl(world: "World", pod: Pod, words: list[str]) -> Output:
+def _curl(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     return curl(world, words, pod)
 
 
-def _cat(world: "World", pod: Pod, words: list[str]) -> Output:
+def _cat(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     files = {
         "/etc/resolv.conf": _resolv_conf,
         "/etc/hosts": _hosts,
@@ -79,29 +76,29 @@ def _cat(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output(text(world, pod))
 
 
-def _resolv_conf(world: "World", pod: Pod) -> str:
+def _resolv_conf(world: TerminalWorld, pod: Pod) -> str:
     return get_pod_dns(pod).text()
 
 
-def _hosts(world: "World", pod: Pod) -> str:
+def _hosts(world: TerminalWorld, pod: Pod) -> str:
     return render_hosts_file(pod, connectivity.actual_pod_ip(world, pod))
 
 
-def _hostname_file(world: "World", pod: Pod) -> str:
+def _hostname_file(world: TerminalWorld, pod: Pod) -> str:
     return f"{pod_hostname(pod)}\n"
 
 
-def _hostname(world: "World", pod: Pod, words: list[str]) -> Output:
+def _hostname(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     if words[1:] in (["-i"], ["-I"]):
         return Output(f"{connectivity.actual_pod_ip(world, pod)}\n")
     return Output(_hostname_file(world, pod))
 
 
-def _echo(world: "World", pod: Pod, words: list[str]) -> Output:
+def _echo(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     return Output(" ".join(words[1:]) + "\n")
 
 
-_PROGRAMS: dict[str, Callable[["World", Pod, list[str]], Output]] = {
+_PROGRAMS: dict[str, Callable[[TerminalWorld, Pod, list[str]], Output]] = {
     "cat": _cat,
     "curl": _curl,
     "echo": _echo,

@@ -3,21 +3,18 @@
 This is a ClusterLab command, not part of kubectl. It reads the real state, so it works without an API server.
 """
 
-from typing import TYPE_CHECKING
-
 import msgspec
 
 from simulation.kernel.messages import message
 from simulation.kube.network.hops import Trace
 from simulation.kube.network.trace import trace_from_outside, trace_from_pod
 from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
 from simulation.kubectl.client import deletion_note
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 from simulation.terminal.programs.urls import parse_url
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 replace = msgspec.structs.replace
 
@@ -27,7 +24,7 @@ WORKLOADS = ("deploy", "deployment", "deployments", "po", "pod", "pods", "rs", "
 """What may stand before a name, as with kubectl; anything else is a namespace."""
 
 
-def request(world: "World", words: list[str]) -> Output:
+def request(world: TerminalWorld, words: list[str]) -> Output:
     """Run `request`; raise CommandError if the arguments are invalid."""
     url, sender = parse_request_args(words)
     wanted = replace(parse_url(url), connection=world.sessions.repeats.again)
@@ -61,7 +58,7 @@ def parse_request_args(words: list[str]) -> tuple[str, str]:
     return rest[0], sender
 
 
-def resolve_pod_key(world: "World", given: str) -> str:
+def resolve_pod_key(world: World, given: str) -> str:
     """Return the key of the named pod, or of a workload's first pod. The pod may no longer exist."""
     before, _, name = given.rpartition("/")
     namespace = "default" if before in WORKLOADS else before or "default"

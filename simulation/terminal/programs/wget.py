@@ -1,6 +1,5 @@
 """BusyBox `wget`, which most small images have (networking/wget.c)."""
 
-from typing import TYPE_CHECKING
 from urllib.parse import urljoin
 
 import msgspec
@@ -15,9 +14,7 @@ from simulation.shell.integers import is_unsigned_int
 from simulation.shell.output import Output
 from simulation.terminal.programs.curl import output_file
 from simulation.terminal.programs.urls import parse_url
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 WITH_VALUE = {"O": "O", "T": "T", "U": "U", "P": "P", "Y": "Y", "t": "t"}
 LONG_WITH_VALUE = {
@@ -33,7 +30,7 @@ REDIRECTS_FOLLOWED = 5
 STDOUT = "-"
 
 
-def wget(world: "World", pod: Pod, words: list[str]) -> Output:
+def wget(world: TerminalWorld, pod: Pod, words: list[str]) -> Output:
     """Run wget in a pod."""
     given, urls, problem = _understood(words[1:])
     if problem:

@@ -3,8 +3,6 @@
 The kubelet calls this when a container starts, and so does anything that reads the container's log.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.budget import Budget, BudgetExceeded, use_budget
 from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
@@ -19,12 +17,12 @@ from simulation.terminal.hosts import entrypoint
 from simulation.terminal.limits import ANSWER_BYTES_MAX
 from simulation.terminal.programs import network
 from simulation.terminal.programs.urls import parse_url
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
-def run_network_command(world: "World", pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:
+def run_network_command(
+    world: TerminalWorld, pod: Pod, words: tuple[str, ...]
+) -> ProgramResult | None:
     """Return the result of a pod's one-off network command, or None if it is unknown.
 
     A ClusterLab bug ends the program, not the lab.
@@ -58,7 +56,7 @@ def _brought(words: tuple[str, ...]) -> ProgramResult | None:
 
 
 def run_entrypoint(
-    world: "World",
+    world: TerminalWorld,
     pod: Pod,
     name: str,
     words: tuple[str, ...],

@@ -4,8 +4,6 @@ The initial read may have to wait for an API server that can serve it. The verb 
 sent one at a time, as kubectl does. What each verb does is decided elsewhere.
 """
 
-from typing import TYPE_CHECKING
-
 import msgspec
 
 from simulation.kernel.units import MINUTE, SECOND, Duration
@@ -41,9 +39,7 @@ from simulation.terminal.sessions.argv import (
     parse_session_argv,
     read_timeout,
 )
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 LOOK: Duration = 200
 """Between two looks of a command that waits; its lines then lag a fifth of a second at most."""
@@ -51,7 +47,7 @@ SLOW: dict[str, Duration] = {"drained": SECOND, port_forward.GOAL: SECOND, proxy
 """kubectl drain polls once a second; a forwarded port only waits for its pod to go."""
 
 
-def start(world: "World", session: Session) -> None:
+def start(world: TerminalWorld, session: Session) -> None:
     """Start the session."""
     session.argv, session.upstream, session.pipes, call = parse_session_argv(session.argv)
     if isinstance(call, CommandError):
@@ -72,7 +68,7 @@ def start(world: "World", session: Session) -> None:
     _read_upstream(world, session, call)
 
 
-def resume(world: "World", session: Session) -> None:
+def resume(world: TerminalWorld, session: Session) -> None:
     """Resume a waiting session."""
     call = call_of(session)
     if session.stage == READING:
@@ -81,7 +77,7 @@ def resume(world: "World", session: Session) -> None:
         _look(world, session, call)
 
 
-def _read_upstream(world: "World", session: Session, call: Call) -> None:
+def _read_upstream(world: TerminalWorld, session: Session, call: Call) -> None:
     """Take in what comes through a pipe, or wait for an API server that can answer it."""
     if session.upstream:
         output = stdin.run_upstream(world, session)
@@ -96,7 +92,7 @@ def _read_upstream(world: "World", session: Session, call: Call) -> None:
     _read(world, session, call)
 
 
-def _read(world: "World", session: Session, call: Call) -> None:
+def _read(world: TerminalWorld, session: Session, call: Call) -> None:
     """Do the first read, or wait for an API server that can answer it."""
     if call.verb in config.CONFIG_MODIFIERS:
         _plan(world, session, call)
@@ -118,7 +114,7 @@ def _read(world: "World", session: Session, call: Call) -> None:
         world.sessions.look_in(world, session, SECOND)
 
 
-def _plan(world: "World", session: Session, call: Call) -> None:
+def _plan(world: TerminalWorld, session: Session, call: Call) -> None:
     session.stage = WRITING
     try:
         plan = PLANNERS.get(call.verb)
@@ -137,7 +133,7 @@ def _plan(world: "World", session: Session, call: Call) -> None:
     _next(world, session, call)
 
 
-def _print(world: "World", session: Session, call: Call) -> None:
+def _print(world: TerminalWorld, session: Session, call: Call) -> None:
     """Answer a read that had to wait for a quorum."""
     named = replace_files_with_names(session, call)
     output = dispatch_read(world, named, session.server)
@@ -152,7 +148,7 @@ def _print(world: "World", session: Session, call: Call) -> None:
     world.sessions.end(world, session, output.exit_code)
 
 
-def _next(world: "World", session: Session, call: Call) -> None:
+def _next(world: TerminalWorld, session: Session, call: Call) -> None:
     """Send the next write, or turn to the goal, or end."""
     if session.acted < len(session.acts):
         act = session.acts[session.acted]
@@ -170,7 +166,7 @@ def _next(world: "World", session: Session, call: Call) -> None:
 
 
 def handle_response(
-    world: "World",
+    world: TerminalWorld,
     session: Session,
     data: tuple[str | int, ...],
     results: tuple[Result, ...],
@@ -202,7 +198,9 @@ def handle_response(
     _next(world, session, call)
 
 
-def _tell(world: "World", session: Session, call: Call, act: PlannedWrite, obj: AnyObject) -> None:
+def _tell(
+    world: TerminalWorld, session: Session, call: Call, act: PlannedWrite, obj: AnyObject
+) -> None:
     """Print what was done; names and the rest of an object are those the API server gave it."""
     resource, said = RESOURCES[kind_of(obj)], act.said
     if act.word and (call.given("output") or not act.write.object.metadata.name):
@@ -217,7 +215,7 @@ def _tell(world: "World", session: Session, call: Call, act: PlannedWrite, obj: 
         session.say(world.now, quota_note(world, resource, obj), STDERR)
 
 
-def _look(world: "World", session: Session, call: Call) -> None:
+def _look(world: TerminalWorld, session: Session, call: Call) -> None:
     session.without_quorum = not can_read(world, session.server)
     try:
         reached = GOALS[session.goal](world, session, call)
@@ -235,7 +233,7 @@ def _look(world: "World", session: Session, call: Call) -> None:
         world.sessions.look_in(world, session, SLOW.get(session.goal, LOOK))
 
 
-def _give_up(world: "World", session: Session, call: Call) -> None:
+def _give_up(world: TerminalWorld, session: Session, call: Call) -> None:
     if session.goal == "rolled-out":
         session.complain(world.now, "error: timed out waiting for the condition")
     for aim in session.aims if session.goal in ("waited", "deleted", "recreated") else ():

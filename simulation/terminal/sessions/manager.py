@@ -10,7 +10,7 @@ and not the lab (`_step`).
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.docker import client
 from simulation.kernel.budget import Budget, BudgetExceeded, is_limited, use_budget
@@ -37,16 +37,14 @@ from simulation.terminal.sessions import container_commands, kubectl, scripts, s
 from simulation.terminal.sessions import docker as docker_sessions
 from simulation.terminal.sessions.status import session_status
 from simulation.terminal.terminal import shell_line_of
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
 class SessionManager:
     """Manages all sessions of a lab."""
 
-    def __init__(self, state: SessionsState | None = None) -> None:
-        self.state = state or SessionsState()
+    def __init__(self, state: SessionsState) -> None:
+        self.state = state
         self.repeats = RepeatCounter()
         self.given: dict[str, str] = {}
         """Files that came with the question that is answered."""
@@ -55,7 +53,7 @@ class SessionManager:
 
     def start(
         self,
-        world: "World",
+        world: TerminalWorld,
         id: str,
         argv: tuple[str, ...],
         files: dict[str, str],
@@ -78,7 +76,7 @@ class SessionManager:
         self.state.sessions[id] = session
         self._step(world, session, lambda: self._begin(world, session))
 
-    def _begin(self, world: "World", session: Session) -> None:
+    def _begin(self, world: TerminalWorld, session: Session) -> None:
         line = shell_line_of(world, session.argv, bool(session.parent))
         if line:
             self._rest(world, session, scripts.start(world, session, line))
@@ -92,14 +90,14 @@ class SessionManager:
             return
         kubectl.start(world, session)
 
-    def _rest(self, world: "World", session: Session, pause: Duration | None) -> None:
+    def _rest(self, world: TerminalWorld, session: Session, pause: Duration | None) -> None:
         """Look again after a pause, or end a session that needs none."""
         if pause is None:
             self.end(world, session, session.status)
         else:
             self.look_in(world, session, pause)
 
-    def _step(self, world: "World", session: Session, step: Callable[[], None]) -> None:
+    def _step(self, world: TerminalWorld, session: Session, step: Callable[[], None]) -> None:
         """Take a step of a session; a bug of ours in it ends the session as an internal error.
 
         Nothing of the store is written within a step, so what a step leaves behind when it breaks
@@ -132,7 +130,7 @@ class SessionManager:
             session = self.state.sessions[session.parent]
         return session
 
-    def _stop(self, world: "World", session: Session, problem: BaseException) -> None:
+    def _stop(self, world: TerminalWorld, session: Session, problem: BaseException) -> None:
         """End a line that went over a limit, along with the command that it waits for."""
         session.pipes = []
         scripts.flush(world, session)
@@ -152,7 +150,7 @@ class SessionManager:
                 break
             del sessions[id]
 
-    def cancel(self, world: "World", id: str) -> None:
+    def cancel(self, world: TerminalWorld, id: str) -> None:
         """Press Ctrl-C; what was sent already may still take effect."""
         session = self.state.sessions.get(id)
         if session is None:
@@ -169,13 +167,10 @@ class SessionManager:
         if session.goal != ATTACHED or not attach.interrupt(world, session):
             self.end(world, session, INTERRUPTED)
 
-    looked_up = staticmethod(container_commands.run_network_command)
-    played = staticmethod(container_commands.run_entrypoint)
-
     enter_container = ContainerHost
     run_network_program = staticmethod(network.run_network_program)
 
-    def workstation(self, world: "World") -> Workstation:
+    def workstation(self, world: TerminalWorld) -> Workstation:
         """Return the workstation for reading its files."""
         return Workstation(world, lambda *command: Output(), self.given)
 
@@ -198,7 +193,11 @@ class SessionManager:
     # --- moving along
 
     def answered(
-        self, world: "World", id: str, data: tuple[str | int, ...], results: tuple[Result, ...]
+        self,
+        world: TerminalWorld,
+        id: str,
+        data: tuple[str | int, ...],
+        results: tuple[Result, ...],
     ) -> None:
         """Take the answer to a write."""
         session = self.state.sessions.get(id)
@@ -206,21 +205,21 @@ class SessionManager:
             return
         self._step(world, session, lambda: kubectl.handle_response(world, session, data, results))
 
-    def look_in(self, world: "World", session: Session, pause: Duration) -> None:
+    def look_in(self, world: TerminalWorld, session: Session, pause: Duration) -> None:
         """Look at a session again after a pause."""
         session.looked += 1
         world.timeline.at(
             world.now + pause, "kubectl/look", session.id, (session.looked,), Phase.SESSION
         )
 
-    def look(self, world: "World", event: Event) -> None:
+    def look(self, world: TerminalWorld, event: Event) -> None:
         """Poll a waiting session."""
         session = self.state.sessions.get(event.subject)
         if session is None or session.stage == DONE or event.data[0] != session.looked:
             return
         self._step(world, session, lambda: self._go_on(world, session))
 
-    def _go_on(self, world: "World", session: Session) -> None:
+    def _go_on(self, world: TerminalWorld, session: Session) -> None:
         if session.invocation is not None:
             self._rest(world, session, docker_sessions.resume(world, session))
             return
@@ -229,7 +228,7 @@ class SessionManager:
             return
         kubectl.resume(world, session)
 
-    def end(self, world: "World", session: Session, exit_code: int) -> None:
+    def end(self, world: TerminalWorld, session: Session, exit_code: int) -> None:
         """End a session and resume the line that was waiting for it."""
         # Who was interrupted says no more.
         if exit_code != INTERRUPTED:
@@ -266,19 +265,10 @@ def _verb(session: Session) -> str:
         return ""
 
 
-HANDLERS: dict[str, Callable[["World", Event], None]] = {
-    "kubectl/look": lambda world, event: world.sessions.look(world, event),
-}
-REPLIES: dict[str, Callable[..., None]] = {
-    "kubectl/answered": lambda world, subject, data, results: world.sessions.answered(
-        world, subject, data, results
-    ),
-}
-
-
-def attach_terminal(world: "World", state: SessionsState) -> SessionManager:
+def attach_terminal(world: TerminalWorld, state: SessionsState) -> SessionManager:
     """Attach a terminal to a world. The lab keeps the state in its checkpoint."""
-    world.sessions = SessionManager(state)
-    world.handlers.update(HANDLERS)
-    world.replies.update(REPLIES)
-    return world.sessions
+    manager = SessionManager(state)
+    world.sessions, world.runner = manager, container_commands
+    world.handlers["kubectl/look"] = manager.look
+    world.replies["kubectl/answered"] = manager.answered
+    return manager

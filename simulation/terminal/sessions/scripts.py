@@ -1,7 +1,7 @@
 """Sessions for shell scripts. Each command that takes lab time runs as a child session."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.messages import message, record
 from simulation.kernel.reasons import Refused
@@ -22,9 +22,7 @@ from simulation.terminal.hosts.workstation import (
 )
 from simulation.terminal.limits import HOME_FILES_MAX, SHELL_KEPT_CHARACTERS_MAX
 from simulation.terminal.terminal import run_program
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 LOOK: Duration = 200
 ROUND_REST: Duration = 2
@@ -33,7 +31,7 @@ ROUND: Duration = 100
 """What a round of a loop takes at least: programs have to start."""
 
 
-def start(world: "World", session: Session, line: str) -> Duration | None:
+def start(world: TerminalWorld, session: Session, line: str) -> Duration | None:
     """Start the session. Return the delay until its next poll, or None if it has finished."""
     home = world.sessions.state.home
     session.script = ScriptState(line, copy_env(home.env) if home is not None else Env())
@@ -41,7 +39,7 @@ def start(world: "World", session: Session, line: str) -> Duration | None:
     return resume(world, session)
 
 
-def resume(world: "World", session: Session) -> Duration | None:
+def resume(world: TerminalWorld, session: Session) -> Duration | None:
     """Run as much as possible now. Return the delay until the next poll."""
     script = session.script
     assert script is not None, "a session without a line"
@@ -66,7 +64,7 @@ def resume(world: "World", session: Session) -> Duration | None:
     return None
 
 
-def remember(world: "World", session: Session, env: Env) -> None:
+def remember(world: TerminalWorld, session: Session, env: Env) -> None:
     """Keep what the next line finds again."""
     state = world.sessions.state
     size = sum(
@@ -82,7 +80,7 @@ def remember(world: "World", session: Session, env: Env) -> None:
         state.home = WorkstationState(env)
 
 
-def say(world: "World", session: Session, stream: str, text: str) -> None:
+def say(world: TerminalWorld, session: Session, stream: str, text: str) -> None:
     """Print whole lines; the rest of a text waits for its end."""
     script = session.script
     assert script is not None, "a session without a line"
@@ -96,7 +94,7 @@ def say(world: "World", session: Session, stream: str, text: str) -> None:
         flush(world, session)
 
 
-def flush(world: "World", session: Session) -> None:
+def flush(world: TerminalWorld, session: Session) -> None:
     """Print any output that doesn't end with a newline."""
     script = session.script
     if script is not None and script.rest:
@@ -104,7 +102,7 @@ def flush(world: "World", session: Session) -> None:
         script.rest = ""
 
 
-def cancel_child(world: "World", session: Session) -> None:
+def cancel_child(world: TerminalWorld, session: Session) -> None:
     """Cancel the child session that the script is waiting for."""
     script = session.script
     if script is not None and script.child in world.sessions.state.sessions:
@@ -115,7 +113,7 @@ def cancel_child(world: "World", session: Session) -> None:
 class SessionWorkstation(Workstation):
     """The workstation as a session uses it: commands can write files and take time."""
 
-    def __init__(self, world: "World", session: Session, script: ScriptState) -> None:
+    def __init__(self, world: TerminalWorld, session: Session, script: ScriptState) -> None:
         super().__init__(world, run_program, session.files)
         self.session, self.script = session, script
         self.folder = cwd_of(script.env.variables)

@@ -1,7 +1,5 @@
 """Sessions for ssh commands that change something on a node."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import STDERR, Session
 from simulation.machines.machine import CONTROL_PLANE
@@ -11,12 +9,10 @@ from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost, without_kube
 from simulation.terminal.hosts.remote import NeedsSession, run_line
 from simulation.terminal.pipelines import split_line, split_pipeline
 from simulation.terminal.terminal import run_program
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
-def delegate_to_kubectl(world: "World", session: Session) -> bool:
+def delegate_to_kubectl(world: TerminalWorld, session: Session) -> bool:
     """If the line only runs kubectl on a control plane node, make it a kubectl session and return True.
 
     kubectl takes lab time there, as it does anywhere else.
@@ -44,7 +40,7 @@ def delegate_to_kubectl(world: "World", session: Session) -> bool:
     return True
 
 
-def run(world: "World", session: Session) -> None:
+def run(world: TerminalWorld, session: Session) -> None:
     """Run the line, which takes no lab time."""
     try:
         words, *filters = split_pipeline(list(session.argv))

@@ -4,8 +4,6 @@ A session stores the commands before the pipe and runs them against the world wh
 needs the line. Nothing here changes the world: `check_upstream` has already rejected commands that would.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.formats.limits import MANIFEST_BYTES_MAX
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Instant
@@ -19,9 +17,7 @@ from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
 from simulation.terminal.pipelines import KUBECTL_NAMES
 from simulation.terminal.terminal import run_command
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.terminal.world import TerminalWorld
 
 
 class Overheard(Session):
@@ -36,7 +32,7 @@ class Overheard(Session):
         kept.append(text.removesuffix("\n") + "\n")
 
 
-def run_upstream(world: "World", session: Session) -> Output:
+def run_upstream(world: TerminalWorld, session: Session) -> Output:
     """Return the output of the commands before the pipe. It waits if no API server can serve one of them."""
     text, stderr = session.files.get("-", ""), ""
     for place, part in enumerate(session.upstream):
@@ -51,7 +47,7 @@ def run_upstream(world: "World", session: Session) -> Output:
     return Output(text, stderr)
 
 
-def _one(world: "World", session: Session, words: list[str], text: str, place: int) -> Output:
+def _one(world: TerminalWorld, session: Session, words: list[str], text: str, place: int) -> Output:
     if words[0] in KUBECTL_NAMES:
         call = config.apply_context(world, parse(tuple(words)))
         if call.dry_run and call.verb in PLANNERS:
@@ -78,7 +74,9 @@ def _contents(names: list[str], files: dict[str, str]) -> Output:
     )
 
 
-def _tried(world: "World", session: Session, call: Call, words: list[str], text: str) -> Output:
+def _tried(
+    world: TerminalWorld, session: Session, call: Call, words: list[str], text: str
+) -> Output:
     """Return what a dry run prints."""
     heard = Overheard("", tuple(words), {**session.files, "-": text}, world.now)
     try:

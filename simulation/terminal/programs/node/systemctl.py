@@ -38,8 +38,11 @@ LOG_LINES = 10
 class ServiceHost(Protocol):
     """The node that the command runs on."""
 
-    world: "World"
     machine: Machine
+
+    @property
+    def world(self) -> "World":
+        """The world that the node is in."""
 
     def act(self) -> None:
         """Make sure that something may change."""

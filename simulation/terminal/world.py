@@ -1,0 +1,44 @@
+"""The world as the terminal sees it: a cluster together with the sessions that run against it."""
+
+from typing import Any, Protocol
+
+from simulation.kernel.units import Duration
+from simulation.kubectl.session import Session
+from simulation.kubectl.terminal import KubectlWorld, Terminal
+from simulation.terminal.repeats import RepeatCounter
+
+
+class Sessions(Terminal["TerminalWorld"], Protocol):
+    """What programs and running sessions need from the session manager."""
+
+    repeats: RepeatCounter
+    given: dict[str, str]
+    """Files that came with the line that is being answered."""
+
+    def start(
+        self,
+        world: "TerminalWorld",
+        id: str,
+        argv: tuple[str, ...],
+        files: dict[str, str],
+        parent: str = "",
+    ) -> None:
+        """Start a command. Raise Refused if too many are running."""
+
+    def look_in(self, world: "TerminalWorld", session: Session, pause: Duration) -> None:
+        """Poll a session again after a pause."""
+
+    def cancel(self, world: "TerminalWorld", id: str) -> None:
+        """Press Ctrl-C."""
+
+    def end(self, world: "TerminalWorld", session: Session, exit_code: int) -> None:
+        """End a session and resume the line that was waiting for it."""
+
+    def output_since(self, id: str, n: int) -> dict[str, Any]:
+        """Return a session's status and its output from line n on."""
+
+
+class TerminalWorld(KubectlWorld):
+    """The world that a lab creates. `attach_terminal` sets its sessions."""
+
+    sessions: Sessions
