@@ -1,19 +1,28 @@
-"""Deterministic RSA keys.
+"""Deterministic RSA keys, and parsing of the keys that users bring.
 
 Searching for large primes takes seconds, so they are precomputed. Each prime is the first one after a number
 derived from hashes, and this module stores the offset. Two primes make a key, which gives a few hundred keys
 of each size. Anyone can derive them, so they provide no security.
+
+`cryptography` is imported on first use, because most labs never touch a key.
 """
 
 import base64
-import textwrap
-from functools import lru_cache
+import re
+import warnings
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from functools import cache
 from hashlib import sha256
 from itertools import combinations
+from typing import TYPE_CHECKING, Any
 
-from simulation.formats import der
-from simulation.formats.limits import MODULUS_BITS_MAX
+from simulation.formats.limits import DER_BYTES_MAX, MODULUS_BITS_MAX, PRIME_BITS_MAX
+from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 EXPONENT = 65_537
 DISTANCES = {
@@ -27,110 +36,183 @@ DISTANCES = {
 }  # fmt: skip
 """Bits of a prime to how many odd numbers lie before each."""
 KEY_SIZES = tuple(2 * bits for bits in DISTANCES)
-RSA, SHA256_WITH_RSA = "1.2.840.113549.1.1.1", "1.2.840.113549.1.1.11"
-DIGEST = bytes.fromhex("3031300d060960864801650304020105000420")
-"""What stands before a SHA-256 that is signed (RFC 8017, 9.2)."""
+SLOW_ALGORITHMS = re.compile(
+    rb"\x2a\x86\x48(?:\xce\x38\x04\x01|\xce\x3e\x02\x01|\x86\xf7\x0d\x01\x03\x01)"
+)
+"""The identifiers of DSA and Diffie-Hellman. Merely loading a large key of theirs takes seconds."""
+
+
+@contextmanager
+def library_errors() -> Iterator[None]:
+    """Silence the library's warnings and turn its many kinds of errors into ValueError.
+
+    Warning filters are global, so the block must not charge the budget, which can switch labs.
+    """
+    from cryptography import exceptions, x509
+
+    with warnings.catch_warnings(action="ignore"):
+        try:
+            yield
+        except (
+            *(KeyError, TypeError, exceptions.InternalError, exceptions.UnsupportedAlgorithm),
+            *(x509.DuplicateExtension, x509.InvalidVersion, x509.UnsupportedGeneralNameType),
+        ) as error:
+            raise ValueError(str(error)) from None
+
+
+class PublicKey(Record):
+    """A public key."""
+
+    der: bytes
+    """Its SubjectPublicKeyInfo."""
+    algorithm: str
+    """OpenSSL's name for it."""
+    modulus: int = 0
+    """Zero unless it's an RSA key."""
+    point: bytes = b""
+    """Empty if it's an RSA key."""
+
+    def to_library(self) -> Any:
+        from cryptography.hazmat.primitives.serialization import load_der_public_key
+
+        return load_der_public_key(self.der)
 
 
 class PrivateKey(Record):
-    """A private key: two primes."""
+    """An RSA private key: two primes."""
 
     p: int
     q: int
 
     @property
     def modulus(self) -> int:
-        """Return what everybody may know of it."""
         return self.p * self.q
 
     @property
-    def exponent(self) -> int:
-        """Return its private exponent."""
-        return pow(EXPONENT, -1, (self.p - 1) * (self.q - 1))
+    def public(self) -> PublicKey:
+        return describe_public_key(self.to_library().public_key())
+
+    @library_errors()
+    def to_library(self) -> "RSAPrivateKey":
+        from cryptography.hazmat.primitives.asymmetric import rsa
+
+        p, q = self.p, self.q
+        d = pow(EXPONENT, -1, (p - 1) * (q - 1))
+        public = rsa.RSAPublicNumbers(EXPONENT, self.modulus)
+        numbers = rsa.RSAPrivateNumbers(p, q, d, d % (p - 1), d % (q - 1), pow(q, -1, p), public)
+        # Validation takes over half a second in one native call. See `decode_private_key`.
+        return numbers.private_key(unsafe_skip_rsa_key_validation=True)
 
 
 def derive_key(size: int, number: int) -> PrivateKey:
     """Return the key with a given size and number."""
-    pairs = list(combinations(range(len(DISTANCES[size // 2])), 2))
-    return PrivateKey(*(_prime(size // 2, each) for each in pairs[number % len(pairs)]))
+    pairs = list(combinations(_primes(size // 2), 2))
+    return PrivateKey(*pairs[number % len(pairs)])
 
 
-@lru_cache(maxsize=128)
-def _prime(bits: int, number: int) -> int:
-    size = bits // 8
-    hashes = (
-        sha256(f"prime {bits} {number} {part}".encode()).digest() for part in range(size // 32)
-    )
-    begins = int.from_bytes(b"".join(hashes), "big") | 3 << bits - 2 | 1
-    return begins + 2 * DISTANCES[bits][number]
-
-
-def sign(content: bytes, key: PrivateKey) -> bytes:
-    """Return a signature: RSA with SHA-256, each prime for itself, which is four times as quick."""
-    size = (key.modulus.bit_length() + 7) // 8
-    digest = DIGEST + sha256(content).digest()
-    padded = b"\x00\x01" + b"\xff" * (size - len(digest) - 3) + b"\x00" + digest
-    number, exponent = int.from_bytes(padded, "big"), key.exponent
-    one = pow(number, exponent % (key.p - 1), key.p)
-    other = pow(number, exponent % (key.q - 1), key.q)
-    signed = other + key.q * ((one - other) * pow(key.q, -1, key.p) % key.p)
-    return signed.to_bytes(size, "big")
+@cache
+def _primes(bits: int) -> tuple[int, ...]:
+    primes = []
+    for number, distance in enumerate(DISTANCES[bits]):
+        hashes = (sha256(f"prime {bits} {number} {part}".encode()) for part in range(bits // 256))
+        start = int.from_bytes(b"".join(each.digest() for each in hashes)) | 3 << bits - 2 | 1
+        primes.append(start + 2 * distance)
+    return tuple(primes)
 
 
 def is_valid_signature(content: bytes, signature: bytes, modulus: int) -> bool:
-    """Return whether a signature was made with the key for a modulus. An oversized modulus isn't checked."""
+    """Return whether a SHA-256 signature was made with the RSA key for a modulus."""
+    from cryptography.exceptions import InvalidSignature
+    from cryptography.hazmat.primitives import hashes
+    from cryptography.hazmat.primitives.asymmetric import padding, rsa
+
     if modulus.bit_length() > MODULUS_BITS_MAX:
         return False
-    opened = pow(int.from_bytes(signature, "big"), EXPONENT, modulus)
-    return (opened & (1 << 256) - 1) == int.from_bytes(sha256(content).digest(), "big")
+    with suppress(InvalidSignature, ValueError), library_errors():
+        key = rsa.RSAPublicNumbers(EXPONENT, modulus).public_key()
+        key.verify(signature, content, padding.PKCS1v15(), hashes.SHA256())
+        return True
+    return False
 
 
-def encode_public_key(key: PrivateKey) -> bytes:
-    """Encode the public key as it appears in certificates."""
-    numbers = der.encode_value(
-        der.SEQUENCE, der.encode_integer(key.modulus), der.encode_integer(EXPONENT)
-    )
-    return der.encode_value(der.SEQUENCE, _algorithm(RSA), der.encode_bit_string(numbers))
+def check_cost(content: bytes) -> None:
+    """Raise ValueError if the library could take long to parse some DER."""
+    if len(content) > DER_BYTES_MAX or SLOW_ALGORITHMS.search(content):
+        raise ValueError("too large, or a DSA or Diffie-Hellman key")
 
 
-def _algorithm(name: str) -> bytes:
-    return der.encode_value(der.SEQUENCE, der.encode_oid(name), der.encode_value(der.NULL))
+def describe_public_key(key: Any) -> PublicKey:
+    """Return one of the library's public keys as a record."""
+    from cryptography.hazmat.primitives.asymmetric import ec, rsa
+    from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+
+    der = key.public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
+    if isinstance(key, rsa.RSAPublicKey):
+        return PublicKey(der, "rsaEncryption", key.public_numbers().n)
+    if isinstance(key, ec.EllipticCurvePublicKey):
+        point = key.public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
+        return PublicKey(der, "id-ecPublicKey", point=point)
+    algorithm = type(key).__name__.removesuffix("PublicKey").upper()
+    return PublicKey(der, algorithm, point=key.public_bytes(Encoding.Raw, PublicFormat.Raw))
 
 
-def append_signature(content: bytes, key: PrivateKey) -> bytes:
-    """Return content with its signature appended."""
-    return der.encode_value(
-        der.SEQUENCE,
-        content,
-        _algorithm(SHA256_WITH_RSA),
-        der.encode_bit_string(sign(content, key)),
-    )
+def _load_private_key(content: bytes) -> Any:
+    from cryptography.hazmat.primitives.serialization import load_pem_private_key
+
+    check_cost(content)
+    # The DER loader would also try DSA's own format, which has no identifier to refuse it by.
+    for label in ("PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY"):
+        with suppress(ValueError), library_errors():
+            pem = encode_pem(label, content).encode()
+            return load_pem_private_key(pem, None, unsafe_skip_rsa_key_validation=True)
+    raise ValueError("not a private key")
 
 
-def encode_private_key(key: PrivateKey) -> str:
-    """Return a private key in its file format (PKCS #8)."""
-    exponent = key.exponent
-    numbers = (0, key.modulus, EXPONENT, exponent, key.p, key.q)
-    rest = (exponent % (key.p - 1), exponent % (key.q - 1), pow(key.q, -1, key.p))
-    inner = der.encode_value(der.SEQUENCE, *map(der.encode_integer, (*numbers, *rest)))
-    whole = der.encode_value(
-        der.SEQUENCE, der.encode_integer(0), _algorithm(RSA), der.encode_value(der.OCTETS, inner)
-    )
-    return encode_pem("PRIVATE KEY", whole)
+@library_errors()
+def public_key_of(content: bytes) -> PublicKey:
+    """Return the public half of any private key in DER. Raise ValueError if it is malformed."""
+    return describe_public_key(_load_private_key(content).public_key())
 
 
 def decode_private_key(content: bytes) -> PrivateKey | None:
-    """Decode an RSA private key, or return None if the bytes don't contain one."""
-    try:
-        parts = der.decode_values(der.decode_values(content)[0].content)
-        if parts[1].tag == der.SEQUENCE:
-            parts = der.decode_values(der.decode_values(parts[2].content)[0].content)
-        return PrivateKey(*(int.from_bytes(each.content, "big") for each in parts[4:6]))
-    except (IndexError, TypeError):
-        return None
+    """Decode an RSA private key in DER. Return None if it isn't one that we can sign with."""
+    from cryptography.hazmat.primitives.asymmetric import rsa
+
+    with suppress(ValueError):
+        key = _load_private_key(content)
+        if isinstance(key, rsa.RSAPrivateKey):
+            numbers = key.private_numbers()
+            # Signing is blinded with a random number, which only cancels out if both are prime.
+            if _is_usable_prime(numbers.p) and _is_usable_prime(numbers.q):
+                return PrivateKey(numbers.p, numbers.q)
+    return None
+
+
+def _is_usable_prime(number: int) -> bool:
+    """Run Fermat's test, in steps that are short enough to charge, unless the prime is ours."""
+    bits = number.bit_length()
+    if bits in DISTANCES and number in _primes(bits):
+        return True
+    if not 2 < bits <= PRIME_BITS_MAX:
+        return False
+    for attempt in range(4):
+        charge(bits**3 // 300_000)
+        base = int.from_bytes(sha256(f"{attempt} {number}".encode()).digest())
+        if pow(base, number - 1, number) != 1:
+            return False
+    return True
+
+
+def encode_private_key(key: PrivateKey) -> str:
+    """Return a private key in PEM (PKCS #8)."""
+    from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
+
+    return (
+        key.to_library().private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()).decode()
+    )
 
 
 def encode_pem(name: str, content: bytes) -> str:
     """Encode bytes as a PEM block: -----BEGIN …-----."""
-    body = "\n".join(textwrap.wrap(base64.b64encode(content).decode(), 64))
+    body = "\n".join(re.findall(".{1,64}", base64.b64encode(content).decode()))
     return f"-----BEGIN {name}-----\n{body}\n-----END {name}-----\n"

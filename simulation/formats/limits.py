@@ -7,6 +7,10 @@ QUANTITY_MAX = 2**63 - 1
 rejecting them."""
 MODULUS_BITS_MAX = 16_384
 """Size of an RSA key whose signatures are verified (OPENSSL_RSA_MAX_MODULUS_BITS)."""
+PRIME_BITS_MAX = 2_048
+"""Size of each prime of an RSA key that signs. Testing one takes time that grows with its cube."""
+DER_BYTES_MAX = 64 * 1024
+"""Size of one certificate, request or key. The library can't be interrupted while it parses one."""
 
 RENDER_CHARACTERS_MAX = 400_000
 """Output of a template. It matches OUTPUT_BYTES_MAX."""

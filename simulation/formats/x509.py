@@ -1,12 +1,23 @@
-"""X.509 certificates and PKCS #10 certificate signing requests: creation, parsing and signing."""
+"""X.509 certificates and PKCS #10 certificate signing requests, through `cryptography`.
 
+The library parses lazily, so everything is copied into plain records right away. Every function
+raises ValueError for bad input. Serial numbers and dates come from the caller, and PKCS #1 v1.5
+signatures are deterministic, so the same arguments always give the same bytes.
+"""
+
+import re
 from collections.abc import Iterable
-from hashlib import sha1
 from ipaddress import ip_address
+from typing import TYPE_CHECKING
 
-from simulation.formats import der, keys
-from simulation.formats.keys import PrivateKey
+from simulation.formats import keys
+from simulation.formats.keys import PrivateKey, PublicKey, library_errors
+from simulation.kernel.calendar import Calendar
 from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
+
+if TYPE_CHECKING:
+    from cryptography import x509
 
 ATTRIBUTES = {
     "C": "2.5.4.6",
@@ -17,18 +28,34 @@ ATTRIBUTES = {
     "CN": "2.5.4.3",
     "emailAddress": "1.2.840.113549.1.9.1",
 }
-"""Parts of a name."""
-SHORT = {number: name for name, number in ATTRIBUTES.items()}
+SHORT_NAMES = {oid: name for name, oid in ATTRIBUTES.items()}
 SUBJECT_KEY, AUTHORITY_KEY, CONSTRAINTS = "2.5.29.14", "2.5.29.35", "2.5.29.19"
 USAGE, PURPOSES, OTHER_NAMES = "2.5.29.15", "2.5.29.37", "2.5.29.17"
-REQUESTED = "1.2.840.113549.1.9.14"
-DNS, ADDRESS = 0x82, 0x87
-USAGES = ("digitalSignature", "nonRepudiation", "keyEncipherment", "dataEncipherment", "keyAgreement", "keyCertSign", "cRLSign")  # fmt: skip
-"""In the order of their bits."""
-PURPOSE_NUMBERS = {"serverAuth": "1.3.6.1.5.5.7.3.1", "clientAuth": "1.3.6.1.5.5.7.3.2"}
+USAGES = {
+    "digitalSignature": "digital_signature",
+    "nonRepudiation": "content_commitment",
+    "keyEncipherment": "key_encipherment",
+    "dataEncipherment": "data_encipherment",
+    "keyAgreement": "key_agreement",
+    "keyCertSign": "key_cert_sign",
+    "cRLSign": "crl_sign",
+}
+"""Key usages: OpenSSL's names and the library's."""
+PURPOSE_OIDS = {"serverAuth": "1.3.6.1.5.5.7.3.1", "clientAuth": "1.3.6.1.5.5.7.3.2"}
+EARLIEST = "1950-01-01T00:00:00Z"
+"""The first date that a certificate can have."""
+
+LENIENCIES = (
+    # A country or an email address that doesn't fit its string type is read as UTF-8.
+    (rb"(\x06\x03\x55\x04\x06)\x13", b"\\1\x0c"),
+    (rb"(\x06\x09\x2a\x86\x48\x86\xf7\x0d\x01\x09\x01)\x16", b"\\1\x0c"),
+    # An empty subjectAltName or extendedKeyUsage is read as an unknown extension.
+    (rb"\x06\x03\x55\x1d([\x11\x25]\x04\x02\x30\x00)", b"\x06\x03\x55\x00\\1"),
+)
+"""Stored labs can hold certificates that the library would reject. No replacement changes a length."""
 
 Name = tuple[tuple[str, str], ...]
-"""(attribute, text), in their order."""
+"""A distinguished name: (attribute, value) pairs in order."""
 
 
 class Extension(Record):
@@ -36,240 +63,216 @@ class Extension(Record):
 
     id: str
     content: bytes
-    is_critical: bool = False
-
-    @property
-    def written(self) -> bytes:
-        """Return its bytes."""
-        critical = der.encode_value(1, b"\xff") if self.is_critical else b""
-        held = der.encode_value(der.OCTETS, self.content)
-        return der.encode_value(der.SEQUENCE, der.encode_oid(self.id), critical, held)
+    is_critical: bool
+    values: tuple[str, ...]
+    """What it holds, such as "DNS:shop.local" or "keyCertSign"."""
 
 
 class Certificate(Record):
     """A certificate or a certificate signing request."""
 
     subject: Name
-    public: bytes
+    public: PublicKey
     signed: bytes
-    """What is signed."""
+    """The bytes that the signature covers."""
     signature: bytes
-    extensions: tuple[Extension, ...] = ()
+    extensions: tuple[Extension, ...]
     version: int = 1
     serial: int = 0
     issuer: Name = ()
     begins: str = ""
     ends: str = ""
-    """As YYYYMMDDHHMMSSZ."""
+    """Both dates are in RFC 3339 format, so they compare as strings."""
 
-    @property
-    def modulus(self) -> int:
-        """Return the modulus of its RSA key, 0 if it has another key."""
-        algorithm, held = der.decode_values(der.decode_values(self.public)[0].content)
-        if der.decode_oid(der.decode_values(algorithm.content)[0].content) != keys.RSA:
-            return 0
-        numbers = der.decode_values(der.decode_values(held.content[1:])[0].content)
-        return int.from_bytes(numbers[0].content, "big")
-
-    def names(self, field: str) -> tuple[str, ...]:
-        """Return the parts of the subject of one kind."""
-        return tuple(text for name, text in self.subject if name == field)
+    def names(self, attribute: str) -> tuple[str, ...]:
+        """Return the subject's values for one attribute."""
+        return tuple(text for name, text in self.subject if name == attribute)
 
     def is_signed_by(self, modulus: int) -> bool:
-        """Tell whether the key of a modulus has signed it."""
-        return modulus > 0 and keys.is_valid_signature(self.signed, self.signature, modulus)
+        """Return whether the RSA key with this modulus signed it."""
+        return keys.is_valid_signature(self.signed, self.signature, modulus)
 
 
-# --- reading
+# --- parsing
 
 
+@library_errors()
 def parse_certificate(content: bytes) -> Certificate:
-    """Parse a certificate. Raise IndexError or ValueError if it is malformed."""
-    body, _, signature = der.decode_values(der.decode_values(content)[0].content)
-    parts = der.decode_values(body.content)
-    version = 1
-    if parts[0].tag == 0xA0:
-        version = parts.pop(0).content[-1] + 1
-    serial, _, issuer, validity, subject, public = parts[:6]
-    begins, ends = (_time(each) for each in der.decode_values(validity.content))
-    more = [
-        each for part in parts[6:] if part.tag == 0xA3 for each in der.decode_values(part.content)
-    ]
+    """Parse a certificate in DER."""
+    from cryptography import x509
+
+    lenient = _lenient(content)
+    parsed = x509.load_der_x509_certificate(lenient)
+    signed = parsed.tbs_certificate_bytes
     return Certificate(
-        _name(subject.content),
-        public.whole,
-        body.whole,
-        signature.content[1:],
-        _extensions(more),
-        version,
-        int.from_bytes(serial.content, "big"),
-        _name(issuer.content),
-        begins,
-        ends,
+        _read_name(parsed.subject),
+        keys.describe_public_key(parsed.public_key()),
+        content[lenient.index(signed) :][: len(signed)],
+        parsed.signature,
+        tuple(_extension(each.value, each.critical) for each in parsed.extensions),
+        parsed.version.value + 1,
+        abs(parsed.serial_number),
+        _read_name(parsed.issuer),
+        parsed.not_valid_before_utc.isoformat().replace("+00:00", "Z"),
+        parsed.not_valid_after_utc.isoformat().replace("+00:00", "Z"),
     )
 
 
+@library_errors()
 def parse_csr(content: bytes) -> Certificate:
-    """Parse a certificate signing request. Raise IndexError or ValueError if it is malformed."""
-    body, _, signature = der.decode_values(der.decode_values(content)[0].content)
-    _, subject, public, *rest = der.decode_values(body.content)
-    asked = [
-        each
-        for part in rest
-        for attribute in der.decode_values(part.content)
-        if der.decode_oid(der.decode_values(attribute.content)[0].content) == REQUESTED
-        for each in der.decode_values(der.decode_values(attribute.content)[1].content)
-    ]
+    """Parse a certificate signing request in DER."""
+    from cryptography import x509
+
+    lenient = _lenient(content)
+    parsed = x509.load_der_x509_csr(lenient)
+    signed = parsed.tbs_certrequest_bytes
     return Certificate(
-        _name(subject.content),
-        public.whole,
-        body.whole,
-        signature.content[1:],
-        _extensions(asked),
+        _read_name(parsed.subject),
+        keys.describe_public_key(parsed.public_key()),
+        content[lenient.index(signed) :][: len(signed)],
+        parsed.signature,
+        tuple(_extension(each.value, each.critical) for each in parsed.extensions),
     )
 
 
-def _name(content: bytes) -> Name:
-    found = []
-    for group in der.decode_values(content):
-        for pair in der.decode_values(group.content):
-            sort, text = der.decode_values(pair.content)[:2]
-            number = der.decode_oid(sort.content)
-            found.append((SHORT.get(number, number), text.content.decode(errors="replace")))
-    return tuple(found)
+def _lenient(content: bytes) -> bytes:
+    keys.check_cost(content)
+    for pattern, replacement in LENIENCIES:
+        content = re.sub(pattern, replacement, content)
+    return content
 
 
-def _time(part: der.Value) -> str:
-    digits = part.content.decode("ascii")
-    if part.tag != der.UTC_TIME:
-        return digits
-    return ("19" if digits[:2] >= "50" else "20") + digits
-
-
-def _extensions(lists: Iterable[der.Value]) -> tuple[Extension, ...]:
-    found = []
-    for listed in lists:
-        for each in der.decode_values(listed.content):
-            sort, *flags, held = der.decode_values(each.content)
-            found.append(Extension(der.decode_oid(sort.content), held.content, bool(flags)))
-    return tuple(found)
-
-
-# --- writing
-
-
-def _written_name(name: Name) -> bytes:
-    tags = {"C": der.PRINTABLE, "emailAddress": der.IA5}
-    return der.encode_value(
-        der.SEQUENCE,
-        *(
-            der.encode_value(
-                der.SET,
-                der.encode_value(
-                    der.SEQUENCE,
-                    der.encode_oid(ATTRIBUTES.get(sort, sort)),
-                    der.encode_value(tags.get(sort, der.TEXT), text.encode()),
-                ),
-            )
-            for sort, text in name
-        ),
+def _read_name(name: "x509.Name") -> Name:
+    pairs = ((each.oid.dotted_string, each.value) for each in name)
+    return tuple(
+        (SHORT_NAMES.get(oid, oid), value if isinstance(value, str) else value.hex())
+        for oid, value in pairs
     )
 
 
-def _written_time(text: str) -> bytes:
-    # X.509 has short years until 2049.
-    is_short = text < "2050"
-    return der.encode_value(der.UTC_TIME if is_short else der.TIME, text[2 * is_short :].encode())
+def _extension(value: "x509.ExtensionType", is_critical: bool = False) -> Extension:
+    from cryptography import x509
+
+    content = value.public_bytes()
+    match value:
+        case x509.SubjectAlternativeName():
+            kinds: dict[type, str] = {x509.DNSName: "DNS", x509.IPAddress: "IP Address", x509.RFC822Name: "email", x509.UniformResourceIdentifier: "URI"}  # fmt: skip
+            values = [f"{kinds[type(each)]}:{each.value}" for each in value if type(each) in kinds]
+        case x509.KeyUsage():
+            values = [name for name, attribute in USAGES.items() if getattr(value, attribute)]
+        case x509.ExtendedKeyUsage():
+            values = [each.dotted_string for each in value]
+        case x509.BasicConstraints():
+            values = [f"CA:{'TRUE' if value.ca else 'FALSE'}"]
+        case x509.SubjectKeyIdentifier() | x509.AuthorityKeyIdentifier():
+            values = [(value.key_identifier or b"").hex(":").upper()]
+        case _:
+            values = [content.hex(":").upper()]
+    return Extension(value.oid.dotted_string, content, is_critical, tuple(values))
 
 
-def create_csr(subject: Name, key: PrivateKey, extensions: tuple[Extension, ...] = ()) -> bytes:
-    """Create a certificate signing request."""
-    asked = der.encode_value(der.SEQUENCE, *(each.written for each in extensions))
-    attribute = der.encode_value(
-        der.SEQUENCE, der.encode_oid(REQUESTED), der.encode_value(der.SET, asked)
-    )
-    body = der.encode_value(
-        der.SEQUENCE,
-        der.encode_integer(0),
-        _written_name(subject),
-        keys.encode_public_key(key),
-        der.encode_value(0xA0, attribute if extensions else b""),
-    )
-    return keys.append_signature(body, key)
+# --- signing
 
 
+@library_errors()
+def create_csr(subject: Name, key: PrivateKey, extensions: Iterable[Extension] = ()) -> str:
+    """Return a certificate signing request in PEM."""
+    from cryptography import x509
+    from cryptography.hazmat.primitives import hashes, serialization
+
+    builder = x509.CertificateSigningRequestBuilder(_name(subject), _extensions(extensions))
+    request = builder.sign(key.to_library(), hashes.SHA256())
+    return request.public_bytes(serialization.Encoding.PEM).decode()
+
+
+@library_errors()
 def create_certificate(
     subject: Name,
-    public: bytes,
+    public: PublicKey,
     issuer: Name,
     key: PrivateKey,
     serial: int,
-    begins: str,
-    ends: str,
-    extensions: tuple[Extension, ...] = (),
-) -> bytes:
-    """Create a certificate for a public key, signed with the issuer's `key`."""
-    algorithm = der.encode_value(
-        der.SEQUENCE, der.encode_oid(keys.SHA256_WITH_RSA), der.encode_value(der.NULL)
-    )
-    listed = der.encode_value(der.SEQUENCE, *(each.written for each in extensions))
-    body = der.encode_value(
-        der.SEQUENCE,
-        der.encode_value(0xA0, der.encode_integer(2)) if extensions else b"",
-        der.encode_integer(serial),
-        algorithm,
-        _written_name(issuer),
-        der.encode_value(der.SEQUENCE, _written_time(begins), _written_time(ends)),
-        _written_name(subject),
-        public,
-        der.encode_value(0xA3, listed) if extensions else b"",
-    )
-    return keys.append_signature(body, key)
+    calendar: Calendar,
+    validity: tuple[Instant, Instant],
+    extensions: Iterable[Extension] = (),
+) -> str:
+    """Return a certificate for a public key in PEM, signed with the issuer's `key`."""
+    from cryptography import x509
+    from cryptography.hazmat.primitives import hashes, serialization
+
+    begins, ends = (calendar.date_of(max(at, calendar.instant_of(EARLIEST))) for at in validity)
+    # The builder's setters would refuse `-days -1`, which is how people make an expired certificate.
+    builder = x509.CertificateBuilder(
+        _name(issuer), _name(subject), public.to_library(), serial, begins, ends, _extensions(extensions)
+    )  # fmt: skip
+    certificate = builder.sign(key.to_library(), hashes.SHA256())
+    return certificate.public_bytes(serialization.Encoding.PEM).decode()
 
 
-def key_id(public: bytes) -> bytes:
-    """Return what a public key is known by: the SHA-1 of its bits."""
-    return sha1(der.decode_values(der.decode_values(public)[0].content)[1].content[1:]).digest()
+def _name(name: Name) -> "x509.Name":
+    """Return a name without validating it, because any request that was accepted must be signable."""
+    from cryptography import x509
+    from cryptography.x509.name import _ASN1Type
+
+    attributes = []
+    for attribute, text in name:
+        is_plain = text.isascii() and (attribute == "emailAddress" or (attribute == "C" and text.isalnum()))  # fmt: skip
+        oid = x509.ObjectIdentifier(ATTRIBUTES.get(attribute, attribute))
+        encoding = None if is_plain else _ASN1Type.UTF8String
+        attributes.append(x509.NameAttribute(oid, text, encoding, _validate=False))
+    return x509.Name(attributes)
 
 
-def subject_key_identifier(public: bytes) -> Extension:
-    """Return the extension that identifies a certificate's key."""
-    return Extension(SUBJECT_KEY, der.encode_value(der.OCTETS, key_id(public)))
+def _extensions(extensions: Iterable[Extension]) -> "list[x509.Extension[x509.ExtensionType]]":
+    from cryptography import x509
+
+    pairs = ((x509.ObjectIdentifier(each.id), each) for each in extensions)
+    return [
+        x509.Extension(oid, each.is_critical, x509.UnrecognizedExtension(oid, each.content))
+        for oid, each in pairs
+    ]
 
 
-def authority_key_identifier(public: bytes) -> Extension:
-    """Return the extension that identifies the signing key."""
-    return Extension(
-        AUTHORITY_KEY, der.encode_value(der.SEQUENCE, der.encode_value(0x80, key_id(public)))
+def key_identifiers(subject: PublicKey, issuer: PublicKey) -> tuple[Extension, Extension]:
+    """Return the subjectKeyIdentifier and authorityKeyIdentifier extensions."""
+    from cryptography import x509
+
+    return (
+        _extension(x509.SubjectKeyIdentifier.from_public_key(subject.to_library())),
+        _extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer.to_library())),
     )
 
 
 def basic_constraints(is_authority: bool, is_critical: bool = True) -> Extension:
     """Return the extension that says whether a certificate is a CA."""
-    held = der.encode_value(der.SEQUENCE, der.encode_value(1, b"\xff") if is_authority else b"")
-    return Extension(CONSTRAINTS, held, is_critical)
+    from cryptography import x509
+
+    return _extension(x509.BasicConstraints(is_authority, None), is_critical)
 
 
+@library_errors()
 def key_usage(names: Iterable[str], is_critical: bool = False) -> Extension:
-    """Return the keyUsage extension. Raise ValueError for an unknown usage."""
-    number = sum(0x80 >> USAGES.index(each) for each in names)
-    unused = (number & -number).bit_length() - 1 if number else 0
-    return Extension(USAGE, der.encode_bit_string(bytes((number,)), unused), is_critical)
+    """Return the keyUsage extension."""
+    from cryptography import x509
+
+    flags = dict.fromkeys((*USAGES.values(), "encipher_only", "decipher_only"), False)
+    return _extension(x509.KeyUsage(**flags | {USAGES[each]: True for each in names}), is_critical)
 
 
+@library_errors()
 def extended_key_usage(names: Iterable[str]) -> Extension:
-    """Return the extendedKeyUsage extension. Raise KeyError for an unknown usage."""
-    numbers = (der.encode_oid(PURPOSE_NUMBERS[each]) for each in names)
-    return Extension(PURPOSES, der.encode_value(der.SEQUENCE, *numbers))
+    """Return the extendedKeyUsage extension."""
+    from cryptography import x509
+
+    oids = [x509.ObjectIdentifier(PURPOSE_OIDS[each]) for each in names]
+    return _extension(x509.ExtendedKeyUsage(oids))
 
 
+@library_errors()
 def subject_alt_names(names: Iterable[tuple[str, str]]) -> Extension:
-    """Return the subjectAltName extension for hosts and IP addresses. Raise ValueError for other types."""
-    written = []
-    for sort, text in names:
-        if sort not in ("DNS", "IP"):
-            raise ValueError(sort)
-        is_host = sort == "DNS"
-        held = text.encode() if is_host else ip_address(text).packed
-        written.append(der.encode_value(DNS if is_host else ADDRESS, held))
-    return Extension(OTHER_NAMES, der.encode_value(der.SEQUENCE, *written))
+    """Return the subjectAltName extension for ("DNS", host) and ("IP", address) pairs."""
+    from cryptography import x509
+
+    # Unlike the library, OpenSSL accepts host names that aren't ASCII.
+    kinds = {"DNS": x509.DNSName._init_without_validation, "IP": lambda text: x509.IPAddress(ip_address(text))}  # fmt: skip
+    return _extension(x509.SubjectAlternativeName([kinds[kind](text) for kind, text in names]))

@@ -11,6 +11,8 @@ from functools import lru_cache
 
 from simulation.formats import keys, x509
 from simulation.formats.x509 import Certificate, Name
+from simulation.kernel.calendar import Calendar
+from simulation.kernel.units import Instant
 from simulation.kube.limits import CERTIFICATE_CHARACTERS_MAX
 
 AUTHORITY: Name = (("CN", "kubernetes"),)
@@ -46,12 +48,16 @@ def parse_csr(request: str) -> Certificate | None:
         text = base64.b64decode("".join(request.split()), validate=True).decode("ascii")
         content = _bytes(text, REQUEST)
         return x509.parse_csr(content) if content is not None else None
-    except (IndexError, ValueError):
+    except ValueError:
         return None
 
 
 def issue_certificate(
-    paper: Certificate, usages: Iterable[str], begins: str, ends: str, serial: int
+    paper: Certificate,
+    usages: Iterable[str],
+    calendar: Calendar,
+    validity: tuple[Instant, Instant],
+    serial: int,
 ) -> str:
     """Return a signed certificate for a request."""
     asked = tuple(usages)
@@ -62,13 +68,12 @@ def issue_certificate(
         *([x509.key_usage(uses, True)] if uses else []),
         *([x509.extended_key_usage(purposes)] if purposes else []),
         x509.basic_constraints(False),
-        x509.authority_key_identifier(keys.encode_public_key(key)),
+        x509.key_identifiers(paper.public, key.public)[1],
         *(each for each in paper.extensions if each.id == x509.OTHER_NAMES),
     )
-    made = x509.create_certificate(
-        paper.subject, paper.public, AUTHORITY, key, serial, begins, ends, extensions
+    return x509.create_certificate(
+        paper.subject, paper.public, AUTHORITY, key, serial, calendar, validity, extensions
     )
-    return keys.encode_pem(CERTIFICATE, made)
 
 
 @lru_cache(maxsize=64)
@@ -77,7 +82,7 @@ def certificate_identity(certificate: str) -> tuple[str, tuple[str, ...]] | None
     try:
         content = _bytes(certificate, CERTIFICATE)
         paper = x509.parse_certificate(content) if content is not None else None
-    except (IndexError, ValueError):
+    except ValueError:
         return None
     if paper is None or not paper.is_signed_by(keys.derive_key(KEY_SIZE, 0).modulus):
         return None

@@ -88,9 +88,8 @@ def _issued(world: "World", live: Unsimulated) -> str:
         return f"-----BEGIN CERTIFICATE-----\n({live.metadata.name})\n-----END CERTIFICATE-----\n"
     lasts = min(int(spec.get("expirationSeconds") or YEAR), YEAR)
     earlier = BACKDATED if lasts * SECOND >= SHORT else 0
-    begins, ends = (
-        f"{world.calendar.date_of(at):%Y%m%d%H%M%SZ}"
-        for at in (world.now - BACKDATED, world.now - earlier + lasts * SECOND)
-    )
+    validity = (world.now - BACKDATED, world.now - earlier + lasts * SECOND)
     serial = world.dice.roll("certificate", live.metadata.uid)
-    return signing.issue_certificate(paper, spec.get("usages") or (), begins, ends, serial)
+    return signing.issue_certificate(
+        paper, spec.get("usages") or (), world.calendar, validity, serial
+    )

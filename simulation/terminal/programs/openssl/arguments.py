@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from simulation.formats import keys, x509
 from simulation.formats.keys import PrivateKey
 from simulation.formats.x509 import Certificate
+from simulation.kernel.budget import charge
 from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.shell.errors import CommandError, not_simulated_error
@@ -43,7 +44,9 @@ def read_input(asked: OpensslArgs, name: str, sort: str) -> str:
 
 def read_pem_block(asked: OpensslArgs, name: str, sort: str, ending: str) -> bytes:
     """Return the decoded content of the first PEM block of a given type."""
-    for called, body in PEM.findall(read_input(asked, name, sort)):
+    text = read_input(asked, name, sort)
+    charge(len(text) * 2)
+    for called, body in PEM.findall(text):
         if called.endswith(ending):
             return base64.b64decode("".join(body.split()))
     text = f"Could not read {sort} from {name or '<stdin>'}"
@@ -53,8 +56,7 @@ def read_pem_block(asked: OpensslArgs, name: str, sort: str, ending: str) -> byt
 def load_private_key(asked: OpensslArgs, name: str) -> PrivateKey:
     """Return the private key in a file."""
     found = keys.decode_private_key(read_pem_block(asked, name, "private key", "PRIVATE KEY"))
-    if found is None or found.modulus.bit_length() > max(keys.KEY_SIZES):
-        # To sign with a longer one takes seconds.
+    if found is None:
         raise not_simulated_error(phrase("unsupported-key"), "openssl genrsa")
     return found
 

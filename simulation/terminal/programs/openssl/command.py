@@ -55,7 +55,7 @@ SWITCHES = {
 }
 
 WORK = {"genrsa": 5_000, "req": 70_000, "rsa": 5_000, "verify": 5_000, "x509": 70_000}
-"""What each command costs. Signing with the largest key dominates."""
+"""What each command costs, apart from reading its files. Signing is the expensive part."""
 
 REAL = (
     "base64",

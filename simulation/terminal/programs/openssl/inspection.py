@@ -27,7 +27,7 @@ def show_request(asked: OpensslArgs) -> Output:
     )
     paper, said = x509.parse_csr(content), ""
     if "verify" in flags:
-        is_right = paper.is_signed_by(paper.modulus)
+        is_right = paper.is_signed_by(paper.public.modulus)
         said = f"Certificate request self-signature verify {'OK' if is_right else 'failure'}\n"
     text = text_format.format_request(paper) if "text" in flags else ""
     text += f"subject={text_format.format_name(paper.subject)}\n" if "subject" in flags else ""
@@ -43,7 +43,7 @@ def show_certificate(world: "World", asked: OpensslArgs) -> Output:
     text = "".join(TELLS[flag](paper, content, flags) for flag in flags if flag in TELLS)
     status = 0
     if "checkend" in flags:
-        due = f"{world.calendar.date_of(world.now + int(flags['checkend']) * 1_000):%Y%m%d%H%M%SZ}"
+        due = world.calendar.rfc3339(world.now + int(flags["checkend"]) * 1_000)
         status = int(due >= paper.ends)
         text += f"Certificate will {'' if status else 'not '}expire\n"
     if "noout" not in flags:
@@ -72,7 +72,7 @@ TELLS: dict[str, Callable[[Certificate, bytes, Mapping[str, str]], str]] = {
     "ext": _named_extensions,
     "fingerprint": _fingerprint,
     "issuer": lambda paper, content, flags: f"issuer={text_format.format_name(paper.issuer)}\n",
-    "modulus": lambda paper, content, flags: f"Modulus={paper.modulus:X}\n",
+    "modulus": lambda paper, content, flags: f"Modulus={paper.public.modulus:X}\n",
     "serial": lambda paper,
     content,
     flags: f"serial={text_format.format_hex(paper.serial.to_bytes((paper.serial.bit_length() + 7) // 8 or 1, 'big'), '').upper()}\n",
@@ -91,7 +91,7 @@ def verify(world: "World", asked: OpensslArgs, number: int) -> Output:
     trusted = load_certificate(asked, asked.flags["CAfile"]) if "CAfile" in asked.flags else None
     for name in asked.words:
         paper = load_certificate(asked, name)
-        if trusted is not None and paper.is_signed_by(trusted.modulus):
+        if trusted is not None and paper.is_signed_by(trusted.public.modulus):
             text += f"{name}: OK\n"
             continue
         is_own = paper.issuer == paper.subject

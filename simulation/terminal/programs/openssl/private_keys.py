@@ -47,7 +47,7 @@ def rsa(world: "World", asked: OpensslArgs, number: int) -> Output:
     if "pubout" in asked.flags:
         return write_output(
             asked,
-            text + keys.encode_pem("PUBLIC KEY", keys.encode_public_key(key)),
+            text + keys.encode_pem("PUBLIC KEY", key.public.der),
             "writing RSA key\n",
         )
     return write_output(asked, text + keys.encode_private_key(key), "writing RSA key\n")

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from simulation.formats import keys, x509
-from simulation.kernel.units import HOUR
+from simulation.kernel.units import HOUR, Instant
 from simulation.shell.output import Output
 from simulation.terminal.limits import DAYS_MAX
 from simulation.terminal.programs.openssl import text_format
@@ -49,16 +49,17 @@ def run_req(world: "World", asked: OpensslArgs, number: int) -> Output:
     section = flags.get(wanted) or usual or ""
     added = parse_extensions({**config.get(section, {}), **given}, config)
     if "x509" not in flags:
-        asking = keys.encode_pem("CERTIFICATE REQUEST", x509.create_csr(subject, key, added))
-        return write_output(asked, asking, said, more)
-    public = keys.encode_public_key(key)
+        return write_output(asked, x509.create_csr(subject, key, added), said, more)
+    public = key.public
     if not any(each.id == x509.CONSTRAINTS for each in added):
         added = (x509.basic_constraints(True), *added)
-    added = (x509.subject_key_identifier(public), x509.authority_key_identifier(public), *added)
+    added = x509.key_identifiers(public, public) + added
     serial = int.from_bytes(random_bytes(world, 20, number), "big") >> 1
-    begins, ends = _dates(world, flags)
-    made = x509.create_certificate(subject, public, subject, key, serial, begins, ends, added)
-    return write_output(asked, keys.encode_pem("CERTIFICATE", made), said, more)
+    validity = _validity(world, flags)
+    made = x509.create_certificate(
+        subject, public, subject, key, serial, world.calendar, validity, added
+    )
+    return write_output(asked, made, said, more)
 
 
 def run_x509(world: "World", asked: OpensslArgs, number: int) -> Output:
@@ -72,38 +73,31 @@ def _signed(world: "World", asked: OpensslArgs, number: int) -> Output:
         asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST"
     )
     wanted = x509.parse_csr(content)
-    if not wanted.is_signed_by(wanted.modulus):
+    if not wanted.is_signed_by(wanted.public.modulus):
         return Output("", "Certificate request self-signature did not match the contents\n", 1)
     said = f"Certificate request self-signature ok\nsubject={text_format.format_name(wanted.subject)}\n"
     if "CA" in flags:
         authority, key = load_certificate(asked, flags["CA"]), load_private_key(asked, flags.get("CAkey") or flags["CA"])  # fmt: skip
-        if authority.modulus != key.modulus:
+        if authority.public.modulus != key.modulus:
             text = "CA certificate and CA private key do not match\n"
             return Output("", said + text, 1)
         issuer, public = authority.subject, authority.public
     else:
         key = load_private_key(asked, flags["signkey"])
-        issuer, public = wanted.subject, keys.encode_public_key(key)
+        issuer, public = wanted.subject, key.public
     config = parse_config(asked.files.get(flags["extfile"], "")) if "extfile" in flags else {}
     added = parse_extensions(config.get(flags.get("extensions", ""), {}), config)
     if added:
-        added = (
-            *added,
-            x509.subject_key_identifier(wanted.public),
-            x509.authority_key_identifier(public),
-        )
+        added += x509.key_identifiers(wanted.public, public)
     serial = int.from_bytes(random_bytes(world, 20, number), "big") >> 1
     if "CAcreateserial" in flags:
         more[f"{flags.get('CA', '').rpartition('.')[0] or 'ca'}.srl"] = f"{serial:040X}\n"
-    begins, ends = _dates(world, flags)
+    validity = _validity(world, flags)
     made = x509.create_certificate(
-        wanted.subject, wanted.public, issuer, key, serial, begins, ends, added
+        wanted.subject, wanted.public, issuer, key, serial, world.calendar, validity, added
     )
-    return write_output(asked, keys.encode_pem("CERTIFICATE", made), said, more)
+    return write_output(asked, made, said, more)
 
 
-def _dates(world: "World", flags: Mapping[str, str]) -> tuple[str, str]:
-    days = min(int(flags.get("days", "30")), DAYS_MAX)
-    return tuple(  # type: ignore[return-value]
-        f"{world.calendar.date_of(at):%Y%m%d%H%M%SZ}" for at in (world.now, world.now + days * DAY)
-    )
+def _validity(world: "World", flags: Mapping[str, str]) -> tuple[Instant, Instant]:
+    return world.now, world.now + min(int(flags.get("days", "30")), DAYS_MAX) * DAY

@@ -1,25 +1,27 @@
 """Formats certificates and CSRs as `openssl x509 -text` and `openssl req -text` do."""
 
-from collections.abc import Callable
-from ipaddress import ip_address
-
-from simulation.formats import der, keys, x509
+from simulation.formats import x509
 from simulation.formats.x509 import Certificate, Extension, Name
 
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
-USAGES = (
-    *("Digital Signature", "Non Repudiation", "Key Encipherment", "Data Encipherment"),
-    *("Key Agreement", "Certificate Sign", "CRL Sign"),
-)
-PURPOSES = {
-    "1.3.6.1.5.5.7.3.1": "TLS Web Server Authentication",
-    "1.3.6.1.5.5.7.3.2": "TLS Web Client Authentication",
+EXTENSIONS = {
+    x509.SUBJECT_KEY: "X509v3 Subject Key Identifier",
+    x509.AUTHORITY_KEY: "X509v3 Authority Key Identifier",
+    x509.CONSTRAINTS: "X509v3 Basic Constraints",
+    x509.USAGE: "X509v3 Key Usage",
+    x509.PURPOSES: "X509v3 Extended Key Usage",
+    x509.OTHER_NAMES: "X509v3 Subject Alternative Name",
 }
-ALGORITHMS = {
-    "1.2.840.113549.1.1.11": "sha256WithRSAEncryption",
-    "1.2.840.113549.1.1.1": "rsaEncryption",
-    "1.2.840.10045.2.1": "id-ecPublicKey",
-    "1.3.101.112": "ED25519",
+USAGES = {
+    "digitalSignature": "Digital Signature",
+    "nonRepudiation": "Non Repudiation",
+    "keyEncipherment": "Key Encipherment",
+    "dataEncipherment": "Data Encipherment",
+    "keyAgreement": "Key Agreement",
+    "keyCertSign": "Certificate Sign",
+    "cRLSign": "CRL Sign",
+    x509.PURPOSE_OIDS["serverAuth"]: "TLS Web Server Authentication",
+    x509.PURPOSE_OIDS["clientAuth"]: "TLS Web Client Authentication",
 }
 
 
@@ -28,10 +30,10 @@ def format_name(given: Name) -> str:
     return ", ".join(f"{sort} = {text}" for sort, text in given)
 
 
-def format_date(digits: str) -> str:
+def format_date(rfc3339: str) -> str:
     """Format a time: Dec 24 03:27:43 2026 GMT."""
-    year, month, day = digits[:4], MONTHS[int(digits[4:6]) - 1], int(digits[6:8])
-    return f"{month} {day:>2} {digits[8:10]}:{digits[10:12]}:{digits[12:14]} {year} GMT"
+    year, month, day = map(int, rfc3339[:10].split("-"))
+    return f"{MONTHS[month - 1]} {day:>2} {rfc3339[11:19]} {year} GMT"
 
 
 def format_hex(content: bytes, between: str = ":") -> str:
@@ -54,7 +56,7 @@ def format_certificate(paper: Certificate) -> str:
         "Certificate:\n    Data:\n"
         f"        Version: {paper.version} ({paper.version - 1:#x})\n"
         f"        Serial Number:{serial}"
-        f"        Signature Algorithm: {ALGORITHMS[keys.SHA256_WITH_RSA]}\n"
+        "        Signature Algorithm: sha256WithRSAEncryption\n"
         f"        Issuer: {format_name(paper.issuer)}\n"
         "        Validity\n"
         f"            Not Before: {format_date(paper.begins)}\n"
@@ -79,16 +81,12 @@ def format_request(paper: Certificate) -> str:
 
 
 def _public(paper: Certificate) -> str:
-    algorithm, held = der.decode_values(der.decode_values(paper.public)[0].content)
-    sort = der.decode_oid(der.decode_values(algorithm.content)[0].content)
-    text = (
-        "        Subject Public Key Info:\n"
-        f"            Public Key Algorithm: {ALGORITHMS.get(sort, sort)}\n"
-    )
-    if not paper.modulus:
-        return f"{text}                pub:\n{_lines(held.content[1:], 20, 15)}"
-    size = paper.modulus.bit_length()
-    modulus = paper.modulus.to_bytes(size // 8 + 1, "big")
+    key = paper.public
+    text = f"        Subject Public Key Info:\n            Public Key Algorithm: {key.algorithm}\n"
+    if not key.modulus:
+        return f"{text}                pub:\n{_lines(key.point, 20, 15)}"
+    size = key.modulus.bit_length()
+    modulus = key.modulus.to_bytes(size // 8 + 1, "big")
     return (
         f"{text}                Public-Key: ({size} bit)\n                Modulus:\n"
         f"{_lines(modulus, 20, 15)}                Exponent: 65537 (0x10001)\n"
@@ -97,7 +95,7 @@ def _public(paper: Certificate) -> str:
 
 def _signature(paper: Certificate) -> str:
     return (
-        f"    Signature Algorithm: {ALGORITHMS[keys.SHA256_WITH_RSA]}\n    Signature Value:\n"
+        "    Signature Algorithm: sha256WithRSAEncryption\n    Signature Value:\n"
         f"{_lines(paper.signature, 8, 18)}"
     )
 
@@ -106,51 +104,7 @@ def format_extensions(given: tuple[Extension, ...], indent: int) -> str:
     """Format X.509 extensions, with each name and each value on a separate line."""
     text = ""
     for each in given:
-        called, shown = EXTENSIONS.get(
-            each.id, (each.id, lambda content: format_hex(content).upper())
-        )
-        critical = "critical" if each.is_critical else ""
-        text += f"{' ' * indent}{called}: {critical}\n{' ' * (indent + 4)}{shown(each.content)}\n"
+        name, critical = EXTENSIONS.get(each.id, each.id), "critical" if each.is_critical else ""
+        values = ", ".join(USAGES.get(value, value) for value in each.values)
+        text += f"{' ' * indent}{name}: {critical}\n{' ' * (indent + 4)}{values}\n"
     return text
-
-
-def _usage(content: bytes) -> str:
-    held = der.decode_values(content)[0].content[1]
-    return ", ".join(text for place, text in enumerate(USAGES) if held & 0x80 >> place)
-
-
-def _purposes(content: bytes) -> str:
-    numbers = (
-        der.decode_oid(each.content)
-        for each in der.decode_values(der.decode_values(content)[0].content)
-    )
-    return ", ".join(PURPOSES.get(each, each) for each in numbers)
-
-
-def _other_names(content: bytes) -> str:
-    found = []
-    for each in der.decode_values(der.decode_values(content)[0].content):
-        is_address = each.tag == x509.ADDRESS
-        text = str(ip_address(each.content)) if is_address else each.content.decode()
-        found.append(f"{'IP Address' if is_address else 'DNS'}:{text}")
-    return ", ".join(found)
-
-
-def _constraints(content: bytes) -> str:
-    return f"CA:{'TRUE' if der.decode_values(content)[0].content else 'FALSE'}"
-
-
-def _key(content: bytes) -> str:
-    held = der.decode_values(content)[0]
-    inner = der.decode_values(held.content)[0] if held.tag == der.SEQUENCE else held
-    return format_hex(inner.content).upper()
-
-
-EXTENSIONS: dict[str, tuple[str, Callable[[bytes], str]]] = {
-    x509.SUBJECT_KEY: ("X509v3 Subject Key Identifier", _key),
-    x509.AUTHORITY_KEY: ("X509v3 Authority Key Identifier", _key),
-    x509.CONSTRAINTS: ("X509v3 Basic Constraints", _constraints),
-    x509.USAGE: ("X509v3 Key Usage", _usage),
-    x509.PURPOSES: ("X509v3 Extended Key Usage", _purposes),
-    x509.OTHER_NAMES: ("X509v3 Subject Alternative Name", _other_names),
-}
