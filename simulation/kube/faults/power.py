@@ -151,6 +151,9 @@ def booted(cluster: "FaultsCluster", event: Event) -> None:
     machine = cluster.machines.get(event.subject)
     if machine is None or machine.power != hardware.BOOTING or event.data != (machine.boots,):
         return
+    if cluster.now < machine.ready_at:
+        # This event belongs to an earlier boot that lost power.
+        return
     told = "machine-back" if machine.boots else "machine-started"
     hardware.finish_boot(machine, cluster.now)
     cause = cluster.fault(told, f"Machine/{machine.name}", node=machine.name)
