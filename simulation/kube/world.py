@@ -291,7 +291,7 @@ class World(Cluster):
         eviction.on_usage_increased(self, node, owner)
 
     def on_shutdown_complete(self, node: str) -> None:
-        power.lose_power(self, node)
+        power.finish_shutdown(self, node)
 
     def on_container_started(self, node: str, container: str) -> None:
         self.marks.add(node)

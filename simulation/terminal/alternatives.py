@@ -18,7 +18,7 @@ _INSTEAD: tuple[tuple[Text, str], ...] = (
         "ping wget telnet nc traceroute ip ifconfig netstat ss iptables "
         "ipvsadm tcpdump http ab hey wrk k6",
     ),
-    (phrase("power-buttons"), "reboot shutdown poweroff halt"),
+    (phrase("power-buttons"), "shutdown poweroff halt"),
     ("ssh NODE systemctl status kubelet", "systemctl service"),
     (phrase("page-buttons"), "kubeadm kubelet minikube kind k3s k3d microk8s"),
     ("ssh NODE journalctl -u kubelet", "journalctl"),

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 import msgspec
 
 from simulation.kernel.budget import BudgetExceeded, charge, use_budget
-from simulation.kernel.messages import message
+from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cmd.read_verbs import run_read
 from simulation.kubectl.errors import internal_error_text, over_limit_text, summarize_exception
@@ -129,6 +129,9 @@ def _run(world: TerminalWorld, words: list[str], server: str) -> Output:
         return run_read(world, parse(tuple(words)), server)
     if name in PROGRAMS:
         return PROGRAMS[name](world, words)
+    if name in world.fault_declarations:
+        what, instead = (phrase(key, command=name) for key in ("in-longer-line", "own-line"))
+        raise CommandError(not_simulated(what, instead))
     if name in ALTERNATIVES:
         instead = (docker.DOCKER_ALTERNATIVES if world.servers() else ALTERNATIVES).get(
             name

@@ -97,19 +97,36 @@ def _end_all(cluster: "FaultsCluster", machine: hardware.Machine) -> None:
 
 
 def shut_down(cluster: "FaultsCluster", name: str) -> None:
-    """Shut a machine down in order: its kubelet stops the pods first, if it is set up to do so."""
+    """Shut a machine down. Its kubelet stops the pods first if graceful shutdown is enabled."""
     machine = cluster.machine(name)
     if machine.power == hardware.OFF:
         raise Refused("machine-already-off", node=name, since=machine.since)
-    kubelet = cluster.kubelets.state.kubelets.get(name)
-    if kubelet is not None and kubelet.is_shutting_down:
-        raise Refused("machine-shutting-down-already", node=name)
-    cluster.fault("machine-shutting-down", f"Machine/{name}", node=name)
-    settled = cluster.settings.shutdown_grace > 0 and cluster.kubelets.works(cluster, name)
-    if kubelet is None or not settled:
+    if not _start_graceful_shutdown(cluster, name, reboots=False):
+        cluster.fault("machine-shutting-down", f"Machine/{name}", node=name)
         lose_power(cluster, name)
+
+
+def _start_graceful_shutdown(cluster: "FaultsCluster", name: str, reboots: bool) -> bool:
+    """Have a node's kubelet stop its pods. Return False if it can't, or isn't configured to."""
+    kubelet = cluster.kubelets.state.kubelets.get(name)
+    if kubelet is None:
+        return False
+    if kubelet.is_shutting_down:
+        raise Refused("machine-shutting-down-already", node=name)
+    if not cluster.settings.shutdown_grace or not cluster.kubelets.works(cluster, name):
+        return False
+    cluster.fault("machine-shutting-down", f"Machine/{name}", node=name)
+    kubelet.reboots = reboots
+    node_shutdown.start_shutdown(cluster, kubelet)
+    return True
+
+
+def finish_shutdown(cluster: "FaultsCluster", name: str) -> None:
+    """Power off or reboot a node whose kubelet has stopped its pods."""
+    if cluster.kubelets.get(name).reboots:
+        _power_cycle(cluster, name)
     else:
-        node_shutdown.start_shutdown(cluster, kubelet)
+        lose_power(cluster, name)
 
 
 def power_on(cluster: "FaultsCluster", name: str) -> None:
@@ -127,14 +144,19 @@ def power_on(cluster: "FaultsCluster", name: str) -> None:
 
 
 def reboot(cluster: "FaultsCluster", name: str) -> None:
-    """Stop everything on a running machine, and boot it again."""
+    """Shut a running machine down, and boot it again."""
     machine = cluster.machine(name)
     if machine.power == hardware.OFF:
         raise Refused("reboot-while-off", node=name)
     if machine.power == hardware.BOOTING:
         raise Refused("reboot-while-booting", node=name)
+    if not _start_graceful_shutdown(cluster, name, reboots=True):
+        _power_cycle(cluster, name)
+
+
+def _power_cycle(cluster: "FaultsCluster", name: str) -> None:
     lose_power(cluster, name, "machine-rebooting")
-    _boot(cluster, machine)
+    _boot(cluster, cluster.machines[name])
 
 
 def _boot(cluster: "FaultsCluster", machine: hardware.Machine) -> None:

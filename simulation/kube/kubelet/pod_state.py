@@ -291,6 +291,8 @@ class KubeletState(State):
     pressure_look: Instant = -1
     """When it will look at memory and disk, if it has reason to."""
     is_shutting_down: bool = False
+    reboots: bool = False
+    """Whether its latest graceful shutdown ends in a reboot."""
     unschedulable: bool = False
     """Whether its Node was cordoned at its last look: a change is an event."""
     registered: bool = False

@@ -12,7 +12,7 @@ from simulation.kube.kubelet.pid_namespace import node_processes
 from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH
 from simulation.kube.kubelet.volumes import filesystem, setup_retry
 from simulation.kube.reasons import REASONS
-from simulation.machines.machine import CONTROL_PLANE, OFF, Machine, resource_usage
+from simulation.machines.machine import CONTROL_PLANE, Machine, resource_usage
 from simulation.shell import filters
 from simulation.shell.coreutils.exec_context import ExecContext
 from simulation.shell.errors import CommandError, not_simulated_error
@@ -95,11 +95,10 @@ class NodeHost(RemoteHost):
                 phrase("scheduled-shutdown", command=words[0]), f"{words[0]} now"
             )
         self.act()
-        power.shut_down(world, name)
         if words[0] == "reboot" or "-r" in words or "--reboot" in words:
-            if self.machine.power != OFF:
-                raise not_simulated_error(phrase("graceful-reboot"), phrase("power-on-later"))
-            power.power_on(world, name)
+            power.reboot(world, name)
+        else:
+            power.shut_down(world, name)
         return Output()
 
     def _small(self, words: tuple[str, ...]) -> Output:

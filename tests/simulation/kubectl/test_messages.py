@@ -76,9 +76,9 @@ def test_every_line_of_help_and_of_a_trace_is_a_message(line: str) -> None:
 
 
 def test_a_phrase_inside_a_message_has_its_own_key() -> None:
-    (sent,) = queries.answer(a_lab(), {"ask": "kubectl", "argv": ["reboot"]})["messages"]
+    (sent,) = queries.answer(a_lab(), {"ask": "kubectl", "argv": ["halt"]})["messages"]
 
-    assert sent["params"]["name"] == "reboot"
+    assert sent["params"]["name"] == "halt"
     assert sent["params"]["instead"]["key"] == "power-buttons"
 
 
@@ -102,7 +102,7 @@ def test_a_session_lists_the_messages_of_the_commands_that_it_runs() -> None:
 
 
 def test_a_thawed_session_lists_the_same_messages() -> None:
-    live = start("request http://shop.local/; sleep 1; reboot")
+    live = start("request http://shop.local/; sleep 1; halt")
     thawed = Lab.thaw(live.genesis, live.freeze())
 
     answer = finish(live)

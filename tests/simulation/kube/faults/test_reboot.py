@@ -134,3 +134,27 @@ def test_a_docker_server_reboots_and_a_virtual_machine_keeps_its_memory():
     assert "web" in typed(lab, "docker ps").stdout
     assert machines["vm-1"].processes
     assert [each.owner_name for each in machines["server-b"].processes.values()] == ["vm-1"]
+
+
+@pytest.mark.parametrize(
+    "start",
+    [lambda lab: run(lab, "reboot worker-3"), lambda lab: typed(lab, "ssh worker-3 sudo reboot")],
+    ids=["fault", "ssh"],
+)
+def test_a_reboot_waits_for_graceful_shutdown(start):
+    lab = a_lab()
+    lab.world.settings = msgspec.structs.replace(lab.world.settings, shutdown_grace=30 * SECOND)
+    before = lab.world.ledger.next_id - 1
+
+    start(lab)
+    wait(lab, 2 * MINUTE)
+
+    story = [
+        e.reason.key for e in lab.world.ledger.since(before) if e.subject == "Machine/worker-3"
+    ]
+    assert story == ["machine-shutting-down", "machine-rebooting", "machine-back"]
+    assert lab.world.store.get("Pod", "default/report").status.reason == "Terminated"
+
+
+def test_a_reboot_inside_a_longer_line_says_that_it_needs_its_own():
+    assert "reboot on its own line" in typed(a_lab(), "true && reboot worker-3").stderr
