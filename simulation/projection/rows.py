@@ -7,7 +7,7 @@ Three views are kept separate. *machine* and *link* are the actual state. *node*
 from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND, MilliCpu
-from simulation.kube.api.printing.tables import pod_status
+from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.controllers.deployment.revisions import revision_of
 from simulation.kube.network.ingress.annotations.options import parse_canary
 from simulation.kube.network.ingress.ingresses import (

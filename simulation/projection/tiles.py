@@ -9,7 +9,7 @@ import re
 from heapq import nsmallest
 from typing import TYPE_CHECKING
 
-from simulation.kube.api.printing.tables import pod_status
+from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_ready

@@ -20,7 +20,7 @@ from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.meta import ObjectMeta, OwnerReference
 from simulation.kube.objects.service import ObjectReference
 from simulation.kube.objects.workload import CronJob, CronJobStatus, Job
-from simulation.kube.rules import cron as rules_cron
+from simulation.kube.rules.cron import most_recent_schedule_time, next_schedule_time
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -75,7 +75,7 @@ class CronJobController:
             params: dict[str, str | int] = {"cronjob": cron.metadata.name, "job": job.metadata.name}
             made = (Write("create", job, Reason("cronjob-creates", params)),)
             status = replace(status, last_schedule_time=due)
-        following = rules_cron.next_schedule_time(cron.spec.schedule, now, calendar, zone)
+        following = next_schedule_time(cron.spec.schedule, now, calendar, zone)
         again_in = None if following is None else following + LATE - now
         return SyncResult((old, replaced, made, _status_write(cron, status)), again_in)
 
@@ -117,13 +117,13 @@ def _due(
     if deadline is not None:
         since = max(since, now - deadline * SECOND)
     zone = spec.time_zone or ""
-    if rules_cron.next_schedule_time(spec.schedule, since, calendar, zone) is None:
+    if next_schedule_time(spec.schedule, since, calendar, zone) is None:
         text = "time difference between two schedules is less than 1 second"
         tools.event(
             cron, "Warning", "InvalidSchedule", f"invalid schedule: {spec.schedule} : {text}"
         )
         return None
-    due, missed = rules_cron.most_recent_schedule_time(spec.schedule, since, now, calendar, zone)
+    due, missed = most_recent_schedule_time(spec.schedule, since, now, calendar, zone)
     if missed > MISSED_MAX:
         text = (
             "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check "

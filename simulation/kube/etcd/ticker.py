@@ -7,9 +7,8 @@ instant. Any member that isn't quiescent ticks on its own clock.
 from simulation.kernel.dice import Dice
 from simulation.kernel.timeline import Phase, Timeline
 from simulation.kernel.units import Duration, Instant
-from simulation.kube.etcd import transport
+from simulation.kube.etcd import quiescence, transport
 from simulation.kube.etcd.quiescence import TickTimes, detect_quiescence, last_heartbeat_received
-from simulation.kube.etcd.quiescence import wake as woken
 from simulation.kube.etcd.state import Network, RaftGroupState
 from simulation.raft.member import Member
 
@@ -78,7 +77,7 @@ class Ticker:
         instances = self._state.instances
         members = {name: instances[name].member for name in silence.names()}
         tick_times = {name: self.times_of(name) for name in silence.names()}
-        beats = woken(silence, members, tick_times, until)
+        beats = quiescence.wake(silence, members, tick_times, until)
         for follower in silence.followers:
             heard = last_heartbeat_received(silence, follower, tick_times[silence.leader], until)
             instances[follower.name].timer_from = heard or instances[follower.name].timer_from

@@ -317,25 +317,6 @@ def validate_label_selector(path: str, given: dict[str, Any]) -> ErrorList:
     return found
 
 
-def selector_matches(given: dict[str, Any], of: dict[str, Any]) -> bool:
-    """Return whether a label selector matches a set of labels."""
-    for key, value in (given.get("matchLabels") or {}).items():
-        if str(of.get(key)) != str(value) or key not in of:
-            return False
-    for each in given.get("matchExpressions") or ():
-        key, values = each.get("key"), [str(one) for one in each.get("values") or ()]
-        there = key in of
-        right = {
-            "In": there and str(of.get(key)) in values,
-            "NotIn": not there or str(of.get(key)) not in values,
-            "Exists": there,
-            "DoesNotExist": not there,
-        }
-        if not right.get(each.get("operator"), True):
-            return False
-    return True
-
-
 def validate_toleration(path: str, each: dict[str, Any]) -> ErrorList:
     """Return what is wrong with a toleration."""
     key, value = each.get("key") or "", each.get("value") or ""

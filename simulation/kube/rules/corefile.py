@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from simulation.formats.regex import InvalidPattern, UnsupportedPattern
 from simulation.formats.regex_captures import search
 from simulation.kernel.records import Record
+from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 
-ZONE = "cluster.local"
 DEFAULT_COREFILE = """\
 .:53 {
     errors
@@ -132,10 +132,15 @@ def route_query(blocks: tuple[ServerBlock, ...], name: str) -> Answer:
             return Answer(name, found, is_unknown=not found)
     for plugin in block.all("kubernetes"):
         zone = next(
-            (each for each in map(_zone, plugin.words[1:] or (ZONE,)) if _is_in(name, each)), None
+            (
+                each
+                for each in map(_zone, plugin.words[1:] or (CLUSTER_DOMAIN,))
+                if _is_in(name, each)
+            ),
+            None,
         )
         if zone is not None:
-            own = f"{name.removesuffix(zone).rstrip('.')}.{ZONE}"
+            own = f"{name.removesuffix(zone).rstrip('.')}.{CLUSTER_DOMAIN}"
             return Answer(own.lstrip("."), in_cluster=True)
     servers = [word for plugin in block.all("forward") for word in plugin.words[2:]]
     return Answer(name, forward=tuple(servers), is_unknown=not servers)

@@ -167,6 +167,12 @@ def parse_requirements(given: Any) -> tuple[Requirement, ...]:
     )
 
 
+def parse_selector(given: dict[str, Any]) -> Selector:
+    """Parse a label selector in a manifest."""
+    labels = selector_from_labels(given.get("matchLabels") or {}).requirements
+    return Selector(labels + parse_requirements(given.get("matchExpressions")))
+
+
 def parse_node_term(given: dict[str, Any]) -> NodeTerm:
     """Parse a node affinity term in a manifest."""
     return NodeTerm(

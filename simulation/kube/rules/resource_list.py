@@ -6,13 +6,15 @@ directly.
 
 from collections.abc import Iterable
 from decimal import Decimal
-from typing import Any
+from typing import Any, TypeVar
 
 from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Pod, PodSpec
 
 ResourceAmounts = dict[str, Decimal]
+Amount = TypeVar("Amount", int, Decimal)
+"""The scheduler counts in integers: millicores and bytes."""
 IN_BYTES = ("memory", "storage")
 MILLI = 1000
 
@@ -47,32 +49,53 @@ def sum_amounts(several: Iterable[ResourceAmounts]) -> ResourceAmounts:
     """Add up resource lists. A missing resource counts as zero."""
     found: ResourceAmounts = {}
     for each in several:
-        for name, amount in each.items():
-            found[name] = found.get(name, Decimal(0)) + amount
+        add_amounts(found, each)
     return found
 
 
-def highest(one: ResourceAmounts, other: ResourceAmounts) -> ResourceAmounts:
-    """Return the larger amount of each resource."""
-    return {name: max(one.get(name, other[name]), other[name]) for name in other} | {
-        name: one[name] for name in one if name not in other
-    }
+def add_amounts(total: dict[str, Amount], more: dict[str, Amount]) -> None:
+    """Add a resource list to a total, in place."""
+    for name, amount in more.items():
+        total[name] = total.get(name, 0) + amount
+
+
+def peak_amounts(
+    containers: Iterable[dict[str, Amount]],
+    init_containers: Iterable[tuple[dict[str, Amount], bool]],
+) -> dict[str, Amount]:
+    """Return the most that a pod's containers use at one time (component-helpers/resource).
+
+    Init containers come in order, each with whether it's a sidecar.
+    """
+    running: dict[str, Amount] = {}
+    for own in containers:
+        add_amounts(running, own)
+    sidecars: dict[str, Amount] = {}
+    starting: dict[str, Amount] = {}
+    for own, is_sidecar in init_containers:
+        moment = dict(sidecars)
+        add_amounts(moment, own)
+        if is_sidecar:
+            add_amounts(running, own)
+            sidecars = moment
+        for name, amount in moment.items():
+            starting[name] = max(starting.get(name, amount), amount)
+    for name, amount in starting.items():
+        running[name] = max(running.get(name, amount), amount)
+    return running
 
 
 def effective_pod_amounts(pod: Pod, field: str) -> ResourceAmounts:
-    """Return a pod's peak requests or limits (component-helpers/resource)."""
+    """Return a pod's peak requests or limits, including overhead."""
     spec = pod.spec
-    running = sum_amounts(to_amounts(getattr(each.resources, field)) for each in spec.containers)
-    sidecars: ResourceAmounts = {}
-    starting: ResourceAmounts = {}
-    for each in spec.init_containers:
-        own = to_amounts(getattr(each.resources, field))
-        if each.restart_policy == "Always":
-            running, sidecars = sum_amounts((running, own)), sum_amounts((sidecars, own))
-            starting = highest(starting, sidecars)
-        else:
-            starting = highest(starting, sum_amounts((sidecars, own)))
-    needed = {**highest(running, starting), **pod_level_amounts(spec, field)}
+    needed = peak_amounts(
+        (to_amounts(getattr(each.resources, field)) for each in spec.containers),
+        (
+            (to_amounts(getattr(each.resources, field)), each.restart_policy == "Always")
+            for each in spec.init_containers
+        ),
+    )
+    needed.update(pod_level_amounts(spec, field))
     return sum_amounts((needed, to_amounts(spec.overhead))) if spec.overhead is not None else needed
 
 

@@ -3,29 +3,40 @@
 Follows pkg/controller/tainteviction and k8s.io/api/core/v1/toleration.go.
 """
 
+import re
 from collections.abc import Iterable
 
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.limits import SECONDS_MAX
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
+from simulation.kube.rules.label_selectors import parse_int64
 
 NO_EXECUTE = "NoExecute"
 NO_SCHEDULE = "NoSchedule"
 NOT_READY = "node.kubernetes.io/not-ready"
 UNREACHABLE = "node.kubernetes.io/unreachable"
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
+DECIMAL = re.compile(r"^(0|-?[1-9][0-9]*)$")
+"""No plus sign and no leading zeros, unlike the integers that labels are compared as."""
 
 
-def tolerates(toleration: Toleration, taint: Taint) -> bool:
-    """Tell whether one toleration covers one taint."""
-    if toleration.effect and toleration.effect != taint.effect:
+def tolerates(toleration: Toleration, taint: Taint, comparisons: bool = False) -> bool:
+    """Return whether a toleration covers a taint. Gt and Lt need the `comparisons` feature gate."""
+    if toleration.effect not in ("", taint.effect) or toleration.key not in ("", taint.key):
         return False
-    if toleration.key and toleration.key != taint.key:
-        return False
+    if toleration.operator == "Exists":
+        return True
     if toleration.operator in ("", "Equal"):
         return toleration.value == taint.value
-    return toleration.operator == "Exists"
+    if not comparisons or toleration.operator not in ("Gt", "Lt"):
+        return False
+    if not (DECIMAL.match(toleration.value) and DECIMAL.match(taint.value)):
+        return False
+    bound, value = parse_int64(toleration.value), parse_int64(taint.value)
+    if bound is None or value is None:
+        return False
+    return value > bound if toleration.operator == "Gt" else value < bound
 
 
 def is_tolerated(taint: Taint, tolerations: Iterable[Toleration]) -> bool:

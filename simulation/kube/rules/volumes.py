@@ -15,10 +15,8 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.label_selectors import (
     NodeTerm,
     Requirement,
-    Selector,
     parse_node_term,
-    parse_requirements,
-    selector_from_labels,
+    parse_selector,
 )
 
 Json = dict[str, Any]
@@ -179,7 +177,7 @@ def find_matching_volume(
     The scheduler passes the `node` that needs it. `is_late` means that only the scheduler may choose.
     """
     found = []
-    selector = _selector(claim)
+    selector = parse_selector(claim.spec.get("selector") or {})
     for volume in volumes:
         spec = spec_of(volume)
         if volume.metadata.name in taken or (
@@ -236,14 +234,6 @@ def _mode(spec: Mapping[str, Any]) -> str:
 
 def _has_modes(spec: Mapping[str, Any], claim: PersistentVolumeClaim) -> bool:
     return set(claim.spec.get("accessModes") or ()) <= set(spec.get("accessModes") or ())
-
-
-def _selector(claim: PersistentVolumeClaim) -> Selector:
-    given = claim.spec.get("selector") or {}
-    labels: tuple[Requirement, ...] = selector_from_labels(
-        given.get("matchLabels") or {}
-    ).requirements
-    return Selector(labels + parse_requirements(given.get("matchExpressions")))
 
 
 # --- classes

@@ -14,6 +14,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.rules.pod_resources import has_pending_resize
 from simulation.kube.rules.pods import is_finished
+from simulation.kube.rules.zones import REGION, ZONE_LABEL
 from simulation.kube.scheduler.conversion import (
     build_budget_info,
     build_pod_info,
@@ -21,14 +22,7 @@ from simulation.kube.scheduler.conversion import (
     started_at,
     update_node_info,
 )
-from simulation.kube.scheduler.framework import (
-    REGION,
-    ZONE,
-    BudgetInfo,
-    NodeInfo,
-    PodInfo,
-    Snapshot,
-)
+from simulation.kube.scheduler.framework import BudgetInfo, NodeInfo, PodInfo, Snapshot
 from simulation.kube.scheduler.queueing_hints import ClusterEvent
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
@@ -119,7 +113,7 @@ class SchedulerCache:
         zones: dict[str, list[str]] = {}
         for name in sorted(name for name in self._nodes if self._real.get(name)):
             labels = self._nodes[name].labels
-            zone = f"{labels.get(REGION, '')}:{labels.get(ZONE, '')}"
+            zone = f"{labels.get(REGION, '')}:{labels.get(ZONE_LABEL, '')}"
             zones.setdefault(zone, []).append(name)
         lists = [zones[zone] for zone in sorted(zones)]
         longest = max(map(len, lists), default=0)

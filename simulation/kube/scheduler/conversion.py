@@ -20,7 +20,7 @@ from simulation.kube.rules.label_selectors import (
     Selector,
     SpreadConstraint,
     parse_node_term,
-    parse_requirements,
+    parse_selector,
     required_node_terms,
     selector_from_labels,
 )
@@ -29,6 +29,7 @@ from simulation.kube.rules.pod_resources import (
     parse_quantities,
     with_scheduling_requests,
 )
+from simulation.kube.rules.resource_list import add_amounts, peak_amounts
 from simulation.kube.rules.volumes import claim_names
 from simulation.kube.scheduler.framework import (
     ANY_ADDRESS,
@@ -110,24 +111,10 @@ def _core(amounts: Amounts) -> tuple[MilliCpu, Bytes]:
 
 
 def _effective(needs: ContainerRequests, missing: Amounts) -> Amounts:
-    running: Amounts = {}
-    for amounts in needs.containers:
-        _add(running, {**missing, **amounts})
-    sidecars: Amounts = {}
-    starting: Amounts = {}
-    for amounts, is_sidecar in needs.init_containers:
-        own = {**missing, **amounts}
-        if is_sidecar:
-            _add(running, own)
-            _add(sidecars, own)
-            moment = dict(sidecars)
-        else:
-            moment = dict(sidecars)
-            _add(moment, own)
-        for resource, amount in moment.items():
-            starting[resource] = max(starting.get(resource, 0), amount)
-    for resource, amount in starting.items():
-        running[resource] = max(running.get(resource, 0), amount)
+    running = peak_amounts(
+        ({**missing, **own} for own in needs.containers),
+        (({**missing, **own}, is_sidecar) for own, is_sidecar in needs.init_containers),
+    )
     running.update(
         {
             resource: amount
@@ -135,13 +122,8 @@ def _effective(needs: ContainerRequests, missing: Amounts) -> Amounts:
             if is_pod_level_resource(resource)
         }
     )
-    _add(running, needs.overhead)
+    add_amounts(running, needs.overhead)
     return running
-
-
-def _add(total: Amounts, more: Amounts) -> None:
-    for resource, amount in more.items():
-        total[resource] = total.get(resource, 0) + amount
 
 
 def build_pod_info(pod: Pod, default_selector: Selector | None = None) -> PodInfo:
@@ -251,10 +233,7 @@ def _host_ports(
 
 
 def _selector(given: dict[str, Any] | None) -> Selector | None:
-    if given is None:
-        return None
-    labels = selector_from_labels(given.get("matchLabels") or {}).requirements
-    return Selector(labels + parse_requirements(given.get("matchExpressions")))
+    return None if given is None else parse_selector(given)
 
 
 def _with_keys(given: dict[str, Any], pod: Pod) -> Selector | None:

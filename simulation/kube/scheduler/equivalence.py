@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import Bytes
 from simulation.kube.limits import SORTS_PER_NODE_MAX, TEMPLATES_KEPT_MAX
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.scheduler.cache import SchedulerCache
 from simulation.kube.scheduler.cycle import ScheduleResult
 from simulation.kube.scheduler.filters import (
@@ -23,7 +24,6 @@ from simulation.kube.scheduler.filters import (
 )
 from simulation.kube.scheduler.framework import (
     HOSTNAME,
-    ZONE,
     NodeInfo,
     PodInfo,
     Skip,
@@ -107,7 +107,7 @@ class Template:
         """Reclassify one node."""
         node, pod = self.order.nodes[place], self.pod
         like = count_matching_pods(node, pod.namespace, self.selector)
-        zone = node.labels.get(ZONE)
+        zone = node.labels.get(ZONE_LABEL)
         counted = like if matches_node_affinity(pod, node) else 0
         self.like_in[zone or ""] = self.like_in.get(zone or "", 0) + counted - self._like_at[place]
         self._like_at[place] = counted

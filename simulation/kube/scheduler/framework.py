@@ -15,10 +15,7 @@ DEFAULT_MEMORY_REQUEST: Bytes = 200 * MIB
 """What scoring assumes of a container without requests, or all such pods would share a node."""
 
 HOSTNAME = "kubernetes.io/hostname"
-ZONE = "topology.kubernetes.io/zone"
-REGION = "topology.kubernetes.io/region"
 ANY_ADDRESS = "0.0.0.0"
-UNSCHEDULABLE_TAINT = "node.kubernetes.io/unschedulable"
 
 NOT_STARTED: Instant = 1 << 62
 """Later than all others: preemption takes a pod that no kubelet has seen yet for the newest."""

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.formats import quantities
 from simulation.kernel.units import MINUTE
-from simulation.kube.api.printing.tables import node_roles
+from simulation.kube.api.printing.pods import node_roles
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ages import format_age_since

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.units import SECOND
-from simulation.kube.api.printing.tables import format_label_map
+from simulation.kube.api.printing.common import format_label_map
 from simulation.kube.controllers.deployment.revisions import has_template, revision_of
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.pod import Pod

@@ -3,7 +3,8 @@
 from simulation.kernel.budget import charge, charge_characters, charge_each
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import Instant
-from simulation.kube.api.printing.tables import format_label_map, table_columns, table_row
+from simulation.kube.api.printing.common import format_label_map
+from simulation.kube.api.printing.tables import table_columns, table_row
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kubectl.cli.resources import Resource
 

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.kernel.units import SECOND, Instant
-from simulation.kube.api.printing.tables import pod_status
+from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.controllers.deployment.revisions import INTEGER_PATTERN, REVISION
 from simulation.kube.network.metrics.server import current_cpu_usage
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler

@@ -9,7 +9,7 @@ from typing import Any, cast
 
 import msgspec
 
-from simulation.kube.api.defaults.pods import default_pod, default_pod_spec, default_pull_policy
+from simulation.kube.api.defaults.pods import default_pod, default_pod_spec
 from simulation.kube.api.defaults.unstructured import DEFAULTERS, default_nested_items
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
@@ -29,8 +29,6 @@ from simulation.kube.objects.workload import (
     RollingUpdateStatefulSetStrategy,
     StatefulSet,
 )
-
-__all__ = ["default_pod_spec", "default_pull_policy", "with_defaults"]
 
 replace = msgspec.structs.replace
 

@@ -11,8 +11,8 @@ from simulation.kube.api.patches.strategic_merge import (
     format_go_value,
 )
 from simulation.kube.api.schema.sizes import charge_for_size
+from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.serialization.conversion import is_served
-from simulation.kube.api.validation.objects import strict_errors
 from simulation.kube.objects.field_errors import format_value
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.store.writes import Patch, Refused

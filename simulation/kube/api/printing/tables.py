@@ -12,36 +12,18 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing import config, custom_resources, services, workloads
 from simulation.kube.api.printing.common import (
-    NONE,
-    UNKNOWN,
-    UNSET,
     Cells,
     age_cell,
-    format_label_map,
     format_label_selector,
     template_cells,
 )
-from simulation.kube.api.printing.pods import node_roles, node_row, node_status, pod_row, pod_status
+from simulation.kube.api.printing.pods import node_row, pod_row
 from simulation.kube.api.printing.services import service_row
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import as_selector
 from simulation.kube.objects.service import Service
-
-__all__ = [
-    "NONE",
-    "UNKNOWN",
-    "UNSET",
-    "Column",
-    "format_label_map",
-    "format_label_selector",
-    "node_roles",
-    "node_status",
-    "pod_status",
-    "table_columns",
-    "table_row",
-]
 
 
 class Column(Record):

@@ -15,23 +15,19 @@ from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.patches import managed_fields, patcher
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.schema.sizes import charge_for_size
+from simulation.kube.api.schema.strict import prune_unknown_fields, strict_errors
 from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
 from simulation.kube.api.serialization.conversion import is_served, to_storage_version
 from simulation.kube.api.serialization.string_data import merge_string_data
 from simulation.kube.api.validation.ephemeral_containers import forbid_ephemeral_on_create
-from simulation.kube.api.validation.objects import (
-    ErrorList,
-    prune_unknown_fields,
-    strict_errors,
-    validate_object,
-)
+from simulation.kube.api.validation.objects import validate_object
 from simulation.kube.api.validation.updates import (
     prepare_for_update,
     validate_selector_update,
     validate_update,
 )
 from simulation.kube.objects.config import Unsimulated
-from simulation.kube.objects.field_errors import invalid_value
+from simulation.kube.objects.field_errors import ErrorList, invalid_value
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node, Taint

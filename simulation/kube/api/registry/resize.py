@@ -13,8 +13,8 @@ from msgspec import UNSET
 from simulation.kube.api.patches import patcher
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.manifests import decode_manifest
+from simulation.kube.api.schema.strict import prune_unknown_fields
 from simulation.kube.api.serialization.codec import format_resources, to_json
-from simulation.kube.api.validation.objects import prune_unknown_fields
 from simulation.kube.objects.field_errors import ErrorList, forbidden, invalid_value
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Container, ContainerStatus, Pod, ResourceRequirements

@@ -18,12 +18,12 @@ from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.manifests import decode_manifest
 from simulation.kube.api.registry.resize import resize_pod
 from simulation.kube.api.registry.scale import scale_of
+from simulation.kube.api.schema.strict import prune_unknown_fields
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.validation.ephemeral_containers import (
     STATIC_POD_ERROR,
     validate_ephemeral_update,
 )
-from simulation.kube.api.validation.objects import prune_unknown_fields
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod

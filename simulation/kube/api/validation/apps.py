@@ -14,7 +14,6 @@ from simulation.kube.objects.field_errors import (
     invalid_value,
     required,
     selector_as_struct,
-    selector_matches,
     validate_dns_label,
     validate_enum,
     validate_int_or_percent,
@@ -88,7 +87,7 @@ def _selector(given: Json | None, kind: str) -> ErrorList:
 def _mismatch(spec: Json) -> ErrorList:
     labels = ((spec.get("template") or {}).get("metadata") or {}).get("labels")
     given = spec.get("selector")
-    if given is not None and selector_matches(given, labels or {}):
+    if given is not None and pods.selector_matches(given, labels or {}):
         return []
     return [invalid_value("spec.template.metadata.labels", labels, NO_MATCH)]
 

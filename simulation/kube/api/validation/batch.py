@@ -10,7 +10,6 @@ from simulation.kube.objects.field_errors import (
     ErrorList,
     invalid_value,
     required,
-    selector_matches,
     validate_dns_label,
     validate_enum,
     validate_non_negative,
@@ -69,7 +68,7 @@ def _job_spec(path: str, spec: Json) -> ErrorList:
         labels = (given.get("metadata") or {}).get("labels") or {}
         if not spec.get("selector"):
             found.append(required(f"{path}.selector"))
-        elif not selector_matches(spec["selector"], labels):
+        elif not pods.selector_matches(spec["selector"], labels):
             text = "`selector` does not match template `labels`"
             found.append(invalid_value(f"{path}.template.metadata.labels", labels, text))
     found += pods.validate_pod_template(f"{path}.template", given)

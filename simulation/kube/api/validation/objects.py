@@ -7,7 +7,7 @@ knows about the kind. Both steps return (path, message) pairs, with the messages
 from collections.abc import Callable
 from typing import Any
 
-from simulation.kube.api.schema.strict import drop_nulls, prune_unknown_fields, strict_errors
+from simulation.kube.api.schema.strict import drop_nulls
 from simulation.kube.api.validation import (
     apps,
     autoscaling,
@@ -35,8 +35,6 @@ from simulation.kube.objects.field_errors import (
     validate_labels,
 )
 from simulation.kube.objects.kinds import KINDS
-
-__all__ = ["ErrorList", "prune_unknown_fields", "strict_errors", "validate_object"]
 
 FINALIZERS = ("foregroundDeletion", "kubernetes", "orphan")
 """Those that need no domain before their name."""

@@ -10,7 +10,7 @@ from typing import Any
 
 from simulation.kube.api.defaults import pod_level_resources
 from simulation.kube.api.validation import containers, dns_config, security_context
-from simulation.kube.api.validation import volumes as validation_volumes
+from simulation.kube.api.validation.volumes import validate_volumes
 from simulation.kube.limits import AFFINITY_TERMS_MAX, INT32_MAX
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -29,6 +29,7 @@ from simulation.kube.objects.field_errors import (
     validate_max_items,
     validate_toleration,
 )
+from simulation.kube.rules.label_selectors import parse_selector
 
 Json = dict[str, Any]
 
@@ -83,9 +84,7 @@ def validate_pod_template(path: str, given: Json) -> ErrorList:
 
 def pod_spec(path: str, spec: Json) -> ErrorList:
     """Return what is wrong with what a pod is to run."""
-    volumes, found = validation_volumes.validate_volumes(
-        f"{path}.volumes", spec.get("volumes") or ()
-    )
+    volumes, found = validate_volumes(f"{path}.volumes", spec.get("volumes") or ())
     found += containers.validate_containers(path, spec, volumes)
     found += containers.validate_resources(f"{path}.resources", spec.get("resources") or {})
     found += pod_level_resources.validate_pod_resources(path, spec)
@@ -217,6 +216,19 @@ def _affinity(path: str, affinity: Json) -> ErrorList:
             term = each.get("podAffinityTerm") or {}
             found += _weight(where, each) + _pod_term(f"{where}.podAffinityTerm", term)
     return found
+
+
+def selector_matches(given: Json, labels: Json) -> bool:
+    """Return whether a selector matches a template's labels.
+
+    The selector may be invalid. Unknown operators are skipped, because they get their own error.
+    """
+    expressions = [
+        {"key": "", **each}
+        for each in given.get("matchExpressions") or ()
+        if each.get("operator") in ("In", "NotIn", "Exists", "DoesNotExist")
+    ]
+    return parse_selector({**given, "matchExpressions": expressions}).matches(labels)
 
 
 def validate_node_selector(path: str, given: Json) -> ErrorList:

@@ -17,7 +17,7 @@ from simulation.kernel.units import MINUTE, SECOND, Duration, Instant
 from simulation.kube.api.admission.mutation import TEMPLATE_GENERATION
 from simulation.kube.controllers.daemonset.status_cache import CachedStatus, refresh_cached_status
 from simulation.kube.controllers.framework import controller_ref, history
-from simulation.kube.controllers.framework.history import DAEMON_HASH_LABEL as HASH_LABEL
+from simulation.kube.controllers.framework.history import REVISION_LABEL
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.controllers.framework.workqueue import Note
 from simulation.kube.objects.meta import ObjectMeta
@@ -113,7 +113,7 @@ class DaemonSetController:
         assert calendar is not None, "a revision is kept as the API prints it"
         revisions = history.list_revisions(owner, view)
         revision, noted = history.ensure_update_revision(owner, revisions, calendar)
-        newest = revision.metadata.labels[HASH_LABEL]
+        newest = revision.metadata.labels[REVISION_LABEL]
         desired = sum(each.should_run for each in place_of.values())
         rollout = _Rollout(
             owner, pods, place_of, newest, now, resolve_update_limits(owner.spec, desired)
@@ -148,9 +148,9 @@ class DaemonSetController:
         is_quiet = not (writes or waits or notes or noted) and _is_plain(rollout)
         _known(tools.kept, key).tally = CachedStatus(status, view.version) if is_quiet else None
         writes += _noted(owner, status)
-        used = {newest, *(pod.metadata.labels.get(HASH_LABEL, "") for pod in owned)}
+        used = {newest, *(pod.metadata.labels.get(REVISION_LABEL, "") for pod in owned)}
         in_use = {
-            each.metadata.name for each in revisions if each.metadata.labels[HASH_LABEL] in used
+            each.metadata.name for each in revisions if each.metadata.labels[REVISION_LABEL] in used
         }
         forgotten = history.truncate_history(owner, revisions, in_use)
         return SyncResult((noted, tuple(writes), forgotten), min(waits) if waits else None, notes)
@@ -229,7 +229,7 @@ class _Rollout(Record):
 
     def is_new(self, pod: Pod) -> bool:
         """Tell whether a pod is of the newest template."""
-        return pod.metadata.labels.get(HASH_LABEL) == self.newest
+        return pod.metadata.labels.get(REVISION_LABEL) == self.newest
 
     def is_available(self, pod: Pod) -> bool:
         """Tell whether a pod has been ready for minReadySeconds."""
@@ -326,7 +326,7 @@ def new_pod(owner: DaemonSet, node: str, newest: str) -> Pod:
     meta = ObjectMeta(
         generate_name=f"{owner.metadata.name}-",
         namespace=owner.metadata.namespace,
-        labels={**template.metadata.labels, HASH_LABEL: newest, **_template_generation(owner)},
+        labels={**template.metadata.labels, REVISION_LABEL: newest, **_template_generation(owner)},
         annotations=template.metadata.annotations,
         owner_references=(controller_ref.new_controller_ref(owner),),
     )

@@ -10,7 +10,7 @@ import msgspec
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.deployment import scaling as rules
+from simulation.kube.controllers.deployment import scaling
 from simulation.kube.controllers.deployment.revisions import (
     DESIRED_REPLICAS,
     MAX_REPLICAS,
@@ -97,10 +97,10 @@ class Rollout:
         surge = rolling.max_surge if rolling else "25%"
         unavailable = rolling.max_unavailable if rolling else "25%"
         self.desired = deployment.spec.replicas
-        self.bounds = rules.resolve_fenceposts(surge, unavailable, self.desired)
-        self.is_rolling = strategy.type == rules.ROLLING_UPDATE
+        self.bounds = scaling.resolve_fenceposts(surge, unavailable, self.desired)
+        self.is_rolling = strategy.type == scaling.ROLLING_UPDATE
         self.surge = self.bounds.surge if self.is_rolling else 0
-        self.unavailable = rules.max_unavailable(strategy.type, self.bounds, self.desired)
+        self.unavailable = scaling.max_unavailable(strategy.type, self.bounds, self.desired)
 
     def next_step(self, view: View) -> SyncResult:
         """Return the writes of this visit: annotations alone, or scaling and then the status."""
@@ -137,7 +137,7 @@ class Rollout:
         writes = self._scaling(view)
         noted = self._noted(writes)
         status = self.status()
-        if not writes and rules.is_complete(self.desired, progress_counts(status)):
+        if not writes and scaling.is_complete(self.desired, progress_counts(status)):
             writes = self.clean_up()
         return [*writes, *noted], status
 
@@ -169,14 +169,14 @@ class Rollout:
 
     def _rolling(self, new: ReplicaSet) -> list[Write]:
         total = sum(each.spec.replicas for each in self.sets)
-        wanted = rules.reconcile_new(
-            rules.ROLLING_UPDATE, self.desired, self.surge, new.spec.replicas, total
+        wanted = scaling.reconcile_new(
+            scaling.ROLLING_UPDATE, self.desired, self.surge, new.spec.replicas, total
         )
         if wanted != new.spec.replicas:
             return [self._scaled(new, wanted, "rollout-scales-new")]
         active = [each for each in self.old if each.spec.replicas > 0]
         shares = [_share(each) for each in active]
-        sizes = rules.reconcile_old(self.desired, self.unavailable, shares, _share(new))
+        sizes = scaling.reconcile_old(self.desired, self.unavailable, shares, _share(new))
         return [
             self._scaled(each, sizes[each.metadata.name], "rollout-scales-old")
             for each in active
@@ -225,7 +225,7 @@ class Rollout:
             return []
         shares = [_share(each) for each in active]
         status_replicas = self.deployment.status.replicas
-        sizes = rules.scale_proportionally(self.desired, self.surge, shares, status_replicas)
+        sizes = scaling.scale_proportionally(self.desired, self.surge, shares, status_replicas)
         return [
             self._scaled(each, sizes[each.metadata.name], "deployment-scaled")
             for each in active
@@ -288,7 +288,7 @@ class Rollout:
         template = replace(spec.template, metadata=replace(spec.template.metadata, labels=labels))
         total = sum(each.spec.replicas for each in self.old)
         kind = spec.strategy.type
-        size = rules.new_replicas(kind, self.desired, self.surge, 0, total)
+        size = scaling.new_replicas(kind, self.desired, self.surge, 0, total)
         meta = ObjectMeta(
             name=f"{self.deployment.metadata.name}-{hash}",
             namespace=self.deployment.metadata.namespace,
@@ -376,8 +376,8 @@ def _age(each: ReplicaSet) -> tuple[Instant, str]:
     return each.metadata.creation_timestamp or 0, each.metadata.name
 
 
-def _share(each: ReplicaSet) -> rules.ReplicaSetSize:
-    return rules.ReplicaSetSize(
+def _share(each: ReplicaSet) -> scaling.ReplicaSetSize:
+    return scaling.ReplicaSetSize(
         each.metadata.name,
         each.spec.replicas,
         each.status.available_replicas,

@@ -7,7 +7,7 @@ stalled. Follows pkg/controller/deployment (sync.go, progress.go).
 import msgspec
 
 from simulation.kernel.units import SECOND, Duration, Instant
-from simulation.kube.controllers.deployment import scaling as rules
+from simulation.kube.controllers.deployment import scaling
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.workload import Deployment, DeploymentStatus, ReplicaSet
 from simulation.kube.rules.pods import REPLICA_FAILURE, get_condition, set_condition
@@ -112,7 +112,7 @@ def mark_replica_set_created(deployment: Deployment, name: str, now: Instant) ->
 
 
 def _has_deadline(deployment: Deployment) -> bool:
-    return deployment.spec.progress_deadline_seconds != rules.NO_DEADLINE
+    return deployment.spec.progress_deadline_seconds != scaling.NO_DEADLINE
 
 
 def _saying(deployment: Deployment, new: Condition, now: Instant) -> Deployment:
@@ -162,7 +162,7 @@ def _with_progress(
     current = get_condition(deployment, PROGRESSING)
     if status.replicas == status.updated_replicas and current and current.reason == COMPLETE:
         return conditions
-    is_moving = rules.is_progressing(progress_counts(deployment.status), progress_counts(status))
+    is_moving = scaling.is_progressing(progress_counts(deployment.status), progress_counts(status))
     said = _progress_said(deployment, new, status, current, is_moving, now)
     if said is None:
         return conditions
@@ -185,21 +185,21 @@ def _progress_said(
     """Return what is to be said of the progress, or None if what was said still holds."""
     name = new.metadata.name if new else deployment.metadata.name
     what = f'ReplicaSet "{name}"' if new else f'Deployment "{name}"'
-    if rules.is_complete(deployment.spec.replicas, progress_counts(status)):
+    if scaling.is_complete(deployment.spec.replicas, progress_counts(status)):
         return Condition(PROGRESSING, "True", COMPLETE, f"{what} has successfully progressed.")
     if is_moving:
         return Condition(PROGRESSING, "True", "ReplicaSetUpdated", f"{what} is progressing.")
     deadline = deployment.spec.progress_deadline_seconds
-    if current is not None and rules.is_timed_out(
+    if current is not None and scaling.is_timed_out(
         deadline, now, current.reason, current.status, current.last_update_time or 0
     ):
         return Condition(PROGRESSING, "False", TIMED_OUT, f"{what} has timed out progressing.")
     return None
 
 
-def progress_counts(status: DeploymentStatus) -> rules.Progress:
+def progress_counts(status: DeploymentStatus) -> scaling.Progress:
     """Return the status counts that measure a rollout's progress."""
-    return rules.Progress(
+    return scaling.Progress(
         status.replicas, status.updated_replicas, status.ready_replicas, status.available_replicas
     )
 

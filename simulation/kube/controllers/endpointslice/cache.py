@@ -11,11 +11,10 @@ from simulation.kube.controllers.endpointslice.reconciler import endpoint_pod_na
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.service import Endpoint, EndpointSlice
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.indexes import service_of_slice
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
-
-ZONE = "topology.kubernetes.io/zone"
 
 
 class ServiceCache:
@@ -100,4 +99,4 @@ def _differing(
 
 
 def _zone_of(node: AnyObject | None) -> str | None:
-    return node.metadata.labels.get(ZONE) if isinstance(node, Node) else None
+    return node.metadata.labels.get(ZONE_LABEL) if isinstance(node, Node) else None

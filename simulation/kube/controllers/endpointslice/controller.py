@@ -14,7 +14,7 @@ import msgspec
 from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
-from simulation.kube.controllers.endpointslice.cache import ZONE, NamespaceCache, ServiceCache
+from simulation.kube.controllers.endpointslice.cache import NamespaceCache, ServiceCache
 from simulation.kube.controllers.endpointslice.reconciler import (
     DesiredEndpoint,
     Ports,
@@ -36,6 +36,7 @@ from simulation.kube.objects.service import (
     ServicePort,
 )
 from simulation.kube.rules.pods import is_finished, is_ready, is_terminating
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.indexes import (
     PODS_BY_NAMESPACE,
     SERVICE_NAME_LABEL,
@@ -251,7 +252,7 @@ def build_endpoints(service: Service, pods: list[Pod], view: View) -> list[Endpo
             if node is None and not service.spec.publish_not_ready_addresses:
                 # Its Node is deleted; the garbage collector will take the pod as well.
                 continue
-            zone = node.metadata.labels.get(ZONE) if node is not None else None
+            zone = node.metadata.labels.get(ZONE_LABEL) if node is not None else None
             found.append(pod_to_endpoint(service, pod, zone))
     return found
 

@@ -26,8 +26,8 @@ replace = msgspec.structs.replace
 
 KIND, API_VERSION = "ControllerRevision", "apps/v1"
 HASH_LABEL = "controller.kubernetes.io/hash"
-DAEMON_HASH_LABEL = "controller-revision-hash"
-"""A DaemonSet's pods carry the same label."""
+REVISION_LABEL = "controller-revision-hash"
+"""Names the revision of a DaemonSet's or StatefulSet's pod. A DaemonSet's revisions have it too."""
 
 RevisionOwner = DaemonSet | StatefulSet
 
@@ -53,7 +53,7 @@ def ensure_update_revision(
     """Return the revision of the owner's current template, and the writes that make it the newest."""
     label, code = HASH_LABEL, ""
     if isinstance(owner, DaemonSet):
-        label, code = DAEMON_HASH_LABEL, pod_template_hash(owner.spec.template)
+        label, code = REVISION_LABEL, pod_template_hash(owner.spec.template)
         if known and known[-1].metadata.labels.get(label) == code:
             return known[-1], ()
     # Without the object's own dates: a cluster that is set up on any day has the same revisions.

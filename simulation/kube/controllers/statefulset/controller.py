@@ -13,11 +13,17 @@ from simulation.kernel.calendar import Calendar
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.controllers.framework import controller_ref, history
+from simulation.kube.controllers.framework.history import REVISION_LABEL
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.controllers.framework.replicas import BURST_REPLICAS
-from simulation.kube.controllers.statefulset import claims as statefulset_claims
+from simulation.kube.controllers.statefulset.claims import (
+    build_missing_claims,
+    claim_name,
+    has_stale_claim,
+    template_name,
+    update_claim_owners,
+)
 from simulation.kube.controllers.statefulset.pod_order import (
-    REVISION_LABEL,
     PodAction,
     desired_ordinals,
     ordinal_of,
@@ -75,14 +81,14 @@ class StatefulSetController:
         )
         status = _status(owner, pods, current.metadata.name, newest.metadata.name, now)
         reached = {each: pods[each] for each in unblocked_ordinals(owner, pods, now)}
-        claims = [*statefulset_claims.update_claim_owners(owner, reached, view)]
+        claims = [*update_claim_owners(owner, reached, view)]
         writes: list[Write] = []
         wait = _soonest_available(owner, owned, now)
         for step in plan_pod_actions(owner, pods, newest.metadata.name, BURST_REPLICAS, now):
             if step.pod is not None:
                 writes.append(_deletion(owner, step, step.pod))
                 continue
-            if statefulset_claims.has_stale_claim(owner, step.ordinal, view):
+            if has_stale_claim(owner, step.ordinal, view):
                 wait = CLAIM_GOES if wait is None else min(wait, CLAIM_GOES)
                 break
             revision = current if uses_current_revision(owner, step.ordinal) else newest
@@ -183,9 +189,7 @@ def new_pod(owner: StatefulSet, ordinal: int, template: PodTemplateSpec, revisio
         owner_references=(controller_ref.new_controller_ref(owner),),
     )
     claimed = {
-        statefulset_claims.template_name(each): {
-            "claimName": statefulset_claims.claim_name(owner, each, ordinal)
-        }
+        template_name(each): {"claimName": claim_name(owner, each, ordinal)}
         for each in owner.spec.volume_claim_templates
     }
     others = [
@@ -207,7 +211,7 @@ def _claims(
     owner: StatefulSet, pod: Pod, ordinal: int, view: View, tools: SyncContext
 ) -> Iterator[Write]:
     """Yield what creates the claims that a new pod needs; those that it had before are kept."""
-    for claim in statefulset_claims.build_missing_claims(owner, ordinal, view):
+    for claim in build_missing_claims(owner, ordinal, view):
         name = claim.metadata.name
         params: dict[str, str | int] = {"pod": pod.metadata.name, "claim": name}
         text = f"create Claim {name} Pod {pod.metadata.name} in StatefulSet {owner.metadata.name} success"

@@ -10,11 +10,11 @@ import re
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
+from simulation.kube.controllers.framework.history import REVISION_LABEL
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import StatefulSet
 from simulation.kube.rules.pods import is_available, is_finished, is_terminating
 
-REVISION_LABEL = "controller-revision-hash"
 ORDINAL = re.compile(r"(.*)-([0-9]{1,10})")
 
 

@@ -28,6 +28,7 @@ from simulation.kube.objects.node import (
     NodeSystemInfo,
     Taint,
 )
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.store.writes import Committed, Result, Write
 from simulation.machines.machine import CONTROL_PLANE, Machine
 
@@ -80,7 +81,7 @@ def make_initial_node(machine: Machine, now: Instant, pods_max: int, ready: bool
         labels["node-role.kubernetes.io/control-plane"] = ""
         labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
     if machine.zone:
-        labels["topology.kubernetes.io/zone"] = machine.zone
+        labels[ZONE_LABEL] = machine.zone
     taints = []
     if is_control_plane:
         taints.append(Taint(key="node-role.kubernetes.io/control-plane", effect="NoSchedule"))

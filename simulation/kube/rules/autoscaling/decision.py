@@ -22,13 +22,19 @@ from simulation.kube.objects.autoscaling import (
 )
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.pod import Pod
-from simulation.kube.rules.autoscaling import behavior as autoscaling_behavior
 from simulation.kube.rules.autoscaling.behavior import (
+    GROWTH_FACTOR,
     Behavior,
     NormalizedReplicas,
     ScalingPolicy,
     ScalingRules,
     TimestampedReplicas,
+    apply_behavior_limits,
+    apply_default_limits,
+    scale_down_allowed_at,
+    stabilize_recommendation,
+    store_recommendation,
+    store_scale_event,
 )
 from simulation.kube.rules.autoscaling.metric_sources import (
     Json,
@@ -125,7 +131,7 @@ class AutoscalerFlags(Record):
 
     tolerance: float = 0.1
     patience: StartupPeriods = StartupPeriods()
-    growth_factor: int = autoscaling_behavior.GROWTH_FACTOR
+    growth_factor: int = GROWTH_FACTOR
 
 
 DEFAULTS = AutoscalerFlags()
@@ -186,14 +192,10 @@ def _rescaled(decision: Decision, wanted: int, behavior: Behavior | None) -> Dec
     """Decide on a number, and note how many pods come or go: the policies of a behavior count them."""
     memory, current, now = decision.memory, decision.current, decision.at
     if behavior is not None and wanted > current:
-        added = autoscaling_behavior.store_scale_event(
-            memory.added, wanted - current, now, behavior.up
-        )
+        added = store_scale_event(memory.added, wanted - current, now, behavior.up)
         memory = ScalingHistory(memory.recommendations, added, memory.removed)
     elif behavior is not None and wanted < current:
-        removed = autoscaling_behavior.store_scale_event(
-            memory.removed, current - wanted, now, behavior.down
-        )
+        removed = store_scale_event(memory.removed, current - wanted, now, behavior.down)
         memory = ScalingHistory(memory.recommendations, memory.added, removed)
     return _with(decision, wanted=wanted, memory=memory)
 
@@ -292,15 +294,13 @@ def _limited(decision: Decision, behavior: Behavior | None, defaults: Autoscaler
     wanted, current, now = decision.recommended or 0, decision.current, decision.at
     memory = decision.memory
     earlier = memory.recommendations or ()
-    stabilized = autoscaling_behavior.stabilize_recommendation(
-        wanted, current, earlier, now, behavior
-    )
+    stabilized = stabilize_recommendation(wanted, current, earlier, now, behavior)
     if behavior is None:
-        limited = autoscaling_behavior.apply_default_limits(
+        limited = apply_default_limits(
             stabilized.replicas, current, decision.least, decision.most, defaults.growth_factor
         )
     else:
-        limited = autoscaling_behavior.apply_behavior_limits(
+        limited = apply_behavior_limits(
             stabilized.replicas,
             current,
             decision.least,
@@ -310,7 +310,7 @@ def _limited(decision: Decision, behavior: Behavior | None, defaults: Autoscaler
             now,
             behavior,
         )
-    recommendations = autoscaling_behavior.store_recommendation(earlier, wanted, now, behavior)
+    recommendations = store_recommendation(earlier, wanted, now, behavior)
     reason = f"{decision.metric} above target" if wanted > current else ""
     reason = "All metrics below target" if wanted < current else reason
     is_limited = "False" if limited.replicas == stabilized.replicas else "True"
@@ -323,7 +323,7 @@ def _limited(decision: Decision, behavior: Behavior | None, defaults: Autoscaler
     judged = _with(
         decision,
         stabilized=stabilized,
-        held_until=autoscaling_behavior.scale_down_allowed_at(stabilized, earlier, behavior),
+        held_until=scale_down_allowed_at(stabilized, earlier, behavior),
         limited=limited,
         reason=reason,
         conditions=conditions,

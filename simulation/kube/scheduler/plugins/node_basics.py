@@ -1,11 +1,11 @@
 """Simple filter plugins: NodeUnschedulable, NodeName, NodePorts and DynamicResources."""
 
 from simulation.kube.objects.node import Taint
+from simulation.kube.rules.taints import UNSCHEDULABLE, tolerates
 from simulation.kube.scheduler.framework import (
     ANY_ADDRESS,
     FITS,
     SKIP,
-    UNSCHEDULABLE_TAINT,
     FilterStatus,
     HostPort,
     NodeInfo,
@@ -13,7 +13,6 @@ from simulation.kube.scheduler.framework import (
     Skip,
     Snapshot,
 )
-from simulation.kube.scheduler.plugins.taint_toleration import tolerates
 
 CORDONED = FilterStatus(("node(s) were unschedulable",))
 OTHER_NAME = FilterStatus(("node(s) didn't match the requested node name",))
@@ -33,7 +32,7 @@ class NodeUnschedulable:
 
     def filter(self, pod: PodInfo, node: NodeInfo, state: object) -> FilterStatus:
         """Reject a cordoned node."""
-        cordon = Taint(key=UNSCHEDULABLE_TAINT, effect="NoSchedule")
+        cordon = Taint(key=UNSCHEDULABLE, effect="NoSchedule")
         if node.unschedulable and not any(tolerates(each, cordon) for each in pod.tolerations):
             return CORDONED
         return FITS

@@ -9,11 +9,11 @@ from functools import lru_cache
 
 from simulation.kernel.records import Record
 from simulation.kube.rules.label_selectors import Selector, SpreadConstraint
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.scheduler.framework import (
     FITS,
     HOSTNAME,
     SKIP,
-    ZONE,
     FilterStatus,
     NodeInfo,
     PodInfo,
@@ -27,7 +27,7 @@ UNEVEN = FilterStatus(("node(s) didn't match pod topology spread constraints",),
 NO_DOMAIN = FilterStatus(
     ("node(s) didn't match pod topology spread constraints (missing required label)",)
 )
-DEFAULT_SKEWS = ((HOSTNAME, 3), (ZONE, 5))
+DEFAULT_SKEWS = ((HOSTNAME, 3), (ZONE_LABEL, 5))
 _TAINTS = TaintToleration()
 
 

@@ -1,10 +1,8 @@
 """TaintToleration plugin: filters out nodes with untolerated taints, and prefers nodes with fewer of them."""
 
-import re
-
 from simulation.kube.objects.node import Taint
 from simulation.kube.objects.pod import Toleration
-from simulation.kube.rules.label_selectors import parse_int64
+from simulation.kube.rules.taints import tolerates
 from simulation.kube.scheduler.framework import (
     FITS,
     FilterStatus,
@@ -17,26 +15,6 @@ from simulation.kube.scheduler.framework import (
 REPELLED = FilterStatus(("node(s) had untolerated taint(s)",))
 HARD_EFFECTS = ("NoSchedule", "NoExecute")
 SOFT_EFFECT = "PreferNoSchedule"
-DECIMAL = re.compile(r"^(0|-?[1-9][0-9]*)$")
-"""No plus sign and no leading zeros, unlike the integers that labels are compared as."""
-
-
-def tolerates(toleration: Toleration, taint: Taint, comparisons: bool = False) -> bool:
-    """Tell whether a toleration covers a taint; Gt and Lt only where their feature gate is on."""
-    if toleration.effect not in ("", taint.effect) or toleration.key not in ("", taint.key):
-        return False
-    if toleration.operator == "Exists":
-        return True
-    if toleration.operator in ("", "Equal"):
-        return toleration.value == taint.value
-    if not comparisons or toleration.operator not in ("Gt", "Lt"):
-        return False
-    if not (DECIMAL.match(toleration.value) and DECIMAL.match(taint.value)):
-        return False
-    bound, value = parse_int64(toleration.value), parse_int64(taint.value)
-    if bound is None or value is None:
-        return False
-    return value > bound if toleration.operator == "Gt" else value < bound
 
 
 class TaintToleration:

@@ -16,6 +16,7 @@ from simulation.kernel.messages import phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.api.registry.manifests import decode_manifest
+from simulation.kube.api.schema.strict import prune_unknown_fields, strict_errors
 from simulation.kube.api.serialization.codec import DecodeError, from_json
 from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, to_storage_version
 from simulation.kube.api.serialization.loader import (
@@ -24,7 +25,6 @@ from simulation.kube.api.serialization.loader import (
     load_documents,
     split_at_document,
 )
-from simulation.kube.api.validation.objects import prune_unknown_fields, strict_errors
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused

@@ -6,7 +6,8 @@ import msgspec
 import pytest
 
 from simulation.kernel.units import MINUTE, SECOND
-from simulation.kube.controllers.daemonset.controller import HASH_LABEL, DaemonSetController
+from simulation.kube.controllers.daemonset.controller import DaemonSetController
+from simulation.kube.controllers.framework.history import REVISION_LABEL
 from simulation.kube.controllers.framework.manager import SyncResult
 from simulation.kube.objects.meta import LabelSelector, ObjectMeta
 from simulation.kube.objects.node import Taint
@@ -97,7 +98,7 @@ def of_the(
     """A pod of the "new" or of the "old" template."""
     pod = a_pod(name, on, phase, ready, owner="agent", deleting=deleting)
     label = pod_template_hash(a_template()) if template == "new" else "old"
-    labels = {**pod.metadata.labels, HASH_LABEL: label}
+    labels = {**pod.metadata.labels, REVISION_LABEL: label}
     return replace(pod, metadata=replace(pod.metadata, labels=labels, creation_timestamp=born))
 
 

@@ -9,10 +9,11 @@ from simulation.kernel.units import GIB, MIB
 from simulation.kube.objects.meta import ObjectMeta, Resources
 from simulation.kube.objects.node import ContainerImage, Node, NodeSpec, NodeStatus, Taint
 from simulation.kube.rules.label_selectors import NodeTerm, Requirement, selector_from_labels
+from simulation.kube.rules.zones import ZONE_LABEL
 from simulation.kube.scheduler.cache import SchedulerCache
 from simulation.kube.scheduler.cycle import ScheduleResult, schedule_pod
 from simulation.kube.scheduler.equivalence import EquivalenceCache
-from simulation.kube.scheduler.framework import HOSTNAME, ZONE, PodInfo
+from simulation.kube.scheduler.framework import HOSTNAME, PodInfo
 
 SPREAD = selector_from_labels({"app": "web"})
 TEMPLATES = [
@@ -26,9 +27,9 @@ TEMPLATES = [
 def a_node(number: int, sort: int) -> Node:
     """A node of one of several sorts: small, tainted, with an image, without a zone."""
     name = f"n{number}"
-    labels = {HOSTNAME: name, ZONE: "abc"[number % 3], "disk": ("fast", "slow")[sort % 2]}
+    labels = {HOSTNAME: name, ZONE_LABEL: "abc"[number % 3], "disk": ("fast", "slow")[sort % 2]}
     if sort == 6:
-        del labels[ZONE]
+        del labels[ZONE_LABEL]
     effects = {3: "NoSchedule", 4: "PreferNoSchedule"}
     taints = (Taint("special", effects[sort]),) if sort in effects else ()
     images = (ContainerImage(("web:latest",), 700 * MIB),) if sort == 5 else ()

@@ -11,6 +11,7 @@ from simulation.kube.rules.label_selectors import (
     SpreadConstraint,
     selector_from_labels,
 )
+from simulation.kube.rules.taints import tolerates
 from simulation.kube.scheduler.framework import NodeInfo, PodInfo, PreFilterRejection, Snapshot
 from simulation.kube.scheduler.plugins.inter_pod_affinity import InterPodAffinity
 from simulation.kube.scheduler.plugins.node_resources import (
@@ -18,7 +19,6 @@ from simulation.kube.scheduler.plugins.node_resources import (
     least_allocated_score,
 )
 from simulation.kube.scheduler.plugins.pod_topology_spread import PodTopologySpread
-from simulation.kube.scheduler.plugins.taint_toleration import tolerates
 
 LEVEL = "example.com/level"
 TOO_BIG = "9" * 20

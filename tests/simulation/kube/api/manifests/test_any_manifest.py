@@ -11,9 +11,10 @@ import yaml
 import simulation.scenarios
 from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.printing.tables import table_columns, table_row
+from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json, to_yaml
 from simulation.kube.api.serialization.loader import load_documents
-from simulation.kube.api.validation.objects import strict_errors, validate_object
+from simulation.kube.api.validation.objects import validate_object
 from simulation.kube.objects.kinds import KINDS
 from tests.simulation.kube.api.manifests.reading_back import CALENDAR
 

@@ -6,7 +6,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from simulation.kube.api.validation.objects import strict_errors, validate_object
+from simulation.kube.api.schema.strict import strict_errors
+from simulation.kube.api.validation.objects import validate_object
 
 TABLE = Path(__file__).with_name("refusals.txt")
 

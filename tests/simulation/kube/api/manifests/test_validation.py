@@ -3,9 +3,10 @@
 import pytest
 import yaml
 
+from simulation.kube.api.schema.strict import strict_errors
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.api.validation.batch import schedule_error
-from simulation.kube.api.validation.objects import strict_errors, validate_object
+from simulation.kube.api.validation.objects import validate_object
 
 DEPLOYMENT = """
 apiVersion: apps/v1
