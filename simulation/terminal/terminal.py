@@ -130,8 +130,8 @@ def _run(world: TerminalWorld, words: list[str], server: str) -> Output:
     if name in PROGRAMS:
         return PROGRAMS[name](world, words)
     if name in world.fault_declarations:
-        what, instead = (phrase(key, command=name) for key in ("in-longer-line", "own-line"))
-        raise CommandError(not_simulated(what, instead))
+        what = phrase("in-longer-line", command=name)
+        raise CommandError(not_simulated(what, phrase("own-line", command=name)))
     if name in ALTERNATIVES:
         instead = (docker.DOCKER_ALTERNATIVES if world.servers() else ALTERNATIVES).get(
             name
