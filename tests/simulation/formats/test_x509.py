@@ -4,6 +4,7 @@ import base64
 import json
 import subprocess
 import sys
+import warnings
 from contextlib import suppress
 from pathlib import Path
 from random import Random
@@ -152,9 +153,9 @@ def test_a_key_of_another_type_does_not_match_an_rsa_certificate(key):
 
 
 @pytest.mark.parametrize("form", [PrivateFormat.PKCS8, PrivateFormat.TraditionalOpenSSL])
-@pytest.mark.filterwarnings("ignore:DSA is deprecated")
 def test_a_dsa_key_is_refused(form):
-    key = private_der(dsa.generate_private_key(1024), form)
+    with warnings.catch_warnings(action="ignore"):
+        key = private_der(dsa.generate_private_key(1024), form)
 
     with pytest.raises(KeyPairError, match="tls: failed to parse private key"):
         load_key_pair(STORED["version-1"], keys.encode_pem("PRIVATE KEY", key))
