@@ -30,3 +30,14 @@ MANIFEST_NODES_MAX = 50_000
 billions."""
 MANIFEST_DEPTH_MAX = 60
 """Nesting depth of a manifest. The deepest API field is about 15 levels down."""
+
+PATTERN_DEPTH_MAX = 20
+"""Nested groups in a regular expression. The parser recurses on each one."""
+CAPTURE_STATES_MAX = 500
+"""States in an Ingress path pattern, after expanding repetitions such as {2,50}. Matching time
+grows with this number."""
+CAPTURE_STEPS_MAX = 100_000
+"""Steps to match one path. Enough for a pattern with 50 states and a path of 2,000 characters."""
+PATTERN_STATES_MAX = 2_000
+"""States in a pattern, after expanding repetitions such as {2,50}. Matching time grows with this
+number."""

@@ -1,17 +1,29 @@
-r"""Regular expression parser.
+r"""Linear-time regular expressions.
 
-Python's engine backtracks, which takes 2ⁿ steps for `(a|a)*b`, and patterns come from users. Matchers
-therefore build an automaton from this syntax tree and follow all paths in parallel, in bounded time.
+Python's engine backtracks, which takes 2ⁿ steps for `(a|a)*b`, and patterns come from users. So a
+pattern is compiled to an automaton (Thompson's construction), and all paths through it are followed
+in parallel. `Pattern` finds the longest match, as POSIX tools do. `search` finds the match and the
+capture groups that PCRE would.
 
-Supports the syntax of grep -E, plus PCRE's groups and lazy quantifiers. Lookaround and backreferences,
-such as (?=…) and \1, can't be matched this way.
+Supports the syntax of grep -E, plus PCRE's groups and lazy quantifiers. \w and \b know all scripts,
+including Korean. Lookaround and backreferences, such as (?=…) and \1, can't be matched this way.
 """
 
 import re
 from collections.abc import Callable
+from functools import lru_cache
 
-from simulation.kernel.limits import PATTERN_DEPTH_MAX
+from simulation.formats.limits import (
+    CAPTURE_STATES_MAX,
+    CAPTURE_STEPS_MAX,
+    PATTERN_DEPTH_MAX,
+    PATTERN_STATES_MAX,
+)
+from simulation.kernel.budget import allow_slice, charge
+from simulation.kernel.records import Record
 
+CaptureOffsets = tuple[int, ...]
+"""The start and end of each group, or -1 if it didn't match. Group 0 is the whole match."""
 CharPredicate = Callable[[str], bool]
 EDGE, WORD, OTHER = 0, 1, 2
 """What is next to a position in a line: nothing, a word character or another character."""
@@ -33,13 +45,13 @@ CLASSES: dict[str, CharPredicate] = {
     "lower": str.islower,
     "space": str.isspace,
     "blank": " \t".__contains__,
-    "punct": lambda sign: sign.isprintable() and not sign.isalnum() and not sign.isspace(),
+    "punct": lambda char: char.isprintable() and not char.isalnum() and not char.isspace(),
     "xdigit": "0123456789abcdefABCDEF".__contains__,
 }
 SHORT: dict[str, CharPredicate] = {
     "d": CLASSES["digit"],
     "s": str.isspace,
-    "w": lambda sign: sign.isalnum() or sign == "_",
+    "w": lambda char: char.isalnum() or char == "_",
 }
 ASSERTIONS: dict[str, Callable[[int, int], bool]] = {
     "^": lambda before, after: before == EDGE,
@@ -52,14 +64,35 @@ ASSERTIONS: dict[str, Callable[[int, int], bool]] = {
     "no word after": lambda before, after: after != WORD,
 }
 REPEAT = re.compile(r"\{([0-9]{1,3})?(,)?([0-9]{1,3})?\}")
+WHOLE = {"line": ("^", "$"), "word": ("no word before", "no word after")}
+"""The assertions that grep's -x and -w put around a pattern."""
+LITERAL = re.compile(r"[\w /:=,@-]+")
+"""A pattern that only matches itself, and needs no automaton."""
+CHUNK = 4_096
+"""Characters that are matched between two charges."""
+SWAPPED = {char: f"\\{char}" for char in "|()+?{}"}
+SWAPPED |= {escaped: char for char, escaped in SWAPPED.items()}
+
+
+def to_extended(pattern: str, is_extended: bool = False) -> str:
+    r"""Convert a basic regular expression to an extended one: \| becomes |."""
+    if is_extended:
+        return pattern
+    return re.sub(r"\\[|()+?{}]|[|()+?{}]", lambda found: SWAPPED[found.group()], pattern)
+
+
+def _kind(char: str) -> int:
+    if not char:
+        return EDGE
+    return WORD if char.isalnum() or char == "_" else OTHER
 
 
 class Node:
-    """A part of a pattern: "sign", "assert", "then", "or", "group", or "repeat" of its parts."""
+    """A part of a pattern: "char", "assert", "then", "or", "group", or "repeat" of its parts."""
 
     def __init__(
         self,
-        sort: str,
+        kind: str,
         *parts: "Node",
         test: CharPredicate | None = None,
         name: str = "",
@@ -68,10 +101,10 @@ class Node:
         is_lazy: bool = False,
         number: int = 0,
     ) -> None:
-        self.sort, self.parts, self.test, self.name = sort, parts, test, name
+        self.kind, self.parts, self.test, self.name = kind, parts, test, name
         self.least, self.most, self.is_lazy = least, most, is_lazy
         self.number = number
-        """Of a group: which one it is, from 1 on."""
+        """A group's number, starting at 1."""
 
 
 class Parser:
@@ -98,25 +131,25 @@ class Parser:
         self.depth += 1
         if self.depth > PATTERN_DEPTH_MAX:
             raise UnsupportedPattern
-        ways = [self._sequence()]
+        branches = [self._sequence()]
         while self._peek() == "|":
             self.at += 1
-            ways.append(self._sequence())
+            branches.append(self._sequence())
         self.depth -= 1
-        return ways[0] if len(ways) == 1 else Node("or", *ways)
+        return branches[0] if len(branches) == 1 else Node("or", *branches)
 
     def _sequence(self) -> Node:
         parts: list[Node] = []
         while self._peek() not in ("", "|", ")"):
-            parts.append(self._repeated(self._single(not parts)))
+            parts.append(self._repeated(self._single()))
         return Node("then", *parts)
 
     def _repeated(self, node: Node) -> Node:
         while True:
-            sign = self._peek()
-            if sign and sign in "*+?":
+            char = self._peek()
+            if char and char in "*+?":
                 self.at += 1
-                least, most = {"*": (0, None), "+": (1, None), "?": (0, 1)}[sign]
+                least, most = {"*": (0, None), "+": (1, None), "?": (0, 1)}[char]
             elif found := REPEAT.match(self.text, self.at):
                 if not (found[1] or found[3]):
                     return node
@@ -131,20 +164,20 @@ class Parser:
             self.at += is_lazy
             node = Node("repeat", node, least=least, most=most, is_lazy=is_lazy)
 
-    def _single(self, first: bool) -> Node:
-        sign = self._peek()
+    def _single(self) -> Node:
+        char = self._peek()
         self.at += 1
-        if sign == "(":
+        if char == "(":
             return self._group()
-        if sign == "[":
+        if char == "[":
             return self._bracket()
-        if sign == "\\":
+        if char == "\\":
             return self._escaped()
-        if sign in "^$":
-            return Node("assert", name=sign)
-        if sign == ".":
-            return Node("sign", test=lambda each: True)
-        return self._sign(sign.__eq__)
+        if char in "^$":
+            return Node("assert", name=char)
+        if char == ".":
+            return Node("char", test=lambda each: True)
+        return self._char(char.__eq__)
 
     def _group(self) -> Node:
         number = 0
@@ -170,11 +203,11 @@ class Parser:
             return Node("assert", name=f"\\{letter}")
         if letter.lower() in SHORT:
             test = SHORT[letter.lower()]
-            return self._sign(test if letter.islower() else lambda sign: not test(sign))
+            return self._char(test if letter.islower() else lambda char: not test(char))
         if letter.isalnum() and letter not in "tnrfv":
             raise UnsupportedPattern
         plain = {"t": "\t", "n": "\n", "r": "\r", "f": "\f", "v": "\v"}.get(letter, letter)
-        return self._sign(plain.__eq__)
+        return self._char(plain.__eq__)
 
     def _bracket(self) -> Node:
         negated = self._peek() == "^"
@@ -186,8 +219,8 @@ class Parser:
                 raise InvalidPattern("Unmatched [, [^, [:, [., or [=")
             tests.append(self._member())
         self.at += 1
-        anyone = self._folded(lambda sign: any(test(sign) for test in tests))
-        return Node("sign", test=(lambda sign: not anyone(sign)) if negated else anyone)
+        anyone = self._folded(lambda char: any(test(char) for test in tests))
+        return Node("char", test=(lambda char: not anyone(char)) if negated else anyone)
 
     def _member(self) -> CharPredicate:
         if self.text.startswith("[:", self.at):
@@ -210,12 +243,266 @@ class Parser:
         self.at += 2
         if high < low:
             raise InvalidPattern("Invalid range end")
-        return lambda sign: low <= sign <= high
+        return lambda char: low <= char <= high
 
-    def _sign(self, test: CharPredicate) -> Node:
-        return Node("sign", test=self._folded(test))
+    def _char(self, test: CharPredicate) -> Node:
+        return Node("char", test=self._folded(test))
 
     def _folded(self, test: CharPredicate) -> CharPredicate:
         if not self.ignore_case:
             return test
-        return lambda sign: test(sign) or test(sign.lower()) or test(sign.upper())
+        return lambda char: test(char) or test(char.lower()) or test(char.upper())
+
+
+class State:
+    """A state of the automaton: it tests a character, asserts, sets a capture offset or branches."""
+
+    __slots__ = ("assertion", "mark", "targets", "test")
+
+    def __init__(
+        self, *targets: int, test: CharPredicate | None = None, mark: int = -1, assertion: str = ""
+    ) -> None:
+        self.targets, self.test, self.mark, self.assertion = targets, test, mark, assertion
+
+
+class Program:
+    """A nondeterministic automaton. State 0 accepts, and earlier targets have priority.
+
+    marks: the number of capture offsets, or 0 to ignore groups.
+    is_charged: whether compiling is charged to the budget, which it mustn't be behind a cache.
+    """
+
+    def __init__(
+        self, tree: Node, states_max: int, marks: int = 0, is_charged: bool = False
+    ) -> None:
+        self.states_max, self.marks, self.visits = states_max, marks, 0
+        self.is_charged, self.states = is_charged, [State()]
+        self.start = self._compile(Node("group", tree), 0)
+
+    def _add(self, state: State) -> int:
+        if len(self.states) >= self.states_max:
+            raise UnsupportedPattern
+        self.states.append(state)
+        return len(self.states) - 1
+
+    def _compile(self, node: Node, then: int) -> int:
+        """Compile a node that continues at state `then`, and return the node's first state."""
+        # Repeating an empty group adds no states, so the limit on states wouldn't stop it.
+        self.visits += 1
+        if self.is_charged:
+            charge(3)
+        elif self.visits > self.states_max * 10:
+            raise UnsupportedPattern
+        if node.kind in ("char", "assert"):
+            return self._add(State(then, test=node.test, assertion=node.name))
+        if node.kind == "or":
+            return self._add(State(*(self._compile(part, then) for part in node.parts)))
+        if node.kind == "repeat":
+            return self._repeat(node, then)
+        if node.kind == "group" and self.marks:
+            end = self._add(State(then, mark=2 * node.number + 1))
+            return self._add(State(self._compile(node.parts[0], end), mark=2 * node.number))
+        for part in reversed(node.parts):
+            then = self._compile(part, then)
+        return then
+
+    def _repeat(self, node: Node, then: int) -> int:
+        inner, after, order = node.parts[0], then, -1 if node.is_lazy else 1
+        if node.most is None:
+            then = self._add(State())
+            self.states[then].targets = (self._compile(inner, then), after)[::order]
+        for _ in range((node.most or node.least) - node.least):
+            then = self._add(State(*(self._compile(inner, then), after)[::order]))
+        for _ in range(node.least):
+            then = self._compile(inner, then)
+        return then
+
+
+class _Dfa:
+    """A deterministic automaton that is built as it runs, so most characters cost one lookup.
+
+    Each of its states is a set of the program's states, plus the kind of the previous character.
+    """
+
+    def __init__(self, program: Program, is_anchored: bool) -> None:
+        self.program, self.restart = program, () if is_anchored else (program.start,)
+        self.table: dict[tuple[int, str], tuple[bool, int]] = {}
+        self.states: list[tuple[frozenset[int], int]] = []
+        self._numbers: dict[tuple[frozenset[int], int], int] = {}
+
+    def number(self, active: frozenset[int], before: int) -> int:
+        """Return the number of a state."""
+        state = (active, before)
+        if state not in self._numbers:
+            self._numbers[state] = len(self.states)
+            self.states.append(state)
+        return self._numbers[state]
+
+    def step(self, source: int, char: str) -> tuple[bool, int]:
+        """Return whether a match ends before a character, and the state after the character."""
+        (active, before), after = self.states[source], _kind(char)
+        waiting = [*active, *self.restart]
+        seen: set[int] = set()
+        following: set[int] = set()
+        while waiting:
+            number = waiting.pop()
+            if number in seen:
+                continue
+            seen.add(number)
+            state = self.program.states[number]
+            if state.test is not None:
+                if char and state.test(char):
+                    following.add(state.targets[0])
+            elif not state.assertion or ASSERTIONS[state.assertion](before, after):
+                waiting += state.targets
+        charge(5 + len(seen))
+        if len(self.table) > PATTERN_STATES_MAX * 10:
+            self.table, self.states, self._numbers = {}, [], {}
+            source = self.number(active, before)
+        self.table[source, char] = result = (0 in seen, self.number(frozenset(following), after))
+        return result
+
+
+class Pattern:
+    """A POSIX extended regular expression. All of its work is charged to the budget."""
+
+    def __init__(self, text: str, ignore_case: bool = False, whole: str = "") -> None:
+        """Raise InvalidPattern or UnsupportedPattern. `whole` is empty or a key of WHOLE."""
+        charge(20 + len(text) * 5)
+        self._literal = text if LITERAL.fullmatch(text) and not (ignore_case or whole) else ""
+        tree = Parser(text, ignore_case).pattern()
+        if whole:
+            before, after = (Node("assert", name=each) for each in WHOLE[whole])
+            tree = Node("then", before, tree, after)
+        program = Program(tree, PATTERN_STATES_MAX, is_charged=True)
+        self._floating, self._anchored = _Dfa(program, False), _Dfa(program, True)
+
+    def matches(self, line: str) -> bool:
+        """Return whether the pattern occurs in a line."""
+        if self._literal:
+            charge(len(line) >> 7)
+            return self._literal in line
+        dfa = self._floating
+        state = dfa.number(frozenset(), EDGE)
+        for start in range(0, len(line), CHUNK):
+            chunk = line[start : start + CHUNK]
+            charge(2 + len(chunk) // 6)
+            for char in chunk:
+                is_match, state = dfa.table.get((state, char)) or dfa.step(state, char)
+                if is_match:
+                    return True
+        return (dfa.table.get((state, "")) or dfa.step(state, ""))[0]
+
+    def found(self, line: str) -> list[str]:
+        """Return the longest nonempty matches in a line, from left to right."""
+        spans, at = [], 0
+        while at <= len(line):
+            end = self._longest(line, at)
+            if end > at:
+                spans.append(line[at:end])
+            at = max(end, at + 1)
+        return spans
+
+    def _longest(self, line: str, begin: int) -> int:
+        dfa, end = self._anchored, -1
+        state = dfa.number(frozenset((dfa.program.start,)), _kind(line[begin - 1 : begin]))
+        charge(2)
+        for at in range(begin, len(line) + 1):
+            charge(1)
+            char = line[at : at + 1]
+            is_match, state = dfa.table.get((state, char)) or dfa.step(state, char)
+            if is_match:
+                end = at
+            if not dfa.states[state][0]:
+                break
+        return end
+
+
+Threads = list[tuple[int, CaptureOffsets]]
+"""Paths through a program in priority order, each with its state and its own captures."""
+
+
+class _PikeVm:
+    """One search. The winning thread is the one that backtracking would have found first."""
+
+    def __init__(self, program: Program, text: str) -> None:
+        self.program, self.text, self.steps = program, text, 0
+
+    def run(self, begin: int = 0) -> CaptureOffsets | None:
+        """Return the first match at or after `begin`. Raise UnsupportedPattern if it takes too long."""
+        found: CaptureOffsets | None = None
+        threads: Threads = []
+        for at in range(begin, len(self.text) + 1):
+            fresh = [(self.program.start, (-1,) * self.program.marks)] if found is None else []
+            threads, ended = self._step([*threads, *fresh], at)
+            found = ended or found
+            if not threads and found is not None:
+                break
+        return found
+
+    def _step(self, threads: Threads, at: int) -> tuple[Threads, CaptureOffsets | None]:
+        """Return the threads that survive the next character, and the match that ends here."""
+        allow_slice(2 + 2 * len(threads))
+        following: Threads = []
+        seen: set[int] = set()
+        before, after = _kind(self.text[at - 1 : at] if at else ""), _kind(self.text[at : at + 1])
+        waiting = threads[::-1]
+        while waiting:
+            number, marks = waiting.pop()
+            if number in seen:
+                continue
+            seen.add(number)
+            self.steps += 1
+            if self.steps > CAPTURE_STEPS_MAX:
+                raise UnsupportedPattern
+            if number == 0:
+                # Threads with a lower priority are dropped.
+                return following, marks
+            state = self.program.states[number]
+            if state.test is not None:
+                if at < len(self.text) and state.test(self.text[at]):
+                    following.append((state.targets[0], marks))
+            elif not state.assertion or ASSERTIONS[state.assertion](before, after):
+                if state.mark >= 0:
+                    marks = (*marks[: state.mark], at, *marks[state.mark + 1 :])
+                waiting += [(target, marks) for target in reversed(state.targets)]
+        return following, None
+
+
+class SearchResult(Record):
+    """The result of a search, and the steps that it took."""
+
+    groups: tuple[str, ...] | None
+    """The whole match and what each group captured, or None if nothing matches."""
+    steps: int
+
+
+@lru_cache(maxsize=256)
+def compile_pattern(text: str, ignore_case: bool = False) -> Program:
+    """Compile a pattern in PCRE's or RE2's syntax. Raise InvalidPattern or UnsupportedPattern."""
+    parser = Parser(text.removeprefix("(?i)"), ignore_case, is_perl=True)
+    tree = parser.pattern()
+    return Program(tree, CAPTURE_STATES_MAX, 2 * (parser.groups + 1))
+
+
+def search_with_budget(
+    pattern: str, text: str, ignore_case: bool, begin: int = 0
+) -> CaptureOffsets | None:
+    """Return the capture offsets of the first match. Charge the budget even if the search fails."""
+    charge(5 + len(pattern) // 4)
+    machine = _PikeVm(compile_pattern(pattern, ignore_case), text)
+    try:
+        return machine.run(begin)
+    finally:
+        charge(machine.steps * 2)
+
+
+@lru_cache(maxsize=4_096)
+def search(pattern: str, text: str, ignore_case: bool = False) -> SearchResult:
+    """Return what a pattern captures in a string. Raise InvalidPattern or UnsupportedPattern."""
+    machine = _PikeVm(compile_pattern(pattern, ignore_case), text)
+    marks = machine.run()
+    if marks is None:
+        return SearchResult(None, machine.steps)
+    spans = zip(marks[::2], marks[1::2], strict=True)
+    return SearchResult(tuple(text[a:b] if 0 <= a <= b else "" for a, b in spans), machine.steps)

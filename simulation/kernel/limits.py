@@ -14,15 +14,6 @@ EVENTS_PER_INSTANT_MAX = 200_000
 """Events at a single instant. Stops an engine bug in which an event keeps rescheduling itself
 without advancing time."""
 
-PATTERN_DEPTH_MAX = 20
-"""Nested groups in a regular expression. The parser recurses on each one."""
-
-CAPTURE_STATES_MAX = 500
-"""States in an Ingress path pattern, after expanding repetitions such as {2,50}. Matching time
-grows with this number."""
-
-CAPTURE_STEPS_MAX = 100_000
-"""Steps to match one path. Enough for a pattern with 50 states and a path of 2,000 characters."""
 RESULTS_RECALLED_MAX = 16
 """Cached results per memoized function. A lab has few pod templates, and searching a longer cache
 costs as much as recomputing."""

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 
+from simulation.formats.regex import InvalidPattern, Pattern, UnsupportedPattern, to_extended
 from simulation.kernel.budget import charge, charge_each, charge_text, use_budget
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
@@ -17,7 +18,6 @@ from simulation.shell.errors import CommandError
 from simulation.shell.integers import is_unsigned_int, parse_int
 from simulation.shell.jq.command import jq, yq
 from simulation.shell.limits import INT64_MAX, PATTERN_CHARACTERS_MAX
-from simulation.shell.regex_matcher import InvalidPattern, Pattern, UnsupportedPattern, to_extended
 from simulation.shell.sed import sed
 
 LINES_DEFAULT = 10

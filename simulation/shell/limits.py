@@ -12,10 +12,6 @@ LINE_CHARACTERS_MAX = 8_000
 PATTERN_CHARACTERS_MAX = 200
 """Length of a grep pattern."""
 
-PATTERN_STATES_MAX = 2_000
-"""States in a pattern, after expanding repetitions such as {2,50}. Matching time grows with this
-number."""
-
 SHELL_DEPTH_MAX = 30
 """Nesting depth of command substitutions, loops and function calls."""
 

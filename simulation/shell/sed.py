@@ -1,19 +1,23 @@
 """`sed`: the commands s, d, p, q, i, a, c and =, addressed by line, pattern or range.
 
-Like grep's, its patterns are matched in linear time (`simulation.formats.regex_captures`).
+Like grep's, its patterns are matched in linear time (`simulation.formats.regex`).
 """
 
 import re
 
 from simulation.formats.limits import RENDER_CHARACTERS_MAX
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import CaptureOffsets, search_with_budget
+from simulation.formats.regex import (
+    CaptureOffsets,
+    InvalidPattern,
+    UnsupportedPattern,
+    search_with_budget,
+    to_extended,
+)
 from simulation.kernel.budget import charge, charge_each, charge_text
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.kernel.records import Record
 from simulation.shell.coreutils.textutils import getopt
 from simulation.shell.errors import CommandError, not_simulated_error
-from simulation.shell.regex_matcher import to_extended
 
 INSTEAD = "s/OLD/NEW/, /PATTERN/d, -n /PATTERN/p"
 BETWEEN = re.compile(r"[\s;]*")

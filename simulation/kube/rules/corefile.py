@@ -8,8 +8,7 @@ import re
 import shlex
 from collections.abc import Iterator
 
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import search
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern, search
 from simulation.kernel.records import Record
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 

@@ -8,11 +8,11 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from simulation.formats.limits import RENDER_CHARACTERS_MAX
+from simulation.formats.regex import InvalidPattern, Pattern, UnsupportedPattern
 from simulation.kernel.budget import charge, charge_characters
 from simulation.kernel.messages import message, not_simulated, phrase
 from simulation.shell.awk.parser import Node
 from simulation.shell.errors import CommandError
-from simulation.shell.regex_matcher import InvalidPattern, Pattern, UnsupportedPattern
 
 Value = str | float
 NUMERIC = re.compile(r"\s*[-+]?[0-9]+(?:\.[0-9]*)?(?:[eE][-+]?[0-9]{1,2})?\s*")

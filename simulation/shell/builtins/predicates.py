@@ -3,8 +3,7 @@
 import re
 from functools import partial
 
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import search_with_budget
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern, search_with_budget
 from simulation.shell import expansion
 from simulation.shell.builtins import conditions
 from simulation.shell.builtins.lookup import is_installed

@@ -3,8 +3,12 @@
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import CaptureOffsets, search_with_budget
+from simulation.formats.regex import (
+    CaptureOffsets,
+    InvalidPattern,
+    UnsupportedPattern,
+    search_with_budget,
+)
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import not_simulated, phrase
 from simulation.shell.jq.interpreter import (

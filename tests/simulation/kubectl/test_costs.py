@@ -7,12 +7,12 @@ import pytest
 from simulation.formats import jsonpath
 from simulation.formats.errors import TemplateError
 from simulation.formats.limits import COLUMNS_MAX
+from simulation.formats.regex import Pattern
 from simulation.kernel.budget import BudgetExceeded, use_budget
 from simulation.kernel.limits import WORK_MAX
 from simulation.lab import queries
 from simulation.shell import filters
 from simulation.shell.limits import LINE_CHARACTERS_MAX
-from simulation.shell.regex_matcher import Pattern
 from simulation.terminal.limits import ARGV_WORDS_MAX
 from tests.simulation.kubectl.terminals import a_lab
 

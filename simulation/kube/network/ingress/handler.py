@@ -12,8 +12,7 @@ from urllib.parse import quote
 
 import msgspec
 
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import search
+from simulation.formats.regex import InvalidPattern, UnsupportedPattern, search
 from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kube.network.ingress.annotations.basic_auth import is_authenticated

@@ -2,8 +2,13 @@
 
 import re
 
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import Program, compile_pattern, search
+from simulation.formats.regex import (
+    InvalidPattern,
+    Program,
+    UnsupportedPattern,
+    compile_pattern,
+    search,
+)
 
 PLACEHOLDER = re.compile(r"\$(?:\{(\w+)\}|([0-9])|([a-z_]+))")
 

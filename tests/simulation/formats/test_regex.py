@@ -5,8 +5,8 @@ import re
 
 import pytest
 
-from simulation.formats.regex import InvalidPattern, UnsupportedPattern
-from simulation.formats.regex_captures import search
+from simulation.formats.limits import PATTERN_STATES_MAX
+from simulation.formats.regex import InvalidPattern, Pattern, UnsupportedPattern, search
 
 
 @pytest.mark.parametrize(
@@ -70,3 +70,16 @@ def test_what_would_take_for_ever_takes_few_steps():
 def test_what_cannot_be_matched_is_said(pattern, problem):
     with pytest.raises(problem):
         search(pattern, "a")
+
+
+def test_a_pattern_still_matches_after_its_cache_fills_up():
+    distinct = "".join(chr(0x4E00 + number) for number in range(PATTERN_STATES_MAX * 10 + 1))
+    pattern = Pattern("^[^a]$")
+
+    assert not pattern.matches(f"a{distinct}")
+    assert pattern.matches(distinct[-1])
+
+
+def test_word_characters_and_boundaries_know_korean():
+    assert Pattern(r"\b\w+\b").found("파드 두 개") == ["파드", "두", "개"]
+    assert search(r"\b(\w)\b", "파드 두 개").groups == ("두", "두")
