@@ -13,7 +13,8 @@ from typing import Any
 
 from simulation.kernel.records import Record
 from simulation.kube.api.cel.cost import SCALAR, Estimator, Size, TooCostly
-from simulation.kube.api.cel.programs import CALLBACKS, Meter, Program, Runner
+from simulation.kube.api.cel.parser import MACRO_NAMES, tokenize
+from simulation.kube.api.cel.programs import BUILTINS, CALLBACKS, Meter, Program, Runner
 from simulation.lab.conditions import facts, server_facts
 from simulation.lab.conditions.fields import Facts
 from simulation.lab.conditions.totals import Mark
@@ -36,11 +37,7 @@ READS = {
 }  # fmt: skip
 """What a function or field is read from."""
 
-CEL_FUNCTIONS = {
-    "all", "bool", "contains", "double", "dyn", "endsWith", "exists", "existsOne", "exists_one",
-    "filter", "has", "int", "map", "matches", "size", "startsWith", "string", "type", "uint",
-}  # fmt: skip
-"""CEL's own, as far as this interpreter has them."""
+CEL_FUNCTIONS = {*BUILTINS, *MACRO_NAMES}
 SCANNING = {"curl", "pods", "recovered"}
 """Functions that look at every pod, however little they return."""
 SMALL_RESULTS = dict.fromkeys(FUNCTIONS, Estimator().measure([{"name": "a"}] * 3))
@@ -48,10 +45,6 @@ SMALL_RESULTS = dict.fromkeys(FUNCTIONS, Estimator().measure([{"name": "a"}] * 3
 TOO_COSTLY = "the expression exceeds the cost limit; use fewer nested loops or smaller lists"
 WORDS = {"true", "false", "null", "in"}
 
-_NO_CODE = re.compile(r"""r?("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')|//[^\n]*""")
-"""String literals and comments, which are skipped when looking for names."""
-_NAME = re.compile(r"(\.\s*)?\b([A-Za-z_]\w*)(\s*\()?")
-_BOUND = re.compile(r"\.\s*(?:all|exists|existsOne|exists_one|filter|map)\s*\(\s*(\w+)\s*,")
 _SYNTAX = re.compile(r"ERROR: <input>:(\d+):(\d+): (?:Syntax error: )?(.*)")
 
 
@@ -80,7 +73,7 @@ class Expression:
             """The cost before any function has returned a value."""
         except TooCostly:
             raise ValueError(TOO_COSTLY) from None
-        names = {name for _, name, _ in _NAME.findall(_NO_CODE.sub("", source))}
+        names = self.program.names
         self.fields = FIELDS & names
         self.reads = frozenset(topic for topic, readers in READS.items() if readers & names)
 
@@ -184,15 +177,16 @@ def check_expression(source: str) -> tuple[Wrong, ...]:
         return tuple(Wrong(int(line), int(column), text) for line, column, text in found) or (
             Wrong(1, 1, str(problem)),
         )
-    blank = _NO_CODE.sub(lambda text: " " * len(text[0]), source)
-    bound = set(_BOUND.findall(blank))
+    tokens = tokenize(source)
+    texts = ["", *(text.strip("`") for _, text, _ in tokens), ""]
+    # The first argument of a comprehension names its variable.
+    bound = {texts[at + 2] for at, text in enumerate(texts) if text in MACRO_NAMES and texts[at + 1] == "("}  # fmt: skip
     wrong = []
-    for name in _NAME.finditer(blank):
-        text = _unknown(name[2], bool(name[1]), bool(name[3]), bound)
-        if text:
-            before = blank[: name.start(2)]
-            column = name.start(2) - (before.rfind("\n") + 1) + 1
-            wrong.append(Wrong(before.count("\n") + 1, column, text))
+    for at, (kind, _, offset) in enumerate(tokens):
+        before, name, after = texts[at : at + 3]
+        if kind == "name" and (text := _unknown(name, before == ".", after == "(", bound)):
+            line, column = source.count("\n", 0, offset) + 1, offset - source.rfind("\n", 0, offset)
+            wrong.append(Wrong(line, column, text))
     return tuple(wrong)
 
 

@@ -78,3 +78,8 @@ def test_conditions_have_bool_and_count_characters() -> None:
     lab = a_lab()
 
     assert Evaluator(lab.world, {}).value("bool('true') && size('파드') == 2", lab.now) is True
+
+
+@pytest.mark.parametrize("literal", ['b"word"', '"""a "quoted" word"""', 'R"word"'])
+def test_words_in_any_kind_of_string_literal_are_not_names(literal):
+    assert check_expression(f"{literal} == {literal}") == ()

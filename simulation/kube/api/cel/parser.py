@@ -27,10 +27,8 @@ PRECEDENCE = {
     **dict.fromkeys("+-", 4),
     **dict.fromkeys("*/%", 5),
 }
-MACROS = {
-    *((name, 2) for name in ("all", "exists", "existsOne", "exists_one", "filter", "map")),
-    ("map", 3),
-}
+MACRO_NAMES = ("all", "exists", "existsOne", "exists_one", "filter", "map")
+MACROS = {*((name, 2) for name in MACRO_NAMES), ("map", 3)}
 """Comprehensions, by name and number of arguments."""
 UNSUPPORTED = "?"
 """Appears in `Parser.calls` if the expression uses valid syntax that the library lacks."""
@@ -48,11 +46,17 @@ class BadSyntax(ValueError):
         self.offset = offset
 
 
+def tokenize(source: str) -> list[tuple[str, str, int]]:
+    """Return each token's kind, text and offset, without spaces and comments."""
+    matches = (each for each in TOKEN.finditer(source) if each.lastgroup != "space")
+    return [(each.lastgroup or "", each[0], each.start()) for each in matches]
+
+
 def compile_work(source: str) -> int:
     """Return the work of compiling an expression."""
     if len(source) > RULE_CHARACTERS_MAX:
         return 100
-    tokens = [each[0] for each in TOKEN.finditer(source) if each.lastgroup != "space"]
+    tokens = [text for _, text, _ in tokenize(source)]
     # A minus sign is ambiguous in the grammar, which makes the library's parser look ahead.
     return 100 + len(source) // 4 + 13 * len(tokens) + 100 * tokens.count("-")
 
@@ -80,10 +84,9 @@ class Parser:
             )
         self.calls: list[tuple[int, str]] = []
         """The offset and name of each function call. Comprehensions don't count."""
-        matches = (each for each in TOKEN.finditer(source) if each.lastgroup != "space")
-        tokens = [(each.lastgroup or "", each[0], each.start()) for each in matches]
+        tokens = tokenize(source)
         self._tokens = [("end", "", len(source)), *reversed(tokens)]
-        self.names = frozenset(text for kind, text, _ in tokens if kind == "name")
+        self.names = frozenset(text.strip("`") for kind, text, _ in tokens if kind == "name")
         self._depth = 0
 
     def parse(self) -> Node:

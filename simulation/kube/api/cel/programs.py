@@ -1,4 +1,4 @@
-"""Compiles CEL expressions and runs them within RULE_WORK_MAX."""
+"""Compiles CEL expressions and runs them within RULE_WORK_MAX. Only this module imports the library."""
 
 from collections.abc import Callable, Mapping
 from functools import partial
@@ -18,6 +18,8 @@ REPLACED = ("matches", "size")
 """Built-in functions that we replace: the library's size() counts bytes instead of characters, and
 the cost of matches() depends on the pattern. Built-ins can't be overridden, so calls are renamed."""
 CALLBACKS = ("bool", *REPLACED)
+BUILTINS = {*CALLBACKS, "contains", "double", "dyn", "endsWith", "has", "int", "startsWith", "string", "type", "uint"}  # fmt: skip
+"""The standard functions that every program can call."""
 BOOLEANS = {
     **dict.fromkeys((True, "1", "t", "true", "TRUE", "True"), True),
     **dict.fromkeys((False, "0", "f", "false", "FALSE", "False"), False),
@@ -26,6 +28,16 @@ ERROR_CONTEXT = 40
 """Characters after a syntax error that the library gets to see. The rest hasn't been checked."""
 FAILURE_WORK = 5_000
 """The library logs each call that fails, so one evaluation may only have a few."""
+
+_MATCHES = cel.compile("text.matches(pattern)")
+
+
+def matches(text: str, pattern: str) -> bool:
+    """Return whether the pattern occurs in the text. Raise ValueError if it is invalid."""
+    try:
+        return bool(_MATCHES.execute({"text": text, "pattern": regexes.to_native(pattern)}))
+    except RuntimeError:
+        raise ValueError(f"invalid regular expression: {pattern[:100]}") from None
 
 
 class Program:
@@ -87,7 +99,7 @@ class Meter:
 
     def matches(self, text: str, pattern: str) -> bool:
         """CEL's matches()."""
-        return self.spend(regexes.estimate_cost(text, pattern)) and regexes.matches(text, pattern)
+        return self.spend(regexes.estimate_cost(text, pattern)) and matches(text, pattern)
 
 
 class Runner:

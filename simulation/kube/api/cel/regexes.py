@@ -2,13 +2,11 @@
 
 Kubernetes uses Go's RE2 syntax. The CEL library's engine also runs in linear time, but it compiles
 the pattern on every call, and a short pattern such as `(a{100}){100}` compiles to a large program.
-So callers check `estimate_cost` before they call `matches`.
+So callers check `estimate_cost` before they call `programs.matches`.
 """
 
 import re
 from collections.abc import Iterator
-
-import cel
 
 from simulation.kube.limits import REGEX_CHARACTERS_MAX
 
@@ -34,8 +32,6 @@ WIDE_TOKENS = (".", "[:^", *(f"\\{letter}" for letter in "DSWxuU"))
 FOLDING_WORK = 20_000
 """Ignoring case visits every character of a class, and there can be a million."""
 UNAFFORDABLE = 10**9
-
-_MATCHES = cel.compile("text.matches(pattern)")
 
 
 def _states(token: str) -> int:
@@ -89,7 +85,7 @@ def _measure(pattern: str) -> tuple[int, int]:
 
 
 def estimate_cost(text: str, pattern: str) -> int:
-    """Return an upper bound on the work of `matches`."""
+    """Return an upper bound on the work of `programs.matches`."""
     if len(pattern) > REGEX_CHARACTERS_MAX or VERBOSE.search(pattern):
         # Go has no verbose mode, in which spaces and comments would hide repetitions from us.
         return UNAFFORDABLE
@@ -98,10 +94,6 @@ def estimate_cost(text: str, pattern: str) -> int:
     return 100 + parsing + 2 * states + length * (states + 5) // 100
 
 
-def matches(text: str, pattern: str) -> bool:
-    """Return whether the pattern occurs in the text. Raise ValueError if it is invalid."""
-    native = "".join(ASCII.get(token, token) for atom in _atoms(pattern) for token in atom)
-    try:
-        return bool(_MATCHES.execute({"text": text, "pattern": native}))
-    except RuntimeError:
-        raise ValueError(f"invalid regular expression: {pattern[:100]}") from None
+def to_native(pattern: str) -> str:
+    """Return a Go pattern in the syntax of the CEL library's engine."""
+    return "".join(ASCII.get(token, token) for atom in _atoms(pattern) for token in atom)

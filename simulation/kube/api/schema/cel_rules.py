@@ -13,7 +13,7 @@ from typing import Any
 from simulation.kernel.budget import charge
 from simulation.kube.api.cel.cost import Estimator, TooCostly
 from simulation.kube.api.cel.parser import TooComplex, compile_work
-from simulation.kube.api.cel.programs import CALLBACKS, Meter, Program, Runner
+from simulation.kube.api.cel.programs import BUILTINS, CALLBACKS, Meter, Program, Runner
 from simulation.kube.api.schema import structural
 from simulation.kube.limits import (
     CACHED_RULE_CHARACTERS_MAX,
@@ -63,10 +63,7 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
     "upperAscii": lambda text: text.encode().upper().decode(),
 }
 """The functions that Kubernetes adds to CEL and that we implement."""
-KNOWN = {
-    *("contains", "double", "duration", "dyn", "endsWith", "has", "int", "startsWith", "string"),
-    *("timestamp", "type", "uint", *CALLBACKS, *FUNCTIONS),
-}
+KNOWN = {*BUILTINS, "duration", "timestamp", *FUNCTIONS}
 CALL_LIMIT = "no further validation rules will be run due to call cost exceeds limit for"
 OUT_OF_BUDGET = (
     "validation failed due to running out of cost budget, no further validation rules will be run"

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from simulation.kernel.budget import charge
-from simulation.kube.api.cel import regexes
+from simulation.kube.api.cel import programs, regexes
 from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.limits import RULE_WORK_MAX
 from simulation.kube.objects.field_errors import (
@@ -211,7 +211,7 @@ def _pattern(pattern: str, text: str, path: str) -> ErrorList:
         why = "checking this value against its pattern exceeds the cost limit"
         return [forbidden(path, f"{why}; shorten the value or simplify the pattern")]
     try:
-        is_match = regexes.matches(text, pattern)
+        is_match = programs.matches(text, pattern)
     except ValueError:
         return []
     return (
