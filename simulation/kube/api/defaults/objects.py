@@ -1,7 +1,7 @@
 """Defaulting for objects of any kind.
 
 Follows defaults.go in pkg/apis/{core,apps,batch,autoscaling}. Pods and pod templates are handled in
-defaults/pod.py, and kinds that are stored as written in unstructured.py.
+pods.py, and kinds that are stored as written in unstructured.py.
 """
 
 from collections.abc import Callable
