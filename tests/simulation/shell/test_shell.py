@@ -85,6 +85,7 @@ def test_commands_that_take_time_run_one_after_the_other():
     assert 3 * SECOND <= lab.now - begun < 5 * SECOND
 
 
+@pytest.mark.slow
 def test_a_loop_goes_on_in_a_lab_that_was_frozen_in_the_middle_of_it():
     ended = []
     for stops in ((), (500, 1_500, 2_100)):
@@ -114,10 +115,10 @@ def test_who_interrupts_a_line_ends_the_command_that_runs_and_those_behind_it():
     assert "after" not in typed(lab, "kubectl get cm").stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "said"),
     [
-        ("while true; do :; done", ""),
         ("f() { f; }; f", "too complex"),
         ("x=aaaaaaaaaa; for i in {1..900}; do x=$x$x; done", "a value is too large"),
         ("x=aaaaaaaaaa; for i in {1..13}; do x=$x$x; done; echo '$x$x$x$x$x' | envsubst", "envsubst: the output is too large"),
@@ -130,7 +131,7 @@ def test_who_interrupts_a_line_ends_the_command_that_runs_and_those_behind_it():
         ("jq -n 'def f: f; f'", "the nesting is too deep"),
         ("jq -n '[limit(9; repeat(1))]'", "repeat/1 is valid jq, but"),
         ("echo a | awk '{while (1) x++}'", "more time or memory than a lab allows"),
-        ("echo aaaaaaaaaaaaaaaaaaaaaaaaaaaa | sed -E 's/(a*)*b/x/'", ""),
+        ("echo aaaaaaaaaaaaaaaaaaaaaaaaaaaa | sed -E 's/(a*)*b/x/'", "a" * 28 + "\n"),
         ("kubectl get deploy -o go-template='{{range .items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}{{range $.items}}x{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}{{end}}'", "more time or memory than a lab allows"),
     ],
 )  # fmt: skip
@@ -142,12 +143,22 @@ def test_no_line_costs_more_than_its_bound(line, said):
     assert said in came.text
 
 
+def test_an_empty_endless_loop_keeps_running_while_time_passes():
+    lab = a_lab()
+    start = lab.now
+
+    came = typed(lab, "while true; do :; done", patience=5 * SECOND)
+
+    assert (came.status, came.text, lab.now) == (None, "", start + 5 * SECOND)
+
+
 def test_a_line_runs_so_many_commands_and_no_more():
     came = typed(a_lab(), f"(for i in {{1..{SHELL_COMMANDS_MAX - 10}}}; do date >/dev/null; done; echo first; for i in {{1..20}}; do date; done)")  # fmt: skip
 
     assert f"stopped after {SHELL_COMMANDS_MAX} commands" in came.stderr
 
 
+@pytest.mark.slow
 def test_a_loop_without_an_end_goes_on_for_as_long_as_somebody_waits():
     came = typed(a_lab(), "for ((;;)); do kubectl get ns default -o name; sleep 1; done")
 

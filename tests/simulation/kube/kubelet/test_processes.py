@@ -55,6 +55,7 @@ def test_without_its_kubelet_pods_answer_and_yet_their_endpoints_go_after_the_gr
     assert endpoints_on(lab, "worker-3") == 0
 
 
+@pytest.mark.slow
 def test_a_kubelet_that_starts_again_takes_over_what_still_runs() -> None:
     lab = opened(2)
     before = {pod.metadata.uid: pod.status.container_statuses for pod in pods_on(lab, "worker-3")}
@@ -70,6 +71,7 @@ def test_a_kubelet_that_starts_again_takes_over_what_still_runs() -> None:
     assert endpoints_on(lab, "worker-3") > 0
 
 
+@pytest.mark.slow
 def test_what_ended_while_the_kubelet_was_dead_is_found_and_restarted_when_it_is_back() -> None:
     lab = opened(3)
     pod = next(p for p in pods_on(lab, "worker-3") if p.metadata.name.startswith("web"))
@@ -104,6 +106,7 @@ def test_logs_and_exec_on_a_dead_node_fail_with_the_words_of_the_api_server() ->
     )
 
 
+@pytest.mark.slow
 def test_a_silent_container_runtime_makes_the_node_not_ready_while_its_lease_goes_on() -> None:
     lab = opened(4)
 
@@ -123,6 +126,7 @@ def test_a_silent_container_runtime_makes_the_node_not_ready_while_its_lease_goe
     assert lab.world.store.get("Node", "worker-2").spec.taints == ()
 
 
+@pytest.mark.slow
 def test_pods_bound_while_the_runtime_was_silent_start_when_it_answers() -> None:
     lab = opened(5)
     do(lab, do="kill-process", node="worker-2", process="container-runtime")
@@ -137,6 +141,7 @@ def test_pods_bound_while_the_runtime_was_silent_start_when_it_answers() -> None
     assert {p.status.phase for p in pods_on(lab, "worker-2")} == {"Running"}
 
 
+@pytest.mark.slow
 def test_without_kube_proxy_the_rules_stay_until_its_container_runs_again() -> None:
     lab = opened(6)
 
@@ -148,8 +153,10 @@ def test_without_kube_proxy_the_rules_stay_until_its_container_runs_again() -> N
     assert lab.world.machines["worker-1"].stopped == {}
 
 
+@pytest.mark.slow
 def test_a_node_object_that_is_deleted_is_not_registered_again_until_the_kubelet_restarts() -> None:
     lab = opened(7)
+    assert any(each.startswith("default/") for each in serving(lab, "worker-2"))
 
     do(lab, do="delete", kind="Node", key="worker-2")
     passes(lab, 200)
