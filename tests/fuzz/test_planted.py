@@ -39,6 +39,7 @@ def assert_found(
     judge(seed)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_the_swarm_finds_a_member_that(bug: str):
     assert_found(bug, BUGS[bug], swarm.ride, SEEDS_OF_RAFT)

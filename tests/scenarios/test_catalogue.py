@@ -1,5 +1,6 @@
 """Scenarios made from others."""
 
+import pytest
 import yaml
 
 from simulation.scenarios import catalogue
@@ -13,6 +14,7 @@ manifests: |
 """
 
 
+@pytest.mark.slow
 def test_what_is_added_to_a_scenario_stands_beside_what_it_had():
     shop = yaml.safe_load(catalogue.content_of("default"))
 

@@ -105,6 +105,7 @@ def test_every_bundled_example_is_applied(applied, name):
     assert [line.partition("/")[2] for line in said] == [f"{each} created" for each in names]
 
 
+@pytest.mark.slow
 def test_the_guestbook_comes_up_and_takes_traffic():
     said: list[str] = []
     lines = [

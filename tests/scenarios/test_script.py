@@ -120,6 +120,7 @@ def test_a_script_that_is_not_there_ends_with_status_2(tmp_path):
     assert "No such file or directory" in ended.stderr
 
 
+@pytest.mark.slow
 def test_an_error_of_kubectl_is_no_mistake(tmp_path):
     ended = run(a_script(tmp_path, "kubectl get pods nope\nkubectl get nodes -o name"))
 
@@ -128,6 +129,7 @@ def test_an_error_of_kubectl_is_no_mistake(tmp_path):
     assert "node/worker-4" in ended.stdout
 
 
+@pytest.mark.slow
 def test_files_are_named_relative_to_the_script(tmp_path):
     (tmp_path / "manifests").mkdir()
     (tmp_path / "manifests" / "settings.yaml").write_text(MANIFEST)
@@ -160,6 +162,7 @@ def test_a_line_can_start_with_any_command_that_the_terminal_has():
     assert [line for line in said if not line.startswith(("$ ", "> "))] == list(lines.values())
 
 
+@pytest.mark.slow
 def test_a_filter_reads_a_file_next_to_the_script_until_the_script_changes_it(tmp_path):
     (tmp_path / "data.json").write_text('{"a": 5}')
 
@@ -176,6 +179,7 @@ def test_an_answer_in_json_or_yaml_starts_at_the_beginning_of_a_line():
     assert yaml.safe_load("\n".join(said[second + 1 :]))["metadata"]["name"] == "worker-3"
 
 
+@pytest.mark.slow
 def test_what_is_real_and_not_simulated_is_said_and_the_rest_is_played(tmp_path):
     text = "kubectl alpha\nkubectl get pods -o json | python3 -m json.tool\nkubectl get ns default -o name"
 
@@ -188,6 +192,7 @@ def test_what_is_real_and_not_simulated_is_said_and_the_rest_is_played(tmp_path)
     assert said[2:] == ["namespace/default"]
 
 
+@pytest.mark.slow
 def test_the_story_is_told_when_asked_for(tmp_path):
     script = a_script(tmp_path, "power-off worker-3\nwait 60s")
 
@@ -252,6 +257,7 @@ def test_a_mistake_knows_its_line():
     assert caught.value.line == 2
 
 
+@pytest.mark.slow
 def test_load_that_no_rule_leads_anywhere_is_told(tmp_path):
     script = a_script(
         tmp_path, "# story: route\nload 5/s http://nope.local/\nload 5/s http://shop.local/"

@@ -31,5 +31,6 @@ def test_common_limits_take_their_values_from_the_code(monkeypatch: pytest.Monke
     assert table.endswith(f"| Size | {MANIFEST_BYTES_MAX // 1024:,} KiB |")
 
 
+@pytest.mark.slow
 def test_limits_are_only_defined_in_limits_files() -> None:
     assert limits.strays() == []

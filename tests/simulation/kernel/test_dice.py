@@ -6,7 +6,9 @@ from hypothesis import strategies as st
 
 from simulation.kernel.dice import Dice
 
-KEYS = st.lists(st.one_of(st.text(max_size=5), st.integers()), max_size=3)
+# Without an alphabet, Hypothesis spends seconds building Unicode tables in each new checkout.
+TEXTS = st.text("ab1-/ '\\\0é한🎲", max_size=5)
+KEYS = st.lists(st.one_of(TEXTS, st.integers()), max_size=3)
 
 
 def test_a_roll_is_the_same_everywhere_and_for_ever():

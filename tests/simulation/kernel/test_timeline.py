@@ -2,6 +2,7 @@
 
 from itertools import permutations
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -50,6 +51,7 @@ def test_an_empty_timeline_is_never_due():
     assert Timeline([EVENTS[-1]]).next_due() == 9
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(st.integers(0, 9), st.sampled_from(Phase), st.sampled_from("abc")), max_size=30

@@ -1,5 +1,7 @@
 """Types lines into a lab's terminal for tests."""
 
+import lzma
+import zlib
 from functools import cache
 
 from simulation.kernel.units import MINUTE
@@ -19,7 +21,8 @@ PATIENCE = 10 * MINUTE
 
 @cache
 def _first_checkpoint(genesis: Genesis) -> bytes:
-    return Lab.create(genesis).freeze()
+    # Lab.thaw also reads zlib. Level 0 saves decompressing in each of thousands of tests.
+    return zlib.compress(lzma.decompress(Lab.create(genesis).freeze()), 0)
 
 
 def open_lab(genesis: Genesis) -> Lab:

@@ -19,6 +19,7 @@ from tests.simulation.kubectl.terminals import a_lab
 WIDE = {"items": [{"a": n, "b": {"c": "x" * 20}} for n in range(1_000)]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "template",
     [

@@ -57,6 +57,7 @@ def objection(came: Typed, wanted: list[str]) -> str:
     return ""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("title", PARTS)
 def test_what_learners_type_does_what_it_does_on_a_cluster(title: str):
     lab, wrong = a_lab(), []

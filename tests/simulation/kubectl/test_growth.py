@@ -94,6 +94,7 @@ def test_a_session_keeps_so_many_lines_and_so_much_of_each():
     assert len(session.lines) == OUTPUT_LINES_MAX
 
 
+@pytest.mark.slow
 def test_finished_sessions_make_room_for_new_ones():
     lab = a_lab()
 

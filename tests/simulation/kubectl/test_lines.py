@@ -41,7 +41,15 @@ def _answer(came: Typed) -> str:
     return WORKS if came.status in (0, None) or not came.stderr else ERROR
 
 
-@pytest.mark.parametrize(("answer", "line", "error"), LINES, ids=[line for _, line, _ in LINES])
+def _case(number: int, answer: str, line: str, error: str):
+    """`make quick` runs every fourth line, except for watches and loops, which run for minutes."""
+    is_quick = number % 4 == 0 and not {"-w", "while"} & set(line.split())
+    return pytest.param(answer, line, error, id=line, marks=() if is_quick else pytest.mark.slow)
+
+
+@pytest.mark.parametrize(
+    ("answer", "line", "error"), [_case(number, *each) for number, each in enumerate(LINES)]
+)
 def test_a_line_gets_its_answer(answer, line, error):
     came = typed(a_lab(), line, FILES, 3 * MINUTE)
 

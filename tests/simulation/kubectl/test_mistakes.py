@@ -39,6 +39,7 @@ def applied(text: str) -> str:
     return after("kubectl apply -f a.yaml", {"a.yaml": text})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "said"),
     [
@@ -163,6 +164,7 @@ def test_a_patch_cannot_nest_deeper_operation_by_operation():
     assert "the server rejected our request" in after(line, {"p.json": f"[{','.join(steps)}]"})
 
 
+@pytest.mark.slow
 def test_what_was_applied_last_may_be_nonsense():
     lab = a_lab()
     note = f"kubectl.kubernetes.io/last-applied-configuration={'[' * 3000}"

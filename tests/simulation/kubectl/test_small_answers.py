@@ -41,6 +41,7 @@ def test_component_statuses_follow_the_processes_beside_the_api_server():
     )
 
 
+@pytest.mark.slow
 def test_a_rollout_is_told_of_at_each_event_of_its_watch():
     lab = a_lab()
     typed(lab, "kubectl set image deployment/web web=shop.local/web:1.5")
@@ -139,6 +140,7 @@ def test_what_cannot_be_done_is_said_as_kubectl_says_it(line, said):
     assert typed(a_lab(), line).stderr == said
 
 
+@pytest.mark.slow
 def test_no_two_events_have_the_same_name():
     lab = a_lab()
     typed(lab, "kubectl create deployment many --image=nginx --replicas=20")

@@ -67,6 +67,7 @@ def test_the_documentations_own_patch_with_a_name_that_is_none_is_taken():
     assert 'Failed to apply default image tag "new image"' in typed(lab, "kubectl events").stdout
 
 
+@pytest.mark.slow
 def test_a_share_with_thousands_of_digits_stops_no_rollout():
     lab = a_lab()
 

@@ -103,6 +103,7 @@ def test_a_stop_that_nobody_looked_for_in_time_turns_no_clock_back() -> None:
     assert lab.now == now
 
 
+@pytest.mark.slow
 def test_a_gap_makes_holding_begin_anew() -> None:
     lab = a_lab()
     watch = Watch(stops={"off": Stop('!machine("worker-3").on', holds=90 * SECOND)})
@@ -204,6 +205,7 @@ def test_a_value_that_there_is_not_yet_is_none(source: str, value: object) -> No
     assert observer.value(source) == value
 
 
+@pytest.mark.slow
 def test_a_scenario_without_users_has_no_requests() -> None:
     content = content_of("default").replace("\nload:", "\nload: {}\nunused:")
     lab = Lab.create(Genesis(7, "quiet", content, 1_700_000_000))

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from simulation.kernel.units import MINUTE, SECOND
 from simulation.lab import commands, queries
 from simulation.lab.lab import Lab
@@ -28,6 +30,7 @@ def crowd(lab: Lab) -> str:
     return str(why(lab, "pod-unschedulable")[0]["reason"]["params"]["pod"])
 
 
+@pytest.mark.slow
 def test_what_is_missing_on_each_node_stands_beside_every_verdict() -> None:
     lab = opened(1)
     pod = crowd(lab)
@@ -44,6 +47,7 @@ def test_what_is_missing_on_each_node_stands_beside_every_verdict() -> None:
     assert nodes["cp-1"]["verdicts"]["TaintToleration"] != ()
 
 
+@pytest.mark.slow
 def test_a_pod_that_found_a_node_later_still_says_why_it_had_none() -> None:
     lab = opened(1)
     pod = crowd(lab)

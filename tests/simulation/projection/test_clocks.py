@@ -59,6 +59,7 @@ def test_a_process_whose_end_silences_nobody_starts_no_clock() -> None:
     assert clocks_row(small.world) is None
 
 
+@pytest.mark.slow
 def test_each_of_the_three_notices_at_an_instant_that_stays_what_it_was() -> None:
     small = lab()
     began = small.now
@@ -112,6 +113,7 @@ def test_a_cable_that_is_plugged_in_again_ends_the_fault() -> None:
     assert row["over_at"] is not None
 
 
+@pytest.mark.slow
 def test_a_fault_is_not_over_while_its_pods_are_missing_and_stays_over_whatever_is_scaled() -> None:
     small = lab()
     do(small, {"do": "power-off", "node": "worker-3"})
@@ -138,6 +140,7 @@ def test_the_clocks_of_two_faults_are_told_apart() -> None:
     assert began + 40 * SECOND <= after(small, 60)["not_ready_at"] <= began + 60 * SECOND
 
 
+@pytest.mark.slow
 def test_what_users_suffer_after_a_fault_is_over_is_not_its_doing() -> None:
     small = lab()
     do(small, {"do": "power-off", "node": "worker-3"})
@@ -153,6 +156,7 @@ def test_what_users_suffer_after_a_fault_is_over_is_not_its_doing() -> None:
     assert clocks_row(Lab.thaw(small.genesis, small.freeze()).world) == later
 
 
+@pytest.mark.slow
 def test_a_lab_that_is_thawed_goes_on_counting_what_users_suffer() -> None:
     small = lab()
     do(small, {"do": "power-off", "node": "worker-3"})
@@ -217,6 +221,7 @@ def test_no_eviction_is_awaited_of_a_node_without_pods_that_tolerate_its_silence
     assert node_rows(small.world)["worker-3"]["evicts_at"] is None
 
 
+@pytest.mark.slow
 def test_no_frame_says_that_an_eviction_is_near_before_a_timer_runs() -> None:
     small = lab()
     do(small, {"do": "power-off", "node": "worker-3"})

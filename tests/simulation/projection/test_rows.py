@@ -1,5 +1,7 @@
 """Rows say what the API says: whom a pod belongs to is its own ownerReference."""
 
+import pytest
+
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.pod import Pod
 from simulation.lab import commands
@@ -9,6 +11,7 @@ from tests.simulation.kube.network.test_loopback import TWO
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 
+@pytest.mark.slow
 def test_the_owner_of_a_pod_is_its_replica_set_and_the_workload_the_deployment_above() -> None:
     world = lab().world
     keys = [key for key in world.store.keys(Pod) if key.startswith("default/")]

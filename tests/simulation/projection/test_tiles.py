@@ -35,6 +35,7 @@ def large(genesis: tuple[Lab, bytes]) -> Lab:
     return Lab.thaw(genesis[0].genesis, genesis[1])
 
 
+@pytest.mark.slow
 def test_a_lab_of_many_workers_opens_with_its_pods_running(large: Lab) -> None:
     tables = FrameFolder(large).snapshot()
 
@@ -47,6 +48,7 @@ def test_a_lab_of_many_workers_opens_with_its_pods_running(large: Lab) -> None:
     assert tables["service"]["default/web"]["listed"] == 6
 
 
+@pytest.mark.slow
 def test_a_stored_lab_keeps_the_quota_of_its_scenario() -> None:
     small = lab(quota={"default": 20})
 
@@ -93,6 +95,7 @@ def test_an_opened_node_tells_all_that_its_tile_leaves_out(large: Lab) -> None:
         folder.opened("worker-999")
 
 
+@pytest.mark.slow
 def test_a_whole_zone_loses_its_power_and_gets_it_back(large: Lab) -> None:
     def of_zone(zone: str) -> list[str]:
         machines = FrameFolder(large).snapshot()["machine"].values()
@@ -119,6 +122,7 @@ def test_a_whole_zone_loses_its_power_and_gets_it_back(large: Lab) -> None:
     assert all(row["ready"] == "True" for row in FrameFolder(large).snapshot()["node"].values())
 
 
+@pytest.mark.slow
 def test_a_whole_pool_loses_its_power_and_the_daemon_sets_count_what_is_left(large: Lab) -> None:
     def do(verb: str, pool: str) -> str:
         told = large.submit(commands.parse({"do": verb, "node": f"pool/{pool}"}), verb, "me")
@@ -159,6 +163,7 @@ def test_what_was_done_stays_in_the_story_while_pods_come_by_the_hundred(large: 
     assert told[-1] != "machine-off"
 
 
+@pytest.mark.slow
 def test_a_pool_is_drained_by_its_label(large: Lab) -> None:
     typed(large, "kubectl drain -l pool=pool-c --ignore-daemonsets --force")
     large.advance(large.now + MINUTE)

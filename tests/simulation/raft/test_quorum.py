@@ -51,6 +51,7 @@ ACKNOWLEDGED = st.dictionaries(st.sampled_from(NAMES), st.integers(0, 9))
 VOTES = st.dictionaries(st.sampled_from(NAMES), st.booleans())
 
 
+@pytest.mark.slow
 @given(HALVES, HALVES, ACKNOWLEDGED)
 def test_what_is_committed_agrees_with_counting(voters, outgoing, acknowledged):
     membership = Membership(voters, outgoing)
@@ -60,11 +61,13 @@ def test_what_is_committed_agrees_with_counting(voters, outgoing, acknowledged):
     )
 
 
+@pytest.mark.slow
 @given(HALVES, VOTES)
 def test_who_won_agrees_with_trying_every_missing_vote(voters, votes):
     assert quorum.majority_vote_result(voters, votes) is dumb_outcome(voters, votes)
 
 
+@pytest.mark.slow
 @given(HALVES, HALVES, VOTES)
 def test_a_joint_vote_needs_both_halves(voters, outgoing, votes):
     halves = [dumb_outcome(voters, votes), dumb_outcome(outgoing, votes)]

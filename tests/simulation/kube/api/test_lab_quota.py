@@ -1,5 +1,6 @@
 """What a lab may hold is bounded, and the refusal is in the API's own words."""
 
+import pytest
 import yaml
 
 from simulation.kernel.units import MINUTE
@@ -35,6 +36,7 @@ def test_a_billion_replicas_stop_at_the_quota_and_the_story_says_so() -> None:
     assert any("exceeded quota: namespace, requested: pods=1, used: pods=20" in t for t in refusals)
 
 
+@pytest.mark.slow
 def test_many_namespaces_do_not_get_round_the_quota_of_the_lab() -> None:
     small = lab(quota={"*": 40})
     for number in range(4):
@@ -49,6 +51,7 @@ def test_many_namespaces_do_not_get_round_the_quota_of_the_lab() -> None:
     assert len(small.world.store.list("Pod")) == 40
 
 
+@pytest.mark.slow
 def test_every_node_gets_its_own_pods_however_many_nodes_there_are() -> None:
     many = lab(workers=[{"zone": "a"}] * 30, quota={"kube-system": 8}, placement={})
 

@@ -36,6 +36,7 @@ from tests.simulation.kubectl.terminals import a_lab, typed
 replace = msgspec.structs.replace
 
 
+@pytest.mark.slow
 def test_many_nodes_at_once_get_one_pod_each_and_none_is_deleted_again() -> None:
     many = lab(workers=[{"zone": "a"}] * 60, placement={})
 
@@ -156,6 +157,7 @@ def a_lab_short_of_disk() -> Lab:
     return lab
 
 
+@pytest.mark.slow
 def test_a_node_that_rejects_a_daemons_pods_is_not_stormed_with_them() -> None:
     lab = a_lab_short_of_disk()
 
@@ -169,6 +171,7 @@ def test_a_node_that_rejects_a_daemons_pods_is_not_stormed_with_them() -> None:
     assert said[0].endswith(" on node worker-2, will try to kill it")
 
 
+@pytest.mark.slow
 def test_a_pod_that_a_node_cannot_do_without_starts_under_disk_pressure_too() -> None:
     lab = a_lab_short_of_disk()
     name = _kindnet(lab).metadata.name
@@ -288,6 +291,7 @@ def test_the_affinity_of_the_template_chooses_the_nodes() -> None:
     assert sorted(placed.split()) == ["worker-2", "worker-4"]
 
 
+@pytest.mark.slow
 def test_a_template_is_kept_as_a_revision_that_can_be_gone_back_to() -> None:
     lab = a_lab()
     typed(lab, "kubectl apply -f agent.yaml", {"agent.yaml": AGENT})

@@ -23,6 +23,7 @@ def conditions(lab: Lab, name: str = "web") -> dict[str, tuple[str, str]]:
     return {each.type: (each.status, each.reason) for each in found.status.conditions}
 
 
+@pytest.mark.slow
 def test_it_grows_with_the_load_and_shrinks_five_minutes_after():
     lab = a_lab()
     load(lab, 110)
@@ -70,6 +71,7 @@ def test_it_grows_with_the_load_and_shrinks_five_minutes_after():
     assert "New size: 3; reason: All metrics below target" in events
 
 
+@pytest.mark.slow
 def test_it_decides_alike_after_a_checkpoint_in_the_middle():
     lab = a_lab()
     typed(lab, "kubectl autoscale deployment web --cpu=50% --min=2 --max=12")

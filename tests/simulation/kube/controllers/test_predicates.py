@@ -1,5 +1,7 @@
 """Who is not asked about a change has no business with it."""
 
+import pytest
+
 from simulation.kernel.units import SECOND
 from simulation.kube import controllers
 from simulation.kube.controllers.framework.predicates import WatchFilter
@@ -17,6 +19,7 @@ DEEDS = (
 )
 
 
+@pytest.mark.slow
 def test_all_whose_business_a_change_is_are_asked() -> None:
     lab = opened(1)
     changes: list[Change] = []

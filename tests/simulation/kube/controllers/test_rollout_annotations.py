@@ -1,6 +1,7 @@
 """A Deployment's annotations, revisions and events follow it to its newest ReplicaSet and back."""
 
 import msgspec
+import pytest
 
 from simulation.kernel.dice import Dice
 from simulation.kube.controllers.deployment.controller import Rollout
@@ -70,6 +71,7 @@ def test_the_list_of_earlier_revisions_stays_short() -> None:
     assert history.endswith(",899,900")
 
 
+@pytest.mark.slow
 def test_a_cause_that_is_noted_later_is_in_the_history_and_comes_back_with_a_rollback() -> None:
     said = played(
         "$ kubectl annotate deploy/web kubernetes.io/change-cause=v14\n"

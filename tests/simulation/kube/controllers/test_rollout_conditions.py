@@ -56,6 +56,7 @@ def test_a_settled_deployment_is_complete_again_after_a_pause() -> None:
     assert progressing(lab) == ("True", "NewReplicaSetAvailable")
 
 
+@pytest.mark.slow
 def test_pods_that_are_refused_are_a_condition_until_they_are_not() -> None:
     lab = a_lab()
     told(lab, "kubectl scale deploy web --replicas=300", 30 * SECOND)

@@ -94,6 +94,7 @@ def test_news_of_one_pod_are_written_into_one_slice() -> None:
     assert len(packing.filled) == 1
 
 
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(
     st.lists(

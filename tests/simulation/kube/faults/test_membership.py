@@ -67,6 +67,7 @@ def test_a_joining_node_that_loses_power_goes_on_when_it_is_back():
     assert lab.world.api.can_write_from("cp-4")
 
 
+@pytest.mark.slow
 def test_the_control_plane_grows_to_seven_and_an_eighth_is_refused():
     lab = opened(2)
 

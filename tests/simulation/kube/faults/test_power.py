@@ -90,6 +90,7 @@ def test_a_killed_node_tells_three_fates() -> None:
     assert len([p for p in lab.world.store.keys("Pod") if "report" in p]) == 1, "nobody replaces it"
 
 
+@pytest.mark.slow
 def test_without_a_quorum_nothing_is_written_while_requests_are_answered() -> None:
     lab = opened(7)
     version = lab.world.store.version

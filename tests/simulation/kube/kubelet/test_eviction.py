@@ -149,6 +149,7 @@ def test_a_full_disk_first_costs_unused_images_and_then_pods_one_by_one() -> Non
     assert 1 <= len(evicted) <= 3
 
 
+@pytest.mark.slow
 def test_a_pod_that_was_not_taken_is_listed_as_evicted_and_not_as_being_created() -> None:
     lab = opened(7)
 

@@ -1,6 +1,7 @@
 """What a kubelet says of containers: in which order, and what while it tries again."""
 
 import msgspec
+import pytest
 
 from simulation.kernel.units import SECOND
 from simulation.kube.kubelet.status.pod_status import generate_pod_status
@@ -35,6 +36,7 @@ def statuses(said: list[str], pod: str) -> list[str]:
     return [line.split()[2] for line in said if line.startswith(f"{pod} ")]
 
 
+@pytest.mark.slow
 def test_init_containers_are_listed_as_they_run_and_the_others_by_name() -> None:
     said = shown(
         "$ kubectl apply -f sidecar.yaml\n"
@@ -52,6 +54,7 @@ def test_init_containers_are_listed_as_they_run_and_the_others_by_name() -> None
     assert "app zapp" in said
 
 
+@pytest.mark.slow
 def test_a_crashing_container_is_never_being_created_again() -> None:
     said = shown(
         "$ kubectl run crash --image=busybox -- sh -c 'sleep 3; exit 1'\n"
@@ -63,6 +66,7 @@ def test_a_crashing_container_is_never_being_created_again() -> None:
     assert set(rows[first:]) == {"Running", "Error", "CrashLoopBackOff"}
 
 
+@pytest.mark.slow
 def test_while_an_image_is_asked_for_again_the_last_failure_stands() -> None:
     said = shown("$ kubectl run bad --image=nginx:nope\n$ kubectl get pods bad -w\n")
 
@@ -71,6 +75,7 @@ def test_while_an_image_is_asked_for_again_the_last_failure_stands() -> None:
     assert rows[first : first + 3] == ["ErrImagePull", "ImagePullBackOff", "ErrImagePull"]
 
 
+@pytest.mark.slow
 def test_a_container_that_waits_says_how_it_ended() -> None:
     said = shown(
         "$ kubectl run crash --image=busybox -- sh -c 'exit 3'\n"
@@ -84,6 +89,7 @@ def test_a_container_that_waits_says_how_it_ended() -> None:
     assert said[-1] == "3"
 
 
+@pytest.mark.slow
 def test_a_pod_whose_sidecar_is_down_is_not_ready_and_gets_no_traffic() -> None:
     said = shown(
         "$ kubectl apply -f sidecar.yaml\n"
@@ -100,6 +106,7 @@ def test_a_pod_whose_sidecar_is_down_is_not_ready_and_gets_no_traffic() -> None:
     assert said[-1] == "false"
 
 
+@pytest.mark.slow
 def test_a_status_worked_out_from_itself_is_the_same() -> None:
     """So a kubelet that knows of nothing new need not work it out again."""
     lab = a_lab()

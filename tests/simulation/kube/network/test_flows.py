@@ -84,6 +84,7 @@ TARGETS = st.builds(
 )
 
 
+@pytest.mark.slow
 @given(st.integers(0, 10**9), st.lists(TARGETS, max_size=9))
 def test_what_goes_in_comes_out(rate: int, targets: list[Target]):
     rates = solve_flow(rate, targets)

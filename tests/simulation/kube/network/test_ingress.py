@@ -119,6 +119,7 @@ def made(lab: Lab, line: str) -> None:
     lab.advance(lab.now + 1_000)
 
 
+@pytest.mark.slow
 def test_nginx_answers_itself_where_annotations_say_so(lab: Lab) -> None:
     head = {
         url: typed(lab, f"curl -I {url}").stdout.splitlines()

@@ -74,6 +74,7 @@ def test_a_course_takes_a_time(given):
     assert answer.reason.key == "load-time-out-of-range"
 
 
+@pytest.mark.slow
 def test_connections_that_are_kept_leave_new_pods_idle_until_some_break():
     lab = a_lab()
     load(lab, rps=400, keeps=True)

@@ -77,6 +77,7 @@ def test_the_safety_net_looks_every_thirty_seconds_for_pods_older_than_five_minu
     assert flush_time(waiting, 12_345) == 312_345
 
 
+@pytest.mark.slow
 @settings(max_examples=100)
 @given(
     st.lists(

@@ -1,5 +1,6 @@
 """What a client knows that lags behind."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -23,6 +24,7 @@ def a_pod(name: str, owner: str, label: str, ready: bool) -> Pod:
     return Pod(metadata=meta, status=status)
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(

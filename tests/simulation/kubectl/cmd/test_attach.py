@@ -26,6 +26,7 @@ def told(lab: Lab, session: str) -> dict:
     return queries.answer(lab, {"ask": "session", "session": session})
 
 
+@pytest.mark.slow
 def test_a_load_generator_runs_until_ctrl_c_and_leaves_nothing():
     lab = a_lab()
     typed(lab, "kubectl apply -f https://k8s.io/examples/application/php-apache.yaml")

@@ -147,6 +147,7 @@ def test_a_pod_is_named_for_the_first_thing_that_holds_it_back():
     )
 
 
+@pytest.mark.slow
 def test_nodes_are_drained_one_after_the_other_and_those_that_were_not_are_named_at_the_end():
     came = typed(a_lab(), "kubectl drain worker-1 worker-3 worker-2 --ignore-daemonsets")
 
@@ -164,6 +165,7 @@ def test_nodes_are_drained_one_after_the_other_and_those_that_were_not_are_named
     ]
 
 
+@pytest.mark.slow
 def test_each_node_has_the_time_that_was_given():
     lab = a_lab()
     typed(lab, "kubectl create pdb all --selector=app=cart --min-available=100%")

@@ -81,6 +81,7 @@ def test_nobody_answers_on_a_machine_without_power():
     )
 
 
+@pytest.mark.slow
 def test_the_runtime_knows_its_containers_while_no_api_server_answers():
     lab = a_lab()
     for node in ("cp-1", "cp-2", "cp-3"):
@@ -113,6 +114,7 @@ def test_a_file_in_the_folder_of_static_pods_runs_until_it_is_gone():
     assert "static-web-worker-1" not in rows(lab, "kubectl get pods")
 
 
+@pytest.mark.slow
 def test_a_scheduler_without_its_file_is_gone_also_after_a_reboot():
     lab = a_lab()
     for node in ("cp-1", "cp-2", "cp-3"):
@@ -171,6 +173,7 @@ def test_a_full_disk_is_seen_on_its_node():
     assert int(typed(lab, "ssh worker-1 df -h").stdout.split()[-2].strip("%")) >= 90
 
 
+@pytest.mark.slow
 def test_a_copy_beside_a_manifest_changes_nothing():
     lab = a_lab()
     typed(lab, f"ssh cp-1 cp {FOLDER}/kube-scheduler.yaml {FOLDER}/kube-scheduler.yaml.bak")
@@ -236,6 +239,7 @@ def test_a_text_goes_on_over_lines_at_the_prompt_of_a_node():
     assert body["more"] == "line"
 
 
+@pytest.mark.slow
 def test_another_program_in_the_place_of_the_scheduler_schedules_nothing():
     lab = a_lab()
     for node in ("cp-1", "cp-2", "cp-3"):
@@ -248,6 +252,7 @@ def test_another_program_in_the_place_of_the_scheduler_schedules_nothing():
     assert rows(lab, "kubectl get pods")["new"][1] == "Pending"
 
 
+@pytest.mark.slow
 def test_a_control_plane_survives_that_all_its_manifests_are_moved_away_and_back():
     lab = a_lab()
     typed(lab, f"ssh cp-1 'mkdir /root/kept; mv {FOLDER}/*.yaml /root/kept/'")

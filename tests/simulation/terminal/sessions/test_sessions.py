@@ -144,6 +144,7 @@ def test_a_watch_prints_each_change_and_a_filter_behind_it_holds():
     assert any("Terminating" in line for line in lines) and any("Pending" in line for line in lines)
 
 
+@pytest.mark.slow
 def test_a_billion_replicas_are_refused_by_a_quota_or_bounded():
     lab = a_lab()
 

@@ -70,6 +70,7 @@ def test_a_field_of_a_later_document_is_never_looked_for_in_the_first():
     assert second.problem("kind", "missing").line == 3
 
 
+@pytest.mark.slow
 def test_merge_keys_count_what_they_reach_even_if_it_is_empty():
     levels = [f"a{n}: &a{n} {{<<: [{','.join([f'*a{n - 1}'] * 10)}]}}" for n in range(1, 7)]
     builder = ValueBuilder("a.yaml")
@@ -82,12 +83,14 @@ def test_merge_keys_count_what_they_reach_even_if_it_is_empty():
     assert builder.count == MANIFEST_NODES_MAX + 1
 
 
+@pytest.mark.slow
 def test_documents_of_one_file_share_its_bound_of_values():
     bomb = f"a: &a [{'1,' * 100}]\nb: [{'*a,' * 100}]\n"
 
     assert refused("---\n".join([bomb] * 5)).text == "the document contains excessive aliasing"
 
 
+@pytest.mark.slow
 def test_values_are_counted_while_the_text_is_read():
     problem = refused(f"a: [{'a,' * (MANIFEST_NODES_MAX * 2)}]")
 
@@ -115,6 +118,7 @@ def test_items_of_a_list_know_where_their_fields_stood():
     assert sum(len(each.places) for each in found) == 12 * 7
 
 
+@pytest.mark.slow
 def test_a_large_file_is_read_as_a_small_one(monkeypatch: pytest.MonkeyPatch):
     slowly = [load_documents("a.yaml", text) for text in texts()]
 
