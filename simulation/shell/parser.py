@@ -274,7 +274,7 @@ def _for(reader: Parser) -> Command:
     words: list[Word] = []
     reader.lines()
     if reader.take("in"):
-        while reader.peek() not in ("", ";", "\n", "&", "|"):
+        while reader.peek() not in ("", *OPERATORS):
             words.append(reader.word())
     reader.take(";")
     return Loop(_done(reader), name[0], tuple(words))

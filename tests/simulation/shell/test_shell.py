@@ -195,3 +195,11 @@ def test_random_numbers_differ_and_name_pods():
 
     assert one != other
     assert max(int(one), int(other)) < 32_768
+
+
+@pytest.mark.parametrize("operator", ["(", ")", "<", ">", "&&", "||", ";;"])
+def test_an_operator_in_the_word_list_of_a_for_loop_is_a_syntax_error(operator):
+    result = typed(a_lab(), f"for i in a {operator} b; do echo $i; done")
+
+    assert result.text == f"bash: syntax error near unexpected token `{operator}'\n"
+    assert result.status == 2
