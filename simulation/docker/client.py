@@ -13,7 +13,7 @@ from simulation.docker import formatter
 from simulation.docker.commands import build, lifecycle, pull_push, system
 from simulation.docker.commands.lifecycle import STOP_TIMEOUT
 from simulation.docker.commands.read_only import READ_ONLY_COMMANDS, needs_invocation
-from simulation.docker.invocation import STDERR, StepHandler, Task
+from simulation.docker.invocation import StepHandler, Task
 from simulation.docker.lookup import find_container, get_server
 from simulation.docker.parser import DockerError, ParsedCommand, parse
 from simulation.kernel.reasons import Refused
@@ -21,6 +21,7 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
 from simulation.machines.machine import Machine
 from simulation.machines.room import Room
+from simulation.shell.streams import STDERR
 
 NAME = "docker"
 INTERRUPTED = 130

@@ -14,8 +14,8 @@ from simulation.kernel.units import Duration
 from simulation.machines.engine_state import Container, EngineState, ImageOperation
 from simulation.machines.machine import Machine
 from simulation.machines.room import Room
+from simulation.shell.streams import STDERR, STDOUT
 
-STDOUT, STDERR = "stdout", "stderr"
 PROGRESS = "progress"
 """Progress output of a build or pull. Docker prints it to stderr, but it isn't an error."""
 

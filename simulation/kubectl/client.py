@@ -22,7 +22,6 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 PORT = 6443
-"""What ClusterLab adds to kubectl's NotFound about a name that it remembers."""
 
 
 def resolve_server(world: "World", call: Call) -> str:

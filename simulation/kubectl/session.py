@@ -28,6 +28,7 @@ from simulation.shell import filters
 from simulation.shell.command_line import BASH_C, without_status
 from simulation.shell.interpreter import Env
 from simulation.shell.stepper import ScriptState
+from simulation.shell.streams import STDERR, STDOUT
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -38,7 +39,6 @@ WRITING = "writing"
 WAITING = "waiting"
 DONE = "done"
 
-STDOUT, STDERR = "stdout", "stderr"
 INTERRUPTED = 130
 
 
@@ -108,7 +108,7 @@ class Session(State):
     acts: list[PlannedWrite] = []
     acted: int = 0
     goal: str = ""
-    """Whom to ask whether the waiting is over: a key of `waiting.GOALS`."""
+    """What the session waits for: a key of `session_verbs.GOALS`."""
     aims: list[WaitTarget] = []
     deadline: Instant | None = None
     looked: int = 0

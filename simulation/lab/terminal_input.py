@@ -11,10 +11,10 @@ from typing import Any
 import msgspec
 
 from simulation.docker import workdir
+from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kubectl.cli.parser import parse
 from simulation.kubectl.cli.resources import resolve_resource
 from simulation.kubectl.cmd import config
-from simulation.kubectl.cmd.last_applied import LAST_APPLIED
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import split_stderr
 from simulation.lab.commands import FAULTS, parse_fault, to_json

@@ -8,7 +8,8 @@ from typing import Protocol
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
-from simulation.shell.streams import Chunk, Input
+from simulation.shell.output import Output
+from simulation.shell.streams import STDERR, STDOUT, Chunk, Input
 
 
 class WouldBlock(Exception):
@@ -72,3 +73,9 @@ class Host(Protocol):
 
     def defaults(self) -> Mapping[str, str]:
         """Return the variables that nobody had to set."""
+
+
+def to_result(output: Output) -> CommandResult:
+    """Convert a program's output to the result that the shell records."""
+    said = ((STDOUT, output.stdout), (STDERR, output.stderr))
+    return CommandResult(tuple(each for each in said if each[1]), output.exit_code)

@@ -21,8 +21,7 @@ from simulation.shell.builtins.registry import BUILTINS
 from simulation.shell.errors import CommandError, UsageError
 from simulation.shell.interpreter import Env, copy_env
 from simulation.shell.output import Output
-from simulation.shell.stepper import DONE as FINISHED
-from simulation.shell.stepper import PAUSE, ScriptState, resume_script
+from simulation.shell.stepper import DONE, PAUSE, ScriptState, resume_script
 from simulation.terminal.alternatives import ALTERNATIVES
 from simulation.terminal.hosts import workstation
 from simulation.terminal.hosts.ssh import ssh
@@ -206,8 +205,8 @@ def run_shell_line(world: TerminalWorld, line: str) -> Output:
             came = resume_script(progress, host, say)
     except BudgetExceeded as problem:
         say("stderr", f"{over_limit_text(problem)}\n")
-        came, progress.env, progress.status = FINISHED, before, 1
-    if came != FINISHED or progress.env != before:
+        came, progress.env, progress.status = DONE, before, 1
+    if came != DONE or progress.env != before:
         return Output(waits=True)
     return Output("".join(said["stdout"]), "".join(said["stderr"]), progress.status)
 

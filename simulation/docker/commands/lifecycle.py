@@ -10,13 +10,14 @@ from simulation.containers.registry import familiar_name
 from simulation.containers.runtime import SIGKILL_EXIT_CODE
 from simulation.docker.commands.container_info import format_logs
 from simulation.docker.commands.run_options import build_spec, run_error, validate_options
-from simulation.docker.invocation import PROGRESS, STDERR, Task
+from simulation.docker.invocation import PROGRESS, Task
 from simulation.docker.lookup import find_container, find_image, get_container, require_reference
 from simulation.docker.parser import DockerError, ParsedCommand, not_simulated_error
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND, Duration
 from simulation.machines.engine_state import CREATED, EXITED, PAUSED, RUNNING, Container, digest
 from simulation.machines.machine import Machine
+from simulation.shell.streams import STDERR
 
 LOOK: Duration = 200
 """Between two looks of a command that waits for a container."""

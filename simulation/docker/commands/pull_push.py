@@ -7,7 +7,7 @@ from simulation.containers.images.availability import REGISTRIES, is_repository_
 from simulation.containers.images.profiles import Reference
 from simulation.containers.registry import familiar_name
 from simulation.docker.commands.run_options import run_error
-from simulation.docker.invocation import PROGRESS, STDOUT, Task
+from simulation.docker.invocation import PROGRESS, Task
 from simulation.docker.lookup import (
     find_image,
     get_image,
@@ -20,6 +20,7 @@ from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import disk
 from simulation.machines.cables import INTERNET
 from simulation.machines.engine_state import Image, ImageOperation, Layer, LayerProgress
+from simulation.shell.streams import STDOUT
 
 BANDWIDTH = 25 * 1024 * 1024
 """Bytes a second between a server and a registry; packed, as layers travel."""

@@ -10,6 +10,7 @@ from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.registry.update import dry_run_update
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.api.serialization.loader import Document
+from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.cli.durations import parse_duration
@@ -17,7 +18,6 @@ from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cmd.create_raw import post_raw
 from simulation.kubectl.cmd.edit import edit_last_applied
 from simulation.kubectl.cmd.last_applied import (
-    LAST_APPLIED,
     get_by_name,
     get_last_applied,
     set_last_applied,
@@ -45,9 +45,10 @@ from simulation.kubectl.cmd.util.writes import (
 from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.printers.notes import format_problem_locations
-from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.kubectl.session import Session, WaitTarget
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
+from simulation.shell.streams import STDERR
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

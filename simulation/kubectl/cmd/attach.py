@@ -25,10 +25,11 @@ from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import ForbiddenError, authorize
 from simulation.kubectl.limits import BODIES_MAX
-from simulation.kubectl.session import INTERRUPTED, STDERR, Session, WaitTarget
+from simulation.kubectl.session import INTERRUPTED, Session, WaitTarget
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.machines.machine import Machine, process_key
 from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.streams import STDERR
 
 replace = msgspec.structs.replace
 

@@ -12,8 +12,9 @@ from simulation.kube.rules.rbac import break_down_rules, rule_allows
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cmd.util.manifests import Manifest, admit_manifest, load_manifests
 from simulation.kubectl.cmd.util.writes import compute_patch, plan_patch, plan_write
-from simulation.kubectl.session import STDERR, Session
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
+from simulation.shell.streams import STDERR
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

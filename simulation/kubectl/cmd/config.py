@@ -19,11 +19,12 @@ from simulation.kubectl.errors import API_ENDPOINT, connection_refused_text, usa
 from simulation.kubectl.paths import HOME_DIR, absolute_path, home_relative
 from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
-from simulation.kubectl.session import STDERR, Session, WorkstationState
+from simulation.kubectl.session import Session, WorkstationState
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.errors import CommandError, UsageError, not_simulated_error
 from simulation.shell.interpreter import Env
 from simulation.shell.output import Output
+from simulation.shell.streams import STDERR
 
 Json = dict[str, Any]
 FILE = f"{HOME_DIR}/.kube/config"

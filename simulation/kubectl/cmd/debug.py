@@ -29,8 +29,9 @@ from simulation.kubectl.cmd.debug_profiles import (
 from simulation.kubectl.cmd.last_applied import get_by_name
 from simulation.kubectl.cmd.util.manifests import admit_generated, load_manifests
 from simulation.kubectl.paths import home_relative
-from simulation.kubectl.session import STDERR, Session
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
+from simulation.shell.streams import STDERR
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

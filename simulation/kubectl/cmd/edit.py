@@ -7,11 +7,12 @@ from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.messages import phrase
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.loader import Document, load_documents
+from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource, parse_targets
 from simulation.kubectl.client import fetch_targets
-from simulation.kubectl.cmd.last_applied import LAST_APPLIED, get_by_name
+from simulation.kubectl.cmd.last_applied import get_by_name
 from simulation.kubectl.cmd.util.manifests import RejectedError
 from simulation.kubectl.cmd.util.subresource import parse_subresource, subresource_replace_patch
 from simulation.kubectl.cmd.util.writes import (
@@ -21,8 +22,9 @@ from simulation.kubectl.cmd.util.writes import (
     plan_patch,
 )
 from simulation.kubectl.errors import NO_RESOURCES
-from simulation.kubectl.session import STDERR, Session
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.streams import STDERR
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any
 from simulation.formats.jsonpath import compact_json
 from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.serialization.conversion import to_storage_version
+from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import Resource, parse_targets
@@ -18,8 +19,6 @@ from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
-
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def with_last_applied(

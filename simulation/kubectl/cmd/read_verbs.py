@@ -29,6 +29,7 @@ from simulation.kubectl.cmd import (
 )
 from simulation.kubectl.cmd.create import create
 from simulation.kubectl.cmd.explain import explain
+from simulation.kubectl.cmd.version import version
 from simulation.kubectl.describe import describe
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.output import Output
@@ -60,7 +61,7 @@ READ_HANDLERS: dict[str, Callable[[KubectlWorld, Call], Output]] = {
     "rollout history": rollout.history,
     "top node": top.top_node,
     "top pod": top.top_pod,
-    "version": cluster_info.version,
+    "version": version,
 }
 """Verbs that only read."""
 
@@ -150,7 +151,7 @@ def _known_alone(world: KubectlWorld, call: Call) -> str:
     """Return what some verbs print all the same when no API server answers."""
     if call.verb == "version":
         alone = msgspec.structs.replace(call, flags={**call.flags, "client": ("true",)})
-        return cluster_info.version(world, alone).stdout
+        return version(world, alone).stdout
     return cluster_info.DUMP_HINT if call.verb == "cluster-info" else ""
 
 

@@ -30,12 +30,13 @@ from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.kustomize.build import build_kustomization
 from simulation.kubectl.paths import absolute_path
-from simulation.kubectl.session import STDERR, Session, WaitTarget
+from simulation.kubectl.session import Session, WaitTarget
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.machines.machine import process_key
 from simulation.shell.coreutils.ls import is_directory
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
+from simulation.shell.streams import STDERR
 
 SHELLS = ("bash", "fish", "powershell", "zsh")
 

@@ -1,4 +1,4 @@
-"""`kubectl rollout restart`, `pause_or_resume`, `resume`, `undo` and `history`.
+"""`kubectl rollout restart`, `pause`, `resume`, `undo` and `history`.
 
 Follows kubectl's pkg/polymorphichelpers (rollback.go, history.go, objectrestarter.go).
 """
@@ -29,13 +29,13 @@ from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, parse_targets
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd import rollout_revisions
-from simulation.kubectl.cmd.update import with_template
 from simulation.kubectl.cmd.util.manifests import resolve_objects
 from simulation.kubectl.cmd.util.writes import (
     CHANGE_CAUSE,
     compute_patch,
     format_write_result,
     try_plan_patch,
+    with_template,
 )
 from simulation.kubectl.describe.pods import describe_pod_template
 from simulation.kubectl.printers.output import format_objects

@@ -1,35 +1,34 @@
-"""`kubectl set env`, `resources`, `serviceaccount`, `selector` and `subject`, and `kubectl diff`."""
+"""`kubectl set env`, `image`, `resources`, `serviceaccount`, `selector` and `subject`."""
 
-import difflib
 import re
 from base64 import b64decode
 from typing import TYPE_CHECKING, Any
 
 import msgspec
+from msgspec.structs import replace
 
 from simulation.formats import quantities
 from simulation.kube.api.reads import lookup_by_key
-from simulation.kube.api.registry.create import dry_run_create
-from simulation.kube.api.serialization.codec import to_json, to_yaml
-from simulation.kube.api.serialization.conversion import convert_to_version
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import ConfigMap, Secret
-from simulation.kube.objects.kinds import AnyObject
-from simulation.kube.store.writes import Patch, Refused
+from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.objects.pod import Pod, PodSpec
+from simulation.kube.store.writes import Patch
 from simulation.kubectl.cli.parser import Call
-from simulation.kubectl.cli.resources import Resource, resolve_resource
-from simulation.kubectl.cmd.apply import compute_apply_patch, require_files
-from simulation.kubectl.cmd.update import NAMES_REQUIRED_ERROR, update_template
-from simulation.kubectl.cmd.util.manifests import (
-    Manifest,
-    RejectedError,
-    admit_manifest,
-    load_manifests,
-    resolve_objects,
+from simulation.kubectl.cli.resources import RESOURCES, Resource, resolve_resource
+from simulation.kubectl.cmd.create.errors import status_message
+from simulation.kubectl.cmd.util.manifests import RejectedError, resolve_objects
+from simulation.kubectl.cmd.util.writes import (
+    NAMES_REQUIRED_ERROR,
+    compute_patch,
+    plan_patch,
+    try_plan_patch,
+    with_template,
 )
-from simulation.kubectl.cmd.util.writes import dry_run_patch, try_plan_patch
-from simulation.kubectl.errors import NO_RESOURCES, refusal_text
-from simulation.kubectl.session import STDERR, Session
+from simulation.kubectl.errors import NO_RESOURCES
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
+from simulation.shell.streams import STDERR
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -37,8 +36,6 @@ if TYPE_CHECKING:
 Content = dict[str, Any]
 INVALID_ENV_CHARACTERS = re.compile(r"[^a-zA-Z0-9_]")
 """Characters that are allowed in keys but not in environment variable names."""
-FAILED = 2
-"""The status of `diff` when it could not compare."""
 
 
 def set_env(world: "World", session: Session, call: Call) -> None:
@@ -276,60 +273,75 @@ def set_subject(world: "World", session: Session, call: Call) -> None:
         try_plan_patch(world, session, call, obj, patch, "subjects updated")
 
 
-# --- diff
-
-
-def diff(world: "World", session: Session, call: Call) -> None:
-    """Show what `apply` of the same files would change; the status is 1 if it is anything."""
-    try:
-        require_files(call)
-        compared = [
-            (given, _before_and_after(world, given)) for given in load_manifests(session, call)
-        ]
-    except CommandError as problem:
-        if isinstance(problem, RejectedError):
-            session.problems += problem.problems
-        raise CommandError(problem.text, FAILED) from None
-    for given, (before, after) in compared:
-        name = f"{given.resource.api_version.replace('/', '.')}.{given.resource.kind}.{given.namespace}.{given.name}"
-        lines = difflib.unified_diff(
-            before.splitlines(),
-            after.splitlines(),
-            f"/tmp/LIVE/{name}",
-            f"/tmp/MERGED/{name}",
-            lineterm="",
+def set_image(world: "World", session: Session, call: Call) -> None:
+    """Plan new images of containers."""
+    if not call.args and not call.has_files:
+        raise CommandError(NO_RESOURCES)
+    images = dict(
+        word.split("=", 1) for word in call.args if "=" in word and not word.startswith("=")
+    )
+    narrowed = replace(call, args=tuple(word for word in call.args if "=" not in word))
+    found = resolve_objects(world, session, narrowed)
+    if not images and not session.failed:
+        raise CommandError("error: at least one image update is required")
+    for resource, obj in found if images else ():
+        if not isinstance(obj, Pod) and not KINDS[resource.kind].templated:
+            session.complain(
+                world.now, f"error: {resource.full} {obj.metadata.name} is not supported"
+            )
+            continue
+        whole: Any = obj
+        template = obj.spec if isinstance(obj, Pod) else whole.spec.template.spec
+        names = [each.name for each in (*template.containers, *template.init_containers)]
+        missing = [name for name in images if name != "*" and name not in names]
+        if missing:
+            # Those that are there get their images all the same.
+            session.complain(world.now, f'error: unable to find container named "{missing[0]}"')
+        new = replace(
+            template,
+            containers=tuple(_with_image(each, images) for each in template.containers),
+            init_containers=tuple(_with_image(each, images) for each in template.init_containers),
         )
-        for number, line in enumerate(lines):
-            if number == 0:
-                session.say(world.now, f"diff -u -N /tmp/LIVE/{name} /tmp/MERGED/{name}")
-                session.failed = True
-            session.say(world.now, line)
+        if new == template:
+            continue
+        changed = _with_pod_spec(obj, new)
+        update_template(world, session, call, obj, changed, "image")
 
 
-def _before_and_after(world: "World", given: Manifest) -> tuple[str, str]:
-    live, version = lookup_by_key(world, given.resource.kind, given.key), given.resource.api_version
-    if live is None:
-        # What a dry run of the creation on the server gives back.
-        made = dry_run_create(world, admit_manifest(world, given.resource, given.document, ""))
-        if isinstance(made, Refused):
-            raise CommandError(refusal_text(made))
-        return "", to_yaml(convert_to_version(to_json(made, world.calendar), version))
-    before = to_json(live, world.calendar)
-    patch = compute_apply_patch(world, given, live, is_noted=False)
-    after = to_json(dry_run_patch(world, live, patch, document=given.document), world.calendar)
-    texts = (to_yaml(convert_to_version(_shown(each), version)) for each in (before, after))
-    return next(texts), next(texts)
+def update_template(
+    world: "World",
+    session: Session,
+    call: Call,
+    obj: AnyObject,
+    wanted: AnyObject | dict[str, Any],
+    what: str,
+) -> None:
+    """Plan another pod template, or another pod, as all verbs of `kubectl set` do."""
+    patch = compute_patch(world, obj, wanted)
+    # As kubectl does: what is so already is passed over without a word.
+    if not patch.body:
+        return
+    context = f"failed to patch {what} update to pod template{'' if what == 'resources' else ':'}"
+    if what == "serviceaccount":
+        context = "failed to patch ServiceAccountName"
+    word = UPDATED.get(what, f"{what} updated")
+    try:
+        plan_patch(world, session, call, obj, patch, word)
+    except RejectedError as rejected:
+        answer = status_message(RESOURCES[kind_of(obj)], rejected.text)
+        session.complain(world.now, f"error: {context} {answer}")
 
 
-def _shown(content: Content) -> Content:
-    """Leave out what apply itself notes."""
-    meta = dict(content.get("metadata", {}))
-    annotations = {
-        key: value
-        for key, value in meta.get("annotations", {}).items()
-        if not key.startswith("kubectl.kubernetes.io/last-applied")
-    }
-    meta.pop("annotations", None)
-    if annotations:
-        meta["annotations"] = annotations
-    return {**content, "metadata": meta}
+UPDATED = {"resources": "resource requirements updated"}
+
+
+def _with_image(container: Any, images: dict[str, str]) -> Any:
+    image = images.get(container.name, images.get("*", container.image))
+    return replace(container, image=image)
+
+
+def _with_pod_spec(obj: Any, spec: PodSpec) -> AnyObject:
+    """Return the object with another pod specification."""
+    if isinstance(obj, Pod):
+        return replace(obj, spec=spec)
+    return with_template(obj, replace(obj.spec.template, spec=spec))

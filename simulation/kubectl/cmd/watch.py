@@ -9,8 +9,7 @@ from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cli.selectors import filter_by_selectors
 from simulation.kubectl.client import fetch_targets, namespace_of
-from simulation.kubectl.cmd.events import event_row
-from simulation.kubectl.cmd.events import list_events as events_chosen
+from simulation.kubectl.cmd.events import event_row, list_events
 from simulation.kubectl.cmd.wait import poll_deleted
 from simulation.kubectl.printers.output import format_objects
 from simulation.kubectl.printers.tables import column_headers, render_table, row_cells
@@ -121,7 +120,7 @@ def watch_events(world: "World", session: Session, call: Call) -> None:
     session.goal = "events"
     session.last_said = ""
     rows = [["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]]
-    rows += [event_row(each, world.now) for each in events_chosen(world, call)]
+    rows += [event_row(each, world.now) for each in list_events(world, call)]
     for line in render_table(rows, session.widths):
         session.say(world.now, line)
     session.seen = world.now
@@ -129,7 +128,7 @@ def watch_events(world: "World", session: Session, call: Call) -> None:
 
 def look_events(world: "World", session: Session, call: Call) -> bool:
     """Print the events since the last look."""
-    new = [each for each in events_chosen(world, call) if (each.last_timestamp or 0) > session.seen]
+    new = [each for each in list_events(world, call) if (each.last_timestamp or 0) > session.seen]
     session.seen = world.now
     for line in render_table([event_row(each, world.now) for each in new], session.widths):
         session.say(world.now, line)

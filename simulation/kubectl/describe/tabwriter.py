@@ -2,10 +2,11 @@
 
 from typing import Any
 
+from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
+
 PADDING = 2
 ANNOTATION_WIDTH = 140
 """A longer annotation moves to separate lines, which are truncated to this width."""
-LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 NONE, UNSET = "<none>", "<unset>"
 
 Json = dict[str, Any]

@@ -18,7 +18,7 @@ from simulation.shell.coreutils import fileops
 from simulation.shell.coreutils.exec_context import ExecContext
 from simulation.shell.coreutils.ls import all_paths
 from simulation.shell.errors import CommandError, NotSimulatedError, not_simulated_error
-from simulation.shell.host import CommandResult, WouldBlock
+from simulation.shell.host import CommandResult, WouldBlock, to_result
 from simulation.shell.interpreter import Builtin, Env, Interpreter
 from simulation.shell.output import Output
 from simulation.shell.stepper import DONE, PAUSE, ScriptState, resume_script
@@ -38,7 +38,6 @@ class RemoteHost:
     name = "sh"
     where = "in-container"
     """The message key that says where a command runs."""
-    """How messages call it."""
 
     def __init__(self, world: TerminalWorld, place: ExecContext) -> None:
         """Look around; place: its files, its processes, and the folder in which one stands."""
@@ -48,9 +47,7 @@ class RemoteHost:
         self, words: tuple[str, ...], stdin: Input, env: Mapping[str, str], is_direct: bool
     ) -> CommandResult:
         """Run a program."""
-        output = self.program(words, stdin)
-        said = (("stdout", output.stdout), (STDERR, output.stderr))
-        return CommandResult(tuple(each for each in said if each[1]), output.exit_code)
+        return to_result(self.program(words, stdin))
 
     @abstractmethod
     def program(self, words: tuple[str, ...], stdin: Input) -> Output:

@@ -24,10 +24,10 @@ from simulation.shell.coreutils import date, fileops
 from simulation.shell.coreutils.exec_context import ExecContext, MountPoint
 from simulation.shell.coreutils.ls import all_paths
 from simulation.shell.errors import CommandError, not_simulated_error
-from simulation.shell.host import CommandResult, WouldBlock
+from simulation.shell.host import CommandResult, WouldBlock, to_result
 from simulation.shell.intervals import parse_interval
 from simulation.shell.output import Output
-from simulation.shell.streams import STDERR, STDOUT, Input
+from simulation.shell.streams import STDERR, Input
 from simulation.terminal.limits import HOME_BYTES_MAX, HOME_FILES_MAX
 from simulation.terminal.programs.openssl.command import openssl
 from simulation.terminal.world import TerminalWorld
@@ -272,12 +272,6 @@ def apply_file_changes(files: Mapping[str, str], written: FileChanges) -> dict[s
             f"bash: {home_relative(next(iter(written)))}: No space left on device", 1
         )
     return made
-
-
-def to_result(output: Output) -> CommandResult:
-    """Convert a program's output to the result that the shell records."""
-    said = ((STDOUT, output.stdout), (STDERR, output.stderr))
-    return CommandResult(tuple(each for each in said if each[1]), output.exit_code)
 
 
 def parse_sleep(words: tuple[str, ...]) -> Duration:

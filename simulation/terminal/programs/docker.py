@@ -11,8 +11,8 @@ from simulation.docker.parser import DockerError
 from simulation.kernel.messages import Text, phrase
 from simulation.shell.errors import CommandError, UsageError
 from simulation.shell.output import Output
-from simulation.terminal.programs.curl import parse_curl_options as client_options
 from simulation.terminal.programs.curl import parse_url
+from simulation.terminal.programs.curl_options import parse_curl_options
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -63,7 +63,7 @@ def run_read_only(world: "World", words: list[str]) -> Output:
 
 def curl(world: "World", words: list[str]) -> Output:
     """Answer a curl command line: a port of a server, or the way that users go."""
-    options = client_options(words[1:])
+    options = parse_curl_options(words[1:])
     if not options.url:
         return Output("", "curl: (2) no URL specified\n", 2)
     request = parse_url(options.url)

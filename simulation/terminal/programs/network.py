@@ -16,9 +16,8 @@ from simulation.shell.errors import not_simulated_error
 from simulation.shell.output import Output
 from simulation.terminal.programs import connectivity, dns_tools
 from simulation.terminal.programs.curl import curl
-from simulation.terminal.programs.curl_options import curl_output_path as curl_saves
-from simulation.terminal.programs.wget import wget
-from simulation.terminal.programs.wget import wget_output_path as wget_saves
+from simulation.terminal.programs.curl_options import curl_output_path
+from simulation.terminal.programs.wget import wget, wget_output_path
 from simulation.terminal.world import TerminalWorld
 
 SUPPORTED_COMMANDS = (
@@ -55,7 +54,7 @@ def calls_external_site(world: TerminalWorld, pod: Pod, words: tuple[str, ...]) 
 
 def download_path(words: tuple[str, ...]) -> str:
     """Return the file that curl or wget saves the response to, or "" if it prints it."""
-    reader = {"curl": curl_saves, "wget": wget_saves}.get(words[0].rpartition("/")[2])
+    reader = {"curl": curl_output_path, "wget": wget_output_path}.get(words[0].rpartition("/")[2])
     name = reader(list(words)) if reader is not None else ""
     return "" if name.startswith("/dev/") else name
 

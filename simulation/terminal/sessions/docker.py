@@ -6,9 +6,10 @@ from simulation.docker import client, workdir
 from simulation.docker.parser import DockerError
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
-from simulation.kubectl.session import STDERR, WAITING, Session
+from simulation.kubectl.session import WAITING, Session
 from simulation.shell import filters
 from simulation.shell.errors import CommandError, not_simulated_error
+from simulation.shell.streams import STDERR
 from simulation.terminal.pipelines import split_pipeline
 from simulation.terminal.programs import docker
 

@@ -10,13 +10,13 @@ from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.kube.api.rest.handler import to_json_line
 from simulation.kube.api.server import Reply
 from simulation.kube.objects.kinds import AnyObject, kind_of
-from simulation.kube.store.writes import Committed, Result
-from simulation.kube.store.writes import Refused as RefusedWrite
+from simulation.kube.store.writes import Committed, Refused, Result
 from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import format_connection_error, resolve_server
-from simulation.kubectl.cmd import config, delete, port_forward, proxy, remote_command
+from simulation.kubectl.cmd import config, port_forward, proxy, remote_command
 from simulation.kubectl.cmd.create.errors import wrap_create_error
+from simulation.kubectl.cmd.drain import handle_eviction_result
 from simulation.kubectl.cmd.read_verbs import can_read, dispatch_read, flag_warnings
 from simulation.kubectl.cmd.session_verbs import (
     CONTINUE_ON_ERROR_VERBS,
@@ -29,8 +29,9 @@ from simulation.kubectl.cmd.util.writes import format_write_result
 from simulation.kubectl.errors import CLIENT_TIMED_OUT, TIMED_OUT, refusal_text
 from simulation.kubectl.impersonation import with_field_manager, with_impersonation
 from simulation.kubectl.printers.notes import format_problem_locations, object_note, quota_note
-from simulation.kubectl.session import READING, STDERR, WAITING, WRITING, PlannedWrite, Session
+from simulation.kubectl.session import READING, WAITING, WRITING, PlannedWrite, Session
 from simulation.shell.errors import CommandError, UsageError
+from simulation.shell.streams import STDERR
 from simulation.terminal.hosts.workstation import apply_file_changes
 from simulation.terminal.sessions import stdin
 from simulation.terminal.sessions.argv import (
@@ -174,7 +175,7 @@ def handle_response(
     """Handle the response to a write or an eviction."""
     call = call_of(session)
     if data[0] == "evict":
-        delete.handle_eviction_result(world, session, str(data[1]), results[0])
+        handle_eviction_result(world, session, str(data[1]), results[0])
         world.sessions.look_in(world, session, 0)
         return
     if data[1] != session.acted:
@@ -185,7 +186,7 @@ def handle_response(
         for each in result.warnings:
             session.warn(world.now, each)
         _tell(world, session, call, act, result.object)
-    elif not (act.if_gone == "ignore" and isinstance(result, RefusedWrite) and result.code == 404):
+    elif not (act.if_gone == "ignore" and isinstance(result, Refused) and result.code == 404):
         text = refusal_text(result, act.context, format_connection_error(world, session.server))
         text = wrap_create_error(call, RESOURCES[kind_of(act.write.object)], text)
         if call.verb in CONTINUE_ON_ERROR_VERBS:

@@ -31,10 +31,10 @@ from simulation.shell.output import Output
 from simulation.terminal.hosts.container import ContainerHost
 from simulation.terminal.hosts.workstation import Workstation
 from simulation.terminal.limits import SESSIONS_KEPT_MAX, SESSIONS_MAX, WORK_EARNED_PER_MS
-from simulation.terminal.programs import docker, network
+from simulation.terminal.programs import network
+from simulation.terminal.programs.docker import is_docker_lab_command
 from simulation.terminal.repeats import RepeatCounter
-from simulation.terminal.sessions import container_commands, kubectl, scripts, ssh
-from simulation.terminal.sessions import docker as docker_sessions
+from simulation.terminal.sessions import container_commands, docker, kubectl, scripts, ssh
 from simulation.terminal.sessions.status import session_status
 from simulation.terminal.terminal import shell_line_of
 from simulation.terminal.world import TerminalWorld
@@ -81,8 +81,8 @@ class SessionManager:
         if line:
             self._rest(world, session, scripts.start(world, session, line))
             return
-        if docker.is_docker_lab_command(world, session.argv):
-            self._rest(world, session, docker_sessions.start(world, session))
+        if is_docker_lab_command(world, session.argv):
+            self._rest(world, session, docker.start(world, session))
             return
         if session.argv[0] == "ssh" and not ssh.delegate_to_kubectl(world, session):
             ssh.run(world, session)
@@ -221,7 +221,7 @@ class SessionManager:
 
     def _go_on(self, world: TerminalWorld, session: Session) -> None:
         if session.invocation is not None:
-            self._rest(world, session, docker_sessions.resume(world, session))
+            self._rest(world, session, docker.resume(world, session))
             return
         if session.script is not None:
             self._rest(world, session, scripts.resume(world, session))

@@ -7,13 +7,13 @@ from simulation.kernel.messages import message, record
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration, Instant
 from simulation.kubectl.limits import LINE_BYTES_MAX
-from simulation.kubectl.session import DONE, STDERR, WAITING, Session, WorkstationState
-from simulation.shell import stepper as lines
+from simulation.kubectl.session import DONE, WAITING, Session, WorkstationState
+from simulation.shell import stepper
 from simulation.shell.errors import CommandError
 from simulation.shell.host import CommandResult, WouldBlock
 from simulation.shell.interpreter import Env, copy_env
 from simulation.shell.stepper import ScriptState
-from simulation.shell.streams import STDOUT, Input
+from simulation.shell.streams import STDERR, STDOUT, Input
 from simulation.terminal.hosts.workstation import (
     FileChanges,
     Workstation,
@@ -45,17 +45,17 @@ def resume(world: TerminalWorld, session: Session) -> Duration | None:
     assert script is not None, "a session without a line"
     host = SessionWorkstation(world, session, script)
     try:
-        came = lines.resume_script(
+        came = stepper.resume_script(
             script, host, lambda stream, text: say(world, session, stream, text)
         )
     except CommandError as problem:
         say(world, session, STDERR, f"{problem.text}\n")
-        script.status, came = problem.exit_code, lines.DONE
-    if came == lines.PAUSE:
+        script.status, came = problem.exit_code, stepper.DONE
+    if came == stepper.PAUSE:
         # A loop that never sleeps earns little, so that even its last round comes within seconds of CPU.
         session.resting_since = world.now + ROUND - ROUND_REST
         return ROUND
-    if came == lines.WAITS:
+    if came == stepper.WAITS:
         looks = max(0, script.until - world.now) if script.until >= 0 else LOOK
         return looks if host.ends is None else min(looks, host.ends - world.now)
     flush(world, session)

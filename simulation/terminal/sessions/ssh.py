@@ -1,9 +1,10 @@
 """Sessions for ssh commands that change something on a node."""
 
 from simulation.kubectl.paths import home_relative
-from simulation.kubectl.session import STDERR, Session
+from simulation.kubectl.session import Session
 from simulation.machines.machine import CONTROL_PLANE
 from simulation.shell.errors import CommandError
+from simulation.shell.streams import STDERR
 from simulation.terminal.hosts import ssh
 from simulation.terminal.hosts.node import NODE_BUILTINS, NodeHost, without_kubeconfig
 from simulation.terminal.hosts.remote import NeedsSession, run_line

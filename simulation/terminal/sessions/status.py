@@ -9,13 +9,13 @@ from simulation.kubectl.cmd.attach import ATTACHED
 from simulation.kubectl.session import (
     DONE,
     READING,
-    STDERR,
     WAITING,
     WRITING,
     OutputLine,
     Session,
     truncate_command,
 )
+from simulation.shell.streams import STDERR
 
 WATCHES = ("events", "followed", "watched", ATTACHED)
 """Goals that are never reached: Ctrl-C ends them."""

@@ -11,10 +11,11 @@ from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cmd import config
 from simulation.kubectl.cmd.read_verbs import dispatch_read
 from simulation.kubectl.cmd.session_verbs import PLANNERS
-from simulation.kubectl.session import STDOUT, Session
+from simulation.kubectl.session import Session
 from simulation.shell import filters
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
+from simulation.shell.streams import STDOUT
 from simulation.terminal.pipelines import KUBECTL_NAMES
 from simulation.terminal.terminal import run_command
 from simulation.terminal.world import TerminalWorld

@@ -19,8 +19,7 @@ from simulation.kubectl.cmd.create.generators import (
 from simulation.kubectl.cmd.create.ingress import build_ingress
 from simulation.kubectl.cmd.create.overrides import apply_overrides
 from simulation.kubectl.cmd.create.pods import build_deployment, build_pod
-from simulation.kubectl.cmd.create.rbac import RBAC_GENERATORS as ROLES
-from simulation.kubectl.cmd.create.rbac import nonstandard_verbs
+from simulation.kubectl.cmd.create.rbac import RBAC_GENERATORS, nonstandard_verbs
 from simulation.kubectl.cmd.create.services import (
     build_expose_service,
     build_run_service,
@@ -33,9 +32,10 @@ from simulation.kubectl.errors import NO_RESOURCES, required_flags_error
 from simulation.kubectl.kustomize.name_hash import content_hash
 from simulation.kubectl.printers.field_order import EMPTY_STRUCT_FIELDS
 from simulation.kubectl.printers.output import format_json, format_kyaml, format_value
-from simulation.kubectl.session import STDERR, STDOUT, Session
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
+from simulation.shell.streams import STDERR, STDOUT
 
 if TYPE_CHECKING:
     from simulation.kube.world import World
@@ -191,7 +191,7 @@ def _made(world: "World", session: Session, call: Call) -> Content:
 def _role(world: "World", session: Session, call: Call) -> Content:
     for verb in nonstandard_verbs(call):
         session.say(world.now, f"Warning: '{verb}' is not a standard resource verb", STDERR)
-    return ROLES[call.verb](call)
+    return RBAC_GENERATORS[call.verb](call)
 
 
 def _job(world: "World", session: Session, call: Call) -> Content:
@@ -232,7 +232,7 @@ def _job(world: "World", session: Session, call: Call) -> Content:
 
 GENERATORS = {
     **dict.fromkeys(SIMPLE_GENERATORS, _made),
-    **dict.fromkeys(ROLES, _role),
+    **dict.fromkeys(RBAC_GENERATORS, _role),
     "autoscale": _autoscale,
     "create ingress": _ingress,
     "create job": _job,

@@ -4,8 +4,7 @@ import re
 from functools import cache
 
 from simulation.kernel.records import Record
-from simulation.kube.api.schema.known_fields import element_type, struct_fields
-from simulation.kube.api.schema.known_fields import format_type as usually_printed
+from simulation.kube.api.schema.known_fields import element_type, format_type, struct_fields
 from simulation.kubectl.cmd.explain.openapi_fields import OPENAPI_FIELDS
 
 FIELD = re.compile(r"([^!=(]+)(!?)(?:=([^(]+))?(?:\((.*)\))?")
@@ -26,7 +25,7 @@ class Field(Record):
     @property
     def shown(self) -> str:
         """The type as `explain` prints it."""
-        return usually_printed(self.type).replace("<Time>", "string").replace("Time", "string")
+        return format_type(self.type).replace("<Time>", "string").replace("Time", "string")
 
 
 @cache

@@ -42,8 +42,9 @@ from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.kustomize.build import build_kustomization
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.printers.output import ResourceInfos
-from simulation.kubectl.session import STDERR, Session
+from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError, NotSimulatedError, not_simulated_error
+from simulation.shell.streams import STDERR
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

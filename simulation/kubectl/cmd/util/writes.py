@@ -19,6 +19,7 @@ from simulation.kube.api.registry.warnings import collect_warnings
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.api.serialization.loader import Document
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
+from simulation.kube.objects.pod import PodTemplateSpec
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.cli.parser import Call, parse
 from simulation.kubectl.cli.resources import RESOURCES, Resource
@@ -250,3 +251,14 @@ def change_cause(session: Session) -> str:
     call = parse(session.argv)
     flags = "".join(f" --{name}={value}" for name in call.flags for value in call.values(name))
     return " ".join(["kubectl", call.verb, *call.args]) + flags
+
+
+NAMES_REQUIRED_ERROR = (
+    "error: one or more resources must be specified as <resource> <name> or <resource>/<name>"
+)
+
+
+def with_template(obj: Any, template: PodTemplateSpec) -> AnyObject:
+    """Return an object with another pod template."""
+    changed: AnyObject = replace(obj, spec=replace(obj.spec, template=template))
+    return changed

@@ -13,7 +13,7 @@ from simulation.kube.objects.workload import (
     StatefulSetSpec,
     StatefulSetStatus,
 )
-from simulation.kubectl.cmd.wait import STATUS_VIEWERS
+from simulation.kubectl.cmd.rollout_status import STATUS_VIEWERS
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 META = ObjectMeta(name="d", generation=2)

@@ -1,0 +1,48 @@
+"""`kubectl cordon` and `uncordon`."""
+
+from simulation.kube.objects.node import Node
+from simulation.kube.store.writes import Patch
+from simulation.kube.world import World
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import RESOURCES, Target
+from simulation.kubectl.client import fetch_targets
+from simulation.kubectl.cmd.util.writes import try_plan_patch
+from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+
+
+def resolve_nodes(world: World, session: Session, call: Call) -> list[Node]:
+    """Return the nodes that a command names or selects."""
+    names = [word.removeprefix("nodes/").removeprefix("node/") for word in call.args]
+    if not names and not call.given("selector"):
+        raise CommandError(
+            f"error: USAGE: {call.verb} NODE [flags]\nSee 'kubectl {call.verb} -h' for help and examples"
+        )
+    node = RESOURCES["Node"]
+    wanted = [Target(node, name) for name in names] or [Target(node)]
+    found, problems = fetch_targets(world, call, wanted)
+    # As in kubectl, only taint continues after a bad node name.
+    for problem in problems if call.verb == "taint" else problems[:1]:
+        session.complain(world.now, problem)
+    return [each for _, each in found if isinstance(each, Node)]
+
+
+def cordon(world: World, session: Session, call: Call) -> None:
+    """Plan to keep new pods away from nodes, or to let them come again."""
+    for node in resolve_nodes(world, session, call):
+        if session.failed:
+            # As kubectl does: where one name is wrong, nothing happens to the others.
+            return
+        set_schedulable(world, session, call, node, call.verb == "uncordon")
+
+
+def set_schedulable(
+    world: World, session: Session, call: Call, node: Node, schedulable: bool
+) -> None:
+    """Plan a node's mark, unless it has it already."""
+    word = "uncordoned" if schedulable else "cordoned"
+    if node.spec.unschedulable != schedulable:
+        session.say(world.now, f"node/{node.metadata.name} already {word}")
+        return
+    patch = Patch("strategic", {"spec": {"unschedulable": None if schedulable else True}})
+    try_plan_patch(world, session, call, node, patch, word)

@@ -1,0 +1,82 @@
+"""`kubectl diff`: shows what applying manifests would change."""
+
+import difflib
+from typing import Any
+
+from simulation.kube.api.reads import lookup_by_key
+from simulation.kube.api.registry.create import dry_run_create
+from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.kube.api.serialization.conversion import convert_to_version
+from simulation.kube.store.writes import Refused
+from simulation.kube.world import World
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cmd.apply import compute_apply_patch, require_files
+from simulation.kubectl.cmd.util.manifests import (
+    Manifest,
+    RejectedError,
+    admit_manifest,
+    load_manifests,
+)
+from simulation.kubectl.cmd.util.writes import dry_run_patch
+from simulation.kubectl.errors import refusal_text
+from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+
+FAILED = 2
+"""The status of `diff` when it could not compare."""
+
+
+def diff(world: World, session: Session, call: Call) -> None:
+    """Show what `apply` of the same files would change; the status is 1 if it is anything."""
+    try:
+        require_files(call)
+        compared = [
+            (given, _before_and_after(world, given)) for given in load_manifests(session, call)
+        ]
+    except CommandError as problem:
+        if isinstance(problem, RejectedError):
+            session.problems += problem.problems
+        raise CommandError(problem.text, FAILED) from None
+    for given, (before, after) in compared:
+        name = f"{given.resource.api_version.replace('/', '.')}.{given.resource.kind}.{given.namespace}.{given.name}"
+        lines = difflib.unified_diff(
+            before.splitlines(),
+            after.splitlines(),
+            f"/tmp/LIVE/{name}",
+            f"/tmp/MERGED/{name}",
+            lineterm="",
+        )
+        for number, line in enumerate(lines):
+            if number == 0:
+                session.say(world.now, f"diff -u -N /tmp/LIVE/{name} /tmp/MERGED/{name}")
+                session.failed = True
+            session.say(world.now, line)
+
+
+def _before_and_after(world: World, given: Manifest) -> tuple[str, str]:
+    live, version = lookup_by_key(world, given.resource.kind, given.key), given.resource.api_version
+    if live is None:
+        # What a dry run of the creation on the server gives back.
+        made = dry_run_create(world, admit_manifest(world, given.resource, given.document, ""))
+        if isinstance(made, Refused):
+            raise CommandError(refusal_text(made))
+        return "", to_yaml(convert_to_version(to_json(made, world.calendar), version))
+    before = to_json(live, world.calendar)
+    patch = compute_apply_patch(world, given, live, is_noted=False)
+    after = to_json(dry_run_patch(world, live, patch, document=given.document), world.calendar)
+    texts = (to_yaml(convert_to_version(_shown(each), version)) for each in (before, after))
+    return next(texts), next(texts)
+
+
+def _shown(content: dict[str, Any]) -> dict[str, Any]:
+    """Leave out what apply itself notes."""
+    meta = dict(content.get("metadata", {}))
+    annotations = {
+        key: value
+        for key, value in meta.get("annotations", {}).items()
+        if not key.startswith("kubectl.kubernetes.io/last-applied")
+    }
+    meta.pop("annotations", None)
+    if annotations:
+        meta["annotations"] = annotations
+    return {**content, "metadata": meta}

@@ -1,0 +1,56 @@
+"""`kubectl scale`."""
+
+from simulation.kube.api.registry.scale import replicas_patch, scale_of
+from simulation.kube.limits import INT32_MAX
+from simulation.kube.world import World
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.client import fetch_targets
+from simulation.kubectl.cmd.util.manifests import resolve_targets
+from simulation.kubectl.cmd.util.writes import try_plan_patch
+from simulation.kubectl.errors import NO_RESOURCES, required_flags_error
+from simulation.kubectl.printers.output import ResourceInfos
+from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+from simulation.shell.integers import parse_int
+
+
+def scale(world: World, session: Session, call: Call) -> None:
+    """Plan a new number of replicas."""
+    text = call.flag("replicas")
+    if not text:
+        raise required_flags_error("replicas")
+    replicas = parse_int(text, "--replicas")
+    if not 0 <= replicas <= INT32_MAX:
+        raise CommandError(
+            "error: The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0"
+        )
+    for _, obj in _to_scale(world, session, call):
+        scale = scale_of(obj)
+        if scale is None:
+            session.complain(
+                world.now,
+                "Error from server (NotFound): the server could not find the requested resource",
+            )
+            continue
+        wanted = call.flag("current-replicas")
+        if wanted and parse_int(wanted, "--current-replicas") not in (-1, scale.wanted):
+            session.complain(
+                world.now, f"error: Expected replicas to be {wanted}, was {scale.wanted}"
+            )
+            continue
+        try_plan_patch(world, session, call, obj, replicas_patch(replicas), "scaled")
+
+
+def _to_scale(world: World, session: Session, call: Call) -> ResourceInfos:
+    """Return what a call names; raise CommandError if nothing of it is there."""
+    wanted = resolve_targets(session, call)
+    if not wanted:
+        raise CommandError(NO_RESOURCES)
+    found, problems = fetch_targets(world, call, wanted)
+    if not found:
+        why = [each.partition("): ")[2] or each for each in problems]
+        listed = f" [{', '.join(why)}]" if len(why) > 1 else "".join(f" {each}" for each in why)
+        raise CommandError(f"error: no objects passed to scale{listed}")
+    for problem in problems:
+        session.complain(world.now, problem)
+    return found

@@ -1,0 +1,106 @@
+"""`kubectl taint`."""
+
+import re
+
+from msgspec.structs import replace
+
+from simulation.kube.objects.field_errors import format_value, validate_label_key
+from simulation.kube.objects.node import Node, Taint
+from simulation.kube.world import World
+from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.resources import resolve_resource
+from simulation.kubectl.cmd.cordon import resolve_nodes
+from simulation.kubectl.cmd.util.writes import compute_patch, plan_patch
+from simulation.kubectl.errors import usage_error
+from simulation.kubectl.session import Session
+from simulation.shell.errors import CommandError
+
+EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
+TAINT = re.compile(r"^(?P<key>[^=:]+?)(=(?P<value>[^:]*))?(:(?P<effect>[A-Za-z]+))?(?P<minus>-)?$")
+
+
+def taint(world: World, session: Session, call: Call) -> None:
+    """Plan new taints of nodes."""
+    if not call.args:
+        raise CommandError("error: one or more resources must be specified as <resource> <name>")
+    kind = call.args[0].partition("/")[0]
+    if kind not in ("node", "nodes", "no") and call.args[0].isalpha():
+        raise CommandError(
+            f"error: invalid resource type {resolve_resource(kind).plural}, only node types are supported"
+        )
+    words = [w for w in call.args if w not in ("node", "nodes", "no")]
+    names = [w for w in words if not (":" in w or "=" in w or w.endswith("-"))]
+    changes = [_taint(w) for w in words if w not in names]
+    if not changes:
+        raise CommandError("error: at least one taint update is required")
+    if not names and not call.on("all") and not call.given("selector"):
+        raise CommandError(
+            "error: at least one resource name must be specified since 'all' parameter is not set"
+        )
+    if call.on("all") and call.given("selector"):
+        raise CommandError("error: setting 'all' parameter with a non empty selector is prohibited")
+    narrowed = replace(call, args=tuple(names))
+    nodes = (
+        [each for each in world.store.list(Node) if isinstance(each, Node)]
+        if call.on("all") and not names
+        else resolve_nodes(world, session, narrowed)
+    )
+    problems: list[str] = []
+    for node in nodes:
+        try:
+            _taint_node(world, session, call, node, changes)
+        except CommandError as problem:
+            # The other nodes get theirs.
+            problems.append(problem.text)
+    for text in problems:
+        session.complain(world.now, text)
+
+
+def _taint(word: str) -> tuple[Taint, bool]:
+    found = TAINT.match(word)
+    if found is None:
+        raise CommandError(f"error: invalid taint spec: {word}")
+    effect, remove = found["effect"] or "", found["minus"] is not None
+    if effect and effect not in EFFECTS:
+        raise usage_error(f"invalid taint effect: {effect}, unsupported taint effect", "taint")
+    if not effect and not remove:
+        problems = "; ".join(
+            text.partition(f"{format_value(word)}: ")[2] for _, text in validate_label_key("", word)
+        )
+        raise usage_error(f"invalid taint spec: {word}, {problems}", "taint")
+    return Taint(found["key"], effect, found["value"] or ""), remove
+
+
+def _taint_node(
+    world: World, session: Session, call: Call, node: Node, changes: list[tuple[Taint, bool]]
+) -> None:
+    taints = list(node.spec.taints)
+    name = node.metadata.name
+    only_removed = all(remove for _, remove in changes)
+    may_overwrite = call.on("overwrite")
+    for each, remove in changes:
+        same = [old for old in taints if old.key == each.key and each.effect in ("", old.effect)]
+        if remove and not same:
+            raise CommandError(
+                f'error: taint "{each.key}{":" if each.effect else ""}{each.effect}" not found'
+            )
+        if same and not remove and not may_overwrite:
+            if same[0].value == each.value:
+                continue
+            raise CommandError(
+                f"error: node {name} already has {each.key} taint(s) with same effect(s) and "
+                "--overwrite is false"
+            )
+        taints = [old for old in taints if old not in same]
+        if not remove:
+            # Only the node controller notes when; kubectl leaves timeAdded out.
+            taints.append(each)
+    if tuple(taints) == node.spec.taints:
+        raise CommandError(
+            f"error: node {name} already has {changes[0][0].key} taint(s) with same effect(s) and "
+            "--overwrite is false"
+        )
+    new = replace(node, spec=replace(node.spec, taints=tuple(taints)))
+    patch = compute_patch(world, node, new)
+    word = "untainted" if only_removed else "tainted"
+    plan_patch(world, session, call, node, patch, word)

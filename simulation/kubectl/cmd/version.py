@@ -1,0 +1,39 @@
+"""`kubectl version`."""
+
+import json
+from typing import Any
+
+from simulation.kube.api.serialization.codec import to_yaml
+from simulation.kube.world import World
+from simulation.kubectl.cli.parser import Call
+from simulation.shell.errors import CommandError
+from simulation.shell.output import Output
+
+VERSION = "v1.36.2"
+KUSTOMIZE = "v5.8.1"
+CLIENT_VERSION = f"Client Version: {VERSION}\nKustomize Version: {KUSTOMIZE}\n"
+
+
+def version(world: World, call: Call) -> Output:
+    """Print the versions of client and server."""
+    if call.args:
+        raise CommandError(f"error: extra arguments: [{' '.join(call.args)}]")
+    form = call.flag("output")
+    if form not in ("", "json", "yaml"):
+        raise CommandError("error: --output must be 'yaml' or 'json'")
+    if form:
+        named = {
+            "major": "1",
+            "minor": "36",
+            "gitVersion": VERSION,
+            "compiler": "gc",
+            "platform": "linux/amd64",
+        }
+        content: dict[str, Any] = {"clientVersion": named, "kustomizeVersion": KUSTOMIZE}
+        if not call.on("client"):
+            content["serverVersion"] = named
+        # The only JSON of kubectl that is indented by two.
+        return Output(f"{json.dumps(content, indent=2)}\n" if form == "json" else to_yaml(content))
+    return Output(
+        CLIENT_VERSION if call.on("client") else f"{CLIENT_VERSION}Server Version: {VERSION}\n"
+    )
