@@ -82,8 +82,11 @@ def run_inline_code(
         _Python(env, say, sleep).block(program.body)
     except Ended as ended:
         return ended.code
-    except (TypeError, ValueError, KeyError, ArithmeticError, RecursionError):
-        # A real one would tell where, and end with 1.
+    except _Left:
+        # `break` or `continue` outside a loop is a syntax error that ast.parse doesn't report.
+        raise UnsupportedCode from None
+    except (TypeError, ValueError, LookupError, ArithmeticError, RecursionError):
+        # Real Python would print a traceback and exit with 1.
         return 1
     return 0
 
@@ -130,16 +133,20 @@ class _Python(ast.NodeVisitor):
             "time.sleep": lambda seconds: sleep(int(seconds * SECOND)),
         }
 
+    def write(self, text: str) -> None:
+        """Print text. As in real Python, a lone surrogate raises UnicodeEncodeError: a log can't store it."""
+        self.say(text.encode().decode())
+
     def leave(self, code: object = 0) -> None:
         """End with a code; a text is printed, and is a failure."""
         if isinstance(code, str):
-            self.say(f"{code}\n")
+            self.write(f"{code}\n")
         raise Ended(int(code) % 256 if isinstance(code, int) else int(code is not None))
 
     def print(self, *values: object, end: str = "\n", sep: str = " ", flush: bool = False) -> None:
         """Print values."""
         charge_characters(len(sep) * len(values))
-        self.say(sep.join(map(str, values)) + end)
+        self.write(str.join(sep, map(str, values)) + end)
 
     def range(self, *numbers: int) -> range:
         """Return numbers to go through."""

@@ -63,13 +63,9 @@ def run_entrypoint(
     begun: Instant,
     until: Instant,
 ) -> ScriptResult | None:
-    """Return what a container's command does between two instants, or None if it is unknown.
-
-    A ClusterLab bug also makes it unknown.
-    """
+    """Return what a container's command does between two instants, or None if it is unknown."""
     try:
         return entrypoint.simulate_entrypoint(world, pod, name, words, begun, until)
-    except (AssertionError, Refused):
-        raise
-    except Exception:
+    except RecursionError:
+        # The limits on nesting apply to each language separately, so a script can still exhaust the stack.
         return None

@@ -178,3 +178,23 @@ def test_a_file_of_the_node_is_there():
     node = typed(lab, "kubectl get pod a -o jsonpath={.spec.nodeName}").stdout.strip()
     known = typed(lab, f"kubectl get node {node} -o jsonpath={{.status.nodeInfo.machineID}}")
     assert log(lab, "-c reader") == known.stdout.split()
+
+
+@pytest.mark.parametrize(
+    "code", ["print(1, sep=[1])", "str(b'a', 'no-such-encoding')", "print('\\ud800')"]
+)
+def test_python_code_that_raises_an_exception_exits_with_1(code):
+    lab = ran(f"python -c {shlex.quote(code)}; echo status $?", image="python")
+
+    assert log(lab) == ["status 1"]
+
+
+@pytest.mark.parametrize(
+    "command",
+    ["python -c break", f"jq -n '{'{a:' * 450}1{'}' * 450}'"],
+    ids=["break outside a loop", "deep nesting"],
+)
+def test_a_script_that_cannot_be_simulated_does_not_crash_the_lab(command):
+    lab = ran(f"{command}; sleep 1h", image="python")
+
+    assert typed(lab, "kubectl get pod a -o jsonpath={.status.phase}").stdout.strip() == "Running"
