@@ -34,10 +34,11 @@ from simulation.kube.controllers.framework.manager import ControllerManager
 from simulation.kube.etcd import leadership
 from simulation.kube.etcd.group import RaftGroup
 from simulation.kube.etcd.leadership import LeadershipObserver
-from simulation.kube.faults import control_plane, disks, impact, membership, power, processes
+from simulation.kube.faults import control_plane, impact, power, processes
 from simulation.kube.faults.declaration import Declaration
 from simulation.kube.faults.membership import Members
 from simulation.kube.faults.recorder import record_fault
+from simulation.kube.faults.timers import FAULT_HANDLERS
 from simulation.kube.kubelet import apiserver_liveness, eviction, kubelet, timer_handlers
 from simulation.kube.kubelet.checkpoint import compact_kubelet_state, restore_kubelet_state
 from simulation.kube.kubelet.command_runner import CommandRunner
@@ -123,14 +124,12 @@ class World(Cluster):
         self.observers: list[Callable[[Change], None]] = []
         self.handlers: dict[str, Callable[[Self, Event], None]] = {
             **server.HANDLERS,
-            **power.HANDLERS,
-            **disks.HANDLERS,
+            **FAULT_HANDLERS,
             **heartbeats.HANDLERS,
             **leadership.HANDLERS,
             **{purpose: _marked(handler) for purpose, handler in timer_handlers.HANDLERS.items()},
             **kubernetes_service.HANDLERS,
             **manager.HANDLERS,
-            **membership.HANDLERS,
             **leader_election.HANDLERS,
             **watches.HANDLERS,
             **scheduler.HANDLERS,
@@ -253,9 +252,9 @@ class World(Cluster):
         self.heartbeats.review(self, cause)
         self.leader_election.review(self, cause)
 
-    def cables_changed(self, cause: int) -> None:
+    def cables_changed(self, cause: int, before_ticks: bool = False) -> None:
         self.api.released(self)
-        self.reality_changed(cause)
+        self.reality_changed(cause, before_ticks)
 
     def on_leader_elected(self) -> None:
         self.watches.connections_changed(self)

@@ -50,8 +50,8 @@ class FaultsCluster(
     def machines_changed(self) -> None:
         """Report that a machine was added or removed."""
 
-    def cables_changed(self, cause: int) -> None:
-        """Report that a link was cut, slowed, held or repaired."""
+    def cables_changed(self, cause: int, before_ticks: bool = False) -> None:
+        """Report that a link was cut, slowed, held or repaired. This calls `reality_changed`."""
 
     def reality_changed(self, cause: int = 0, before_ticks: bool = False) -> None:
         """Report that power, processes or links changed.
