@@ -3,11 +3,17 @@
 They switch off the limits that measure how fast the machine is. Tests with a fake clock cover those.
 """
 
+import sys
+
 from clusterlab.labs import limits as web_limits
 from clusterlab.runtime import limits
 from clusterlab.settings import *  # noqa: F403
 
 HOUR_S = 3_600
+
+if sys.argv[1:] == ["prepare"]:
+    # `manage.py up` builds the large clusters in the background, which takes ten seconds of CPU.
+    sys.exit()
 
 limits.TURN_MS_MAX = 1000 * HOUR_S
 limits.LEAVING_S = limits.WORK_S = HOUR_S

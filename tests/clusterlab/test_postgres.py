@@ -198,6 +198,7 @@ def test_the_parts_of_compose_yaml_run_a_lab_together(database_url: str, tmp_pat
             each.wait()
 
 
+@pytest.mark.soak
 def test_a_class_on_two_web_servers_and_two_workers_survives_losing_one_of_each(
     tmp_path: Path,
 ) -> None:

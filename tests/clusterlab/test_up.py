@@ -23,6 +23,7 @@ from clusterlab.runtime.web import direct_url, public_url
 from tests.clusterlab.running import (
     PATIENCE_S,
     ROOT,
+    TEST_SETTINGS,
     free_port,
     is_ready,
     wait_until,
@@ -75,6 +76,7 @@ def up(tmp_path: Path) -> Iterator[tuple[subprocess.Popen[str], int]]:
             "PORT": str(port),
             "CLUSTERLAB_STATE": str(tmp_path / "state"),
             "TMPDIR": str(tmp_path),
+            **TEST_SETTINGS,
         },
         stdout=subprocess.PIPE,
         stderr=subprocess.DEVNULL,

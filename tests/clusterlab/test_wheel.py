@@ -1,12 +1,13 @@
 """A wheel built here runs elsewhere: without the checkout, without Node, with its state among the user's data."""
 
 import os
+import shutil
 import signal
 import subprocess
 import sys
+import sysconfig
 import time
 import urllib.request
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -17,6 +18,9 @@ from tools.version import version
 pytestmark = pytest.mark.slow
 
 OURS = ("REDIS_URL", "CLUSTERLAB_STATE", "DJANGO_SETTINGS_MODULE", "PYTHONPATH")
+NOT_SOURCES = shutil.ignore_patterns(
+    ".git", ".venv", ".run", ".*_cache", "__pycache__", "node_modules", "tests"
+)
 
 
 def run(*argv: object, **options: object) -> str:
@@ -27,15 +31,45 @@ def run(*argv: object, **options: object) -> str:
 
 
 @pytest.fixture(scope="module")
-def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Path, dict[str, str]]]:
-    """The programs of an environment that has nothing but the wheel, and what is set for them."""
+def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A wheel built from a copy, because the build rewrites files that other tests are reading."""
+    folder = tmp_path_factory.mktemp("wheel")
+    sources = shutil.copytree(ROOT, folder / "sources", ignore=NOT_SOURCES)
+    (sources / ".git").symlink_to(ROOT / ".git")
+    run(sys.executable, "-m", "pip", "wheel", "-q", "--no-deps", "-w", folder, sources)
+    shutil.rmtree(sources)
+    (built,) = folder.glob("clusterlab-*.whl")
+    return built
+
+
+@pytest.fixture(
+    scope="module",
+    params=["borrowed packages", pytest.param("its own packages", marks=pytest.mark.soak)],
+)
+def installed(
+    request: pytest.FixtureRequest, wheel: Path, tmp_path_factory: pytest.TempPathFactory
+) -> tuple[Path, dict[str, str]]:
+    """A folder with a new virtual environment that has the wheel, and the variables to run it with."""
     folder = tmp_path_factory.mktemp("elsewhere")
-    run(sys.executable, "-m", "pip", "wheel", "-q", "--no-deps", "-w", folder, ROOT)
-    (wheel,) = folder.glob("clusterlab-*.whl")
-    run(sys.executable, "-m", "venv", folder / "venv")
-    run(folder / "venv" / "bin" / "pip", "install", "-q", "--no-compile", wheel)
+    run(sys.executable, "-m", "venv", "--without-pip", folder / "venv")
+    install = (
+        sys.executable,
+        "-m",
+        "pip",
+        "--python",
+        folder / "venv/bin/python",
+        "install",
+        "-q",
+        "--no-compile",
+    )
+    if request.param == "borrowed packages":
+        (packages,) = folder.glob("venv/lib/*/site-packages")
+        (packages / "borrowed.pth").write_text(sysconfig.get_path("purelib"))
+        # Without an index, this fails if the wheel needs a package that the project doesn't have.
+        install += ("--no-index",)
+    run(*install, wheel)
     environ = {name: value for name, value in os.environ.items() if name not in OURS}
-    yield folder, {**environ, "HOME": str(folder), "XDG_DATA_HOME": str(folder / "data")}
+    return folder, {**environ, "HOME": str(folder), "XDG_DATA_HOME": str(folder / "data")}
 
 
 def test_pip_takes_a_later_release_for_a_later_one(tmp_path: Path) -> None:
@@ -80,7 +114,7 @@ def test_what_was_installed_starts_and_has_its_page(
     server = subprocess.Popen(
         [folder / "venv/bin/clusterlab", "up"],
         cwd=folder,
-        env={**environ, "PORT": str(port)},
+        env={**environ, "PORT": str(port), "HOST_WORKERS": "1"},
         stdout=subprocess.PIPE,
         text=True,
     )
