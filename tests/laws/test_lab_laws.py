@@ -211,11 +211,11 @@ def test_what_is_derived_equals_what_is_rebuilt(seed: int, journal: list) -> Non
 @given(SEEDS, JOURNALS)
 def test_every_request_that_was_sent_was_answered_or_failed(seed: int, journal: list) -> None:
     lab = busy(seed)
+    assert lab.world.traffic.state.routes and lab.world.traffic.state.clients
     play(lab, journal)
     lab.world.traffic.settle(lab.world)
 
     traffic = lab.world.traffic.state
-    assert traffic.routes and traffic.clients
     for each in (*traffic.routes.values(), *traffic.clients.values()):
         assert each.sent == each.ok + each.slow + sum(each.failed.values())
 

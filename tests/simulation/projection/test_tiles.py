@@ -74,7 +74,7 @@ def test_a_pod_that_was_evicted_has_failed_though_its_program_ended_well(large: 
     name = typed(
         large, "kubectl get pods -l app=web -o jsonpath={.items[0].spec.nodeName}"
     ).stdout.strip()
-    large.submit(commands.FillDisk(node=name, percent=97), "fill", "me")
+    large.submit(commands.parse({"do": "fill-disk", "node": name, "percent": 97}), "fill", "me")
     large.advance(large.now + MINUTE)
 
     assert "f" in FrameFolder(large).snapshot()["tile"][name]["pods"]
