@@ -26,6 +26,7 @@ def test_what_is_added_to_a_scenario_stands_beside_what_it_had():
     assert found["workers"] == shop["workers"]
 
 
+@pytest.mark.slow
 def test_an_added_object_takes_the_place_of_one_with_its_kind_and_name():
     smaller = "manifests: |\n  {kind: Deployment, metadata: {name: cart}, spec: {replicas: 1}}"
 

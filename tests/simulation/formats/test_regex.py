@@ -42,6 +42,7 @@ PARTS = (
 REPEATS = ("", "", "", "*", "+", "?", "*?", "{1,2}")
 
 
+@pytest.mark.slow
 def test_random_patterns_capture_what_pythons_engine_captures():
     dice = random.Random(7)
     for _ in range(1_500):

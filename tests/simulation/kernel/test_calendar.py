@@ -23,6 +23,7 @@ def test_an_instant_is_printed_in_whole_seconds_of_utc(instant, text):
     assert BORN.rfc3339(instant) == text
 
 
+@pytest.mark.slow
 @given(st.integers(0, 10**9))
 def test_a_printed_instant_is_read_back(seconds):
     assert BORN.instant_of(BORN.rfc3339(seconds * SECOND)) == seconds * SECOND

@@ -1,5 +1,7 @@
 """What is remembered of the past is bounded, and the oldest goes first."""
 
+import pytest
+
 from simulation.kernel.reasons import Reason
 from simulation.kube.limits import (
     CAUSES_MAX,
@@ -32,6 +34,7 @@ def test_a_ledger_keeps_the_newest_entries_and_few_causes_of_each():
     assert all(len(each.causes) == CAUSES_MAX for each in ledger.entries.values())
 
 
+@pytest.mark.slow
 def test_a_store_keeps_the_newest_changes_and_tombstones():
     store = Store()
 

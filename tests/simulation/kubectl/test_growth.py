@@ -209,6 +209,7 @@ def test_a_pod_compares_itself_with_others_in_so_many_ways():
     assert f"Too many: 51: must have at most {AFFINITY_TERMS_MAX} items" in said.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["yaml", "json"])
 def test_no_more_is_printed_than_anybody_is_shown(form: str, monkeypatch: pytest.MonkeyPatch):
     lab = a_lab()

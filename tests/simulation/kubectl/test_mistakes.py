@@ -141,6 +141,7 @@ def test_diff_of_a_file_with_a_mistake_says_so_and_ends_with_two():
     assert said.status == 2
 
 
+@pytest.mark.slow
 def test_an_unknown_field_may_have_dots_and_brackets_in_its_name():
     manifest = (
         "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n"

@@ -120,6 +120,7 @@ def test_a_gap_makes_holding_begin_anew() -> None:
     assert lab.now == again + 90 * SECOND
 
 
+@pytest.mark.slow
 def test_values_are_read_at_the_stop_and_counted_from_marks() -> None:
     lab = a_lab()
     first = Watch(stops={"goal": Stop('!machine("worker-3").on', mark="plug")})
@@ -158,6 +159,7 @@ def test_a_near_miss_is_told_while_it_is_true() -> None:
     assert watch.now == {}
 
 
+@pytest.mark.slow
 def test_a_watch_survives_json_and_goes_on() -> None:
     straight, moved = a_lab(), a_lab()
     stops = {

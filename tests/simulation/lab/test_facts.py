@@ -99,6 +99,7 @@ def test_what_is_so_after_a_worker_lost_its_power(seconds: int, condition: str) 
     assert after(OFF, wait=seconds * SECOND).value(condition) is True
 
 
+@pytest.mark.slow
 def test_a_worker_behind_cut_cables_runs_on_and_its_pod_is_there_twice() -> None:
     cables = tuple(f"cut a=worker-3 b=cp-{number}" for number in (1, 2, 3))
 

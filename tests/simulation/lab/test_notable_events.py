@@ -1,5 +1,7 @@
 """What a step stops at: what is new, and of what repeats the first."""
 
+import pytest
+
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
 from simulation.kube.store.ledger import Ledger
@@ -47,6 +49,7 @@ def test_a_rollout_that_succeeds_is_over_at_some_time() -> None:
     assert found.count("rollout-finished") == 1
 
 
+@pytest.mark.slow
 def test_a_container_that_keeps_ending_is_notable_once() -> None:
     lab = a_lab()
     kubectl(lab, "create deployment moody --image=busybox --replicas=3")

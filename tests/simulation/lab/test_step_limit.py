@@ -63,6 +63,7 @@ def test_what_a_command_has_just_set_off_is_due() -> None:
     assert lab.step_end() is not None
 
 
+@pytest.mark.slow
 def test_a_back_off_that_has_become_long_leads_nowhere() -> None:
     lab = a_lab()
     kubectl(lab, "set image deployment/web web=shop.local/web:does-not-exist")

@@ -195,6 +195,7 @@ def test_a_service_with_a_single_replica_fails_until_its_new_pod_is_ready() -> N
     assert row["scheduled_at"] < row["users"]["bare"]["default/pay"][1] <= row["over_at"]
 
 
+@pytest.mark.slow
 def test_what_somebody_scales_to_zero_meanwhile_is_no_longer_the_doing_of_the_fault() -> None:
     small = lab()
     do(small, {"do": "power-off", "node": "worker-3"})
@@ -207,6 +208,7 @@ def test_what_somebody_scales_to_zero_meanwhile_is_no_longer_the_doing_of_the_fa
     assert row["over_at"] is not None
 
 
+@pytest.mark.slow
 def test_no_eviction_is_awaited_of_a_node_without_pods_that_tolerate_its_silence() -> None:
     small = lab()
     do(small, {"do": "power-off", "node": "worker-3"})

@@ -152,6 +152,7 @@ def test_an_empty_endless_loop_keeps_running_while_time_passes():
     assert (came.status, came.text, lab.now) == (None, "", start + 5 * SECOND)
 
 
+@pytest.mark.slow
 def test_a_line_runs_so_many_commands_and_no_more():
     came = typed(a_lab(), f"(for i in {{1..{SHELL_COMMANDS_MAX - 10}}}; do date >/dev/null; done; echo first; for i in {{1..20}}; do date; done)")  # fmt: skip
 

@@ -343,6 +343,7 @@ spec:
 """
 
 
+@pytest.mark.slow
 def test_nodes_and_templates_that_change_are_judged_anew() -> None:
     lab = a_lab()
 

@@ -154,6 +154,7 @@ def do(lab: Lab, *argv: str) -> None:
     assert isinstance(lab.submit(commands.parse(command), " ".join(argv), "somebody"), Applied)
 
 
+@pytest.mark.slow
 def test_a_drain_is_held_up_by_a_budget_and_tries_again_every_five_seconds() -> None:
     lab = opened(1)
     do(lab, "create", "poddisruptionbudget", "pay", "--selector=app=pay", "--min-available=1")

@@ -103,6 +103,7 @@ def test_a_node_that_returns_before_its_pods_are_evicted_keeps_them() -> None:
     assert any(each.startswith("Cancelling deletion of Pod") for each in said)
 
 
+@pytest.mark.slow
 def test_a_node_that_was_cut_off_for_long_serves_on_and_then_stops_what_was_replaced() -> None:
     lab = opened(4)
     machine = lab.world.machines["worker-3"]
@@ -204,6 +205,7 @@ def test_when_no_kubelet_is_heard_at_all_nobody_is_evicted_until_one_returns() -
     assert ZoneState.FULL in states(lab).values(), "the other zone is still lost, and is evicted"
 
 
+@pytest.mark.slow
 def test_a_node_marked_out_of_service_gives_up_its_terminating_pods() -> None:
     lab = opened(2)
     do(lab, do="power-off", node="worker-3")

@@ -1,5 +1,7 @@
 """StatefulSets: pods with names, and storage, of their own, one after the other."""
 
+import pytest
+
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.pod import Pod
@@ -69,6 +71,7 @@ def test_a_pod_that_never_gets_ready_keeps_the_next_from_coming():
     assert history_of(lab, 60) == [["db-0"]]
 
 
+@pytest.mark.slow
 def test_a_new_template_reaches_only_the_pods_from_the_partition_on():
     lab = with_a_statefulset("replicas: 3\n  updateStrategy: {rollingUpdate: {partition: 2}}")
     lab.advance(lab.now + 40 * SECOND)
@@ -166,6 +169,7 @@ def with_claims(policy: str, replicas: int = 3) -> Lab:
     return lab
 
 
+@pytest.mark.slow
 def test_when_scaled_delete_takes_the_claims_of_the_pods_that_go():
     lab = with_claims("{whenScaled: Delete}")
     assert claims_of(lab) == ["data-db-0", "data-db-1", "data-db-2"]

@@ -150,6 +150,7 @@ def test_a_change_of_members_that_makes_no_sense_is_refused_and_changes_nothing(
     assert lab.digest() == digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pause", [5, 19, 21, 31, 60])
 def test_a_lab_frozen_while_a_member_joins_goes_on_as_if_it_had_not_been(pause: int):
     straight = opened(1)

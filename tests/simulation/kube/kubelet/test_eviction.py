@@ -134,6 +134,7 @@ def test_memory_that_is_exhausted_at_once_is_the_kernels_business() -> None:
     assert status.restart_count == 1
 
 
+@pytest.mark.slow
 def test_a_full_disk_first_costs_unused_images_and_then_pods_one_by_one() -> None:
     lab = opened(3)
     machine = lab.world.machines["worker-2"]
@@ -181,6 +182,7 @@ def test_who_is_let_in_under_pressure(name: str, pressure: str, pod: Any, is_tak
     assert (check_pressure_admission(kubelet, pod) is None) is is_taken, name
 
 
+@pytest.mark.slow
 def test_a_machine_that_is_shut_down_in_order_stops_its_pods_first() -> None:
     lab = opened(4)
     rules = msgspec.structs.replace(

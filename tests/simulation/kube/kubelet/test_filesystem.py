@@ -157,6 +157,7 @@ def test_a_changed_pod_has_its_files_renewed_at_once():
     assert run(lab, "p", "cat /data/mode") == "fast"
 
 
+@pytest.mark.slow
 def test_what_the_files_of_many_pods_showed_is_stored_once():
     lab = a_lab()
     typed(lab, "kubectl create configmap conf --from-literal=mode=slow")

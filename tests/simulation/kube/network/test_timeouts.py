@@ -73,6 +73,7 @@ def test_with_one_try_nobody_else_is_asked(dead: Lab) -> None:
     assert routes["plain.test/"].rates.failed == {}
 
 
+@pytest.mark.slow
 def test_an_answer_after_the_read_timeout_does_not_count() -> None:
     """Cables of 300 ms to one node cost two round trips: its pods answer after 1.2 s."""
     lab = a_lab_with({"do": "delay", "a": a_node_of_web(a_lab()), "b": "", "ms": 300})

@@ -1,6 +1,7 @@
 """From an unbound pod to a binding, in the smallest world."""
 
 import msgspec
+import pytest
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.units import GIB, SECOND
@@ -142,6 +143,7 @@ def test_a_binding_that_got_no_answer_is_tried_again_and_room_is_given_back():
     assert world.scheduler.state.assumed == {}
 
 
+@pytest.mark.slow
 def test_more_than_a_hundred_bindings_wait_for_the_clients_rate():
     world = a_world(4)
 

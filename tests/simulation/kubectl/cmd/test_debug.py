@@ -71,6 +71,7 @@ def test_one_can_attach_again_to_a_shell_that_still_runs():
     assert "tools" in told(lab, "again")["enters"]["argv"]
 
 
+@pytest.mark.slow
 def test_it_is_never_started_again_whatever_happens_to_its_node():
     lab = a_lab_with()
     typed(lab, "kubectl debug web --image=busybox -c tools -- sleep 100000; sleep 10")

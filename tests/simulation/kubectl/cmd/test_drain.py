@@ -63,6 +63,7 @@ def test_a_drain_leaves_the_pods_that_its_selector_does_not_mean():
     assert typed(lab, "kubectl get pod report").status == 0
 
 
+@pytest.mark.slow
 def test_a_drain_whose_time_is_over_names_each_pod_that_is_left():
     lab = a_lab()
     typed(lab, "kubectl create pdb all --selector=app=cart --min-available=100%")
@@ -179,6 +180,7 @@ def test_each_node_has_the_time_that_was_given():
     ]
 
 
+@pytest.mark.slow
 def test_who_deletes_instead_of_evicting_is_told_of_what_was_deleted_only():
     lab = a_lab()
 

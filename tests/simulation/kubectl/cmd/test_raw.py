@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -82,6 +84,7 @@ def watching(lab: Lab, server: str) -> dict:
     return lab.sessions.output_since(server, 0)
 
 
+@pytest.mark.slow
 def test_a_watch_shows_what_its_server_has_heard_and_is_closed_without_a_word() -> None:
     lab = a_lab()
     for server in ("cp-1", "cp-2"):

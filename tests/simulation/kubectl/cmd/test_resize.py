@@ -69,6 +69,7 @@ def resize_conditions(pod: dict) -> list[tuple[str, str]]:
     ]
 
 
+@pytest.mark.slow
 def test_the_task_of_the_documentation_goes_as_it_is_printed():
     lab = a_lab_with()
 

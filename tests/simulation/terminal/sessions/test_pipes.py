@@ -60,6 +60,7 @@ def test_replaying_the_journal_entry_of_a_pipeline_gives_the_same_lab():
     assert Lab.thaw(lab.genesis, lab.freeze()).digest() == lab.digest()
 
 
+@pytest.mark.slow
 def test_a_read_before_a_pipe_waits_for_a_quorum():
     lab = a_lab()
     for node in ("cp-2", "cp-3"):

@@ -101,6 +101,7 @@ def test_wait_ends_when_the_condition_holds_or_its_time_is_over():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seconds", [1, 2, 7])
 def test_a_checkpoint_in_the_middle_of_a_drain_changes_nothing(seconds):
     straight = a_lab()

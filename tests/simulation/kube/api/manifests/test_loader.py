@@ -98,6 +98,7 @@ def test_values_are_counted_while_the_text_is_read():
     assert problem.column < MANIFEST_NODES_MAX * 2 + 10
 
 
+@pytest.mark.slow
 def test_a_list_that_is_too_long_is_never_taken_apart(monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(loader, "_taken_apart", lambda document: pytest.fail("it was"))
     items = "\n".join(["- {kind: x, a: 1}"] * (MANIFEST_DOCUMENTS_MAX + 1))
