@@ -17,12 +17,10 @@ def test_a_roll_is_the_same_everywhere_and_for_ever():
 
 
 @given(st.integers(0, 2**63), KEYS)
-def test_other_rolls_shift_nothing(seed, key):
+def test_a_series_equals_the_single_rolls_with_numbered_keys(seed, key):
     dice = Dice(seed)
-    before = dice.roll("x", *key)
-    dice.roll("y", *key)
 
-    assert dice.roll("x", *key) == before
+    assert dice.series(3, "x", *key) == [dice.roll("x", *key, number) for number in range(3)]
 
 
 def test_seed_purpose_and_key_all_count():

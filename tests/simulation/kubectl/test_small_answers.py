@@ -72,10 +72,14 @@ def test_the_container_that_was_chosen_is_named_before_the_log_that_is_not_there
 
 
 @pytest.mark.parametrize(
-    ("line", "first"), [("kubectl get cs", "Warning: "), ("kubectl get po report x", "NAME")]
+    ("line", "first_words"),
+    [
+        ("kubectl get cs", ["Warning:", "NAME", "controller-manager", "scheduler", "etcd-0"]),
+        ("kubectl get po x report", ["NAME", "report", "Error"]),
+    ],
 )
-def test_a_script_prints_warnings_before_and_complaints_after_what_was_found(line, first):
-    assert played(line)[1].startswith(first)
+def test_a_script_prints_warnings_before_the_results_and_errors_after_them(line, first_words):
+    assert [printed.split()[0] for printed in played(line)[1:]] == first_words
 
 
 def test_a_diff_of_something_new_shows_what_the_server_would_store():

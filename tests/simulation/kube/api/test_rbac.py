@@ -114,7 +114,16 @@ def test_a_built_in_role_that_is_deleted_is_back_at_once():
 
 
 def test_the_learner_may_do_everything_and_can_list_it():
-    listed = typed(a_lab(), "kubectl auth can-i --list").stdout.splitlines()
+    lab = a_lab()
+    for line in (
+        "create clusterrole all --verb=get --resource=secrets",
+        "get secrets -A",
+        "label node worker-1 a=b",
+    ):
+        assert "forbidden" in typed(lab, f"kubectl {line} --as=jane").stderr, line
+        assert typed(lab, f"kubectl {line}").status == 0, line
+
+    listed = typed(lab, "kubectl auth can-i --list").stdout.splitlines()
 
     assert [line.split() for line in listed[1:3]] == [
         ["*.*", "[]", "[]", "[*]"],

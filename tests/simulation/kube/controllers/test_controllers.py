@@ -93,6 +93,7 @@ def test_a_visit_after_which_nothing_is_wrong_writes_nothing() -> None:
     pod = a_pod("web-a", on="w", owner="web-1")
     first = visit(ReplicaSetController(), "default/web-1", a_replicaset(replicas=1), pod)
     settled = first.batches[0][0].object
+    assert settled.status.replicas == 1
 
     again = visit(ReplicaSetController(), "default/web-1", settled, pod)
 

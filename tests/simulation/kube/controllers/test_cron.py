@@ -40,6 +40,7 @@ def test_a_schedule_is_due_at(schedule, zone, after, due):
 
 def test_a_day_that_never_comes_is_not_waited_for():
     assert cron.next_schedule_time("0 0 31 2 *", 0, CALENDAR) is None
+    assert cron.next_schedule_time("0 0 28 2 *", 0, CALENDAR) is not None
 
 
 @pytest.mark.parametrize("zone", ["", NEW_YORK, "Asia/Kolkata", "Australia/Lord_Howe"])

@@ -90,6 +90,11 @@ def test_a_time_that_was_missed_for_too_long_is_not_made_up_for():
 
     assert jobs_of(lab) == []
 
+    next_minute = (lab.now // MINUTE + 1) * MINUTE
+    lab.advance(next_minute + 5 * SECOND)
+
+    assert made_at(lab) == [next_minute // SECOND]
+
 
 def test_a_job_that_somebody_starts_by_hand_is_not_counted_as_its_own():
     lab = with_a_cronjob(lasts="1h")

@@ -43,6 +43,8 @@ def test_a_new_namespace_is_furnished_and_its_account_comes_back() -> None:
 def test_a_namespace_that_goes_is_not_furnished_again() -> None:
     small = lab()
     kubectl(small, "kubectl create namespace shop")
+    small.advance(small.now + SECOND)
+    assert small.world.store.get(ServiceAccount, "shop/default") is not None
 
     kubectl(small, "kubectl delete namespace shop")
     small.advance(small.now + 30 * SECOND)
@@ -53,12 +55,15 @@ def test_a_namespace_that_goes_is_not_furnished_again() -> None:
 
 def test_the_namespaces_of_the_cluster_itself_cannot_be_deleted() -> None:
     small = lab()
-    manifest = "apiVersion: v1\nkind: Namespace\nmetadata: {name: kube-system}\n"
+    kubectl(small, "kubectl create namespace shop")
+    assert small.world.store.get(Namespace, "shop") is not None
 
-    command = commands.parse({"do": "delete", "files": {"ns.yaml": manifest}})
-    small.submit(command, "a", "test")
+    for name in ("kube-system", "shop"):
+        manifest = f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {name}}}\n"
+        small.submit(commands.parse({"do": "delete", "files": {"ns.yaml": manifest}}), name, "test")
     small.advance(small.now + 30 * SECOND)
 
+    assert small.world.store.get(Namespace, "shop") is None
     found = small.world.store.get(Namespace, "kube-system")
     assert found is not None and found.metadata.deletion_timestamp is None
 

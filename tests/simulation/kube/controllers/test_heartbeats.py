@@ -81,6 +81,11 @@ def test_a_silence_shorter_than_the_grace_changes_nothing() -> None:
 
     assert told(lab, "node-not-ready") == []
 
+    do(lab, do="cut", a="worker-2")
+    passes(lab, 60)
+
+    assert len(told(lab, "node-not-ready")) == 1
+
 
 def test_a_node_that_returns_before_its_pods_are_evicted_keeps_them() -> None:
     lab = opened(3)
@@ -280,6 +285,11 @@ def test_a_silence_that_the_controller_does_not_miss_is_not_told() -> None:
 
     assert not told(lab, "lease-not-renewed")
     assert not told(lab, "node-found-silent")
+
+    do(lab, do="cut", a="worker-2")
+    passes(lab, 60)
+
+    assert told(lab, "lease-not-renewed") and told(lab, "node-found-silent")
 
 
 def test_why_a_taint_went_leads_to_the_kubelet_that_reports_again() -> None:

@@ -209,6 +209,7 @@ def test_who_takes_over_counts_no_pod_twice_and_overlooks_none():
 def test_the_pods_of_a_deleted_job_go_with_it(cascade):
     lab = with_a_job("parallelism: 2", SLEEPING)
     after(lab, 5)
+    assert len(pods_of(lab)) == 2
 
     typed(lab, f"kubectl delete job work --cascade={cascade}")
     lab.advance(lab.now + 40 * SECOND)

@@ -9,7 +9,9 @@ from simulation.lab.lab import Lab
 from tests.simulation.kubectl.terminals import a_lab, typed
 
 
-def with_a_statefulset(spec: str = "replicas: 3", image: str = "nginx:1.27") -> Lab:
+def with_a_statefulset(
+    spec: str = "replicas: 3", image: str = "nginx:1.27", mounts: str = ""
+) -> Lab:
     """Return a lab with the StatefulSet "db"."""
     lab = a_lab()
     manifest = f"""
@@ -22,7 +24,7 @@ spec:
   {spec}
   template:
     metadata: {{labels: {{app: db}}}}
-    spec: {{containers: [{{name: c, image: "{image}"}}]}}
+    spec: {{containers: [{{name: c, image: "{image}", volumeMounts: [{mounts}]}}]}}
 """
     typed(lab, "kubectl apply -f db.yaml", {"db.yaml": manifest})
     return lab
@@ -140,13 +142,21 @@ def test_a_rollout_can_be_taken_back():
 
 def test_a_pod_gets_the_claim_back_that_it_had_before():
     claim = "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
-    lab = with_a_statefulset(f"replicas: 2\n  volumeClaimTemplates: [{claim}]")
+    mount = "{name: data, mountPath: /data}"
+    lab = with_a_statefulset(f"replicas: 2\n  volumeClaimTemplates: [{claim}]", mounts=mount)
     lab.advance(lab.now + 30 * SECOND)
     held = lab.world.store.list(PersistentVolumeClaim)
+    assert typed(lab, "kubectl exec db-1 -- sh -c 'echo kept > /data/note'").status == 0
+    manifest = typed(lab, "kubectl apply view-last-applied sts/db").stdout
     typed(lab, "kubectl delete sts db")
     lab.advance(lab.now + 30 * SECOND)
     assert pods_of(lab) == {}
 
+    typed(lab, "kubectl apply -f db.yaml", {"db.yaml": manifest})
+    lab.advance(lab.now + 30 * SECOND)
+
+    assert typed(lab, "kubectl exec db-1 -- cat /data/note").stdout == "kept\n"
+    assert typed(lab, "kubectl exec db-0 -- ls /data").text == ""
     assert [each.metadata.name for each in held] == ["data-db-0", "data-db-1"]
     assert lab.world.store.list(PersistentVolumeClaim) == held
 
@@ -195,6 +205,7 @@ def test_when_deleted_can_be_changed_while_the_claims_are_there():
     policy = """{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Delete"}}}"""
     typed(lab, f"kubectl patch sts db -p '{policy}'")
     lab.advance(lab.now + 5 * SECOND)
+    assert claims_of(lab) == ["data-db-0", "data-db-1"]
 
     typed(lab, "kubectl delete sts db")
     lab.advance(lab.now + 60 * SECOND)

@@ -95,7 +95,7 @@ def test_a_program_behind_the_loop_serves_then():
 def test_one_container_can_wait_for_a_file_of_another():
     lab = a_lab()
     mount = [{"name": "v", "mountPath": "/data"}]
-    waits = "until [ -f /data/ready ]; do sleep 1; done; cat /data/ready"
+    waits = "until [ -f /data/ready ]; do sleep 1; done; echo found"
     containers = [
         {"name": name, "image": "busybox", "command": ["sh", "-c", script], "volumeMounts": mount}
         for name, script in (("waits", waits), ("idles", "sleep 3600"))
@@ -106,12 +106,17 @@ def test_one_container_can_wait_for_a_file_of_another():
         "volumes": [{"name": "v", "emptyDir": {}}],
     }
     apply(lab, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "two"}, "spec": spec})
+    lab.advance(lab.now + 10 * SECOND)
     assert status(lab, "two") == "Running"
+    assert typed(lab, "kubectl logs two -c waits").text == ""
 
     typed(lab, "kubectl exec two -c idles -- sh -c 'echo go > /data/ready'")
     lab.advance(lab.now + 10 * SECOND)
 
     assert status(lab, "two") == "NotReady"
+    assert typed(lab, "kubectl logs two -c waits").text == "found\n"
+    exit_code = '{.status.containerStatuses[?(@.name=="waits")].state.terminated.exitCode}'
+    assert typed(lab, f"kubectl get pod two -o jsonpath='{exit_code}'").stdout == "0"
 
 
 @pytest.mark.parametrize(
