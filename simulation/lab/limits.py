@@ -9,9 +9,6 @@ LOAD_SECONDS_MAX = 24 * 3_600
 METRICS_MAX = 50
 """External metrics in a lab. An autoscaler usually reads one or two."""
 
-ARGV_WORDS_MAX = 200
-"""Words in a typed or pasted command."""
-
 COMMAND_CHARACTERS_MAX = 8_000
 """Total length of a command's words. Anything longer belongs in a file."""
 

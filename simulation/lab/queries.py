@@ -3,10 +3,11 @@
 from collections.abc import Callable
 from typing import Any
 
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.messages import collect_messages, messages_in_output
 from simulation.kernel.reasons import Refused
 from simulation.kube.api.reads import lookup_object
-from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.network.policies import isolating_policies
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import UNSET
 
-from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.formats.yaml_emitter import to_yaml
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.kubelet.logs import list_stored_logs
 from simulation.kube.kubelet.pod_state import PodRun
 from simulation.kube.kubelet.static_pods.file_source import STATIC_POD_PATH

@@ -88,7 +88,7 @@ def _heard_pod(cluster: KubeletCluster, kubelet: KubeletState, change: Change) -
         if run is not None and _has_written(run, new):
             run.take(new)
         else:
-            _sync(cluster, kubelet, new, (change.id,))
+            _sync_pod(cluster, kubelet, new, (change.id,))
     elif isinstance(old, Pod) and old.spec.node_name == node and new is None:
         run = kubelet.pods.get(old.metadata.uid)
         if run is not None:
@@ -118,7 +118,7 @@ def on_relist(cluster: KubeletCluster, node: str) -> None:
     for uid in [uid for uid in kubelet.pods if uid not in known]:
         vanished(cluster, kubelet, kubelet.pods[uid])
     for pod in pods:
-        _sync(cluster, kubelet, pod, ())
+        _sync_pod(cluster, kubelet, pod, ())
     setup_retry.schedule_setup_retries(cluster, kubelet)
     found = view.get(Node, node)
     node_status.on_node_updated(cluster, kubelet, found if isinstance(found, Node) else None)
@@ -150,9 +150,10 @@ def on_disconnected(cluster: KubeletCluster, node: str) -> None:
         kubelet.connected = False
 
 
-def _sync(
+def _sync_pod(
     cluster: KubeletCluster, kubelet: KubeletState, pod: Pod, causes: tuple[int, ...]
 ) -> None:
+    """Bring a pod in line with its latest spec: admit it, update it or start terminating it."""
     run = kubelet.pods.get(pod.metadata.uid)
     if run is None:
         run = link_mirror_pod(cluster, kubelet, pod)

@@ -12,6 +12,7 @@ import msgspec
 from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
 from simulation.kernel.units import Duration
+from simulation.kube.api.kubernetes_service import API_PORT
 from simulation.kube.network import proxy_health
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns import external_sites, resolver
@@ -57,7 +58,6 @@ LOOPED_TIME: Duration = 2
 
 LOCALHOST, LOOPBACK = "localhost", "127."
 
-API_PORT = 6443
 INGRESS_PORTS = (80, 443)
 """Where the balancer in front of the ingress controllers listens, whatever name led there."""
 SERVICE_OCTETS = range(96, 112)

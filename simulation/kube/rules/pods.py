@@ -24,6 +24,8 @@ BUILT_IN_CONDITIONS = (
 REPLICA_FAILURE = "ReplicaFailure"
 """The condition of a ReplicaSet or Deployment whose pods cannot be created or deleted."""
 
+DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
+
 
 def get_condition(obj: object, type: str) -> Condition | None:
     """Return a condition of an object's status by its type."""

@@ -3,9 +3,10 @@
 import difflib
 from typing import Any
 
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.registry.create import dry_run_create
-from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.conversion import convert_to_version
 from simulation.kube.store.writes import Refused
 from simulation.kube.world import World

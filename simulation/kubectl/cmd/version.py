@@ -3,7 +3,7 @@
 import json
 from typing import Any
 
-from simulation.kube.api.serialization.codec import to_yaml
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.world import World
 from simulation.kubectl.cli.parser import Call
 from simulation.shell.errors import CommandError

@@ -2,7 +2,9 @@
 
 from typing import Any
 
+from simulation.kube.api.printing.common import format_label_selector
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
+from simulation.kube.objects.meta import LabelSelector, SelectorExpression
 
 PADDING = 2
 ANNOTATION_WIDTH = 140
@@ -84,18 +86,13 @@ def format_selector(given: Json | None) -> str:
     """Return a label selector on one line."""
     if given is None:
         return NONE
-    labelled = given.get("matchLabels") or {}
-    words = [(key, f"{key}={value}") for key, value in labelled.items()]
-    for each in given.get("matchExpressions") or ():
-        key, values = each.get("key"), ",".join(sorted(each.get("values") or ()))
-        text = {
-            "In": f"{key} in ({values})",
-            "NotIn": f"{key} notin ({values})",
-            "Exists": key,
-            "DoesNotExist": f"!{key}",
-        }.get(each.get("operator"), key)
-        words.append((key, text))
-    return ",".join(text for _, text in sorted(words)) or NONE
+    expressions = tuple(
+        SelectorExpression(
+            each.get("key", ""), each.get("operator", ""), tuple(each.get("values") or ())
+        )
+        for each in given.get("matchExpressions") or ()
+    )
+    return format_label_selector(LabelSelector(given.get("matchLabels") or {}, expressions))
 
 
 def format_bool(value: Any) -> str:

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Mapping
 from copy import deepcopy
 from typing import Any
 
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.formats.yaml_loader import LoadError, load_values
 from simulation.kernel.budget import charge, charge_each, charge_text, charge_value
 from simulation.kernel.messages import phrase
-from simulation.kube.api.serialization.codec import to_yaml
 from simulation.kube.objects.kinds import KINDS
 from simulation.kubectl.kustomize.name_hash import content_hash
 from simulation.kubectl.kustomize.name_references import update_name_references

@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterator
 from copy import deepcopy
 from typing import Any
 
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.budget import charge
-from simulation.kube.api.serialization.codec import to_yaml
 from simulation.kube.rules.pods import matches_selector
 from simulation.kubectl.cli.selectors import parse_label_selector
 from simulation.kubectl.kustomize.replacement_schema import unmarshal_error

@@ -14,9 +14,9 @@ from simulation.formats.jsonpath import (
     parse_jsonpath,
     render_jsonpath,
 )
-from simulation.formats.yaml_emitter import to_yaml_truncated
+from simulation.formats.yaml_emitter import to_yaml, to_yaml_truncated
 from simulation.kernel.budget import charge_text, charge_value
-from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.conversion import convert_to_version
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kubectl.cli.resources import Resource

@@ -5,9 +5,9 @@ from typing import Any
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.kinds import KINDS
 from simulation.lab.commands.base import CommandRecord
-from simulation.lab.limits import ARGV_WORDS_MAX, COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
+from simulation.lab.limits import COMMAND_CHARACTERS_MAX, FILES_BYTES_MAX
 from simulation.shell.command_line import BASH_C
-from simulation.terminal.limits import SCRIPT_CHARACTERS_MAX
+from simulation.terminal.limits import ARGV_WORDS_MAX, SCRIPT_CHARACTERS_MAX
 from simulation.terminal.world import TerminalWorld
 
 

@@ -19,6 +19,7 @@ from simulation.kube.objects.pod import Pod, Toleration
 from simulation.kube.objects.service import Ingress, IngressClass, Service
 from simulation.kube.objects.workload import DaemonSet, Job, JobStatus
 from simulation.kube.rules.ingress_class import CLASS_ANNOTATION, DEFAULT_CLASS
+from simulation.kube.rules.taints import NOT_READY, UNREACHABLE
 from simulation.kube.settings import Settings
 
 if TYPE_CHECKING:
@@ -27,8 +28,6 @@ if TYPE_CHECKING:
 
 replace = msgspec.structs.replace
 
-NOT_READY = "node.kubernetes.io/not-ready"
-UNREACHABLE = "node.kubernetes.io/unreachable"
 PREEMPTS = "PreemptLowerPriority"
 CLASS = "PriorityClass"
 UID_LABEL, NAME_LABEL = CONTROLLER_UID_LABEL, "batch.kubernetes.io/job-name"

@@ -56,6 +56,6 @@ def selector_to_string(selector: LabelSelector | None) -> str:
             "NotIn": f"{each.key} notin ({values})",
             "Exists": each.key,
             "DoesNotExist": f"!{each.key}",
-        }[each.operator]
+        }.get(each.operator, each.key)
         words.append((each.key, text))
     return ",".join(text for _, text in sorted(words))

@@ -18,6 +18,7 @@ from simulation.kube.objects.config import (
 )
 from simulation.kube.objects.policy import PodDisruptionBudget, ResourceQuota
 from simulation.kube.rules.ages import format_age_since
+from simulation.kube.rules.volumes import DEFAULT_CLASS
 
 METRICS_SHOWN = 2
 """How many of an autoscaler's metrics are named."""
@@ -28,7 +29,6 @@ ACCESS_MODES = {
     "ReadWriteOncePod": "RWOP",
 }
 MODES_IN_ORDER = ("ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod")
-DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class"
 
 
 def _namespace(obj: Namespace, now: Instant) -> Cells:

@@ -13,7 +13,6 @@ from typing import Any
 import msgspec
 
 from simulation.formats import quantities
-from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.calendar import Calendar
 from simulation.kube.api.schema.strict import drop_nulls
 from simulation.kube.api.serialization import pod_status, token_volumes
@@ -33,7 +32,6 @@ __all__ = [
     "is_time",
     "parse_resources",
     "to_json",
-    "to_yaml",
 ]
 
 SPECIAL = {

@@ -30,10 +30,10 @@ from simulation.kube.objects.field_errors import (
     validate_toleration,
 )
 from simulation.kube.rules.label_selectors import parse_selector
+from simulation.kube.rules.pods import DELETION_COST
 
 Json = dict[str, Any]
 
-DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 COST = re.compile(r"0|-[0-9]{1,10}|[1-9][0-9]{0,9}")
 RESTART_POLICIES = ("Always", "OnFailure", "Never")
 

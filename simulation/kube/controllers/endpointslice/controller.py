@@ -14,6 +14,7 @@ import msgspec
 from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
+from simulation.kube.api.reads import HEADLESS_LABEL
 from simulation.kube.controllers.endpointslice.cache import NamespaceCache, ServiceCache
 from simulation.kube.controllers.endpointslice.reconciler import (
     DesiredEndpoint,
@@ -51,7 +52,6 @@ from simulation.kube.store.writes import Write
 replace = msgspec.structs.replace
 
 MANAGED_BY = "endpointslice-controller.k8s.io"
-HEADLESS_LABEL = "service.kubernetes.io/headless"
 RESERVED = (SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL, HEADLESS_LABEL)
 """Labels that a slice has of the controller, whatever its Service says."""
 NEAR = ("PreferClose", "PreferSameZone", "PreferSameNode")

@@ -19,6 +19,7 @@ from simulation.kube.objects.kinds import Replicated, kind_of
 from simulation.kube.objects.meta import Condition, ObjectMeta, as_selector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import (
+    DELETION_COST,
     REPLICA_FAILURE,
     is_active,
     is_available,
@@ -45,7 +46,6 @@ replace = msgspec.structs.replace
 BURST_REPLICAS = 500
 """Pods created or deleted in one visit, as in kube-controller-manager."""
 
-DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 
 COST = re.compile(r"-?[0-9]{1,10}")
 """controller.kubernetes.io/pod-deletion-cost, an int32; anything else counts as 0."""

@@ -5,9 +5,6 @@ internal/ingress/controller/controller.go. Ingresses are processed oldest first,
 conflict.
 """
 
-import base64
-import binascii
-
 import msgspec
 
 from simulation.kernel.messages import phrase
@@ -15,6 +12,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.network.ingress.annotations.options import (
     DEFAULT_OPTIONS,
     Options,
+    decode_secret_value,
     parse_aliases,
     parse_canary,
     parse_options,
@@ -186,7 +184,7 @@ def load_certificate(view: View, key: str, host: str) -> Certificate:
     secret = view.get(Secret, key)
     if secret is None:
         return replace(FAKE_CERTIFICATE, why=phrase("tls-no-secret", secret=key))
-    files = [_text(secret.data.get(name, "")) for name in ("tls.crt", "tls.key")]
+    files = [decode_secret_value(secret.data.get(name, "")) for name in ("tls.crt", "tls.key")]
     if not all(files):
         return replace(FAKE_CERTIFICATE, why=phrase("tls-incomplete-secret", secret=key))
     try:
@@ -196,10 +194,3 @@ def load_certificate(view: View, key: str, host: str) -> Certificate:
     if not matches_hostname(certificate, host):
         return replace(FAKE_CERTIFICATE, why=phrase("tls-wrong-host", secret=key, host=host))
     return certificate
-
-
-def _text(encoded: str) -> str:
-    try:
-        return base64.b64decode(encoded).decode(errors="replace")
-    except (binascii.Error, ValueError):
-        return ""

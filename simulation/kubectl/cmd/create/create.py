@@ -2,7 +2,8 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.kube.api.serialization.codec import to_json, to_yaml
+from simulation.formats.yaml_emitter import to_yaml
+from simulation.kube.api.serialization.codec import to_json
 from simulation.kubectl.cli.parser import Call
 from simulation.kubectl.cli.resources import RESOURCES, Resource, parse_targets, resolve_resource
 from simulation.kubectl.cmd.attach import attach_to, should_attach

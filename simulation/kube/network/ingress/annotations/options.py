@@ -221,14 +221,17 @@ def _login(
         return f"unexpected error reading secret {key}", None
     realm = given.text("auth-realm")
     if given.text("auth-secret-type") == "auth-map":
-        return "", Login(realm, {user: _plain(text) for user, text in secret.data.items()})
+        return "", Login(
+            realm, {user: decode_secret_value(text) for user, text in secret.data.items()}
+        )
     if "auth" not in secret.data:
         return f"the secret {key} does not contain a key with value auth", None
-    lines = [line.partition(":") for line in _plain(secret.data["auth"]).splitlines()]
+    lines = [line.partition(":") for line in decode_secret_value(secret.data["auth"]).splitlines()]
     return "", Login(realm, {user.strip(): hashed.strip() for user, _, hashed in lines if hashed})
 
 
-def _plain(encoded: str) -> str:
+def decode_secret_value(encoded: str) -> str:
+    """Decode one of a Secret's values. Invalid base64 gives an empty string."""
     try:
         return base64.b64decode(encoded).decode(errors="replace")
     except (binascii.Error, ValueError):

@@ -9,10 +9,11 @@ import pytest
 import yaml
 
 import simulation.scenarios
+from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.api.defaults.objects import with_defaults
 from simulation.kube.api.printing.tables import table_columns, table_row
 from simulation.kube.api.schema.strict import strict_errors
-from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json, to_yaml
+from simulation.kube.api.serialization.codec import DecodeError, from_json, to_json
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.api.validation.objects import validate_object
 from simulation.kube.objects.kinds import KINDS
