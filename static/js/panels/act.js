@@ -29,9 +29,11 @@ export function act(store, actions, act) {
     "data-term": act.term,
     "data-command": act.command,
     "data-do": act.body.do,
-    // The second click of a double click asks for what was asked already.
-    onclick: () => {
-      if (waiting || act.disabled || (isSame && Date.now() - asked.at < DOUBLE_CLICK_MS)) return;
+    // The second click of a double click repeats the command. If the lab has responded by then, it hits the
+    // button's opposite instead, such as Power on after Power off.
+    onclick: (event) => {
+      const isSecondClick = isSame || (asked && event.detail > 1 && asked.command.do !== act.body.do);
+      if (waiting || act.disabled || (isSecondClick && Date.now() - asked.at < DOUBLE_CLICK_MS)) return;
       act.also?.();
       actions.command(act.body, act.place, act.label);
     },
