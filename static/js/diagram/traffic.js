@@ -7,7 +7,7 @@ import { h } from "preact";
 import { isLed } from "../state/ingresses.js";
 import { many, number, t } from "../words.js";
 import { lengthOf, rounded, stub, wayTo } from "./layout.js";
-import { chosen, circle, colour, fit, path, rect, text, wrapped } from "./pen.js";
+import { chosen, circle, colour, fit, path, rect, text, widthOf, wrapped } from "./pen.js";
 
 const COMET_SPEED = 165;
 const COMETS_PER_LINE_MAX = 4;
@@ -139,13 +139,16 @@ function internetBox(actions, { x, y, r }, rates) {
     rps += rate.rps;
     errors += rate.errors;
   }
+  const failing = t("{n}/s failing", { n: number(errors) });
+  // Centered under the globe, a long label would start left of the diagram's edge.
+  const failingX = Math.max(x, widthOf(failing, 11, { weight: 650 }) / 2 + 2);
   return h("g", { key: "internet", "data-term": "internet", ...chosen(actions, "Users", "internet", t("Internet")) },
     circle(x, y, r, { fill: colour("surface"), stroke: colour("line2") }),
     path(`M${x} ${y - 15}a15 15 0 1 0 .01 0M${x - 15} ${y}h30M${x} ${y - 15}c-9 9-9 21 0 30M${x} ${y - 15}c9 9 9 21 0 30`,
       { stroke: colour("text2"), "stroke-width": 1.5 }),
     text(x, y + 46, t("Internet"), { size: 11.5, weight: 600, anchor: "middle" }),
     text(x, y + 61, t("{n}/s", { n: number(rps) }), { size: 11, fill: colour("muted"), anchor: "middle" }),
-    errors >= 0.5 && text(x, y + 76, t("{n}/s failing", { n: number(errors) }), {
+    errors >= 0.5 && text(failingX, y + 76, failing, {
       size: 11, weight: 650, fill: colour("bad"), anchor: "middle", term: "failed" }));
 }
 
