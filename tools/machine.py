@@ -26,6 +26,11 @@ def chromium() -> str | None:
     return next(filter(None, map(shutil.which, BROWSERS)), None)
 
 
+def headless_shell() -> str | None:
+    """Return Chromium's headless shell, unless $CHROMIUM names another browser."""
+    return None if os.environ.get("CHROMIUM") else shutil.which("chromium-headless-shell")
+
+
 def postgres() -> Path | None:
     """Return the folder with initdb and postgres; Debian keeps them off PATH."""
     on_path = shutil.which("initdb")
@@ -84,6 +89,9 @@ def main() -> int:
             install(package)
             if find() is None:
                 print(f"Couldn't install {package}, so the tests that need it will be skipped.")
+    # Optional: without it, the browser tests use Chromium and take longer.
+    if chromium() and not headless_shell() and not os.environ.get("CHROMIUM"):
+        install("chromium-headless-shell")
     return 0
 
 

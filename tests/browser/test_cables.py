@@ -1,10 +1,10 @@
-"""Cables and the log: cut and healed by dragging and by keyboard, entries opened, reasons given."""
+"""Cutting and healing cables, reading the etcd log, and explanations of quorum and elections."""
 
 import re
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.conftest import Visit
+from tests.browser.visitor import Visit
 
 
 def machine(page: Page, name: str) -> Locator:
@@ -39,7 +39,7 @@ def test_dragging_cuts_a_cable_and_dragging_again_heals_it(visit: Visit) -> None
     expect(cable).to_have_count(0)
 
 
-def test_a_cable_is_cut_made_slow_and_healed_by_keyboard(visit: Visit) -> None:
+def test_a_cable_is_delayed_held_healed_and_cut_by_keyboard(visit: Visit) -> None:
     page = visit("ko").open_lab().page
     machine(page, "worker-1").focus()
     page.keyboard.press("Enter")
@@ -68,12 +68,13 @@ def test_a_cable_is_cut_made_slow_and_healed_by_keyboard(visit: Visit) -> None:
     expect(page.locator('#scene [data-kind="Cable"]')).to_have_count(0)
 
 
-def test_an_entry_of_the_log_says_which_writes_it_holds(visit: Visit) -> None:
-    learner = visit().open_lab()
+def test_a_log_entry_lists_its_writes(visit: Visit) -> None:
+    learner = visit(panels="machines terminal").open_lab()
     page = learner.page
-    learner.type("kubectl scale deployment web --replicas=5")
-    learner.until_terminal("scaled")
-    learner.choose("Node", "cp-1")
+    learner.enter_command("kubectl scale deployment web --replicas=5")
+    learner.advance_until_output("scaled")
+    learner.advance(1)
+    learner.select("Node", "cp-1")
     inspector = page.locator("#inspector")
     wanted = re.compile("scale.*web|patch Deployment default/web|update Deployment default/web")
     inspector.locator(".log button").first.click()
@@ -88,25 +89,27 @@ def test_an_entry_of_the_log_says_which_writes_it_holds(visit: Visit) -> None:
         expect(entry).to_be_visible()
 
 
-def test_why_nothing_is_scheduled_names_the_missing_quorum(visit: Visit) -> None:
+def test_the_scheduling_queue_explains_a_lost_quorum(visit: Visit) -> None:
     for lang, word, sentence in (
         ("en", "no quorum", "1 of 3 members are up, and it needs 2"),
         ("ko", "정족수 없음", "멤버 2개가 필요한데 3개 중 1개만 동작해요"),
     ):
         learner = visit(lang).open_lab()
         page = learner.page
-        learner.machine("cp-1", "power-off")
-        learner.machine("cp-2", "power-off")
+        learner.power_off("cp-1")
+        learner.power_off("cp-2")
+        learner.advance(10)
         expect(page.locator("#scene")).to_contain_text(word)
 
-        learner.choose("Queue", "pods")
+        learner.select("Queue", "pods")
 
         expect(page.locator("#inspector .explain")).to_contain_text(sentence)
 
 
-def test_a_split_vote_is_provoked_and_told(visit: Visit) -> None:
+def test_a_provoked_split_vote_appears_in_the_story(visit: Visit) -> None:
     learner = visit().open_lab()
 
     learner.page.locator("button[data-do=provoke-split-vote]").click()
+    learner.advance(10)
 
     expect(learner.page.locator("#lesson")).to_contain_text("The vote in term 2 was split")

@@ -1,21 +1,20 @@
-"""A class: an instructor, a projector and three learners, each in a browser of their own."""
+"""Classes, with separate browsers for the instructor, the projector and each learner."""
 
 import csv
 import io
-from collections.abc import Iterator
 
 import pytest
 from playwright.sync_api import Page, Route, expect
 
 from clusterlab.labs.persons import TYPED
-from tests.browser.conftest import Site, Visit, Visitor
-from tests.browser.test_access import violations
+from tests.browser.visitor import Visit, Visitor
+from tests.clusterlab.running import Site
 
 HANGUL = {latin: hangul for hangul, latin in TYPED.items()}
 
 
-class Class:
-    """A class that was just opened."""
+class Classroom:
+    """A newly created class and its instructor's console."""
 
     def __init__(
         self,
@@ -45,23 +44,23 @@ class Class:
         )
 
     def press(self, name: str) -> None:
-        """Press a button of the instructor."""
+        """Click a button in the console."""
         self.page.get_by_role("button", name=name, exact=True).first.click()
 
     def next(self, label: str) -> None:
-        """Press the blue button, once it says this."""
+        """Wait until the console's main button has this label, and click it."""
         expect(self.page.locator("#next")).to_have_text(label)
         self.page.locator("#next").click()
 
     def project(self, lang: str) -> Page:
-        """Open what stands on the wall in another browser."""
+        """Open the projector page in another browser."""
         address = self.page.locator("#class-head a").get_attribute("href")
         projector = self.visit(lang, width=1920, height=1080, scheme="light").page
         projector.goto(f"{self.site.url}{address}")
         return projector
 
     def join(self, name: str, lang: str, typed: str = "", **more: object) -> "Visitor":
-        """Let somebody in by the code, as they type it."""
+        """Join as a new learner by typing the class code."""
         learner = self.visit(lang, **more)
         learner.page.goto(f"{self.site.url}/join")
         field = learner.page.locator("#class-code")
@@ -74,7 +73,7 @@ class Class:
         return learner
 
     def tile(self, name: str) -> object:
-        """Open a learner's tile on the wall, and return it."""
+        """Open a learner's tile on the dashboard, and return it."""
         tile = self.page.locator("#wall .who, #wall .chips li").filter(has_text=name).first
         if "opened" not in (tile.get_attribute("class") or ""):
             tile.get_by_role("button").first.click()
@@ -82,12 +81,12 @@ class Class:
 
 
 @pytest.fixture
-def room(visit: Visit, site: Site) -> Iterator[Class]:
-    """A class about a node that dies."""
-    yield Class(visit, site)
+def room(visit: Visit, site: Site) -> Classroom:
+    """A class with the default cue sheet."""
+    return Classroom(visit, site)
 
 
-def test_a_class_from_its_code_to_its_results(room: Class) -> None:
+def test_a_class_from_its_code_to_its_results(room: Classroom) -> None:
     projector = room.project("ko")
     expect(projector.locator(".poster .code")).to_contain_text(room.code[:3])
     hangul = "".join(HANGUL.get(each, each) for each in room.code)
@@ -97,7 +96,7 @@ def test_a_class_from_its_code_to_its_results(room: Class) -> None:
     newt = room.join("white newt", "en")
     expect(room.page.locator("#now .chips")).to_contain_text("회색 토끼")
 
-    # A question: each in their own language, the same letters everywhere, and nothing given away.
+    # Learners get a question in their own language, and the answers stay hidden.
     room.next("Start class")
     tern.page.get_by_role("link", name="Explore the lab").click()
     expect(tern.page.locator("#class-bar")).to_contain_text("gold tern")
@@ -108,11 +107,11 @@ def test_a_class_from_its_code_to_its_results(room: Class) -> None:
         learner.page.locator(f'input[value="{letter}"]').check(force=True)
     expect(projector.locator(".count")).to_contain_text("3")
     expect(hare.page.locator("#column")).to_contain_text("모르겠어요")
-    # Who has answered and raises a hand still comes first.
+    # A raised hand is listed first even after the learner has answered.
     tern.page.get_by_role("button", name="Raise hand").click()
     expect(tern.page.get_by_label("What’s your question?")).to_be_focused()
     expect(room.page.locator("#wall .who.hand")).to_contain_text("gold tern")
-    assert violations(hare) == [] and violations(room.instructor) == []
+    assert hare.axe_violations() == [] and room.instructor.axe_violations() == []
     room.next("Close question")
     expect(room.page.locator(".said").first).to_contain_text("gold tern")
     expect(room.page.locator("#wall .who.hand")).to_contain_text("gold tern")
@@ -120,13 +119,13 @@ def test_a_class_from_its_code_to_its_results(room: Class) -> None:
     room.next("Show answers")
     expect(projector.locator(".choices b")).to_have_count(4)
 
-    # The lab decides, for all of them.
+    # The shared lab shows which answer is right.
     room.next("Run it")
     expect(tern.page.locator(".answer.so")).to_contain_text("Nothing")
     expect(projector.locator(".choices .so")).to_be_visible()
 
 
-def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
+def test_the_instructor_can_inject_faults_help_learners_and_export_results(room: Classroom) -> None:
     projector = room.project("en")
     tern, hare = room.join("gold tern", "en"), room.join("회색 토끼", "ko", width=390, height=844)
     room.next("Start class")
@@ -138,7 +137,7 @@ def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     for page in (projector, tern.page):
         expect(page.locator("#scene")).to_contain_text("powered off")
 
-    # On their own: a lab each, and the class above it.
+    # In self-paced mode, each learner has a lab.
     room.press("Self-paced")
     for learner in (tern, hare):
         learner.page.wait_for_url("**/lesson/a-node-dies")
@@ -166,7 +165,7 @@ def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     room.press("Resume all labs")
     expect(hare.page.locator("#class-bar")).not_to_contain_text("모든 실험실을 일시 정지했어요")
 
-    # Who lost the page comes back as the same person; and together means where the class is.
+    # A learner who closed the page rejoins under the same name.
     hare.page.goto("about:blank")
     expect(room.page.locator("#wall .who.offline")).to_contain_text("회색 토끼")
     hare.page.goto(f"{room.site.url}/join/{room.code}")
@@ -184,13 +183,11 @@ def test_learners_are_helped_and_nothing_of_it_goes_unseen(room: Class) -> None:
     expect(tern.page.locator("#column")).to_contain_text("The class has ended")
 
 
-def test_a_remote_leads_the_class_and_nobody_is_lost_when_its_servers_die(
-    room: Class, site: Site
-) -> None:
+def test_a_class_led_by_remote_survives_killed_servers(room: Classroom, site: Site) -> None:
     projector, tern = room.project("en"), room.join("gold tern", "en", width=390, height=844)
     projector.keyboard.press("PageDown")
     expect(room.page.locator("#next")).to_have_text("Ask")
-    # What is pressed for an earlier state of the class is refused: the wall has to know of it, too.
+    # The server refuses a key press from a projector that shows an outdated state.
     expect(projector.locator(".poster > *")).to_have_count(0)
     projector.keyboard.press("PageDown")
     tern.page.locator('input[value="b"]').check(force=True)
@@ -200,7 +197,7 @@ def test_a_remote_leads_the_class_and_nobody_is_lost_when_its_servers_die(
     with site.without("daphne"):
         tern.page.locator('input[value="a"]').check(force=True)
         expect(standing).to_contain_text("Sending…")
-    # The phone connects again and sends it: a class that is closed before takes no answer.
+    # The answer has to arrive before the question closes.
     expect(standing).to_contain_text("Answer submitted")
     room.next("Close question")
     expect(room.page.locator(".said.so")).to_contain_text("gold tern")
@@ -211,59 +208,59 @@ def test_a_remote_leads_the_class_and_nobody_is_lost_when_its_servers_die(
     expect(projector.locator("#scene")).to_contain_text("can’t make changes")
     site.kill("host@")
 
-    # Another host goes on with the shared lab, which decides; and one key leads back.
+    # Another host takes over the shared lab and finishes the run.
     expect(tern.page.locator(".answer.so")).to_contain_text("Nothing")
     expect(projector.locator(".choices.decided")).to_be_visible()
     projector.keyboard.press("PageUp")
     expect(projector.locator("#scene")).to_contain_text("all 4 workers responding")
 
 
-@pytest.mark.parametrize(("lang", "scheme"), [("ko", "dark"), ("en", "light")])
-def test_axe_objects_to_nothing_in_a_class(
+@pytest.mark.parametrize(
+    ("lang", "scheme"), [("ko", "dark"), pytest.param("en", "light", marks=pytest.mark.soak)]
+)
+def test_axe_finds_no_violations_in_a_class(
     visit: Visit, site: Site, lang: str, scheme: str
 ) -> None:
-    room = Class(visit, site, lang, scheme)
+    room = Classroom(visit, site, lang, scheme)
     teacher = room.instructor
-    assert violations(teacher) == []
+    assert teacher.axe_violations() == []
     learner = visit(lang, width=390, height=844, scheme=scheme, bypass_csp=True)
     learner.page.goto(f"{site.url}/join")
-    assert violations(learner) == []
+    assert learner.axe_violations() == []
     learner.page.goto(f"{site.url}/join/{room.code}")
-    assert violations(learner) == []
+    assert learner.axe_violations() == []
     learner.page.locator("form .primary").click()
     expect(learner.page.locator(".squares")).to_be_visible()
-    assert violations(learner) == []
+    assert learner.axe_violations() == []
 
     wall = visit(lang, width=1920, height=1080, scheme=scheme, bypass_csp=True)
     wall.page.goto(f"{site.url}{room.page.locator('#class-head a').get_attribute('href')}")
-    assert violations(wall) == []
+    assert wall.axe_violations() == []
 
     room.page.locator("#next").click()
     expect(wall.page.locator(".poll .sentence")).to_be_visible()
-    assert violations(wall) == []
+    assert wall.axe_violations() == []
     learner.page.locator("#foot .hand").click()
     room.page.locator("#wall .who.hand .name").click()
-    assert violations(teacher) == []
+    assert teacher.axe_violations() == []
     room.page.locator(".tool-button").nth(1).click()
-    assert violations(teacher) == []
+    assert teacher.axe_violations() == []
     room.page.keyboard.press("Escape")
     room.page.locator(".modes button").nth(1).click()
     learner.page.wait_for_url("**/lesson/a-node-dies")
     expect(learner.page.locator("#class-bar .hand")).to_be_visible()
-    assert violations(learner) == []
+    assert learner.axe_violations() == []
 
     room.page.locator("#class-head .pill").last.click()
     room.page.locator("dialog .main").click()
     room.page.wait_for_url("**/results")
-    assert violations(teacher) == []
+    assert teacher.axe_violations() == []
     for path in ("/teach", "/teach/notes/a-node-dies"):
         room.page.goto(f"{site.url}{path}")
-        assert violations(teacher) == []
+        assert teacher.axe_violations() == []
 
 
-def test_who_is_ahead_of_the_class_waits_for_it_and_is_taken_along(
-    visit: Visit, site: Site
-) -> None:
+def test_a_learner_who_is_ahead_waits_and_then_follows_the_class(visit: Visit, site: Site) -> None:
     sheet = """
         # lesson: a-node-dies
         cue
@@ -272,7 +269,7 @@ def test_who_is_ahead_of_the_class_waits_for_it_and_is_taken_along(
         together
         ask plug
     """
-    room = Class(visit, site, sheet="\n".join(map(str.strip, sheet.strip().splitlines())))
+    room = Classroom(visit, site, sheet="\n".join(map(str.strip, sheet.strip().splitlines())))
     tern = room.join("gold tern", "en", width=390, height=844)
     room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies")
@@ -285,9 +282,11 @@ def test_who_is_ahead_of_the_class_waits_for_it_and_is_taken_along(
     expect(tern.page.locator("#column .answer")).to_have_count(5)
 
 
-def test_who_is_early_repairs_something_until_the_class_goes_on(visit: Visit, site: Site) -> None:
+def test_a_learner_who_finishes_early_gets_an_incident_until_the_class_moves_on(
+    visit: Visit, site: Site
+) -> None:
     sheet = "# lesson: a-node-dies\ncue\nown friday until friday/say\ncue\nown plug"
-    room = Class(visit, site, sheet=sheet)
+    room = Classroom(visit, site, sheet=sheet)
     tern = room.join("gold tern", "en")
     room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies")
@@ -307,28 +306,30 @@ def test_who_is_early_repairs_something_until_the_class_goes_on(visit: Visit, si
     expect(tern.page.locator("#column")).not_to_contain_text("caught up with the class")
 
 
-def test_a_terminals_answer_stands_where_the_picture_was(visit: Visit, site: Site) -> None:
+def test_the_projector_shows_terminal_output_in_place_of_the_diagram(
+    visit: Visit, site: Site
+) -> None:
     sheet = "# lesson: a-node-dies\ncue\nshow Which line is about pay?\ndo ask\n"
-    room = Class(visit, site, sheet=sheet)
+    room = Classroom(visit, site, sheet=sheet)
     projector = room.project("en")
     room.next("Start class")
 
     expect(projector.locator(".board-terminal pre")).to_be_visible()
 
-    # What is asked about it stays beside it.
+    # The question stays next to the output.
     places = [projector.locator(name).bounding_box() for name in (".board-terminal", ".poll")]
     assert [each and each["y"] for each in places] == [0, 0]
 
 
-def test_who_was_still_on_the_way_to_their_lab_is_taken_along(visit: Visit, site: Site) -> None:
+def test_a_learner_whose_lab_is_still_loading_follows_the_class(visit: Visit, site: Site) -> None:
     sheet = "# lesson: a-node-dies\ncue\nown friday\ncue\ntogether\nquote friday/say\n"
-    room = Class(visit, site, sheet=sheet)
+    room = Classroom(visit, site, sheet=sheet)
     tern = room.join("gold tern", "en")
     held: list[Route] = []
     tern.page.route("**/js/classroom/strip*", lambda route: held.append(route))
     room.next("Start class")
     tern.page.wait_for_url("**/lesson/a-node-dies", wait_until="commit")
-    tern.until(lambda: bool(held), lambda: "the page never asked for its script")
+    tern.wait_until(lambda: bool(held), lambda: "the page never asked for its script")
 
     room.next("Continue")
     expect(room.page.get_by_role("button", name="Together")).to_have_attribute(
@@ -339,8 +340,8 @@ def test_who_was_still_on_the_way_to_their_lab_is_taken_along(visit: Visit, site
     tern.page.wait_for_url("**/class/*")
 
 
-def test_the_projector_is_as_dark_as_its_system_and_a_fault_that_cannot_be_says_so(
-    room: Class, visit: Visit, site: Site
+def test_the_projector_follows_the_system_theme_and_an_invalid_fault_is_refused(
+    room: Classroom, visit: Visit, site: Site
 ) -> None:
     wall = visit("en", width=1920, height=1080, scheme="dark").page
     wall.goto(f"{site.url}{room.page.locator('#class-head a').get_attribute('href')}")
@@ -358,10 +359,10 @@ def test_the_projector_is_as_dark_as_its_system_and_a_fault_that_cannot_be_says_
     expect(wall.locator("#scene")).to_contain_text("powered off")
 
 
-def test_what_can_be_done_to_a_thing_covers_nothing_of_the_picture_on_a_phone(
+def test_on_a_phone_the_actions_for_a_node_do_not_cover_the_diagram(
     visit: Visit, site: Site
 ) -> None:
-    room = Class(visit, site, sheet="# lesson: a-node-dies\ncue\nown again until again/after\n")
+    room = Classroom(visit, site, sheet="# lesson: a-node-dies\ncue\nown again until again/after\n")
     phone = {"width": 390, "height": 800, "has_touch": True, "is_mobile": True}
     page = room.join("gold tern", "en", **phone).page
     room.next("Start class")
@@ -375,16 +376,16 @@ def test_what_can_be_done_to_a_thing_covers_nothing_of_the_picture_on_a_phone(
     expect(page.locator("#column .thumb")).to_contain_text("worker-3")
     expect(page.locator("#column .thumb button")).to_have_count(2)
     expect(page.locator("#control .handle")).to_have_count(0)
-    # A tap on empty ground puts it away.
+    # Tapping the background clears the selection.
     place = page.locator("#place").bounding_box()
     assert place is not None
     page.touchscreen.tap(4, place["y"] + 4)
     expect(page.locator("#column .thumb button")).to_have_count(0)
 
 
-def test_a_class_that_went_back_by_mistake_goes_on_where_it_was(visit: Visit, site: Site) -> None:
+def test_a_class_that_went_back_by_mistake_can_resume(visit: Visit, site: Site) -> None:
     sheet = "# scenario: default\ncue 0\nnote One\ncue 5\nnote Two\npower-off worker-3\ncue 9\nnote Three\n"
-    room = Class(visit, site, sheet=sheet)
+    room = Classroom(visit, site, sheet=sheet)
     room.next("Start class")
     room.next("Power off")
     room.next("Continue")
@@ -397,4 +398,3 @@ def test_a_class_that_went_back_by_mistake_goes_on_where_it_was(visit: Visit, si
 
     expect(room.page.locator(".left")).to_have_count(0)
     expect(room.page.locator("#next")).to_have_text("End class")
-    assert not room.instructor.problems

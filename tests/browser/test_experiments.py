@@ -1,9 +1,9 @@
-"""What is worth trying asks first, runs then, and says what came of it; its way back stays in sight."""
+"""Experiments ask for a prediction, report the result, and can always be undone."""
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import Visit, Visitor
+from tests.browser.visitor import Visit, Visitor
 
 TITLES = {
     "en": [
@@ -24,8 +24,8 @@ TITLES = {
 JOINER = "\u2060"
 
 
-def at_experiments(learner: Visitor) -> Page:
-    """Open the list, as somebody does who has not been here before."""
+def open_experiments(learner: Visitor) -> Page:
+    """Open a lab and its Experiments panel, which starts closed."""
     page = learner.open_lab().page
     expect(page.locator(".experiments")).to_have_count(0)
     page.locator(".besides [data-opens=experiments]").click()
@@ -33,8 +33,8 @@ def at_experiments(learner: Visitor) -> Page:
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_no_experiment_runs_before_an_answer_was_chosen(visit: Visit, lang: str) -> None:
-    page = at_experiments(visit(lang, beside="charts"))
+def test_an_experiment_cannot_run_without_a_prediction(visit: Visit, lang: str) -> None:
+    page = open_experiments(visit(lang, panels=""))
     chips = page.locator(".experiments .try")
     expect(chips).to_have_count(len(TITLES[lang]))
     assert [each.replace(JOINER, "") for each in chips.all_inner_texts()] == TITLES[lang]
@@ -49,9 +49,9 @@ def test_no_experiment_runs_before_an_answer_was_chosen(visit: Visit, lang: str)
         assert [each.bounding_box() for each in chips.all()] == places
 
 
-def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(visit: Visit) -> None:
-    learner = visit(beside="machines")
-    page = at_experiments(learner)
+def test_an_experiment_reports_its_result_and_its_undo_button_stays_visible(visit: Visit) -> None:
+    learner = visit(panels="machines")
+    page = open_experiments(learner)
     page.get_by_role("button", name="Run out of capacity").click()
     page.locator("#experiment .opt").first.focus()
     page.keyboard.press("ArrowUp")
@@ -60,33 +60,42 @@ def test_an_experiment_says_what_came_and_its_way_back_is_never_out_of_sight(vis
     )
 
     page.locator("#experiment .act").click()
+    learner.advance(5)
 
     expect(page.locator("#experiment .act")).to_contain_text("Scale cart back to 4")
     came = page.locator("#experiment .came")
     expect(came).to_contain_text("Watch the diagram")
+    learner.advance(5)
     expect(came).to_contain_text("That’s not what you predicted.")
     expect(came).to_contain_text("Pending: 5.")
     page.reload()
-    learner.arrived()
+    learner.wait_for_lab()
     page.get_by_role("button", name="Cut a cable").click()
     way = page.locator("#lesson .ways .act")
     expect(way).to_contain_text("Scale cart back to 4")
     way.click()
+    learner.advance(5)
     expect(way).to_have_count(0)
     page.get_by_role("button", name="Run out of capacity").click()
     expect(came).to_contain_text("That’s not what you predicted.")
 
 
-def test_a_double_click_does_not_take_back_what_it_began(visit: Visit) -> None:
-    page = at_experiments(visit(beside="charts"))
+def test_a_double_click_does_not_undo_the_experiment(visit: Visit) -> None:
+    learner = visit(panels="")
+    page = open_experiments(learner)
     page.get_by_role("button", name="Kill a kubelet").click()
     page.locator("#experiment .opt").nth(1).click()
+    button = page.locator("#experiment .act")
 
-    page.locator("#experiment .act").dblclick()
+    with learner.frozen_clocks():
+        button.click()
+        expect(button.locator("code")).to_have_text("start-process worker-3 kubelet")
+        expect(button).to_have_attribute("aria-disabled", "true")
+        learner.finish_double_click()
+    learner.advance(10)
 
-    back = page.locator("#experiment .act")
-    expect(back.locator("code")).to_have_text("start-process worker-3 kubelet")
+    expect(button.locator("code")).to_have_text("start-process worker-3 kubelet")
     expect(page.locator("#lesson .clocks")).to_contain_text("kubelet stopped")
     expect(page.locator("#experiment .came")).to_contain_text("Your prediction was right.")
-    back.click()
-    expect(page.locator("#lesson .clocks.calm")).to_be_visible()
+    button.click()
+    learner.advance_until_calm()

@@ -1,50 +1,56 @@
-"""Home: from the first visit into a lesson and back, by hand, by key and on another device."""
+"""The home page: starting and resuming a lesson, by keyboard and on another device."""
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Visit, Visitor
-from tests.browser.test_access import violations
+from tests.browser.visitor import Visit, Visitor
 
 
-def at_home(visitor: Visitor) -> Visitor:
+def open_home(visitor: Visitor) -> Visitor:
     visitor.page.goto(visitor.site.url)
     return visitor
 
 
-def begun(visitor: Visitor) -> Visitor:
+def start_first_lesson(visitor: Visitor) -> Visitor:
     """Start the first lesson and come back home."""
-    at_home(visitor).page.locator(".primary").click()
+    open_home(visitor).page.locator(".primary").click()
     visitor.page.wait_for_url("**/lesson/**", wait_until="commit")
-    return at_home(visitor)
+    return open_home(visitor)
 
 
-@pytest.mark.parametrize(("lang", "scheme"), [("ko", "dark"), ("en", "light")])
-@pytest.mark.parametrize("width", [390, 1280])
-def test_axe_objects_to_nothing_at_home_nor_around_it(
+@pytest.mark.parametrize(
+    ("lang", "scheme", "width"),
+    [
+        ("ko", "dark", 390),
+        ("en", "light", 1280),
+        pytest.param("ko", "dark", 1280, marks=pytest.mark.soak),
+        pytest.param("en", "light", 390, marks=pytest.mark.soak),
+    ],
+)
+def test_axe_finds_no_violations_on_the_home_lesson_and_error_pages(
     visit: Visit, lang: str, scheme: str, width: int
 ) -> None:
-    visitor = at_home(visit(lang, width=width, scheme=scheme, bypass_csp=True))
+    visitor = open_home(visit(lang, width=width, scheme=scheme, bypass_csp=True))
     page = visitor.page
     expect(page.locator(".lead .term").first).to_be_visible()
-    assert violations(visitor) == []
+    assert visitor.axe_violations() == []
 
-    begun(visitor)
+    start_first_lesson(visitor)
     page.locator("#me > summary").click()
     for each in page.locator("#me details summary").all():
         each.click()
-    assert violations(visitor) == []
+    assert visitor.axe_violations() == []
 
     page.goto(f"{visitor.site.url}/lesson/a-node-dies")
-    assert violations(visitor) == []
+    assert visitor.axe_violations() == []
 
     page.goto(f"{visitor.site.url}/nothing-here")
-    visitor.problems.clear()
-    assert violations(visitor) == []
+    visitor.errors.clear()
+    assert visitor.axe_violations() == []
 
 
-def test_a_lesson_is_begun_and_gone_on_with_by_keyboard_alone(visit: Visit) -> None:
-    visitor = at_home(visit())
+def test_a_lesson_can_be_started_and_resumed_by_keyboard(visit: Visit) -> None:
+    visitor = open_home(visit())
     page = visitor.page
 
     def reach(name: str) -> None:
@@ -58,7 +64,7 @@ def test_a_lesson_is_begun_and_gone_on_with_by_keyboard_alone(visit: Visit) -> N
     page.keyboard.press("Enter")
     page.wait_for_url("**/lesson/**", wait_until="commit")
     lesson = page.url
-    at_home(visitor)
+    open_home(visitor)
 
     expect(page.locator(".kicker")).to_have_text("Pick up where you left off")
     reach("Continue")
@@ -66,9 +72,9 @@ def test_a_lesson_is_begun_and_gone_on_with_by_keyboard_alone(visit: Visit) -> N
     page.wait_for_url(lesson, wait_until="commit")
 
 
-def test_a_dotted_word_of_home_is_explained_by_click_tap_and_key(visit: Visit) -> None:
+def test_a_term_is_explained_on_click_tap_and_focus(visit: Visit) -> None:
     for touch in (False, True):
-        page = at_home(visit(width=390 if touch else 1280, has_touch=touch)).page
+        page = open_home(visit(width=390 if touch else 1280, has_touch=touch)).page
         word = page.locator(".lead .term", has_text="containers")
         (word.tap if touch else word.click)()
         expect(page.locator("#tip b")).to_have_text("Container")
@@ -79,32 +85,32 @@ def test_a_dotted_word_of_home_is_explained_by_click_tap_and_key(visit: Visit) -
     expect(page.locator("#tip")).to_be_visible()
 
 
-def test_progress_is_taken_to_another_device_and_a_wrong_code_stays_to_be_mended(
+def test_progress_transfers_to_another_device_after_a_mistyped_code(
     visit: Visit,
 ) -> None:
-    here = begun(visit()).page
+    here = start_first_lesson(visit()).page
     here.locator("#me > summary").click()
     here.get_by_role("button", name="Continue on another device").click()
     code = here.locator("#given").inner_text()
 
-    other = at_home(visit(width=390, height=844))
+    other = open_home(visit(width=390, height=844))
     field = other.page.get_by_label("Started on another device?")
     field.fill("WRONG 234")
     other.page.get_by_role("button", name="Continue").click()
     expect(other.page.get_by_role("alert")).to_contain_text("That code isn’t valid")
     expect(field).to_have_value("WRONG 234")
     expect(field).to_be_focused()
-    other.problems.clear()
+    other.errors.clear()
     field.fill(code.lower())
     field.press("Enter")
 
     expect(other.page.locator(".kicker")).to_have_text("Pick up where you left off")
 
 
-def test_who_asks_to_be_forgotten_reads_what_happens_first_and_is_a_newcomer_then(
+def test_deleting_your_data_warns_first_and_resets_the_home_page(
     visit: Visit,
 ) -> None:
-    page = begun(visit()).page
+    page = start_first_lesson(visit()).page
     page.locator("#me > summary").click()
     page.get_by_text("Delete my data").click()
     expect(page.get_by_text("You can’t undo this.")).to_be_visible()

@@ -1,4 +1,4 @@
-"""Others at the same lab, screens of other sizes, and what happens when the line breaks."""
+"""Shared labs, server failures, the projector view and different screen sizes."""
 
 import json
 import time
@@ -7,26 +7,15 @@ import pytest
 from playwright.sync_api import expect
 from websockets.sync.client import connect
 
-from tests.browser.conftest import Site, Visit, Visitor
-from tests.clusterlab.running import PATIENCE_S
-
-SMALLEST_PX = 18
-
-
-def links(learner: Visitor) -> list[str]:
-    """Return the addresses that the share menu offers: read only, joint control."""
-    learner.page.locator("#share summary").click()
-    fields = learner.page.locator("#share input")
-    return [fields.nth(number).input_value() for number in range(fields.count())]
+from clusterlab.labs import limits
+from tests.browser.visitor import ALL_PANELS, Visit
+from tests.clusterlab.running import PATIENCE_S, Site
 
 
-def test_a_read_only_link_shows_and_changes_nothing(visit: Visit) -> None:
+def test_a_view_only_link_follows_the_lab_and_cannot_change_it(visit: Visit) -> None:
     teacher = visit().open_lab()
-    first, second = links(teacher)
-    viewers, joint = (first, second) if "View only" in _role(visit, first) else (second, first)
-    viewer = visit()
-    viewer.page.goto(viewers)
-    viewer.arrived()
+    viewer = visit().open_lab(teacher.share_link("viewer"))
+    expect(viewer.page.locator(".pill.role")).to_have_text("View only")
 
     expect(viewer.page.locator("#inspector button[data-do]").first).to_be_disabled()
     expect(viewer.page.locator("button[data-do]:enabled")).to_have_count(0)
@@ -41,123 +30,107 @@ def test_a_read_only_link_shows_and_changes_nothing(visit: Visit) -> None:
             told = json.loads(raw) if isinstance(raw, str) else {}
     assert (told["t"], told["reason"]["key"]) == ("refused", "only-looking")
 
-    partner = visit()
-    partner.page.goto(joint)
-    partner.arrived().machine("worker-1", "power-off")
+    visit().open_lab(teacher.share_link("operator")).power_off("worker-1")
     expect(viewer.page.locator("#lesson .clocks")).to_be_visible()
     expect(teacher.page.locator("#lesson .clocks")).to_be_visible()
-
-
-def _role(visit: Visit, link: str) -> str:
-    guest = visit()
-    guest.page.goto(link)
-    return str(guest.arrived().page.locator(".pill.role").inner_text())
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
 def test_a_lab_that_does_not_exist_says_so_and_offers_a_new_one(visit: Visit, lang: str) -> None:
     stranger = visit(lang)
     answer = stranger.page.goto(f"{stranger.site.url}/lab/nothing-here?k=nothing")
-    stranger.problems.clear()
+    stranger.errors.clear()
 
     assert answer is not None and answer.status == 404
     said = {"ko": "실험실을 찾을 수 없어요", "en": "Lab not found"}[lang]
     expect(stranger.page.locator("h1")).to_contain_text(said)
     stranger.page.locator("form button.open").click()
     stranger.page.wait_for_url("**/lab/**", wait_until="commit")
-    stranger.arrived()
+    stranger.wait_for_lab()
 
 
-def test_a_lost_connection_says_so_and_heals_itself(visit: Visit, site: Site) -> None:
+def test_a_lost_connection_is_reported_and_restored(visit: Visit, site: Site) -> None:
     learner = visit().open_lab()
     page = learner.page
-    learner.machine("worker-3", "power-off")
+    learner.power_off("worker-3")
     expect(page.locator("#lesson .clocks")).to_be_visible()
 
     with site.without("daphne"):
         expect(page.locator("#banner")).to_be_visible()
 
     expect(page.locator("#banner")).to_be_hidden()
-    before = learner.lab_time()
-    learner.until(lambda: learner.lab_time() > before, learner.lab_time)
+    learner.advance(5)
+    assert learner.lab_seconds() == 5
     expect(page.locator("#lesson .clocks")).to_be_visible()
 
 
-def test_what_is_clicked_while_valkey_is_away_takes_effect_when_it_is_back(
+def test_a_click_while_valkey_is_down_takes_effect_when_it_is_back(
     visit: Visit, site: Site
 ) -> None:
     learner = visit().open_lab()
-    line = learner.page.locator("#inspector .machines .line").filter(has_text="worker-3")
+    row = learner.machine_row("worker-3")
 
-    site.kill("valkey")
-    learner.machine("worker-3", "power-off")
+    # The page gives up after ten tries, so its timers mustn't run out while Valkey starts.
+    with learner.frozen_clocks(), site.without("valkey"):
+        row.locator("button[data-do=power-off]").click()
 
-    expect(line.locator(".state")).to_have_text("off")
+    expect(row.locator(".state")).to_have_text("off")
 
 
 @pytest.mark.parametrize("part", ["host", "valkey"])
-def test_the_lab_goes_on_when_a_part_is_killed(visit: Visit, site: Site, part: str) -> None:
-    learner = visit().open_lab()
-    learner.machine("worker-3", "power-off")
-    expect(learner.page.locator("#lesson .clocks")).to_be_visible()
-    before = learner.lab_time()
+def test_a_running_lab_keeps_running_when_a_process_is_killed(
+    visit: Visit, site: Site, part: str
+) -> None:
+    learner = visit()
+    learner.open_lab(learner.create_lab(paused=""))
+    learner.power_off("worker-3")
 
     if part == "host":
         site.kill_host_of(learner.page.url)
     else:
         site.kill(part)
-    began = time.monotonic()
-    page = learner.page
-    page.wait_for_timeout(500)
-    paused = learner.lab_time()
-    while learner.lab_time() <= max(before, paused):
-        assert time.monotonic() - began < PATIENCE_S, "the lab did not go on"
-        page.wait_for_timeout(100)
 
-    line = page.locator("#inspector .machines .line").filter(has_text="worker-3")
-    expect(line.locator(".state")).to_have_text("off")
-    learner.machine("worker-3", "power-on")
-    expect(line.locator(".state")).not_to_have_text("off")
+    recovered_at = learner.sync()
+    learner.wait_until(lambda: learner.sync() > recovered_at, learner.sync)
+    expect(learner.machine_row("worker-3").locator(".state")).to_have_text("off")
+    learner.power_on("worker-3")
 
 
-def test_a_tab_that_was_frozen_comes_back_to_the_present(visit: Visit) -> None:
-    learner = visit().open_lab()
-    other = visit()
-    other.page.goto(links(learner)[0])
-    other.arrived()
-    tool = learner.page.context.new_cdp_session(learner.page)
+def test_a_frozen_tab_catches_up(visit: Visit) -> None:
+    owner = visit().open_lab()
+    viewer = visit().open_lab(owner.share_link("viewer"))
+    devtools = viewer.page.context.new_cdp_session(viewer.page)
 
-    tool.send("Page.setWebLifecycleState", {"state": "frozen"})
-    other.page.wait_for_timeout(4000)
-    tool.send("Page.setWebLifecycleState", {"state": "active"})
+    devtools.send("Page.setWebLifecycleState", {"state": "frozen"})
+    owner.power_off("worker-3")
+    # Each step is a frame, and the server holds frames back once the tab's window is full.
+    for _ in range(limits.WINDOW_FRAMES + 1):
+        owner.advance(0.25)
+    devtools.send("Page.setWebLifecycleState", {"state": "active"})
 
-    def apart() -> int:
-        return abs(learner.lab_time() - other.lab_time())
-
-    learner.until(lambda: apart() <= 3, apart)
+    expect(viewer.page.locator("#labclock")).to_have_text(
+        owner.page.locator("#labclock").inner_text()
+    )
+    expect(viewer.machine_row("worker-3").locator(".state")).to_have_text("off")
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_the_last_row_can_read_the_projector(visit: Visit, lang: str) -> None:
+def test_the_projector_has_large_text_and_follows_a_remote(visit: Visit, lang: str) -> None:
     teacher = visit(lang, 1920, 1080, "light").open_lab()
-    teacher.machine("worker-3", "power-off")
+    teacher.power_off("worker-3")
     page = teacher.page
-    page.goto(page.url + "&view=stage")
-    teacher.arrived()
+    teacher.open_projector()
     expect(page.locator("#stage-side .clocks")).to_be_visible()
 
     assert page.evaluate(SMALL_TEXTS) == []
     for width, height in ((1440, 900), (1920, 1080)):
-        page.set_viewport_size({"width": width, "height": height})
-        page.wait_for_timeout(300)
+        teacher.resize(width, height)
         expect(page.locator("#stage-side .pace")).to_be_in_viewport(ratio=1)
-        teacher.until(lambda: page.evaluate(OVERLAPS) == [], lambda: page.evaluate(OVERLAPS))
-    said = page.locator("#stage-sentence")
-    for _ in range(2):
-        page.keyboard.press("PageDown")
-        page.wait_for_timeout(700)
-    expect(said).to_contain_text("worker-3")
-    expect(said).to_contain_text("NotReady")
+        teacher.wait_until(lambda: page.evaluate(OVERLAPS) == [], lambda: page.evaluate(OVERLAPS))
+    sentence = page.locator("#stage-sentence")
+    page.keyboard.press("PageDown")
+    expect(sentence).to_contain_text("worker-3")
+    expect(sentence).to_contain_text("NotReady")
     page.keyboard.press("PageUp")
     expect(page.locator("#stage-past")).to_be_visible()
     assert page.evaluate(SMALL_TEXTS) == []
@@ -173,42 +146,37 @@ def test_many_machines_that_are_off_take_one_line_of_the_projector(visit: Visit,
     teacher = visit(lang, 1920, 1080).open_lab()
     page = teacher.page
     for name in ("cp-2", "cp-3", "worker-1", "worker-2", "worker-3"):
-        teacher.machine(name, "power-off")
-        line = page.locator("#inspector .machines .line").filter(has_text=name)
-        expect(line.locator(".state.bad")).to_be_visible()
-    page.goto(page.url + "&view=stage")
-    teacher.arrived()
+        teacher.power_off(name)
+    teacher.open_projector()
 
     expect(page.locator("#stage-side .others")).to_contain_text("4")
     expect(page.locator("#stage-sentence")).to_contain_text("3")
     assert page.evaluate(SMALL_TEXTS) == []
-    page.set_viewport_size({"width": 1440, "height": 900})
+    teacher.resize(1440, 900)
 
     def has_room() -> bool:
         chart = page.locator("#stage-side .plot").bounding_box()
         return bool(chart and chart["height"] >= 90 and chart["y"] + chart["height"] <= 900)
 
-    teacher.until(has_room, page.locator("#stage-side .plot").bounding_box)
+    teacher.wait_until(has_room, page.locator("#stage-side .plot").bounding_box)
 
 
-def test_a_presenter_who_presses_on_when_nothing_is_due_stays_where_they_are(visit: Visit) -> None:
+def test_stepping_with_no_upcoming_event_leaves_the_clock_unchanged(visit: Visit) -> None:
     teacher = visit().open_lab()
     page = teacher.page
-    page.goto(page.url + "&view=stage")
-    teacher.arrived()
-    before = teacher.lab_time()
+    teacher.open_projector()
 
-    page.keyboard.press("PageDown")
+    with teacher.expect_briefly("#notice", "There are no upcoming events"):
+        page.keyboard.press("PageDown")
 
-    expect(page.locator("#notice")).to_contain_text("There are no upcoming events")
-    assert teacher.lab_time() - before < 60
+    teacher.sync()
+    assert teacher.lab_seconds() == 0
 
 
 def test_a_machine_can_be_chosen_on_the_projector_by_key(visit: Visit) -> None:
     teacher = visit().open_lab()
     page = teacher.page
-    page.goto(page.url + "&view=stage")
-    teacher.arrived()
+    teacher.open_projector()
     frame = page.locator('#scene rect[stroke="var(--text)"]')
 
     page.locator('#scene [data-kind=Node][data-key="worker-1"]').focus()
@@ -249,23 +217,30 @@ CUT_OFF = """() => [...document.querySelectorAll("button, h1, h2, dt, dd b, .pil
   .map((node) => node.textContent.trim().slice(0, 40))"""
 
 
-@pytest.mark.parametrize("lang", ["ko", "en"])
 @pytest.mark.parametrize(
-    ("width", "height", "scheme"), [(1440, 900, "light"), (1920, 1080, "dark"), (360, 780, "dark")]
+    ("lang", "width", "height", "scheme"),
+    [
+        ("ko", 360, 780, "dark"),
+        ("en", 360, 780, "dark"),
+        ("ko", 1440, 900, "light"),
+        ("en", 1440, 900, "light"),
+        pytest.param("ko", 1920, 1080, "dark", marks=pytest.mark.soak),
+        pytest.param("en", 1920, 1080, "dark", marks=pytest.mark.soak),
+    ],
 )
 def test_nothing_is_cut_off(visit: Visit, lang: str, width: int, height: int, scheme: str) -> None:
-    learner = visit(lang, width, height, scheme).open_lab()
+    learner = visit(lang, width, height, scheme, panels=ALL_PANELS).open_lab()
     page = learner.page
 
     assert page.evaluate(CUT_OFF) == []
     assert page.evaluate("document.documentElement.scrollWidth") <= width
-    learner.choose("Node", "worker-2")
+    learner.select("Node", "worker-2")
     expect(page.locator("#inspector header")).to_contain_text("worker-2")
     page.locator("#inspector button[data-do=power-off]").click()
     page.locator("#inspector > section > .close").click()
-    # On a phone the clocks come over the picture when they are asked for.
+    # On a phone, the clocks are hidden until their panel is opened.
     expect(page.locator("#lesson .clocks")).to_be_attached()
     assert page.evaluate(CUT_OFF) == []
-    learner.choose("Node", "worker-1")
+    learner.select("Node", "worker-1")
     expect(page.locator("#inspector header")).to_contain_text("worker-1")
     assert page.evaluate(CUT_OFF) == []

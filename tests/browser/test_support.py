@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Visit
+from tests.browser.visitor import Visit
 from tests.clusterlab.running import Site
 
 

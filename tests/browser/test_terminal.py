@@ -1,23 +1,28 @@
-"""The terminal under a learner's fingers: editing, completing, pasting, copying, interrupting, leaving."""
+"""The terminal: editing, completion, pasting, copying, interrupting and keyboard focus."""
 
 import re
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.conftest import Visit, Visitor
+from tests.browser.visitor import PHONE, Visit, Visitor
 
 
-def at_the_prompt(visit: Visit, lang: str = "en", **more: object) -> Visitor:
-    """Bring a learner whose cursor is in the terminal."""
-    learner = visit(lang, **more).open_lab()
+def open_terminal(visit: Visit, lang: str = "en", **more: object) -> Visitor:
+    """Open a lab and focus its terminal."""
+    learner = visit(lang, panels="terminal", **more).open_lab()
     if more.get("is_mobile"):
         learner.page.locator(".parts [data-opens=terminal]").tap()
     learner.page.locator("#terminal").scroll_into_view_if_needed()
     expect(learner.page.locator("#terminal textarea")).to_be_attached()
     learner.page.locator("#terminal textarea").focus()
-    learner.until_prompt("")
+    learner.wait_for_prompt()
     return learner
+
+
+def advance_until_prompt(learner: Visitor, prompt: str) -> None:
+    """Run the lab until the terminal shows this prompt and an empty line."""
+    learner.advance_until(lambda: learner.prompt() == prompt)
 
 
 def press(page: Page, *keys: str) -> None:
@@ -27,7 +32,7 @@ def press(page: Page, *keys: str) -> None:
 
 
 def paste(page: Page, text: str) -> None:
-    """Paste a text as the clipboard of any machine would."""
+    """Paste text without using the system clipboard."""
     page.locator("#terminal textarea").evaluate(
         """(target, text) => {
           const clipboardData = new DataTransfer();
@@ -39,7 +44,7 @@ def paste(page: Page, text: str) -> None:
 
 
 def swipe(page: Page, target: Locator, down: int) -> None:
-    """Move a finger down over something."""
+    """Swipe down over an element."""
     box = target.bounding_box()
     assert box
     tool = page.context.new_cdp_session(page)
@@ -51,44 +56,44 @@ def swipe(page: Page, target: Locator, down: int) -> None:
     tool.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
 
-def test_who_opens_the_terminal_types_into_it(visit: Visit) -> None:
-    page = visit(beside="").open_lab().page
+def test_opening_the_terminal_focuses_it(visit: Visit) -> None:
+    page = visit(panels="").open_lab().page
 
     page.locator("[data-tab=terminal]").click()
 
     expect(page.locator("#terminal textarea")).to_be_focused()
 
 
-def test_a_line_is_edited_in_its_middle_and_found_again(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+def test_a_line_can_be_edited_and_recalled_from_history(visit: Visit) -> None:
+    learner = open_terminal(visit)
     page = learner.page
     page.keyboard.type("get nodesX")
     press(page, "Backspace", "Home")
     page.keyboard.type("kubectl ")
-    learner.until_prompt("kubectl get nodes")
+    learner.wait_for_prompt("kubectl get nodes")
     press(page, "End", "Control+ArrowLeft", "Control+k")
     page.keyboard.type("pods")
-    learner.until_prompt("kubectl get pods")
+    learner.wait_for_prompt("kubectl get pods")
     press(page, "Enter")
-    learner.until_terminal(r"1/1\s+Running")
+    learner.wait_for_output(r"1/1\s+Running")
 
     page.keyboard.type("half")
     press(page, "ArrowUp")
-    learner.until_prompt("kubectl get pods")
+    learner.wait_for_prompt("kubectl get pods")
     press(page, "ArrowDown")
-    learner.until_prompt("half")
+    learner.wait_for_prompt("half")
     press(page, "Control+u")
     page.reload()
-    learner.arrived()
+    learner.wait_for_lab()
     page.locator("#terminal textarea").focus()
-    learner.until_prompt("")
+    learner.wait_for_prompt()
     press(page, "ArrowUp")
 
-    learner.until_prompt("kubectl get pods")
+    learner.wait_for_prompt("kubectl get pods")
 
 
-def test_tab_completes_what_the_page_knows_and_says_which_ways_there_are(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+def test_tab_completes_a_word_or_lists_the_choices(visit: Visit) -> None:
+    learner = open_terminal(visit)
     page = learner.page
 
     page.keyboard.type("kubectl desc")
@@ -97,107 +102,109 @@ def test_tab_completes_what_the_page_knows_and_says_which_ways_there_are(visit: 
     press(page, "Tab")
     page.keyboard.type("ca")
     press(page, "Tab")
-    learner.until_prompt("kubectl describe deployments cart")
+    learner.wait_for_prompt("kubectl describe deployments cart")
     press(page, "Control+u")
     page.keyboard.type("power-off worker")
     press(page, "Tab")
-    learner.until_prompt("power-off worker-")
+    learner.wait_for_prompt("power-off worker-")
     press(page, "Tab")
 
-    learner.until_terminal("worker-1  worker-2  worker-3  worker-4")
-    learner.until_prompt("power-off worker-")
+    learner.wait_for_output("worker-1  worker-2  worker-3  worker-4")
+    learner.wait_for_prompt("power-off worker-")
 
 
 def test_pasted_lines_run_in_their_order_and_the_last_one_waits(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+    learner = open_terminal(visit)
 
     paste(
         learner.page,
         "kubectl get deployment cart \\\n -o name\nkubectl get service pay -o name\nkubectl get \x1b[31mpods",
     )
 
-    learner.until_terminal(r"deployment.apps/cart\n[\s\S]*service/pay\n")
-    # What a terminal would obey has been taken out.
-    learner.until_prompt("kubectl get [31mpods")
+    learner.wait_for_output(r"deployment.apps/cart\n[\s\S]*service/pay\n")
+    # The escape character was removed.
+    learner.wait_for_prompt("kubectl get [31mpods")
 
 
 def test_a_manifest_is_pasted_written_changed_in_the_editor_and_applied(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+    learner = open_terminal(visit)
     page = learner.page
     manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: greeting}\ndata:\n  a: before\n"
 
     paste(page, f"cat > greeting.yaml <<END\n{manifest}END\n")
-    learner.until_terminal(r"> kind: ConfigMap\n")
-    expect(page.locator("#editor .head b")).to_have_text("greeting.yaml")
+    learner.wait_for_output(r"> kind: ConfigMap\n")
+    learner.advance_until(page.locator("#editor .head b", has_text="greeting.yaml"))
     page.locator("#editor .cm-line", has_text="a: before").click()
     press(page, "End", *["Backspace"] * 6, *"after")
     page.locator("#editor .apply").click()
-    expect(page.locator("#editor .said")).to_have_text("configmap/greeting created")
+    learner.advance_until(page.locator("#editor .said", has_text="configmap/greeting created"))
 
     page.locator("[data-tab=terminal]").click()
-    learner.type("kubectl get cm greeting -o yaml | grep after; grep -c after greeting.yaml")
-    learner.until_terminal(r"a: after\n[^$]*\n1\n")
+    learner.enter_command(
+        "kubectl get cm greeting -o yaml | grep after; grep -c after greeting.yaml"
+    )
+    learner.advance_until_output(r"a: after\n[^$]*\n1\n")
 
 
-def test_the_prompt_says_in_which_folder_the_terminal_stands(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+def test_the_prompt_shows_the_working_directory(visit: Visit) -> None:
+    learner = open_terminal(visit)
     page = learner.page
 
-    learner.type("mkdir -p demo/base && cd demo")
-    learner.until(lambda: learner.prompt() == "~/demo $", learner.prompt)
+    learner.enter_command("mkdir -p demo/base && cd demo")
+    advance_until_prompt(learner, "~/demo $")
     page.keyboard.type("cd ba")
     press(page, "Tab", "Enter")
-    learner.until(lambda: learner.prompt() == "~/demo/base $", learner.prompt)
-    learner.type("nano new.yaml")
+    advance_until_prompt(learner, "~/demo/base $")
+    learner.enter_command("nano new.yaml")
     expect(page.locator("#editor .head b")).to_have_text("demo/base/new.yaml")
     page.reload()
     page.locator("#terminal textarea").focus()
-    learner.until(lambda: learner.prompt() == "~/demo/base $", learner.prompt)
-    learner.type("cd")
-    learner.until(lambda: learner.prompt() == "$", learner.prompt)
+    advance_until_prompt(learner, "~/demo/base $")
+    learner.enter_command("cd")
+    advance_until_prompt(learner, "$")
 
 
-def test_lines_are_typed_into_a_container_until_exit(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+def test_an_interactive_shell_runs_in_a_container_until_exit(visit: Visit) -> None:
+    learner = open_terminal(visit)
 
-    learner.type("kubectl run tmp -it --rm --restart=Never --image=busybox -- sh")
-    learner.until_terminal("press")
-    learner.until(lambda: learner.prompt() == "/ #", learner.prompt)
-    learner.type("cd /etc")
-    learner.until(lambda: learner.prompt() == "/etc #", learner.prompt)
-    learner.type("ls hosts; hostname")
-    learner.until_terminal(r"\nhosts\ntmp\n")
-    learner.type("exit")
-    learner.until_terminal(r'pod "tmp" deleted from default namespace')
-    learner.type("kubectl get service pay -o name")
-    learner.until_terminal("service/pay")
-
-
-def test_a_container_is_added_to_a_pod_to_type_into(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
-
-    learner.type("kubectl debug report -it --image=busybox -c tools")
-    learner.until(lambda: learner.prompt() == "/ #", learner.prompt)
-    learner.type("hostname")
-    learner.until_terminal(r"\nreport\n")
-    learner.type("exit")
-    learner.until_terminal("the ephemeral container will not be restarted")
+    learner.enter_command("kubectl run tmp -it --rm --restart=Never --image=busybox -- sh")
+    learner.advance_until_output("press")
+    advance_until_prompt(learner, "/ #")
+    learner.enter_command("cd /etc")
+    advance_until_prompt(learner, "/etc #")
+    learner.enter_command("ls hosts; hostname")
+    learner.advance_until_output(r"\nhosts\ntmp\n")
+    learner.enter_command("exit")
+    learner.advance_until_output(r'pod "tmp" deleted from default namespace')
+    learner.enter_command("kubectl get service pay -o name")
+    learner.advance_until_output("service/pay")
 
 
-def test_a_shell_within_a_nodes_files_leads_back_to_the_one_around_it(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
+def test_kubectl_debug_opens_a_shell_in_an_ephemeral_container(visit: Visit) -> None:
+    learner = open_terminal(visit)
 
-    learner.type("kubectl debug node/worker-1 -it --image=busybox")
-    learner.until(lambda: learner.prompt() == "/ #", learner.prompt)
-    learner.type("chroot /host")
-    learner.type("cd /etc/kubernetes")
-    learner.until(lambda: learner.prompt() == "/etc/kubernetes #", learner.prompt)
-    learner.type("exit")
-    learner.until(lambda: learner.prompt() == "/ #", learner.prompt)
-    learner.type("cat /host/etc/hostname")
-    learner.until_terminal(r"\nworker-1\n")
-    learner.type("exit")
-    learner.until(lambda: learner.prompt() == "$", learner.prompt)
+    learner.enter_command("kubectl debug report -it --image=busybox -c tools")
+    advance_until_prompt(learner, "/ #")
+    learner.enter_command("hostname")
+    learner.advance_until_output(r"\nreport\n")
+    learner.enter_command("exit")
+    learner.advance_until_output("the ephemeral container will not be restarted")
+
+
+def test_exit_leaves_a_chroot_before_the_node_shell(visit: Visit) -> None:
+    learner = open_terminal(visit)
+
+    learner.enter_command("kubectl debug node/worker-1 -it --image=busybox")
+    advance_until_prompt(learner, "/ #")
+    learner.enter_command("chroot /host")
+    learner.enter_command("cd /etc/kubernetes")
+    advance_until_prompt(learner, "/etc/kubernetes #")
+    learner.enter_command("exit")
+    advance_until_prompt(learner, "/ #")
+    learner.enter_command("cat /host/etc/hostname")
+    learner.advance_until_output(r"\nworker-1\n")
+    learner.enter_command("exit")
+    advance_until_prompt(learner, "$")
 
 
 CURSOR = """() => {
@@ -208,53 +215,53 @@ CURSOR = """() => {
 
 
 def test_korean_takes_two_cells_and_the_cursor_knows_it(visit: Visit) -> None:
-    learner = at_the_prompt(visit, "ko")
+    learner = open_terminal(visit, "ko")
     page = learner.page
     page.keyboard.insert_text("파드 목록")
     press(page, "ArrowLeft", "Backspace", "Home")
     page.keyboard.type("# ")
-    learner.until_prompt("# 파드 록")
+    learner.wait_for_prompt("# 파드 록")
 
     def cells() -> float:
         return float(page.evaluate(CURSOR))
 
-    learner.until(lambda: cells() == pytest.approx(4, abs=0.3), cells)
+    learner.wait_until(lambda: cells() == pytest.approx(4, abs=0.3), cells)
 
 
-def test_korean_is_not_torn_apart(visit: Visit) -> None:
-    learner = at_the_prompt(visit, "ko")
+def test_korean_characters_have_no_gaps_between_them(visit: Visit) -> None:
+    learner = open_terminal(visit, "ko")
     page = learner.page
     page.keyboard.insert_text("파드")
-    learner.until_prompt("파드")
+    learner.wait_for_prompt("파드")
 
-    # A letter is nearly as wide as its two cells, whatever fonts the machine has.
+    # A character nearly fills its two cells, whichever fonts are installed.
     gap = """() => {
       const row = [...document.querySelectorAll("#terminal .xterm-rows span")].find((each) => each.textContent.includes("파"));
       return parseFloat(getComputedStyle(row).letterSpacing) || 0;
     }"""
-    learner.until(lambda: abs(page.evaluate(gap)) < 3, lambda: page.evaluate(gap))
+    learner.wait_until(lambda: abs(page.evaluate(gap)) < 3, lambda: page.evaluate(gap))
 
 
-def test_a_korean_page_is_helped_in_korean(visit: Visit) -> None:
-    learner = at_the_prompt(visit, "ko")
+def test_help_is_in_korean_on_a_korean_page(visit: Visit) -> None:
+    learner = open_terminal(visit, "ko")
 
-    learner.type("help")
+    learner.enter_command("help")
 
-    learner.until_terminal("먼저 해 볼 만한 세 가지")
+    learner.wait_for_output("먼저 해 볼 만한 세 가지")
 
 
 def test_a_wide_table_scrolls_sideways_and_other_lines_are_folded(visit: Visit) -> None:
-    learner = at_the_prompt(visit, width=390, height=844, has_touch=True, is_mobile=True)
+    learner = open_terminal(visit, **PHONE)
     page = learner.page
     screen = page.locator("#terminal .screen")
     overflow = "(screen) => screen.scrollWidth - screen.clientWidth"
     assert screen.evaluate(overflow) <= 0
 
-    learner.type("kubectl get pods -o wide")
-    learner.until_terminal("NOMINATED NODE")
-    learner.until(lambda: screen.evaluate(overflow) > 200, lambda: screen.evaluate(overflow))
-    learner.type("power-off a-machine-that-nobody-knows-and-whose-name-is-long")
-    learner.until_terminal("There is no machine")
+    learner.enter_command("kubectl get pods -o wide")
+    learner.wait_for_output("NOMINATED NODE")
+    learner.wait_until(lambda: screen.evaluate(overflow) > 200, lambda: screen.evaluate(overflow))
+    learner.enter_command("power-off a-machine-that-nobody-knows-and-whose-name-is-long")
+    learner.wait_for_output("There is no machine")
 
     edge = screen.evaluate("(screen) => screen.getBoundingClientRect().right")
     row = (
@@ -268,45 +275,45 @@ def test_a_wide_table_scrolls_sideways_and_other_lines_are_folded(visit: Visit) 
         box = row.bounding_box()
         return bool(box and box["x"] + box["width"] <= edge + 1)
 
-    learner.until(is_folded, row.bounding_box)
+    learner.wait_until(is_folded, row.bounding_box)
 
 
-def test_control_c_copies_what_is_marked_and_else_interrupts(visit: Visit) -> None:
-    learner = at_the_prompt(visit, permissions=["clipboard-read", "clipboard-write"])
+def test_control_c_copies_the_selection_or_else_interrupts(visit: Visit) -> None:
+    learner = open_terminal(visit, permissions=["clipboard-read", "clipboard-write"])
     page = learner.page
     page.keyboard.type("kubectl")
-    learner.until_prompt("kubectl")
+    learner.wait_for_prompt("kubectl")
     row = page.locator("#terminal .xterm-rows > *").filter(has_text="kubectl").last.bounding_box()
     assert row
     page.mouse.dblclick(row["x"] + 7.2 * 5, row["y"] + row["height"] / 2)
 
     press(page, "Control+c")
-    learner.until(
+    learner.wait_until(
         lambda: page.evaluate("navigator.clipboard.readText()") == "kubectl",
         lambda: page.evaluate("navigator.clipboard.readText()"),
     )
-    learner.until_prompt("kubectl")
+    learner.wait_for_prompt("kubectl")
     press(page, "Control+c")
 
-    learner.until_prompt("")
-    learner.until_terminal(r"\$ kubectl\^C")
+    learner.wait_for_prompt()
+    learner.wait_for_output(r"\$ kubectl\^C")
 
 
-def test_a_command_that_goes_on_is_ended_by_its_button(visit: Visit) -> None:
-    learner = at_the_prompt(visit)
-    learner.type("kubectl get pods -w")
-    learner.until_terminal("Running")
+def test_the_stop_button_interrupts_a_running_command(visit: Visit) -> None:
+    learner = open_terminal(visit)
+    learner.enter_command("kubectl get pods -w")
+    learner.advance_until_output("Running")
 
     learner.page.locator("#terminal .waiting").click()
 
-    learner.until_terminal(r"\^C")
-    learner.type("kubectl get service pay -o name")
-    learner.until_terminal("service/pay")
+    learner.wait_for_output(r"\^C")
+    learner.enter_command("kubectl get service pay -o name")
+    learner.wait_for_output("service/pay")
 
 
 @pytest.mark.parametrize("keys", [["Tab"], ["k", "Escape", "Tab"], ["k", "Shift+Tab"]])
 def test_the_keyboard_leaves_the_terminal(visit: Visit, keys: list[str]) -> None:
-    learner = at_the_prompt(visit)
+    learner = open_terminal(visit)
     area = learner.page.locator("#terminal textarea")
     expect(area).to_have_accessible_name(re.compile("Tab"))
     expect(area).to_be_focused()
@@ -316,22 +323,17 @@ def test_the_keyboard_leaves_the_terminal(visit: Visit, keys: list[str]) -> None
     expect(area).not_to_be_focused()
 
 
-def test_a_viewer_s_command_is_refused_in_the_terminal(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.page.locator("#share summary").click()
-    address = learner.page.get_by_label("View only", exact=True)
-    viewer = visit()
-    viewer.page.goto(address.input_value())
-    viewer.arrived()
+def test_a_viewers_command_is_refused_in_the_terminal(visit: Visit) -> None:
+    viewer = visit(panels="terminal").open_lab(visit(panels="").open_lab().share_link("viewer"))
 
-    viewer.type("power-off worker-1")
+    viewer.enter_command("power-off worker-1")
 
-    viewer.until_terminal("only")
-    viewer.until_prompt("")
+    viewer.wait_for_output("only")
+    viewer.wait_for_prompt()
 
 
-def test_a_thumb_opens_the_keyboard_and_nothing_is_too_wide(visit: Visit) -> None:
-    learner = visit(width=390, height=844, has_touch=True, is_mobile=True).open_lab()
+def test_on_a_phone_the_terminal_takes_focus_fits_the_screen_and_scrolls(visit: Visit) -> None:
+    learner = visit(**PHONE).open_lab()
     page = learner.page
     page.locator(".parts [data-opens=terminal]").tap()
     expect(page.locator("#terminal textarea")).to_be_attached()
@@ -339,12 +341,12 @@ def test_a_thumb_opens_the_keyboard_and_nothing_is_too_wide(visit: Visit) -> Non
     page.locator("#terminal").tap()
 
     expect(page.locator("#terminal textarea")).to_be_focused()
-    learner.type("kubectl get pods -o wide")
-    learner.until_terminal("NOMINATED NODE")
+    learner.enter_command("kubectl get pods -o wide")
+    learner.wait_for_output("NOMINATED NODE")
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
-    learner.type("help")
-    learner.until_terminal("start-process")
-    # It is shown from its beginning: the rest does not fit on a phone.
+    learner.enter_command("help")
+    learner.wait_for_output("start-process")
+    # Output that doesn't fit is shown from its first line.
     expect(page.locator("#terminal .xterm-rows > *").first).to_have_text("$ help")
     first = page.locator("#terminal .xterm-rows > *").first
     before = first.inner_text()

@@ -1,24 +1,24 @@
-"""The free lab opens calm: the picture, and beside it what somebody asked for."""
+"""The lab opens with just the diagram, and shows panels on request."""
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Visit
+from tests.browser.visitor import PHONE, Visit
 
 SMALLEST_PX = """() => Math.min(...[...document.querySelectorAll("#scene text")]
   .map((text) => parseFloat(text.getAttribute("font-size")) * text.getScreenCTM().a))"""
-BESIDE = ("experiments", "machines", "charts", "timeline")
+PANELS = ("experiments", "machines", "charts", "timeline")
 
 
-def test_at_first_there_is_the_picture_and_what_was_opened_stays_so(visit: Visit) -> None:
-    learner = visit(beside="").open_lab()
+def test_panels_start_closed_and_stay_open_in_the_next_lab(visit: Visit) -> None:
+    learner = visit(panels="").open_lab()
     page = learner.page
     for selector in ("#terminal", "#timeline", "#charts", "#inspector", ".experiments"):
         expect(page.locator(selector)).not_to_be_visible()
     before = page.locator("#diagram").bounding_box()
     assert before and before["width"] * before["height"] > 0.5 * 1440 * 900
 
-    learner.choose("Node", "worker-1")
+    learner.select("Node", "worker-1")
     expect(page.locator("#inspector header")).to_contain_text("worker-1")
     assert page.locator("#diagram").bounding_box() == before
     page.keyboard.press("Escape")
@@ -26,8 +26,8 @@ def test_at_first_there_is_the_picture_and_what_was_opened_stays_so(visit: Visit
 
     page.get_by_role("tab", name="Terminal").click()
     page.locator(".besides").get_by_role("button", name="Charts").click()
-    learner.type("kubectl get nodes")
-    learner.until_terminal("worker-4")
+    learner.enter_command("kubectl get nodes")
+    learner.wait_for_output("worker-4")
     learner.open_lab()
     expect(page.locator("#terminal")).to_be_visible()
     expect(page.get_by_role("img", name="Requests per second")).to_be_visible()
@@ -37,32 +37,32 @@ def test_at_first_there_is_the_picture_and_what_was_opened_stays_so(visit: Visit
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_no_letter_of_the_picture_is_smaller_than_11_px(visit: Visit, lang: str) -> None:
-    learner = visit(lang, 1280, 720, beside="").open_lab()
+def test_no_text_in_the_diagram_is_smaller_than_11_px(visit: Visit, lang: str) -> None:
+    learner = visit(lang, 1280, 720, panels="").open_lab()
     page = learner.page
 
-    def can_be_read() -> bool:
+    def is_legible() -> bool:
         return bool(page.evaluate(SMALLEST_PX) >= 10.99)
 
-    # Beside more panels the picture is drawn anew in the next frame.
-    learner.until(can_be_read, lambda: page.evaluate(SMALLEST_PX))
+    learner.wait_until(is_legible, lambda: page.evaluate(SMALLEST_PX))
 
-    for name in BESIDE:
+    for name in PANELS:
         page.locator(f".besides [data-opens={name}]").click()
         expect(page.locator(f".besides [data-opens={name}]")).to_have_attribute(
             "aria-pressed", "true"
         )
     page.locator("[data-tab=terminal]").click()
     expect(page.locator("#terminal textarea")).to_be_attached()
+    learner.resize(1280, 720)
 
-    learner.until(can_be_read, lambda: page.evaluate(SMALLEST_PX))
+    learner.wait_until(is_legible, lambda: page.evaluate(SMALLEST_PX))
     page.locator('#scene [data-kind=Node][data-key="worker-4"]').scroll_into_view_if_needed()
     expect(page.locator('#scene [data-kind=Node][data-key="worker-4"]')).to_be_in_viewport()
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_on_a_phone_actions_and_details_come_over_the_picture(visit: Visit, lang: str) -> None:
-    learner = visit(lang, 390, 844, has_touch=True, is_mobile=True).open_lab()
+def test_on_a_phone_panels_open_over_the_diagram(visit: Visit, lang: str) -> None:
+    learner = visit(lang, **PHONE).open_lab()
     page = learner.page
     sheets = page.locator("#lesson, .side, #dock")
     for sheet in sheets.all():
@@ -75,7 +75,9 @@ def test_on_a_phone_actions_and_details_come_over_the_picture(visit: Visit, lang
     power = page.locator("#inspector button[data-do=power-off]")
     expect(power).to_be_in_viewport()
     sheet, place = page.locator(".side").bounding_box(), worker.bounding_box()
-    assert sheet and place and place["y"] + place["height"] <= sheet["y"], "it stays in sight"
+    assert sheet and place and place["y"] + place["height"] <= sheet["y"], (
+        "the sheet covers the selected node"
+    )
     power.tap()
     expect(page.locator("#inspector button[data-do=power-on]")).to_be_visible()
     page.locator("#inspector > section > .close").tap()

@@ -1,4 +1,4 @@
-"""A lab that this release cannot open says what it needs."""
+"""A lab from a newer release explains why it can't be opened."""
 
 import contextlib
 import sqlite3
@@ -7,25 +7,26 @@ import pytest
 from playwright.sync_api import expect
 
 from simulation.lab.genesis import ENGINE
-from tests.browser.conftest import Site, Visit
-from tests.clusterlab.running import PATIENCE_S
+from tests.browser.visitor import Visit
+from tests.clusterlab.running import PATIENCE_S, Site
 
 
 def stored_by_a_later_release(site: Site, address: str) -> str:
     """Copy a lab as a later release would have stored it; return its owner's address."""
     lab = address.rpartition("/")[2].partition("?")[0]
+    copy = f"later-{lab}"
     path = site.folder / "clusterlab.sqlite3"
     with contextlib.closing(sqlite3.connect(path, timeout=PATIENCE_S)) as base, base:
         rows = base.execute("SELECT * FROM runtime_lab WHERE id = ?", (lab,))
         names = [each[0] for each in rows.description]
         row = dict(zip(names, rows.fetchone(), strict=True))
-        row |= {"id": "later", "engine": ENGINE + 1, "host": ""}
+        row |= {"id": copy, "engine": ENGINE + 1, "host": ""}
         marks = ", ".join("?" * len(row))
-        base.execute(f"INSERT OR REPLACE INTO runtime_lab VALUES ({marks})", [*row.values()])
+        base.execute(f"INSERT INTO runtime_lab VALUES ({marks})", [*row.values()])
         base.execute(
-            "INSERT OR REPLACE INTO runtime_link (secret, lab_id, role) VALUES ('secret', 'later', 'owner')"
+            "INSERT INTO runtime_link (secret, lab_id, role) VALUES (?, ?, 'owner')", (copy, copy)
         )
-    return f"{site.url}/lab/later?k=secret"
+    return f"{site.url}/lab/{copy}?k={copy}"
 
 
 @pytest.mark.parametrize(("lang", "said"), [("en", "newer version"), ("ko", "더 최신 버전")])
@@ -33,9 +34,8 @@ def test_a_lab_of_a_later_release_says_which_one_it_needs(
     visit: Visit, lang: str, said: str
 ) -> None:
     visitor = visit(lang)
-    visitor.open_lab()
 
-    visitor.page.goto(stored_by_a_later_release(visitor.site, visitor.page.url))
+    visitor.page.goto(stored_by_a_later_release(visitor.site, visitor.create_lab()))
 
     banner = visitor.page.locator("#banner")
     expect(banner).to_contain_text(said)

@@ -1,4 +1,4 @@
-"""A teacher with an editor beside the browser: what is saved is seen, and so is what is wrong in it."""
+"""`lesson try` reloads the page when a lesson file is saved, and shows errors in it."""
 
 import shutil
 from pathlib import Path
@@ -8,18 +8,18 @@ from playwright.sync_api import Browser, expect
 from clusterlab.lessons.management.commands.lesson import STARTER
 from tests.clusterlab.running import PATIENCE_S, Site
 
-OF_A_SCHOOL = {
+PRODUCTION_SETTINGS = {
     "ALLOWED_HOSTS": "lab.school.example",
     "BEHIND_TLS": "1",
     "DATABASE_URL": "postgres://clusterlab@127.0.0.1:1/clusterlab",
 }
-"""What is set where the site itself runs: a trial is on this machine, and leaves its data alone."""
+"""A preview has to ignore these, so that it runs locally and leaves the real database alone."""
 
 
-def test_a_saved_file_renews_the_page_at_the_same_step(browser: Browser, tmp_path: Path) -> None:
+def test_saving_a_file_reloads_the_page_at_the_same_step(browser: Browser, tmp_path: Path) -> None:
     folder = Path(shutil.copytree(STARTER, tmp_path / "our-shop"))
     words = (folder / "en.md").read_text(encoding="utf-8")
-    site = Site(tmp_path / "state", "lesson", "try", str(folder), **OF_A_SCHOOL)
+    site = Site(tmp_path / "state", "lesson", "try", str(folder), **PRODUCTION_SETTINGS)
     page = browser.new_page(locale="en-US")
     page.set_default_timeout(PATIENCE_S * 1000)
     try:

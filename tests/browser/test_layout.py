@@ -1,11 +1,11 @@
-"""The page is steady: nothing moves under the pointer, nothing leaves its frame, on any screen."""
+"""Nothing moves under the pointer or overflows its frame, on any screen."""
 
 import re
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Visit, Visitor
+from tests.browser.visitor import ALL_PANELS, PHONE, Visit, Visitor
 
 NAV_PX = 56
 
@@ -56,48 +56,49 @@ spec:
 """
 
 
-def test_a_refusal_a_cause_and_a_hint_move_no_button(visit: Visit) -> None:
-    learner = visit(moving=True, beside="machines").open_lab()
+def test_errors_explanations_and_tooltips_move_no_button(visit: Visit) -> None:
+    learner = visit(animated=True).open_lab()
     page = learner.page
     expect(page.locator("#inspector .machines")).to_be_visible()
     before = page.evaluate(BUTTONS)
-    learner.machine("worker-1", "power-off")
-    learner.machine("cp-1", "power-off")
-    learner.machine("cp-2", "power-off")
+    learner.power_off("worker-1")
+    learner.power_off("cp-1")
+    learner.power_off("cp-2")
+    learner.advance(10)
     expect(page.locator("#inspector .standing")).to_contain_text("Why is nothing being scheduled?")
 
-    page.locator("button[data-do=provoke-split-vote]").click()
+    with learner.frozen_clocks():
+        page.locator("button[data-do=provoke-split-vote]").click()
 
-    refusal = page.locator("#inspector .outcome .refusal")
-    expect(refusal).to_contain_text("A split vote needs a majority")
-    expect(page.locator("#tip")).to_be_hidden()
-    box = refusal.bounding_box()
-    assert box and box["y"] + box["height"] <= 900
-    after = page.evaluate(BUTTONS)
-    assert {name: box for name, box in after.items() if box != before[name]} == {}
-    refusal.click()
-    expect(refusal).to_have_count(0)
+        refusal = page.locator("#inspector .outcome .refusal")
+        expect(refusal).to_contain_text("A split vote needs a majority")
+        expect(page.locator("#tip")).to_be_hidden()
+        box = refusal.bounding_box()
+        assert box and box["y"] + box["height"] <= 900
+        after = page.evaluate(BUTTONS)
+        assert {name: box for name, box in after.items() if box != before[name]} == {}
+        refusal.click()
+        expect(refusal).to_have_count(0)
 
 
 def test_a_double_click_hits_one_machine(visit: Visit) -> None:
-    learner = visit(moving=True).open_lab()
-    page = learner.page
-    line = page.locator("#inspector .machines .line")
+    learner = visit(animated=True).open_lab()
+    line = learner.page.locator("#inspector .machines .line")
 
-    line.filter(has_text="worker-1").locator("button[data-do]").dblclick()
+    with learner.frozen_clocks():
+        learner.power_off("worker-1")
+        learner.finish_double_click()
+    learner.sync()
 
-    expect(line.filter(has_text="worker-1").locator(".state")).to_have_text("off")
-    page.wait_for_timeout(1000)
     off = [each for each in line.locator(".state").all_inner_texts() if each != "on"]
     assert off == ["off"]
 
 
-def test_looking_back_leaves_the_picture_its_size_and_shows_the_hand(visit: Visit) -> None:
-    learner = visit(moving=True).open_lab()
-    learner.hurry()
+def test_looking_back_keeps_the_diagrams_size_and_shows_the_playhead(visit: Visit) -> None:
+    learner = visit(animated=True, panels=ALL_PANELS).open_lab()
     page = learner.page
-    learner.machine("worker-3", "power-off")
-    learner.until(lambda: learner.lab_time() > 300, learner.lab_time)
+    learner.power_off("worker-3")
+    learner.advance(310)
     picture = page.locator("#diagram")
     before = picture.bounding_box()
 
@@ -111,54 +112,51 @@ def test_looking_back_leaves_the_picture_its_size_and_shows_the_hand(visit: Visi
     assert strip and hand and strip["x"] <= hand["x"] + 2 <= strip["x"] + strip["width"]
 
 
-def words_astray(visitor: Visitor) -> list[str]:
-    """Return which words of the picture are not where they belong."""
-    found: list[str] = visitor.page.evaluate(OUT_OF_FRAME)
-    return found
+def expect_labels_in_frames(visitor: Visitor) -> None:
+    """Wait until no label in the diagram overflows or overlaps another."""
 
+    def misplaced() -> list[str]:
+        return visitor.page.evaluate(OUT_OF_FRAME)
 
-def until_framed(visitor: Visitor) -> None:
-    """Wait until each word of the picture is where it belongs."""
-    # What was changed just now is drawn by then, and on a busy machine soon after.
-    visitor.page.wait_for_timeout(600)
-    visitor.until(lambda: words_astray(visitor) == [], lambda: words_astray(visitor))
+    visitor.wait_for_redraw()
+    visitor.wait_until(lambda: misplaced() == [], misplaced)
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_the_words_of_the_picture_stay_in_their_frames(visit: Visit, lang: str) -> None:
-    learner = visit(lang, moving=True).open_lab()
+def test_labels_in_the_diagram_stay_in_their_frames(visit: Visit, lang: str) -> None:
+    learner = visit(lang, panels=ALL_PANELS).open_lab()
     page = learner.page
-    editor = learner.editor()
+    editor = learner.open_editor()
     expect(editor).to_have_accessible_name({"ko": "YAML 편집기", "en": "YAML editor"}[lang])
     editor.fill(MANIFEST)
     editor.press("Control+Enter")
-    expect(page.locator("#editor .said")).to_contain_text("created")
+    learner.advance_until(page.locator("#editor .said", has_text="created"))
     page.locator("[data-tab=terminal]").click()
-    learner.type("kubectl cordon worker-2")
-    learner.choose("Node", "worker-1")
+    learner.enter_command("kubectl cordon worker-2")
+    learner.advance_until_output("cordoned")
+    learner.select("Node", "worker-1")
     page.locator("#inspector button[data-do=cut]").first.click()
     page.locator("#inspector > section > .close").click()
-    until_framed(learner)
-    learner.machine("worker-4", "power-off")
-    learner.hurry()
-    worker = page.locator('#scene [data-kind=Node][data-key="worker-4"]')
-    expect(worker).to_contain_text("NotReady")
-    page.locator("#controls .play").click()
+    learner.advance(5)
+    expect_labels_in_frames(learner)
+    learner.power_off("worker-4")
+    learner.advance_until_not_ready("worker-4")
 
-    until_framed(learner)
+    expect_labels_in_frames(learner)
     for width, height in ((1920, 1080), (390, 844)):
-        page.set_viewport_size({"width": width, "height": height})
-        until_framed(learner)
+        learner.resize(width, height)
+        expect_labels_in_frames(learner)
         assert page.evaluate("document.documentElement.scrollWidth") <= width
     page.set_viewport_size({"width": 1920, "height": 1080})
-    page.goto(page.url + "&view=stage")
-    learner.arrived()
-    until_framed(learner)
+    learner.open_projector()
+    expect_labels_in_frames(learner)
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_a_phone_shows_every_worker_and_says_what_is_waited_for(visit: Visit, lang: str) -> None:
-    learner = visit(lang, 390, 844, has_touch=True, is_mobile=True).open_lab()
+def test_a_phone_shows_every_worker_and_what_the_cluster_is_waiting_for(
+    visit: Visit, lang: str
+) -> None:
+    learner = visit(lang, **PHONE).open_lab()
     page = learner.page
     for number in range(1, 5):
         worker = page.locator(f'#scene [data-kind=Node][data-key="worker-{number}"]').bounding_box()
@@ -178,22 +176,22 @@ def test_a_phone_shows_every_worker_and_says_what_is_waited_for(visit: Visit, la
     size = pause.bounding_box()
     assert size and min(size["width"], size["height"]) >= 40 and box["height"] <= 52
     expect(page.locator(".play:visible")).to_have_count(1)
-    pause.tap()
     paused = {"ko": "일시 정지", "en": "Paused"}[lang]
-    expect(pace).to_contain_text(paused)
     pause.tap()
     expect(pace).not_to_contain_text(paused)
+    pause.tap()
+    expect(pace).to_contain_text(paused)
 
 
-def test_the_ending_begins_with_what_can_be_done_and_leaves_the_story_in_sight(
+def test_the_ending_starts_with_its_action_and_leaves_the_story_visible(
     visit: Visit,
 ) -> None:
-    learner = visit(beside="").open_lab()
+    learner = visit(panels="").open_lab()
     page = learner.page
-    learner.hurry()
-    learner.choose("Node", "worker-3")
+    learner.select("Node", "worker-3")
     page.locator("#inspector button[data-do=power-off]").click()
     page.keyboard.press("Escape")
+    learner.advance_until_calm()
     clocks = page.locator("#lesson .clocks.calm")
     expect(clocks).to_be_visible()
 
@@ -210,8 +208,8 @@ def test_the_ending_begins_with_what_can_be_done_and_leaves_the_story_in_sight(
 TERM_AT = """([x, y]) => document.elementFromPoint(x, y)?.closest("[data-term]")?.dataset.term"""
 
 
-def test_what_is_pointed_at_in_the_picture_is_what_is_explained(visit: Visit) -> None:
-    page = visit(beside="").open_lab().page
+def test_each_part_of_the_diagram_explains_its_own_term(visit: Visit) -> None:
+    page = visit(panels="").open_lab().page
 
     def term_at(selector: str, across: float, down: float) -> object:
         box = page.locator(selector).first.bounding_box()
@@ -227,7 +225,7 @@ def test_what_is_pointed_at_in_the_picture_is_what_is_explained(visit: Visit) ->
     assert found == {"requested", "used"}
 
 
-def test_tab_walks_through_a_worker_as_it_is_read(visit: Visit) -> None:
+def test_the_tab_order_of_pods_is_their_reading_order(visit: Visit) -> None:
     page = visit().open_lab().page
     rows = page.evaluate(
         """() => [...document.querySelectorAll("#scene [data-kind=Pod]")].map((pod) => {
@@ -261,8 +259,8 @@ def test_share_copies_and_closes(visit: Visit) -> None:
     summary.click()
     expect(share).to_contain_text("watch the lab but can’t change it")
 
-    share.locator("button[data-copied]").first.click()
-    expect(share.locator("button[data-copied]").first).to_have_text("Copied")
+    with learner.expect_briefly("#share button[data-copied]", "Copied"):
+        share.locator("button[data-copied]").first.click()
     copied = page.evaluate("navigator.clipboard.readText()")
     assert copied == share.locator("input").first.input_value()
     page.keyboard.press("Escape")
@@ -277,7 +275,7 @@ def test_share_copies_and_closes(visit: Visit) -> None:
 def test_the_editor_says_how_to_leave_it_and_keeps_its_row(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    area = learner.editor()
+    area = learner.open_editor()
     apply = page.locator("#editor .apply")
     expect(area).to_be_visible()
     before = apply.bounding_box()
@@ -289,7 +287,7 @@ def test_the_editor_says_how_to_leave_it_and_keeps_its_row(visit: Visit) -> None
     )
     area.press("Control+Enter")
 
-    expect(page.locator("#editor .said")).to_contain_text("created")
+    learner.advance_until(page.locator("#editor .said", has_text="created"))
     assert apply.bounding_box() == before
     right = page.locator(".side").bounding_box()
     line = page.locator("#editor .cm-scroller").bounding_box()

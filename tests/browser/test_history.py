@@ -1,11 +1,12 @@
-"""Whoever reloads, joins late or looks back is told the same as who was there all the time."""
+"""Reloading, joining late and looking back all show the same history."""
 
 import re
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import Site, Visit, Visitor
+from tests.browser.visitor import ALL_PANELS, Visit
+from tests.clusterlab.running import Site
 
 SLOW_IN_TIMELINE = """() => {
   const drawn = document.querySelector("#timeline path[fill='var(--warn)']");
@@ -21,91 +22,71 @@ INKED = """() => {
 }"""
 
 
-def kill(learner: Visitor) -> str:
-    """Switch off the worker with most pods, and return its name."""
-    learner.machine("worker-3", "power-off")
-    expect(learner.page.locator("#lesson .clocks")).to_be_visible()
-    return "worker-3"
-
-
-def told(page: Page) -> list[str]:
+def story_lines(page: Page) -> list[str]:
     """Return the story without its times."""
     return page.locator("#lesson .story > ol > li > :nth-child(2)").all_inner_texts()
 
 
-def sees_the_fault(page: Page) -> None:
-    """Wait until the ground of the timeline shows slow requests, and the chart more than a line."""
+def expect_outage_in_charts(page: Page) -> None:
+    """Wait until the timeline shows slow requests and the chart has more than one color."""
     page.wait_for_function(f"() => ({SLOW_IN_TIMELINE})() > 1 && ({INKED})() > 3")
 
 
-def test_a_reload_and_a_late_viewer_change_nothing_of_the_story(visit: Visit) -> None:
-    learner = visit().open_lab()
+def test_the_story_is_the_same_after_a_reload_and_for_a_late_viewer(visit: Visit) -> None:
+    learner = visit(panels=ALL_PANELS).open_lab()
     page = learner.page
-    name = kill(learner)
-    worker = page.locator(f'#scene [data-kind=Node][data-key="{name}"]')
-    expect(worker).to_contain_text("NotReady")
-    page.locator("#controls .play").click()
-    expect(page.locator("#pace")).to_contain_text("Paused")
-    before = told(page)
+    learner.power_off("worker-3")
+    learner.advance_until_not_ready("worker-3")
+    before = story_lines(page)
     assert any("worker-3 was powered off" in line for line in before)
 
     page.reload()
-    learner.arrived()
-    late = visit()
-    late.page.goto(page.url)
-    late.arrived()
+    learner.wait_for_lab()
+    late = visit(panels=ALL_PANELS).open_lab(page.url)
 
     for each in (learner, late):
-        assert told(each.page) == before
-        sees_the_fault(each.page)
-        # On a long timeline marks that are close are thinned out, but never all of them.
+        assert story_lines(each.page) == before
+        expect_outage_in_charts(each.page)
+        # A long timeline drops marks that are close together, but never all of them.
         expect(each.page.locator("#timeline svg path[d^='M0 -5.2']").first).to_be_attached()
         expect(each.page.locator(".norecord")).to_have_count(0)
 
 
-def test_who_came_late_looks_back_and_sees_charts(visit: Visit) -> None:
+def test_a_late_viewer_sees_charts_in_the_present_and_the_past(visit: Visit) -> None:
     learner = visit().open_lab()
-    kill(learner)
-    expect(learner.page.locator("#lesson .clocks")).to_contain_text("NotReady")
-    late = visit()
-    page = late.page
-    page.goto(learner.page.url)
-    late.arrived()
-    sees_the_fault(page)
+    learner.power_off("worker-3")
+    learner.advance_until_not_ready("worker-3")
+    page = visit(panels="charts timeline").open_lab(learner.page.url).page
+    expect_outage_in_charts(page)
 
     page.locator("#timeline svg").focus()
     page.keyboard.press("PageUp")
 
     expect(page.locator(".looking.on")).to_be_visible()
-    sees_the_fault(page)
+    expect_outage_in_charts(page)
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_after_a_takeover_the_page_says_from_when_on_there_is_a_record(
+def test_after_a_takeover_the_charts_say_when_their_data_starts(
     visit: Visit, site: Site, lang: str
 ) -> None:
-    learner = visit(lang).open_lab()
+    learner = visit(lang, panels="charts").open_lab()
     page = learner.page
-    learner.hurry()
-    learner.until(lambda: learner.lab_time() > 120, learner.lab_time)
+    learner.advance(120)
 
     site.kill_host_of(page.url)
-    # The next host does it first: minutes of the lab later its record would fill the charts.
-    page.locator("#controls .play").click()
-    expect(page.locator(".speed")).not_to_have_text("100×")
+    learner.sync()
     page.reload()
-    learner.arrived()
+    learner.wait_for_lab()
 
     said = {"ko": "기록 없음", "en": "no data before 00:"}[lang]
     expect(page.locator(".norecord")).to_contain_text(said)
 
 
-def test_one_deadline_for_the_wait(visit: Visit) -> None:
+def test_the_toolbar_and_the_clocks_show_the_same_deadline(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    page.locator("#controls .play").click()
-    expect(page.locator("#pace")).to_contain_text("Paused")
-    kill(learner)
+    learner.power_off("worker-3")
 
     left = re.compile(r"(\d+)\ss left")
     expect(page.locator("#pace")).to_contain_text(left)
@@ -116,60 +97,64 @@ def test_one_deadline_for_the_wait(visit: Visit) -> None:
     )
 
 
-def test_the_card_is_about_one_fault_and_names_it(visit: Visit) -> None:
+def test_the_clocks_card_shows_the_latest_fault(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
     card = page.locator("#lesson .clocks")
-    learner.machine("worker-3", "power-off")
+    learner.power_off("worker-3")
     expect(card.locator("h2")).to_contain_text("worker-3")
-    learner.machine("worker-1", "power-off")
+    learner.power_off("worker-1")
 
     expect(card.locator("h2")).to_contain_text("worker-1")
     expect(card).to_contain_text("worker-3 is still off")
     expect(page.locator("#lesson button[data-do=power-off]")).to_have_count(0)
 
 
-def test_a_healed_cut_is_connected_again_and_calm(visit: Visit) -> None:
+def test_the_cluster_recovers_after_a_cable_is_healed(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
     card = page.locator("#lesson .clocks")
-    learner.choose("Node", "worker-2")
+    learner.select("Node", "worker-2")
     page.locator("#inspector button[data-do=cut]").first.click()
+    learner.advance(5)
     expect(card).to_contain_text("cut off for")
 
     page.locator("#inspector button[data-do=heal]").first.click()
+    learner.advance(1)
 
     expect(card).to_contain_text(re.compile(r"reconnected .+ ago"))
-    expect(page.locator("#lesson .clocks.calm")).to_be_visible()
+    learner.advance_until_calm()
 
 
 def test_without_a_quorum_the_page_says_that_waiting_does_not_help(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    learner.machine("cp-1", "power-off")
-    learner.machine("cp-2", "power-off")
+    learner.power_off("cp-1")
+    learner.power_off("cp-2")
+    learner.advance(30)
     expect(page.locator("#pace")).to_contain_text("2 of 3 control plane nodes are off")
     worker = page.locator("#scene").get_by_text("no heartbeat").first
     expect(worker).to_be_visible()
 
     web = page.locator("#inspector .line").filter(has_text="web").first
-    web.locator("button[data-do=scale]").last.click()
+    with learner.frozen_clocks():
+        web.locator("button[data-do=scale]").last.click()
 
-    expect(web.locator(".refusal")).to_contain_text("the control plane has no quorum")
-    expect(web.locator(".refusal")).to_contain_text("timed out")
+        learner.advance_until(web.locator(".refusal", has_text="the control plane has no quorum"))
+        learner.advance_until(web.locator(".refusal", has_text="timed out"), step_s=5)
     ending = page.locator("#lesson .ending")
     expect(ending).to_contain_text("Running pods don’t need a quorum")
     page.locator("#lesson .ways").get_by_role("button", name="Power them back on").click()
+    learner.advance(120)
     expect(page.locator("#scene")).to_contain_text("3/3 members up")
     expect(ending).to_contain_text("Was any data lost while cp-2 was down?")
 
 
-def test_like_lines_are_one_line_that_opens(visit: Visit) -> None:
+def test_similar_events_are_grouped_into_one_expandable_line(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    kill(learner)
-    learner.hurry()
-    expect(page.locator("#lesson .clocks.calm")).to_be_visible()
+    learner.power_off("worker-3")
+    learner.advance_until_calm()
 
     group = page.locator("#lesson .story .many").filter(has_text="were marked not ready")
     expect(group).to_have_count(1)
@@ -190,12 +175,13 @@ SILENCE = r"""() => {
 
 
 @pytest.mark.parametrize("lang", ["en", "ko"])
-def test_the_clock_and_the_picture_tell_one_silence_and_names_do_not_break(
+def test_the_clock_and_the_diagram_agree_on_the_silence_and_names_do_not_wrap(
     visit: Visit, lang: str
 ) -> None:
-    learner = visit(lang).open_lab()
+    learner = visit(lang, panels="machines timeline").open_lab()
     page = learner.page
-    kill(learner)
+    learner.power_off("worker-3")
+    learner.advance(20)
 
     seen = page.wait_for_function(
         f"() => {{ const seen = ({SILENCE})(); return seen.said.every(Boolean) && seen; }}"

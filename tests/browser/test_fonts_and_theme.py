@@ -1,4 +1,4 @@
-"""How the page looks: in its own letters, whatever the machine has."""
+"""Bundled fonts, and the light and dark themes."""
 
 import urllib.request
 from urllib.parse import urljoin
@@ -6,11 +6,11 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import Visit, Visitor
+from tests.browser.visitor import Visit, Visitor
 
 
 def fonts_of(page: Page, selector: str) -> list[tuple[str, bool]]:
-    """Return the fonts that an element's letters are drawn with, and whether they came with the page."""
+    """Return the fonts that render an element, and whether each one is a web font."""
     tool = page.context.new_cdp_session(page)
     tool.send("DOM.enable")
     tool.send("CSS.enable")
@@ -20,26 +20,26 @@ def fonts_of(page: Page, selector: str) -> list[tuple[str, bool]]:
     return [(each["familyName"], each["isCustomFont"]) for each in told]
 
 
-def until_drawn_with(visitor: Visitor, selector: str, family: str) -> None:
-    """Wait until all letters of an element are drawn with a font that came with the page."""
+def wait_for_font(visitor: Visitor, selector: str, family: str) -> None:
+    """Wait until a web font renders all of an element's text."""
 
-    def is_so() -> bool:
+    def is_loaded() -> bool:
         drawn = fonts_of(visitor.page, selector)
         return bool(drawn) and all(own and name.startswith(family) for name, own in drawn)
 
     expect(visitor.page.locator(selector)).to_be_visible()
-    visitor.until(is_so, lambda: fonts_of(visitor.page, selector))
+    visitor.wait_until(is_loaded, lambda: fonts_of(visitor.page, selector))
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_the_letters_of_both_languages_come_with_the_page(visit: Visit, lang: str) -> None:
+def test_both_languages_use_the_bundled_fonts(visit: Visit, lang: str) -> None:
     visitor = visit(lang).open_lab()
 
-    until_drawn_with(visitor, ".card.story h2", "Pretendard")
-    until_drawn_with(visitor, "#labclock", "JetBrains Mono")
+    wait_for_font(visitor, ".card.story h2", "Pretendard")
+    wait_for_font(visitor, "#labclock", "JetBrains Mono")
 
 
-def test_a_font_is_fetched_once_and_hides_no_letter_meanwhile(visit: Visit) -> None:
+def test_fonts_are_cached_and_do_not_hide_text_while_loading(visit: Visit) -> None:
     visitor = visit()
     visitor.page.goto(visitor.site.url)
     link = visitor.page.locator('link[href*="/vendor/fonts-"]').get_attribute("href")
@@ -47,7 +47,7 @@ def test_a_font_is_fetched_once_and_hides_no_letter_meanwhile(visit: Visit) -> N
     with urllib.request.urlopen(address) as answer:
         rules = answer.read().decode()
 
-    assert rules.count("font-display:swap") == rules.count("@font-face")
+    assert rules.count("font-display:swap") == rules.count("@font-face") > 0
     one = rules.split("url(")[1].split(")")[0].strip("\"'")
     with urllib.request.urlopen(urljoin(address, one)) as answer:
         assert "immutable" in answer.headers["Cache-Control"]
@@ -64,8 +64,10 @@ HAS_ACCENT = """() => {
 }"""
 
 
-def test_charts_have_the_theme_s_colours_a_name_and_their_place(visit: Visit) -> None:
-    page = visit().open_lab().page
+def test_charts_take_their_colors_from_the_theme_without_moving(visit: Visit) -> None:
+    visitor = visit(panels="charts").open_lab()
+    page = visitor.page
+    visitor.advance(10)
     chart = page.get_by_role("img", name="Requests per second")
     page.wait_for_function(HAS_ACCENT)
     place = chart.bounding_box()
@@ -76,16 +78,18 @@ def test_charts_have_the_theme_s_colours_a_name_and_their_place(visit: Visit) ->
     assert chart.bounding_box() == place
 
 
-def test_the_page_follows_the_system_s_theme_until_another_one_is_chosen(visit: Visit) -> None:
-    page = visit(scheme="dark").open_lab().page
+def test_the_page_follows_the_system_theme_until_the_user_chooses_one(visit: Visit) -> None:
+    visitor = visit(scheme="dark").open_lab()
+    page = visitor.page
     root, button = page.locator("html"), page.locator("#theme")
     page.emulate_media(color_scheme="light")
     expect(root).to_have_attribute("data-theme", "light")
 
     button.click()
     expect(root).to_have_attribute("data-theme", "dark")
-    page.emulate_media(color_scheme="dark")
-    page.emulate_media(color_scheme="light")
+    for scheme in ("dark", "light"):
+        page.emulate_media(color_scheme=scheme)
+        visitor.wait_for_redraw()
     expect(root).to_have_attribute("data-theme", "dark")
 
     button.click()

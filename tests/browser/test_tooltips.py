@@ -1,23 +1,24 @@
-"""What the page says of its words and of a press: on hover, under a finger, by key, without a line."""
+"""Tooltips by mouse, touch and keyboard, and feedback on buttons."""
 
 import re
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Site, Visit, Visitor
+from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.clusterlab.running import Site
 
 PODS = re.compile("^(pods|파드)$")
 
 
-def test_without_a_connection_nothing_moves_and_a_press_says_that_it_waits(
+def test_a_command_waits_for_the_connection_without_moving_its_button(
     visit: Visit, site: Site
 ) -> None:
-    learner = visit().open_lab()
+    learner = visit(panels="charts machines").open_lab()
     page = learner.page
-    learner.choose("Node", "worker-2")
+    learner.select("Node", "worker-2")
     press = page.locator("#inspector button[data-do=power-off]")
-    # They are fetched behind the first picture, and stand above what is chosen.
+    # The charts load after the diagram and push the inspector down.
     expect(page.locator("#charts figure")).to_have_count(2)
     before = press.bounding_box()
     banner = page.locator("#banner")
@@ -33,19 +34,36 @@ def test_without_a_connection_nothing_moves_and_a_press_says_that_it_waits(
     expect(page.locator("#inspector button[data-do=power-on]")).to_be_visible()
 
 
-def paused_when_not_ready(learner: Visitor) -> None:
-    """Switch worker-3 off, and pause when the cluster has noticed: the words stand still to be pointed at."""
-    learner.machine("worker-3", "power-off")
+def open_with_fake_timers(visitor: Visitor) -> Visitor:
+    """Open a lab in a page whose timers `assert_tip_settles` can fire."""
+    visitor.page.clock.install()
+    return visitor.open_lab()
+
+
+def assert_tip_settles(visitor: Visitor, is_visible: bool) -> None:
+    """Fire every timer that could still show or hide the tooltip, then check it."""
+    visitor.page.clock.fast_forward(2_000)
+    visitor.wait_for_redraw()
+    assert visitor.page.locator("#tip").is_visible() == is_visible
+
+
+def wait_for_terms(visitor: Visitor) -> None:
+    """Wait until the glossary has loaded and the terms in the story are marked."""
+    expect(visitor.page.locator("#lesson .term").first).to_be_attached()
+
+
+def lose_a_worker(learner: Visitor) -> None:
+    """Power off worker-3 and advance until the page has something to say about its pods."""
+    learner.power_off("worker-3")
+    learner.advance_until_not_ready("worker-3")
     expect(learner.page.locator("#lesson .clocks .term", has_text=PODS).first).to_be_visible()
-    learner.page.locator("#controls .play").click()
-    expect(learner.page.locator("body.still")).to_be_attached()
 
 
 @pytest.mark.parametrize(("lang", "word"), [("en", "pod"), ("ko", "파드")])
 def test_terms_in_sentences_are_marked_and_explained(visit: Visit, lang: str, word: str) -> None:
     learner = visit(lang).open_lab()
     page = learner.page
-    paused_when_not_ready(learner)
+    lose_a_worker(learner)
 
     page.locator("#lesson .story .term", has_text=word).first.hover()
 
@@ -53,46 +71,47 @@ def test_terms_in_sentences_are_marked_and_explained(visit: Visit, lang: str, wo
     assert page.locator("#lesson .term[tabindex]").count() == 0
 
 
-def test_a_word_stays_explained_when_the_button_that_was_pressed_before_goes_away(
+def test_a_tooltip_stays_when_the_focused_button_is_removed(
     visit: Visit,
 ) -> None:
-    learner = visit().open_lab()
+    learner = open_with_fake_timers(visit())
     page = learner.page
-    learner.machine("worker-3", "power-off")
-    pressed = page.locator("#inspector .machines .line", has_text="worker-3").locator("button.act")
+    learner.power_off("worker-3")
+    pressed = learner.machine_row("worker-3").locator("button.act")
     expect(pressed).to_be_focused()
 
+    wait_for_terms(learner)
     page.locator("#lesson .clock dt").first.hover()
     expect(page.locator("#tip")).to_be_visible()
     pressed.evaluate("button => button.remove()")
 
-    page.wait_for_timeout(800)
-    expect(page.locator("#tip")).to_be_visible()
+    assert_tip_settles(learner, is_visible=True)
 
 
-def test_a_click_on_a_dotted_word_explains_it_and_one_elsewhere_puts_that_away(
+def test_clicking_a_term_shows_its_tooltip_and_clicking_elsewhere_hides_it(
     visit: Visit,
 ) -> None:
-    learner = visit().open_lab()
+    learner = open_with_fake_timers(visit())
     page = learner.page
-    paused_when_not_ready(learner)
-    # Not in the story: a word in the title of a group belongs to what opens the group.
+    lose_a_worker(learner)
+    # In the story, clicking a term in a group's title would open the group.
     word = page.locator("#lesson .clocks .term", has_text=PODS).first
     tip = page.locator("#tip")
 
     word.click()
     expect(tip.locator("b")).to_have_text("Pod")
     word.click()
-    page.wait_for_timeout(800)
-    expect(tip).to_be_visible()
+    assert_tip_settles(learner, is_visible=True)
     page.locator(".top .crumb").click()
 
     expect(tip).to_be_hidden()
 
 
-def test_a_tap_explains_and_the_next_one_elsewhere_puts_it_away(visit: Visit) -> None:
-    page = visit(width=390, height=844, has_touch=True, is_mobile=True).open_lab().page
+def test_tapping_a_term_shows_its_tooltip_and_tapping_elsewhere_hides_it(visit: Visit) -> None:
+    learner = open_with_fake_timers(visit(**PHONE))
+    page = learner.page
     tip = page.locator("#tip")
+    expect(tip).to_be_attached()
 
     page.locator("#scene [data-term=phase-ghost]").tap()
     expect(tip).to_contain_text("Ghost")
@@ -100,14 +119,16 @@ def test_a_tap_explains_and_the_next_one_elsewhere_puts_it_away(visit: Visit) ->
     expect(tip).to_be_hidden()
     page.locator("#pace .play").tap()
 
-    page.wait_for_timeout(800)
-    expect(tip).to_be_hidden()
+    assert_tip_settles(learner, is_visible=False)
 
 
 def test_a_long_press_explains_a_button_and_does_not_press_it(visit: Visit) -> None:
-    page = visit(width=390, height=844, has_touch=True, is_mobile=True).open_lab().page
+    learner = visit(**PHONE).open_lab()
+    page = learner.page
+    expect(page.locator("#tip")).to_be_attached()
     button = page.get_by_role("button", name="Auto", exact=True)
     button.scroll_into_view_if_needed()
+    learner.wait_for_redraw()
     box = button.bounding_box()
     assert box
     tool = page.context.new_cdp_session(page)
@@ -117,13 +138,17 @@ def test_a_long_press_explains_a_button_and_does_not_press_it(visit: Visit) -> N
     expect(page.locator("#tip b")).to_have_text("Auto")
     tool.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
 
-    expect(page.locator("#tip b")).to_have_text("Auto")
+    learner.sync()
+    expect(page.locator("#tip")).to_be_visible()
+    # Pressing Auto would have started the lab.
+    expect(page.locator("#pace")).to_contain_text("Paused")
 
 
-def test_what_comes_under_a_resting_pointer_is_not_explained(visit: Visit) -> None:
-    page = visit().open_lab().page
-    line = page.locator("#inspector .machines .line").filter(has_text="worker-3")
-    button = line.locator("button[data-do=power-off]")
+def test_no_tooltip_opens_under_a_pointer_that_rests_after_a_click(visit: Visit) -> None:
+    learner = open_with_fake_timers(visit())
+    page = learner.page
+    expect(page.locator("#tip")).to_be_attached()
+    button = learner.machine_row("worker-3").locator("button[data-do=power-off]")
     button.scroll_into_view_if_needed()
     box = button.bounding_box()
     assert box
@@ -131,20 +156,21 @@ def test_what_comes_under_a_resting_pointer_is_not_explained(visit: Visit) -> No
     page.mouse.down()
     page.mouse.up()
     expect(page.locator("#lesson .clocks")).to_be_visible()
+    wait_for_terms(learner)
+    page.mouse.move(box["x"] + 11, box["y"] + 11)
 
-    page.wait_for_timeout(1200)
-    assert page.locator("#tip").is_hidden()
+    assert_tip_settles(learner, is_visible=False)
     page.locator("#lesson .clock dt").first.hover()
 
     expect(page.locator("#tip")).to_be_visible()
 
 
-def test_the_keyboard_goes_on_where_a_button_was(visit: Visit) -> None:
+def test_the_focus_moves_to_the_clocks_when_its_button_disappears(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
     place = "document.activeElement.getAttribute('aria-label')"
-    learner.hurry()
-    learner.machine("worker-3", "power-off")
+    learner.power_off("worker-3")
+    learner.advance_until_calm()
     back = page.locator(".ending > .act")
     expect(back).to_have_text(re.compile("Power worker-3 back on"))
     back.focus()
@@ -152,18 +178,14 @@ def test_the_keyboard_goes_on_where_a_button_was(visit: Visit) -> None:
     page.keyboard.press("Enter")
 
     expect(back).to_have_count(0)
-    learner.until(lambda: page.evaluate(place) == "Three clocks", lambda: page.evaluate(place))
+    learner.wait_until(lambda: page.evaluate(place) == "Three clocks", lambda: page.evaluate(place))
 
 
-def test_a_button_that_rests_keeps_the_focus(visit: Visit) -> None:
+def test_a_button_keeps_the_focus_when_it_becomes_disabled(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    learner.machine("worker-2", "power-off")
-    switch = page.locator("#inspector .machines .line", has_text="worker-2").locator(".act")
-    expect(switch).to_have_attribute("data-do", "power-on")
-    # A machine that starts does so for as long as the lab stands still.
-    page.locator("#controls .play").click()
-    expect(page.locator("body.still")).to_be_attached()
+    learner.power_off("worker-2")
+    switch = learner.machine_row("worker-2").locator(".act")
     switch.focus()
 
     page.keyboard.press("Enter")

@@ -1,38 +1,48 @@
-"""A cluster of many workers: the one that is broken is found at once, looked into, and left again."""
+"""Finding and inspecting one worker in a large cluster."""
 
 import re
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import Site, Visit, Visitor
-from tests.browser.test_access import violations
+from tests.browser.visitor import ALL_PANELS, Visit, Visitor
+from tests.clusterlab.running import Site
 
 BROKEN = "worker-57"
 
 
-def open_large(site: Site, visitor: Visitor, workers: str = "100") -> Page:
-    """Open a large cluster as a person does, from home."""
-    page = visitor.page
-    page.goto(site.url)
-    card = page.locator("form.way").filter(has=page.locator("[name=scenario][value=large]"))
-    card.locator("select").select_option(workers)
-    card.locator("h2 button").click()
-    page.wait_for_url("**/lab/**", wait_until="commit")
+def open_large(visitor: Visitor) -> Page:
+    """Open a paused cluster with 100 workers."""
+    visitor.page.goto(visitor.create_lab(scenario="large", workers="100"))
+    return wait_for_tiles(visitor.page)
+
+
+def wait_for_tiles(page: Page) -> Page:
     expect(page.locator("body.many:not(.loading)")).to_be_attached()
     expect(page.locator(".tiles-field h2")).to_have_count(3)
     return page
 
 
-def test_the_one_broken_worker_among_many_is_found_and_looked_into(
-    site: Site, visit: Visit
-) -> None:
-    visitor = visit()
-    page = open_large(site, visitor)
+def test_the_home_page_opens_a_cluster_of_the_chosen_size(visit: Visit, site: Site) -> None:
+    page = visit().page
+    page.goto(site.url)
+    card = page.locator("form.way").filter(has=page.locator("[name=scenario][value=large]"))
+
+    card.locator("select").select_option("100")
+    card.locator("h2 button").click()
+
+    expect(wait_for_tiles(page).locator(".tiles-field h2").first).to_contain_text("34")
+
+
+def test_the_one_broken_worker_can_be_found_and_inspected(visit: Visit) -> None:
+    visitor = visit(panels="machines terminal")
+    page = open_large(visitor)
     looks = page.locator(".first-looks button")
     expect(looks).to_have_count(0)
     page.keyboard.press("Escape")
-    visitor.type(f"power-off {BROKEN}")
+    visitor.enter_command(f"power-off {BROKEN}")
+    visitor.wait_for_output("done")
+    visitor.advance(20)
 
     expect(looks).to_have_count(1)
     expect(looks).to_contain_text(BROKEN)
@@ -52,14 +62,16 @@ def test_the_one_broken_worker_among_many_is_found_and_looked_into(
     expect(node).to_be_hidden()
 
 
-def test_what_is_wrong_stands_beside_the_picture_without_being_asked_for(
-    site: Site, visit: Visit
+def test_problems_are_listed_beside_the_diagram_when_the_machines_panel_is_closed(
+    visit: Visit,
 ) -> None:
-    visitor = visit(beside="terminal")
-    page = open_large(site, visitor)
+    visitor = visit(panels="terminal")
+    page = open_large(visitor)
     looks = page.locator(".looks-beside button")
     expect(looks).to_have_count(0)
-    visitor.type(f"power-off {BROKEN}")
+    visitor.enter_command(f"power-off {BROKEN}")
+    visitor.wait_for_output("done")
+    visitor.advance(20)
 
     expect(looks).to_have_count(1)
     looks.click()
@@ -67,11 +79,13 @@ def test_what_is_wrong_stands_beside_the_picture_without_being_asked_for(
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
 
 
-def test_on_a_phone_the_heading_leads_to_the_silent_worker(site: Site, visit: Visit) -> None:
+def test_on_a_phone_the_heading_leads_to_the_silent_worker(visit: Visit) -> None:
     visitor = visit(width=390, height=844)
-    page = open_large(site, visitor)
+    page = open_large(visitor)
     page.locator(".parts [data-opens=terminal]").click()
-    visitor.type(f"power-off {BROKEN}")
+    visitor.enter_command(f"power-off {BROKEN}")
+    visitor.wait_for_output("done")
+    visitor.advance(20)
     silent = page.get_by_role("button", name="1 of 33 workers silent")
     expect(silent).to_be_attached()
     page.locator(".parts [data-opens=terminal]").click()
@@ -81,10 +95,8 @@ def test_on_a_phone_the_heading_leads_to_the_silent_worker(site: Site, visit: Vi
 
 
 @pytest.mark.parametrize("width", [1440, 390])
-def test_a_worker_is_found_by_its_name_and_nothing_covers_it(
-    site: Site, visit: Visit, width: int
-) -> None:
-    page = open_large(site, visit(width=width))
+def test_a_worker_is_found_by_its_name_and_nothing_covers_it(visit: Visit, width: int) -> None:
+    page = open_large(visit(width=width))
     find = page.get_by_role("searchbox")
     find.fill("worker-777")
     expect(page.get_by_text("No matching worker")).to_be_visible()
@@ -101,10 +113,10 @@ def test_a_worker_is_found_by_its_name_and_nothing_covers_it(
 
 
 @pytest.mark.parametrize(("lang", "scheme", "width"), [("en", "dark", 1440), ("ko", "light", 390)])
-def test_the_keys_lead_from_worker_to_worker_and_each_says_what_it_is(
-    site: Site, visit: Visit, lang: str, scheme: str, width: int
+def test_arrow_keys_move_between_workers_and_announce_each_one(
+    visit: Visit, lang: str, scheme: str, width: int
 ) -> None:
-    page = open_large(site, visit(lang, width=width, scheme=scheme))
+    page = open_large(visit(lang, width=width, scheme=scheme))
     at = page.locator(".tiles-at")
     at.focus()
     expect(at).to_have_attribute("aria-label", re.compile("^worker-1,"))
@@ -124,49 +136,53 @@ def test_the_keys_lead_from_worker_to_worker_and_each_says_what_it_is(
     expect(page.locator("#scene [data-kind=Node]")).to_be_hidden()
 
 
-@pytest.mark.parametrize(("lang", "scheme"), [("ko", "light"), ("en", "dark")])
-def test_axe_objects_to_no_tile(site: Site, visit: Visit, lang: str, scheme: str) -> None:
-    visitor = visit(lang, scheme=scheme, bypass_csp=True)
-    page = open_large(site, visitor)
-    assert violations(visitor) == []
+@pytest.mark.parametrize(
+    ("lang", "scheme"), [("ko", "light"), pytest.param("en", "dark", marks=pytest.mark.soak)]
+)
+def test_axe_finds_no_violations_in_a_large_cluster(visit: Visit, lang: str, scheme: str) -> None:
+    visitor = visit(lang, scheme=scheme, bypass_csp=True, panels=ALL_PANELS)
+    page = open_large(visitor)
+    assert visitor.axe_violations() == []
 
     page.locator(".tiles-at").click()
     expect(page.locator("#scene .pod").first).to_be_visible()
-    assert violations(visitor) == []
+    assert visitor.axe_violations() == []
 
 
-PAINTED = """() => new Promise((done) => {
+COUNT_PAINTS = """() => {
   const { clearRect } = CanvasRenderingContext2D.prototype;
-  let tiles = 0;
+  window.paints = 0;
+  // Each tile is cleared before it's painted.
   CanvasRenderingContext2D.prototype.clearRect = function (...box) {
-    tiles += Boolean(this.canvas.closest(".tiles-field"));
+    window.paints += Boolean(this.canvas.closest(".tiles-field"));
     return clearRect.apply(this, box);
   };
-  setTimeout(() => done(tiles), 2_000);
-})"""
-"""Counts the tiles that are painted within several redraws of the page: each is cleared first."""
+}"""
 
 
-def test_a_zone_goes_dark_and_what_does_not_change_is_not_painted_again(
-    site: Site, visit: Visit
-) -> None:
-    page = open_large(site, visit())
+def test_a_zone_outage_repaints_tiles_only_while_they_change(visit: Visit) -> None:
+    visitor = visit()
+    page = open_large(visitor)
     page.locator(".besides [data-opens=experiments]").click()
     page.locator(".try").first.click()
     page.locator("#experiment .opt").first.click()
+    page.evaluate(COUNT_PAINTS)
     page.locator(".tried button[data-do=power-off]").click()
+    visitor.advance(20)
 
     expect(page.locator(".tiles-field h2 small.bad")).to_have_count(1)
     expect(page.locator(".first-looks button")).to_contain_text("Zone c")
-    page.locator("#controls .play").click()
-    expect(page.locator("body.still")).to_be_attached()
-    assert page.evaluate(PAINTED) == 0
+    paints = page.evaluate("paints")
+    assert paints > 0
+    # Each step brings a frame, and the page redraws.
+    for _ in range(3):
+        visitor.advance(0.001)
+    assert page.evaluate("paints") == paints
 
 
-def test_a_pool_is_seen_by_itself_and_drained_where_its_name_stands(
-    site: Site, visit: Visit
-) -> None:
-    page = open_large(site, visit())
+def test_a_pool_can_be_inspected_and_drained(visit: Visit) -> None:
+    visitor = visit()
+    page = open_large(visitor)
     page.get_by_role("button", name="Pools").click()
     page.get_by_role("button", name="Pool spot").click()
     inspector = page.locator("#inspector")
@@ -174,5 +190,5 @@ def test_a_pool_is_seen_by_itself_and_drained_where_its_name_stands(
 
     inspector.get_by_role("button", name="Drain").click()
 
+    visitor.advance_until(inspector.locator(".kv", has_text=re.compile(r"cordoned\s33")))
     expect(inspector.get_by_role("button", name="Uncordon")).to_be_visible()
-    expect(inspector.locator(".kv")).to_contain_text("cordoned 33")

@@ -1,16 +1,16 @@
-"""What a learner can do: scale, roll out and back, take the quorum away, apply a manifest."""
+"""The lab's controls: scaling, rollouts, power, playback and the manifest editor."""
 
 import re
 
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.conftest import Visit
+from tests.browser.visitor import Visit
 
 BROKEN = (
     "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: nginx\nspec:\n  replicas: many\n"
 )
-WHOLE = """apiVersion: apps/v1
+VALID = """apiVersion: apps/v1
 kind: Deployment
 metadata: {name: nginx}
 spec:
@@ -25,83 +25,87 @@ spec:
 
 def test_scaling_by_mouse_and_by_keyboard(visit: Visit) -> None:
     learner = visit().open_lab()
-    learner.hurry()
     page = learner.page
     cart = page.locator("#inspector .line").filter(has_text="cart").first
 
     cart.locator("button[data-do=scale]").last.click()
+    learner.advance(60)
     expect(cart.locator(".scaler b")).to_have_text("5 / 5")
     cart.locator("button[data-do=scale]").first.focus()
     page.keyboard.press("Enter")
+    learner.advance(60)
     expect(cart.locator(".scaler b")).to_have_text("4 / 4")
 
 
 def test_a_bad_rollout_is_undone(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.hurry()
+    learner = visit(panels="machines terminal").open_lab()
     page = learner.page
 
-    learner.type("kubectl set image deployment/web *=registry.example/web:oops")
-    learner.until_terminal("image updated")
+    learner.enter_command("kubectl set image deployment/web *=registry.example/web:oops")
+    learner.advance_until_output("image updated")
     page.locator("#inspector .line button.name").filter(has_text="web").click()
     expect(page.locator("#inspector")).to_contain_text("oops")
-    learner.type("kubectl get pods -l app=web -w")
-    learner.until_terminal("ErrImagePull|ImagePullBackOff")
+    learner.enter_command("kubectl get pods -l app=web -w")
+    learner.advance_until_output("ErrImagePull|ImagePullBackOff")
     page.keyboard.press("Control+c")
 
     page.get_by_role("button", name="Undo the last rollout").click()
+    learner.advance(120)
 
     expect(page.locator("#inspector")).not_to_contain_text("oops")
     expect(page.locator("#inspector .scaler b")).to_have_text("6 / 6")
 
 
 def test_without_a_quorum_writes_wait_and_traffic_flows(visit: Visit) -> None:
-    learner = visit().open_lab()
+    learner = visit(panels="charts machines terminal").open_lab()
     page = learner.page
-    learner.machine("cp-1", "power-off")
-    learner.machine("cp-2", "power-off")
+    learner.power_off("cp-1")
+    learner.power_off("cp-2")
+    learner.advance(10)
     control = page.locator("#scene")
     expect(control).to_contain_text("writes blocked")
 
-    learner.type("kubectl scale deployment/web --replicas=5")
+    learner.enter_command("kubectl scale deployment/web --replicas=5")
 
     waits = page.locator("#terminal .waiting")
+    expect(waits).to_be_visible()
+    learner.advance(1)
     expect(waits).to_have_text(re.compile(r"quorum.*\ss · Ctrl-C"))
-    learner.until_terminal("Error from server|error:")
-    assert learner.failing() < 1
-    learner.hurry()
-    learner.machine("cp-1", "power-on")
-    learner.machine("cp-2", "power-on")
+    learner.advance_until_output("Error from server|error:")
+    assert learner.error_percent() < 1
+    learner.power_on("cp-1")
+    learner.power_on("cp-2")
+    learner.advance(120)
     expect(control).not_to_contain_text("writes blocked")
-    learner.type("kubectl scale deployment/web --replicas=5")
-    learner.until_terminal("deployment.apps/web scaled")
+    learner.enter_command("kubectl scale deployment/web --replicas=5")
+    learner.advance_until_output("deployment.apps/web scaled")
+    learner.advance(60)
     web = page.locator("#inspector .line").filter(has_text="web").first
     expect(web.locator(".scaler b")).to_have_text("5 / 5")
 
 
-def test_the_editor_points_at_the_line_and_applies_what_is_right(visit: Visit) -> None:
+def test_the_editor_marks_an_invalid_line_and_applies_a_valid_manifest(visit: Visit) -> None:
     learner = visit().open_lab()
-    learner.hurry()
     page = learner.page
-    area = learner.editor()
+    area = learner.open_editor()
 
     area.fill(BROKEN)
     area.press("Control+Enter")
     problem = page.locator("#editor .problems")
-    expect(problem).to_contain_text("replicas")
+    learner.advance_until(problem.filter(has_text="replicas"))
     expect(problem).to_contain_text("6:3  replicas must be a number json: cannot unmarshal")
     expect(page.locator("#editor .cm-line:has(.cm-lintRange-error)")).to_have_text(
         "  replicas: many"
     )
     problem.get_by_role("button").click()
     expect(area).to_be_focused()
-    area.fill(WHOLE)
+    area.fill(VALID)
     area.press("Control+Enter")
 
-    expect(page.locator("#inspector .line").filter(has_text="nginx")).to_be_visible()
+    learner.advance_until(page.locator("#inspector .line").filter(has_text="nginx"))
 
 
-LATE = """apiVersion: apps/v1
+TWO_ERRORS = """apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: late
@@ -129,15 +133,18 @@ ROWS = """() => {
 
 
 @pytest.mark.parametrize("lang", ["ko", "en"])
-def test_the_line_that_is_wrong_comes_into_sight_and_no_row_is_cut(visit: Visit, lang: str) -> None:
+def test_the_editor_scrolls_to_the_first_error_and_shows_whole_rows(
+    visit: Visit, lang: str
+) -> None:
     learner = visit(lang).open_lab()
     page = learner.page
-    area = learner.editor()
-    area.fill(LATE)
+    area = learner.open_editor()
+    area.fill(TWO_ERRORS)
 
     area.press("Control+Enter")
 
     problems = page.locator("#editor .problems li")
+    learner.advance_until(problems)
     expect(problems).to_have_count(2)
     plain = {"ko": "replicas 값은 숫자여야 해요", "en": "replicas must be a number"}[lang]
     expect(problems.first.locator("b")).to_have_text(plain)
@@ -148,12 +155,12 @@ def test_the_line_that_is_wrong_comes_into_sight_and_no_row_is_cut(visit: Visit,
         found = page.evaluate(ROWS)
         return found["isSeen"] and max(found["rest"]) < 0.08
 
-    learner.until(is_whole, lambda: page.evaluate(ROWS))
+    learner.wait_until(is_whole, lambda: page.evaluate(ROWS))
 
 
 def test_the_keyboard_indents_in_the_editor_and_leaves_it(visit: Visit) -> None:
     learner = visit().open_lab()
-    area = learner.editor()
+    area = learner.open_editor()
     area.fill("kind: Pod")
 
     area.press("Home")
@@ -166,10 +173,10 @@ def test_the_keyboard_indents_in_the_editor_and_leaves_it(visit: Visit) -> None:
     expect(area.locator(".cm-line")).to_have_text("  kind: Pod")
 
 
-def test_who_walks_through_the_page_with_tab_walks_past_the_editor(visit: Visit) -> None:
+def test_tab_moves_through_the_editor_without_indenting(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    area = learner.editor()
+    area = learner.open_editor()
     expect(area).to_be_visible()
     before = area.inner_text()
     page.locator("#editor .apply").focus()
@@ -183,50 +190,66 @@ def test_who_walks_through_the_page_with_tab_walks_past_the_editor(visit: Visit)
     assert area.inner_text() == before
 
 
-def test_the_dock_keeps_what_stands_in_both_of_its_tabs(visit: Visit) -> None:
+def test_the_terminal_and_the_editor_keep_their_contents_when_switching_tabs(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    area = learner.editor()
+    area = learner.open_editor()
     area.fill("kind: Pod")
     page.locator("[data-tab=editor]").focus()
 
     page.keyboard.press("ArrowRight")
 
     expect(page.locator("[data-tab=terminal]")).to_be_focused()
-    learner.type("kubectl get pods -o name")
-    learner.until_terminal("pod/web")
+    learner.enter_command("kubectl get pods -o name")
+    learner.wait_for_output("pod/web")
     page.locator("[data-tab=editor]").click()
     expect(area).to_have_text("kind: Pod")
     page.locator("[data-tab=terminal]").click()
-    assert "pod/web" in learner.terminal()
+    assert "pod/web" in learner.terminal_text()
 
 
-def test_a_double_click_switches_a_machine_off_once(visit: Visit) -> None:
+def test_a_double_click_powers_a_machine_off_once(visit: Visit) -> None:
+    learner = visit().open_lab()
+    row = learner.machine_row("worker-2")
+
+    # The lab responds between the two clicks, so the second one lands on the Power on button.
+    with learner.frozen_clocks():
+        learner.power_off("worker-2")
+        learner.finish_double_click()
+    learner.sync()
+
+    assert row.locator(".state").inner_text() == "off"
+    events = learner.page.locator("#lesson .story li").filter(has_text="worker-2 was powered off")
+    expect(events).to_have_count(1)
+
+
+def test_the_toolbar_plays_speeds_up_and_pauses_the_lab(visit: Visit) -> None:
+    learner = visit().open_lab()
+    page, speed = learner.page, learner.page.locator(".speed")
+    expect(speed).to_have_text("paused")
+
+    page.locator("#controls .play").click()
+    learner.wait_until(lambda: learner.lab_seconds() > 0, learner.lab_seconds)
+    for faster in ("2×", "4×"):
+        page.get_by_role("button", name="Faster").click()
+        expect(speed).to_have_text(faster)
+    page.locator("#controls .play").click()
+
+    expect(speed).to_have_text("paused")
+    assert learner.sync() == learner.sync()
+
+
+def test_a_disconnected_worker_becomes_not_ready_and_recovers(visit: Visit) -> None:
     learner = visit().open_lab()
     page = learner.page
-    line = page.locator("#inspector .machines .line").filter(has_text="worker-2")
-
-    line.locator("button[data-do=power-off]").dblclick()
-
-    expect(line.locator(".state")).to_have_text("off")
-    page.wait_for_timeout(1500)
-    expect(line.locator(".state")).to_have_text("off")
-    switched = page.locator("#lesson .story li").filter(has_text="worker-2 was powered off")
-    expect(switched).to_have_count(1)
-
-
-def test_a_cable_is_cut_and_healed_and_the_pods_go_on(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.hurry()
-    page = learner.page
-    learner.choose("Node", "worker-2")
+    learner.select("Node", "worker-2")
 
     page.locator("#inspector button[data-do=cut]").first.click()
-    worker = page.locator('#scene [data-kind=Node][data-key="worker-2"]')
-    expect(worker).to_contain_text("NotReady")
+    learner.advance_until_not_ready("worker-2")
     page.locator("#inspector button[data-do=heal]").first.click()
+    learner.advance(30)
 
-    expect(worker).not_to_contain_text("NotReady")
+    expect(learner.node("worker-2")).not_to_contain_text("NotReady")
 
 
 def test_everything_works_without_a_mouse(visit: Visit) -> None:
@@ -240,7 +263,7 @@ def test_everything_works_without_a_mouse(visit: Visit) -> None:
             break
     page.keyboard.press("Enter")
     page.wait_for_url("**/lab/**", wait_until="commit")
-    learner.arrived()
+    learner.wait_for_lab()
 
     found = "document.activeElement.closest('[data-kind]')?.dataset.key ?? ''"
     for _ in range(60):
@@ -264,37 +287,39 @@ def test_everything_works_without_a_mouse(visit: Visit) -> None:
     assert page.evaluate(found) == name, "the focus is back where it came from"
 
 
-def test_a_kubelet_dies_alone_and_its_pods_go_on(visit: Visit) -> None:
-    learner = visit().open_lab()
-    learner.hurry()
+def test_pods_keep_serving_when_their_kubelet_is_killed(visit: Visit) -> None:
+    learner = visit(panels="charts machines").open_lab()
     page = learner.page
-    learner.choose("Node", "worker-2")
+    learner.select("Node", "worker-2")
     page.locator("#inspector details").filter(has_text="process").locator("summary").click()
 
     page.locator("#inspector button[data-do=kill-process]").filter(has_text="kubelet").click()
     expect(page.locator("#lesson .clocks")).to_contain_text("kubelet stopped")
-    worker = page.locator('#scene [data-kind=Node][data-key="worker-2"]')
-    expect(worker).to_contain_text("NotReady")
-    assert learner.failing() == 0
+    learner.advance_until_not_ready("worker-2")
+    assert learner.error_percent() == 0
     page.locator("#inspector button[data-do=start-process]").click()
+    learner.advance(30)
 
-    expect(worker).not_to_contain_text("NotReady")
+    expect(learner.node("worker-2")).not_to_contain_text("NotReady")
 
 
-def test_a_fourth_control_plane_node_costs_quorum_and_buys_nothing(visit: Visit) -> None:
+def test_a_fourth_control_plane_node_raises_the_quorum_but_not_the_fault_tolerance(
+    visit: Visit,
+) -> None:
     learner = visit().open_lab()
-    learner.hurry()
     page = learner.page
     scene = page.locator("#scene")
     expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")
 
     page.locator("#inspector button[data-do=add-control-plane]").click()
+    learner.advance(180)
     expect(scene).to_contain_text("4/4 members up · quorum 3 · can lose 1")
-    learner.choose("Node", "cp-4")
+    learner.select("Node", "cp-4")
     processes = page.locator("#inspector details").filter(has_text="process")
-    # It stands open until all of them have started.
+    # The list stays open until all processes have started.
     expect(processes).not_to_have_attribute("open", "")
     processes.locator("summary").click()
     page.locator("#inspector button[data-do=remove-control-plane]").click()
+    learner.advance(60)
 
     expect(scene).to_contain_text("3/3 members up · quorum 2 · can lose 1")

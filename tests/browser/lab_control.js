@@ -1,0 +1,119 @@
+// Gives tests control of lab time. Playwright runs this before the page's own scripts.
+//
+// Requests go through the page's own WebSocket, so the lab handles them after everything that the page sent earlier.
+
+window.labControl = (() => {
+  const RESEND_MS = 3_000;
+  const STEP_MAX_MS = 60_000;
+  // Saved before a test can replace them with a fake clock.
+  const { setTimeout, clearTimeout, requestAnimationFrame } = window;
+  const realNow = performance.now.bind(performance);
+
+  const lab = { socket: null, connections: 0, epoch: -1, at: -1, isPaused: false };
+  const replies = new Map();
+  /** For each lesson phase that the lab has watched, the stops that it has reached. */
+  const stops = new Map();
+  let onMessage = () => {};
+  let deadline = 0;
+
+  window.WebSocket = class extends WebSocket {
+    constructor(url) {
+      super(url);
+      if (!url.includes("/ws/lab/")) return;
+      if (lab.socket?.url.split("?")[0] !== url.split("?")[0]) stops.clear();
+      lab.socket = this;
+      lab.connections += 1;
+      let queue = Promise.resolve();
+      this.addEventListener("message", ({ data }) => (queue = queue.then(() => receive(data))));
+    }
+  };
+
+  async function receive(data) {
+    const inflate = () => new Response(new Blob([data]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
+    const message = JSON.parse(typeof data === "string" ? data : await inflate());
+    if (message.t === "applied" || message.t === "refused") {
+      if (!replies.has(message.id)) replies.set(message.id, message);
+    } else if (message.t === "snapshot" || message.t === "delta") {
+      Object.assign(lab, { epoch: message.epoch, at: message.at, isPaused: message.pace?.paused ?? lab.isPaused });
+      if (message.watch) stops.set(message.watch.id, message.watch.came);
+    }
+    onMessage();
+  }
+
+  /** Wait for messages until a condition holds. Call `retry` whenever that takes a while. */
+  async function waitFor(condition, retry = () => {}) {
+    while (!condition()) {
+      if (realNow() > deadline) throw new Error(`Timed out waiting for ${condition}. Lab: ${JSON.stringify(lab)}`);
+      await new Promise((resolve) => {
+        const timer = setTimeout(() => resolve(retry()), RESEND_MS);
+        onMessage = () => condition() && resolve(clearTimeout(timer));
+      });
+      onMessage = () => {};
+    }
+  }
+
+  /** Send a pace message, and return the lab time at which the lab applied it. */
+  async function request(pace) {
+    const id = `test-${Math.random()}`;
+    const send = () => lab.socket?.readyState === WebSocket.OPEN && lab.socket.send(JSON.stringify({ pace, id }));
+    send();
+    await waitFor(() => replies.has(id), send);
+    const reply = replies.get(id);
+    if (reply.t === "refused") throw new Error(`The lab refused ${JSON.stringify(pace)}: ${reply.reason.key}`);
+    // The reply to a resent message has no time.
+    return reply.at ?? request({});
+  }
+
+  async function pause() {
+    const at = await request({ paused: true });
+    await waitFor(() => lab.isPaused && lab.at >= at);
+  }
+
+  async function runUntil(until, isInterrupted = () => false) {
+    while (lab.at < until && !isInterrupted()) {
+      const { epoch } = lab;
+      const stepEnd = Math.min(until, lab.at + STEP_MAX_MS);
+      await request({ until: stepEnd });
+      // A host that takes over the lab doesn't know about the step.
+      await waitFor(() => lab.at >= stepEnd || isInterrupted() || lab.epoch !== epoch);
+    }
+  }
+
+  const commands = {
+    pause,
+
+    /** A reply precedes the frames of its turn, so only the second reply proves that they have arrived. */
+    async sync() {
+      await request({});
+      await request({});
+    },
+
+    async advance(ms) {
+      if (!lab.isPaused) await pause();
+      await runUntil(lab.at + ms);
+    },
+
+    async runToStop(watch, stop) {
+      await waitFor(() => stops.has(watch));
+      // Once the run has ended, the page may already have moved to the next step's lab.
+      const isReached = () => !stops.has(watch) || stop in stops.get(watch);
+      if (!isReached()) await pause();
+      // The first steps are short, because the server types a lesson's lines between steps.
+      for (let ms = 250; !isReached(); ms = Math.min(2 * ms, STEP_MAX_MS)) await runUntil(lab.at + ms, isReached);
+    },
+  };
+
+  /** The page draws in an animation frame callback, which is certain to have run once the next frame begins. */
+  const drawn = () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+
+  return {
+    lab,
+    drawn,
+    async run(name, args, timeoutMs) {
+      deadline = realNow() + timeoutMs;
+      await commands[name](...args);
+      await drawn();
+      return lab.at;
+    },
+  };
+})();

@@ -1,0 +1,86 @@
+"""Page object for a person who takes a lesson.
+
+A lesson sets its lab's pace and pauses it wherever there's something to read. Tests wait for those pauses, and
+never for a phase that ends by itself.
+"""
+
+from playwright.sync_api import expect
+
+from tests.browser.visitor import Visitor
+
+
+class Learner:
+    """A visitor in a lesson. `column` is the lesson's text beside the diagram."""
+
+    def __init__(self, visitor: Visitor, lesson: str = "a-node-dies") -> None:
+        self.visitor, self.page, self.lesson = visitor, visitor.page, lesson
+        self.column = self.page.locator("#column")
+        self.continue_button = self.column.locator(".main:not(.off)")
+        self.page.goto(f"{visitor.site.url}/lesson/{lesson}")
+        self.page.locator("main form button").first.focus()
+        self.page.keyboard.press("Enter")
+        self.wait_for_lab()
+
+    def wait_for_lab(self) -> None:
+        """Wait for the diagram."""
+        self.page.locator("body.player:not(.loading)").wait_for(state="attached")
+
+    def wait_for_phase(self, phase: str) -> None:
+        """Wait until a phase has started."""
+        expect(self.column.locator(f".phase.{phase}")).to_be_visible()
+
+    def wait_for_task(self) -> None:
+        """Wait for a task and the button that performs it, which is the next stop for Tab."""
+        self.wait_for_phase("do")
+        expect(self.page.locator("#control .main, #dock .main").first).to_be_visible()
+
+    def wait_for_server(self) -> None:
+        """Wait until the server has responded to everything that the learner did."""
+        expect(self.page.locator("#column[aria-busy=false]")).to_be_attached()
+
+    def fast_forward(self, step: str, stop: str = "end") -> None:
+        """Advance the lab to a stop in a step's run phase, instead of waiting for the lesson to get there."""
+        self.visitor.control("runToStop", f"{self.lesson}/{step}/run", stop)
+
+    def focused_text(self) -> str:
+        """Return the text of the focused element."""
+        return str(self.page.evaluate("document.activeElement.textContent"))
+
+    def press(self, *keys: str) -> None:
+        """Press keys in order and wait for the server's response."""
+        for key in keys:
+            self.page.keyboard.press(key)
+        self.wait_for_server()
+
+    def answer(self, phase: str, letter: str) -> None:
+        """Wait for a question and answer it with the keyboard."""
+        self.wait_for_phase(phase)
+        self.press(letter, "Tab", "Enter")
+
+    def tab_to(self, selector: str) -> None:
+        """Wait for an element, then press Tab until it has the focus."""
+        expect(self.page.locator(selector).first).to_be_visible()
+        for _ in range(60):
+            if self.page.evaluate("selector => document.activeElement.matches(selector)", selector):
+                return
+            self.page.keyboard.press("Tab")
+        raise AssertionError(f"Tab never reaches {selector}")
+
+    def press_continue(self, phase: str = "") -> None:
+        """Continue with the keyboard, after waiting for a phase if one is given."""
+        if phase:
+            self.wait_for_phase(phase)
+        expect(self.continue_button).to_be_visible()
+        self.tab_to("#column .main")
+        self.press("Enter")
+
+    def tap_answer(self, letter: str, submit: str = ".main button") -> None:
+        """Tap an answer and submit it."""
+        self.column.locator(f"label:has([value={letter}])").tap()
+        self.column.locator(submit).first.tap()
+        self.wait_for_server()
+
+    def tap_continue(self) -> None:
+        """Tap the Continue button."""
+        self.continue_button.tap()
+        self.wait_for_server()

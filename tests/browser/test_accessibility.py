@@ -1,0 +1,26 @@
+"""The home, lab and projector pages pass axe in both languages and both themes."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.visitor import ALL_PANELS, Visit
+
+
+@pytest.mark.parametrize(("lang", "scheme"), [("ko", "light"), ("en", "dark")])
+def test_axe_finds_no_violations_in_a_lab(visit: Visit, lang: str, scheme: str) -> None:
+    visitor = visit(lang, scheme=scheme, bypass_csp=True, panels=ALL_PANELS)
+    visitor.page.goto(visitor.site.url)
+    assert visitor.axe_violations() == []
+
+    visitor.open_lab()
+    expect(visitor.page.locator("#charts figure")).to_have_count(2)
+    expect(visitor.page.locator("#terminal textarea")).to_be_attached()
+    assert visitor.axe_violations() == []
+
+    visitor.power_off("worker-3")
+    visitor.select("Node", "worker-3")
+    visitor.page.locator("#inspector header").wait_for()
+    assert visitor.axe_violations() == []
+
+    visitor.open_projector()
+    assert visitor.axe_violations() == []

@@ -1,0 +1,248 @@
+"""Page object for a person who uses the site.
+
+Labs open paused, and lab time passes only when a test calls `advance` or `advance_until`. A test can therefore
+check any state for as long as the machine needs.
+"""
+
+import contextlib
+import re
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import ConsoleMessage, Locator, Page, expect
+
+from tests.clusterlab.running import PATIENCE_S, Site
+
+POLL_MS = 50
+ALL_PANELS = "timeline charts machines terminal"
+PHONE = {"width": 390, "height": 844, "has_touch": True, "is_mobile": True}
+WATCH_FOR_TEXT = """([selector, text]) => {
+  const seen = { isSeen: false };
+  new MutationObserver((_, observer) => {
+    seen.isSeen = [...document.querySelectorAll(selector)].some((each) => each.textContent.includes(text));
+    if (seen.isSeen) observer.disconnect();
+  }).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });
+  return seen;
+}"""
+FREEZE_CLOCKS = """() => {
+  const [now, date, dateNow] = [performance.now(), Date.now(), Date.now];
+  performance.now = () => now;
+  Date.now = () => date;
+  return { thaw() { delete performance.now; Date.now = dateNow; } };
+}"""
+
+
+def parse_clock(text: str) -> int:
+    """Return the seconds in a time such as 00:05:30."""
+    return sum(int(part) * unit for part, unit in zip(text.split(":"), (3600, 60, 1), strict=True))
+
+
+class Visitor:
+    """A person with a browser tab. `errors` collects the tab's uncaught exceptions and console errors."""
+
+    def __init__(self, site: Site, page: Page) -> None:
+        self.site, self.page = site, page
+        self.errors: list[str] = []
+        page.context.set_default_timeout(PATIENCE_S * 1000)
+        page.add_init_script(path=Path(__file__).with_name("lab_control.js"))
+        page.on("pageerror", lambda error: self.errors.append(f"page: {error}"))
+        page.on("console", self._on_console)
+
+    def _on_console(self, message: ConsoleMessage) -> None:
+        text = message.text
+        if message.type == "error" and "WebSocket" not in text and "net::ERR" not in text:
+            self.errors.append(f"console: {text}")
+
+    # --- opening labs
+
+    def create_lab(self, **fields: str) -> str:
+        """Submit the home page's form for a paused lab without rendering the page, and return the lab's URL."""
+        request, home = self.page.request, self.site.url
+        token = re.search(r'csrfmiddlewaretoken" value="([^"]+)', request.get(home).text())
+        assert token is not None
+        form = {"csrfmiddlewaretoken": token[1], "paused": "1", **fields}
+        response = request.post(home, form=form, max_redirects=0)
+        assert response.status == 302
+        return home + response.headers["location"]
+
+    def open_lab(self, url: str = "") -> "Visitor":
+        """Open the lab at a URL, or a new paused lab."""
+        self.page.goto(url or self.create_lab())
+        return self.wait_for_lab()
+
+    def open_projector(self) -> "Visitor":
+        """Switch from the lab page to its projector view."""
+        return self.open_lab(f"{self.page.url}&view=stage")
+
+    def wait_for_lab(self) -> "Visitor":
+        """Wait for the diagram and its fonts. The fallback fonts have different sizes."""
+        self.page.locator("body.lab:not(.loading) #scene [data-kind=Node]").first.wait_for()
+        self.page.evaluate("document.fonts.ready.then(() => {})")
+        return self
+
+    def share_link(self, role: str) -> str:
+        """Return the URL that the Share menu offers for a role: viewer or operator."""
+        return self.page.locator(f"#share input[aria-labelledby=share-{role}]").input_value()
+
+    # --- lab time
+
+    def control(self, command: str, *args: object) -> int:
+        """Run a command of lab_control.js, wait for the page to draw the result, and return the lab time in ms."""
+        call = [command, args, PATIENCE_S * 1000]
+        return int(self.page.evaluate("call => labControl.run(...call)", call))
+
+    def pause(self) -> None:
+        """Pause a lab that was opened running."""
+        self.control("pause")
+
+    def sync(self) -> int:
+        """Wait until the lab has handled everything that the page has sent. Return the lab time in ms."""
+        return self.control("sync")
+
+    def advance(self, seconds: float) -> None:
+        """Run the lab for exactly this long and leave it paused."""
+        self.control("advance", round(seconds * 1000))
+
+    def advance_until(self, goal: Locator | Callable[[], object], step_s: float = 1) -> None:
+        """Run the lab in steps until an element exists or a condition holds.
+
+        The page may lag behind by some steps, so the goal has to stay true once it's reached.
+        """
+        is_reached = goal.count if isinstance(goal, Locator) else goal
+        deadline = time.monotonic() + PATIENCE_S
+        while not is_reached():
+            assert time.monotonic() < deadline, f"not reached at {self.lab_seconds()} s: {goal}"
+            self.advance(step_s)
+
+    def lab_seconds(self) -> int:
+        """Return the time on the page's lab clock."""
+        return parse_clock(self.page.locator("#labclock").inner_text())
+
+    # --- waiting for the page
+
+    def wait_until(self, condition: Callable[[], object], describe: Callable[[], object]) -> None:
+        """Poll until a condition holds. On timeout, fail with what `describe` returns."""
+        deadline = time.monotonic() + PATIENCE_S
+        while not condition():
+            assert time.monotonic() < deadline, describe()
+            self.page.wait_for_timeout(POLL_MS)
+
+    def wait_for_redraw(self) -> None:
+        """Wait until the page has drawn everything that it knows."""
+        self.page.evaluate("labControl.drawn()")
+
+    def resize(self, width: int, height: int) -> None:
+        """Resize the window. The page measures itself in one animation frame and redraws in the next."""
+        self.page.set_viewport_size({"width": width, "height": height})
+        self.wait_for_redraw()
+        self.wait_for_redraw()
+
+    @contextlib.contextmanager
+    def expect_briefly(self, selector: str, text: str) -> Iterator[None]:
+        """Expect the block to make some text appear, even if it disappears again before the test can look."""
+        seen = self.page.evaluate_handle(WATCH_FOR_TEXT, [selector, text])
+        yield
+        self.page.wait_for_function("seen => seen.isSeen", arg=seen)
+
+    @contextlib.contextmanager
+    def frozen_clocks(self) -> Iterator[None]:
+        """Stop `Date.now` and `performance.now`, so that nothing on the page expires. Timers still fire."""
+        clocks = self.page.evaluate_handle(FREEZE_CLOCKS)
+        yield
+        clocks.evaluate("clocks => clocks.thaw()")
+
+    # --- the terminal and the editor
+
+    def enter_command(self, line: str) -> None:
+        """Enter a line in the terminal."""
+        self.page.locator("#terminal textarea").focus()
+        self.page.keyboard.insert_text(line)
+        self.page.keyboard.press("Enter")
+
+    def terminal_text(self) -> str:
+        """Return everything that the terminal has printed."""
+        return self.page.get_by_role("log").inner_text()
+
+    def prompt(self) -> str:
+        """Return the terminal's last row: the prompt and the line that is being typed."""
+        rows = self.page.locator("#terminal .xterm-accessibility-tree > *").all_inner_texts()
+        return next((row.rstrip() for row in reversed(rows) if row.strip()), "")
+
+    def wait_for_prompt(self, line: str = "", prompt: str = "$") -> None:
+        """Wait until the terminal's last row is this prompt and line."""
+        self.wait_until(lambda: self.prompt() == f"{prompt} {line}".rstrip(), self.prompt)
+
+    def wait_for_output(self, pattern: str) -> None:
+        """Wait for terminal output that needs no lab time."""
+        expect(self.page.get_by_role("log")).to_contain_text(re.compile(pattern))
+
+    def advance_until_output(self, pattern: str) -> None:
+        """Run the lab until the terminal has printed something."""
+        log = self.page.get_by_role("log")
+        self.advance_until(lambda: re.search(pattern, log.text_content() or ""))
+
+    def open_editor(self) -> Locator:
+        """Switch to the editor's tab and return its text area."""
+        self.page.locator("[data-tab=editor]").click()
+        return self.page.locator("#editor .cm-content")
+
+    # --- the diagram and the panels
+
+    def node(self, name: str) -> Locator:
+        """Return a node in the diagram."""
+        return self.page.locator(f'#scene [data-kind=Node][data-key="{name}"]')
+
+    def select(self, kind: str, key: str) -> None:
+        """Click an object in the diagram."""
+        self.page.locator(f'#scene [data-kind="{kind}"][data-key="{key}"]').first.click()
+
+    def machine_row(self, name: str) -> Locator:
+        """Return a machine's row in the Machines panel."""
+        return self.page.locator("#inspector .machines .line").filter(has_text=name)
+
+    def power_off(self, name: str) -> None:
+        """Click a machine's power button, and wait until the page offers to power it on."""
+        self.machine_row(name).locator("button[data-do=power-off]").click()
+        self.machine_row(name).locator("button[data-do=power-on]").wait_for()
+
+    def power_on(self, name: str) -> None:
+        """Click a machine's power button, and wait until the machine is starting."""
+        self.machine_row(name).locator("button[data-do=power-on]").click()
+        self.machine_row(name).locator("button[data-do=power-off]").wait_for()
+
+    def finish_double_click(self) -> None:
+        """Send the second click of a double click, wherever the pointer is."""
+        self.page.mouse.down(click_count=2)
+        self.page.mouse.up(click_count=2)
+
+    def advance_until_not_ready(self, name: str) -> None:
+        """Run the lab until the control plane has noticed that a node is silent."""
+        self.advance_until(self.node(name).filter(has_text="NotReady"), step_s=10)
+
+    def advance_until_calm(self) -> None:
+        """Run the lab until it has recovered from a fault."""
+        self.advance_until(self.page.locator("#lesson .clocks.calm"), step_s=30)
+
+    def story_seconds(self, *words: str) -> int:
+        """Return the time of the earliest event in the story that contains all of these words."""
+        events = self.page.locator("#lesson .story > ol > li")
+        for word in words:
+            events = events.filter(has_text=word)
+        return parse_clock(events.last.locator("time").inner_text())
+
+    def error_percent(self) -> float:
+        """Return the percentage of failing requests from the Charts panel."""
+        text = self.page.locator("#charts figure").first.locator("figcaption small").inner_text()
+        found = re.search(r"\d+(\.\d+)?", text)
+        assert found is not None, text
+        return float(found[0])
+
+    def axe_violations(self) -> list[str]:
+        """Return the page's accessibility violations, with one example of each."""
+        found = Axe().run(self.page).response["violations"]
+        return [f"{each['id']}: {each['nodes'][0]['html'][:160]}" for each in found]
+
+
+Visit = Callable[..., Visitor]
