@@ -1,4 +1,4 @@
-"""The world outside the simulation: Django, Channels, Celery."""
+"""ClusterLab's server: the Django, Channels and Celery code around the simulation."""
 
 from clusterlab.celery import app as celery_app
 

@@ -13,7 +13,7 @@ USAGE = """usage: clusterlab up                                    start the ser
        clusterlab lesson new FOLDER                     create a lesson from a template
        clusterlab lesson try FOLDER                     preview a lesson in the browser as you write
        clusterlab lesson prove FOLDER                   play through a lesson and report any problems"""
-OF_DJANGO = ("up", "createsuperuser", "lesson")
+DJANGO_COMMANDS = ("up", "createsuperuser", "lesson")
 
 
 def main() -> int:
@@ -24,7 +24,7 @@ def main() -> int:
     if verb in ("-h", "--help", "help"):
         print(USAGE)
         return 0
-    if verb not in OF_DJANGO:
+    if verb not in DJANGO_COMMANDS:
         print(USAGE, file=sys.stderr)
         return 2
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "clusterlab.settings")

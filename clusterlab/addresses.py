@@ -1,4 +1,4 @@
-"""The addresses of this machine, found without asking any other."""
+"""This machine's hostnames and IP addresses, found without contacting another machine."""
 
 import contextlib
 import re
@@ -13,16 +13,16 @@ from clusterlab import clock
 SIOCGIFADDR = 0x8915
 """Linux's question for the address of a network interface (netdevice(7))."""
 ROUTES = Path("/proc/net/route")
-HERE = ("localhost", "127.0.0.1", "[::1]")
-KNOWN_S = 10.0
-"""Asking anew takes a moment on some systems, and every request wants to know."""
+LOOPBACK_HOSTS = ("localhost", "127.0.0.1", "[::1]")
+CACHE_TTL_S = 10.0
+"""A lookup is slow on some systems, and every request needs the result."""
 
 
-class OwnNames(list[str]):
-    """The names and addresses of this machine, which are looked up again and again.
+class LocalHostnames(list[str]):
+    """This machine's hostnames and IP addresses, refreshed periodically.
 
-    A router gives it another address after months, a laptop is carried into another network, and
-    after a power cut the server is up before the router.
+    They can change while the server runs: a router assigns a new address, a laptop moves to another network, or
+    the server starts before the router after a power outage.
     """
 
     def __init__(self) -> None:
@@ -30,7 +30,7 @@ class OwnNames(list[str]):
         self.known_at = clock.monotonic()
 
     def __iter__(self) -> Iterator[str]:
-        if clock.monotonic() - self.known_at > KNOWN_S:
+        if clock.monotonic() - self.known_at > CACHE_TTL_S:
             self.known_at = clock.monotonic()
             self[:] = _own_names()
         return super().__iter__()
@@ -38,13 +38,13 @@ class OwnNames(list[str]):
 
 def _own_names() -> list[str]:
     own = socket.gethostname()
-    return list(dict.fromkeys([*HERE, *of_this_machine(), own, f"{own}.local"]))
+    return list(dict.fromkeys([*LOOPBACK_HOSTS, *local_ipv4_addresses(), own, f"{own}.local"]))
 
 
-def of_this_machine() -> list[str]:
-    """Return the IPv4 addresses of all its networks; a classroom's may lead nowhere else.
+def local_ipv4_addresses() -> list[str]:
+    """Return the IPv4 address of every interface, because a classroom's network may have no internet access.
 
-    Those come first through which it reaches the rest of the world: the others may be containers'.
+    Interfaces with a default route come first. The others may belong to containers.
     """
     if sys.platform != "linux":
         with contextlib.suppress(OSError):
@@ -62,7 +62,7 @@ def of_this_machine() -> list[str]:
                 request = struct.pack("256s", name.encode())
                 answer = fcntl.ioctl(asking.fileno(), SIOCGIFADDR, request)
                 found[name] = socket.inet_ntoa(answer[20:24])
-    outward = leading_out(ROUTES.read_text() if ROUTES.exists() else "")
+    outward = default_route_interfaces(ROUTES.read_text() if ROUTES.exists() else "")
     return [found[name] for name in sorted(found, key=lambda name: (name not in outward, name))]
 
 
@@ -72,19 +72,19 @@ def looks_like_wsl_nat(url: str, kernel_release: str) -> bool:
     return "microsoft" in kernel_release.lower() and is_private is not None
 
 
-def check_free(host: str, port: int) -> None:
-    """Raise OSError if no server could listen there."""
-    with socket.socket(family(host)) as probe:
+def check_port_free(host: str, port: int) -> None:
+    """Raise OSError if a server couldn't listen on this address and port."""
+    with socket.socket(address_family(host)) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         probe.bind((host, port))
 
 
-def family(host: str) -> socket.AddressFamily:
-    """Return whether an address is one of IPv6 or of IPv4."""
+def address_family(host: str) -> socket.AddressFamily:
+    """Return the socket family of an address: IPv6 or IPv4."""
     return socket.AF_INET6 if ":" in host else socket.AF_INET
 
 
-def leading_out(routes: str) -> set[str]:
-    """Return the interfaces that have a default route, as the kernel lists them."""
+def default_route_interfaces(routes: str) -> set[str]:
+    """Return the interfaces that have a default route in the kernel's routing table."""
     lines = [line.split() for line in routes.splitlines()[1:]]
     return {interface for interface, destination, *_ in lines if destination == "00000000"}

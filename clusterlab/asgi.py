@@ -1,4 +1,4 @@
-"""The ASGI application: HTTP and WebSockets."""
+"""ASGI application for HTTP and WebSockets."""
 
 import os
 from typing import Any
@@ -14,34 +14,34 @@ from django.db import connections  # noqa: E402  (Django must be set up first.)
 from django.urls import path, re_path  # noqa: E402
 
 from clusterlab.classroom.consumer import ClassConsumer  # noqa: E402
-from clusterlab.labs.at_once import few_at_once  # noqa: E402
-from clusterlab.labs.bodies import bounded  # noqa: E402
+from clusterlab.labs.body_limit import limit_body_size  # noqa: E402
+from clusterlab.labs.concurrency import limit_concurrency  # noqa: E402
 from clusterlab.labs.consumer import LabConsumer  # noqa: E402
-from clusterlab.labs.files import Files  # noqa: E402
 from clusterlab.labs.limits import WRITING_WAITS_S  # noqa: E402
+from clusterlab.labs.static_files import StaticFilesMiddleware  # noqa: E402
 
 _database = connections.settings["default"]
-# Each request has a thread of its own, and its connection would not be used again.
+# Each request runs in a new thread, so a persistent connection would never be reused.
 _database["CONN_MAX_AGE"] = 0
 if "timeout" in _database["OPTIONS"]:
     # SQLite: a host must not wait for long, but a visitor would rather wait than be turned away.
     _database["OPTIONS"]["timeout"] = WRITING_WAITS_S
 
 
-async def nothing_here(scope: Any, receive: Any, send: Any) -> None:
-    """Turn away a socket to an address that there is not."""
+async def reject_unknown_path(scope: Any, receive: Any, send: Any) -> None:
+    """Reject a WebSocket connection to an unknown path."""
     await send({"type": "websocket.close"})
 
 
 application = ProtocolTypeRouter(
     {
-        "http": Files(bounded(few_at_once(django_application))),
+        "http": StaticFilesMiddleware(limit_body_size(limit_concurrency(django_application))),
         "websocket": AllowedHostsOriginValidator(
             URLRouter(
                 [
                     path("ws/lab/<str:lab_id>", LabConsumer.as_asgi()),
                     path("ws/class/<str:room_id>", ClassConsumer.as_asgi()),
-                    re_path("", nothing_here),
+                    re_path("", reject_unknown_path),
                 ]
             )
         ),

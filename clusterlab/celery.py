@@ -1,4 +1,4 @@
-"""The Celery application. Workers host labs; see runtime/host.py."""
+"""Celery application. Its workers host the labs (see runtime/host.py)."""
 
 import os
 import warnings

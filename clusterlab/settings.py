@@ -1,4 +1,4 @@
-"""Settings, all of them from the environment, with defaults for one laptop."""
+"""Django settings, read from environment variables. The defaults suit a single laptop."""
 
 import errno
 import logging
@@ -15,10 +15,10 @@ from clusterlab import addresses
 
 _CODE = Path(__file__).resolve().parent
 _PACKED = _CODE / "packed"
-"""Where tools/packing.py puts page, texts and lessons, when this is no checkout but was installed."""
+"""Where tools/build_hook.py puts page, texts and lessons, when this is no checkout but was installed."""
 BASE_DIR = _PACKED if _PACKED.exists() else _CODE.parent
 START_COMMAND = "clusterlab up" if _PACKED.exists() else "make run"
-"""What whoever started this typed."""
+"""The command that starts this server, for use in messages."""
 
 
 def _state_dir() -> Path:
@@ -72,7 +72,7 @@ def _lessons_dir() -> Path | None:
 
 
 LESSONS_DIR = _lessons_dir()
-"""A folder with lessons of the school's own; they stand beside those of the course."""
+"""A folder with the school's own lessons, which are offered alongside the built-in course."""
 LESSONS_ARE_TRIED = os.environ.get("CLUSTERLAB_TRY") == "1"
 """Somebody writes lessons, and sees them here as they are saved: set by `lesson try`."""
 
@@ -103,8 +103,8 @@ def _hosts() -> list[str]:
         return [name for name in given if name]
     host = os.environ.get("HOST", "127.0.0.1")
     if host not in ("0.0.0.0", "::"):
-        return [*addresses.HERE, f"[{host}]" if ":" in host else host]
-    return addresses.OwnNames()
+        return [*addresses.LOOPBACK_HOSTS, f"[{host}]" if ":" in host else host]
+    return addresses.LocalHostnames()
 
 
 ALLOWED_HOSTS = _hosts()
@@ -136,7 +136,7 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
-    # The last, for they know no async: what stands behind one that does not changes threads twice.
+    # These are synchronous, so they go last: any async middleware after them would switch threads twice.
     "clusterlab.labs.middleware.SecurityHeaders",
     "clusterlab.labs.middleware.Outages",
 ]
@@ -151,8 +151,8 @@ TEMPLATES = [
             "context_processors": [
                 "django.template.context_processors.request",
                 "django.template.context_processors.i18n",
-                "clusterlab.classroom.strip.classroom",
-                "clusterlab.classroom.helped.helped",
+                "clusterlab.classroom.context_processors.classroom",
+                "clusterlab.classroom.learner_screen.helped_learner",
             ]
         },
     }
@@ -164,7 +164,7 @@ def _database() -> dict[str, Any]:
     url = os.environ.get("DATABASE_URL")
     # Not as a URL: a folder may be called c#.
     own = {"ENGINE": "django.db.backends.sqlite3", "NAME": str(STATE_DIR / "clusterlab.sqlite3")}
-    # Web servers keep no connection (asgi.py): each request has a thread, and so a connection, of its own.
+    # Web servers don't keep connections open (asgi.py), because each request runs in a new thread.
     try:
         found = {**(dj_database_url.parse(url) if url else own), "CONN_MAX_AGE": 60}
     except ValueError:
@@ -238,8 +238,8 @@ CELERY_BEAT_SCHEDULE = {
     "forget-classes": {"task": "classroom.forget_classes", "schedule": 1200.0},
 }
 LABS_KEPT_DAYS = _number("LABS_KEPT_DAYS", 200)
-"""Labs without a visit for so long are deleted, journals and all; 0 keeps them for ever. Between two terms
-lie up to a hundred days."""
+"""Days without a visit before a lab and its journal are deleted. 0 keeps labs forever. The break between two
+semesters can last a hundred days."""
 LABS_PER_HOUR = _number("LABS_PER_HOUR", 600)
 """Labs one address may open an hour: several classes are behind one router. What the machine can carry
 is seen to besides."""
@@ -304,8 +304,8 @@ def _log_level() -> str:
     return given.upper()
 
 
-def is_told(record: logging.LogRecord) -> bool:
-    """Tell of a name that is not the site's in one line, which says what to do: strangers try many."""
+def omit_host_traceback(record: logging.LogRecord) -> bool:
+    """Log a request for an unknown hostname as one line without a traceback, because scanners send many of them."""
     if record.name == "django.security.DisallowedHost":
         record.exc_info = None
     return True
@@ -320,7 +320,7 @@ LOGGING = {
     "filters": {
         "told": {
             "()": "django.utils.log.CallbackFilter",
-            "callback": "ext://clusterlab.settings.is_told",
+            "callback": "ext://clusterlab.settings.omit_host_traceback",
         }
     },
     "handlers": {

@@ -1,9 +1,9 @@
-"""The addresses of the site; /healthz and /readyz are answered by a middleware."""
+"""Root URL configuration. Middleware handles /healthz and /readyz."""
 
 from django.urls import include, path
 
 from clusterlab.labs import views
-from clusterlab.lessons import trying
+from clusterlab.lessons import preview
 from clusterlab.lessons import views as lessons
 
 urlpatterns = [
@@ -11,7 +11,7 @@ urlpatterns = [
     path("lesson/<str:name>", lessons.lesson, name="lesson"),
     path("lesson/<str:name>/start", lessons.start, name="lesson-start"),
     path("lesson/<str:name>/act", lessons.act, name="lesson-act"),
-    path("lesson/<str:name>/written", trying.written, name="lesson-written"),
+    path("lesson/<str:name>/written", preview.poll_changes, name="lesson-written"),
     path("incident", lessons.incident, name="incident"),
     path("learned", lessons.learned, name="learned"),
     path("course/code", lessons.code, name="course-code"),

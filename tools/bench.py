@@ -1,7 +1,7 @@
-"""`make bench`: each budget of the design that can be measured, beside its figure.
+"""`make bench`: measures each performance budget and prints it next to the result.
 
-`--only NAME` runs one, `--json FILE` also writes the rows, `--page` renews them in docs/figures.md.
-Figures are of this machine, in this run.
+`--only NAME` runs one benchmark, `--json FILE` also saves the rows, and `--page` updates them in
+docs/figures.md. The results only describe this machine and this run.
 """
 
 import argparse
@@ -27,11 +27,18 @@ from simulation.kube.objects.node import Node
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
-from simulation.lab.setup import initial_world as birth_of_labs
+from simulation.lab.setup import initial_world
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
 from tests import bootstrap
-from tools import bench_class, bench_house, bench_lessons, bench_overload, bench_scale, bench_visits
+from tools import (
+    bench_class,
+    bench_lessons,
+    bench_overload,
+    bench_scale,
+    bench_server,
+    bench_visits,
+)
 
 OTHER = "## Other\n\n| Measurement | Result | Budget | Date |\n| --- | ---: | ---: | --- |\n"
 """The section for rows that the page doesn't have yet."""
@@ -47,7 +54,7 @@ def bench(function: Measure) -> Measure:
     return function
 
 
-def row(name: str, figure: float, unit: str, budget: float | None) -> Row:
+def make_row(name: str, figure: float, unit: str, budget: float | None) -> Row:
     """Return one line of the report."""
     verdict = "ok" if budget is None or figure <= budget else "over"
     return {
@@ -87,7 +94,7 @@ def _busy_hour(lab: Lab) -> None:
 @bench
 def birth() -> list[Row]:
     """Measure how long a new lab takes to be created and to settle."""
-    return [row("Create the default lab", _cpu(_lab), "s of CPU", None)]
+    return [make_row("Create the default lab", _cpu(_lab), "s of CPU", None)]
 
 
 @bench
@@ -98,8 +105,8 @@ def replay() -> list[Row]:
     seconds = _cpu(lambda: _busy_hour(again))
     same = lab.digest() == again.digest()
     return [
-        row("Replay one lab hour", seconds, "s of CPU", 1.0),
-        row("Replays with a different digest", float(not same), "labs", 0.0),
+        make_row("Replay one lab hour", seconds, "s of CPU", 1.0),
+        make_row("Replays with a different digest", float(not same), "labs", 0.0),
     ]
 
 
@@ -108,7 +115,7 @@ def idle() -> list[Row]:
     """Measure an hour in which nothing happens."""
     lab = _lab()
     seconds = _cpu(lambda: lab.advance(lab.now + 60 * MINUTE))
-    return [row("Idle default lab, per lab hour", seconds * 1000, "ms of CPU", 50.0)]
+    return [make_row("Idle default lab, per lab hour", seconds * 1000, "ms of CPU", 50.0)]
 
 
 def _large_lab(workers: int) -> Lab:
@@ -117,12 +124,12 @@ def _large_lab(workers: int) -> Lab:
     scenario["workers"] = [{"zone": "ab"[number % 2]} for number in range(workers)]
     del scenario["placement"]
     genesis = Genesis(7, "large", str(yaml.safe_dump(scenario)), 1_700_000_000)
-    world = birth_of_labs.create_world(7, genesis.content, Calendar(genesis.born_at))
+    world = initial_world.create_world(7, genesis.content, Calendar(genesis.born_at))
     lab = Lab(genesis, world)
     for name in ("kindnet", "kube-proxy"):
         argv = ("kubectl", "delete", "daemonset", name, "-n", "kube-system")
         lab.submit(commands.parse({"do": "kubectl", "argv": argv, "files": {}}), name, "bench")
-    lab.advance(birth_of_labs.OPENS_AT + 20 * MINUTE)
+    lab.advance(initial_world.OPENS_AT + 20 * MINUTE)
     return lab
 
 
@@ -138,17 +145,17 @@ def idle_large() -> list[Row]:
     )
     seconds = _cpu(lambda: lab.advance(lab.now + 60 * MINUTE))
     return [
-        row("5,000 idle nodes: setup", created, "s of CPU", None),
-        row("5,000 idle nodes: not Ready", float(len(nodes) - ready), "nodes", 0.0),
-        row("5,000 idle nodes: per lab hour", seconds * 1000, "ms of CPU", 50.0),
+        make_row("5,000 idle nodes: setup", created, "s of CPU", None),
+        make_row("5,000 idle nodes: not Ready", float(len(nodes) - ready), "nodes", 0.0),
+        make_row("5,000 idle nodes: per lab hour", seconds * 1000, "ms of CPU", 50.0),
     ]
 
 
 @bench
 def scale_up() -> list[Row]:
     """Measure what a pod costs among thousands, on a hundred machines and on a thousand."""
-    few = bench_scale.from_scale_to_running(row, 100, 3_000)
-    return few + bench_scale.from_scale_to_running(row, 1_000, 10_000)
+    few = bench_scale.measure_scale_up(make_row, 100, 3_000)
+    return few + bench_scale.measure_scale_up(make_row, 1_000, 10_000)
 
 
 @bench
@@ -172,7 +179,7 @@ def watched() -> list[Row]:
         cpu = _cpu(minute)
         labs = 60 / cpu
         verdict = "ok" if labs >= budget else "over"
-        figure = row(f"Running default labs per core at {speed}×", labs, "labs", None)
+        figure = make_row(f"Running default labs per core at {speed}×", labs, "labs", None)
         rows.append({**figure, "budget": budget, "verdict": verdict})
     return rows
 
@@ -186,28 +193,28 @@ def checkpoint() -> list[Row]:
     seconds = _cpu(lambda: [lab.freeze() for _ in range(20)]) / 20
     thaw = _cpu(lambda: Lab.thaw(lab.genesis, content))
     return [
-        row("Checkpoint of the default lab", len(content) / 1024, "KiB", 64.0),
-        row("Write that checkpoint", seconds * 1000, "ms of CPU", None),
-        row("Load that checkpoint", thaw * 1000, "ms of CPU", None),
+        make_row("Checkpoint of the default lab", len(content) / 1024, "KiB", 64.0),
+        make_row("Write that checkpoint", seconds * 1000, "ms of CPU", None),
+        make_row("Load that checkpoint", thaw * 1000, "ms of CPU", None),
     ]
 
 
 @bench
 def frames() -> Iterable[Row]:
     """Measure what a picture costs, by the size of the lab."""
-    return tools.bench_frames.frames(row)
+    return tools.bench_frames.frames(make_row)
 
 
 @bench
 def click_to_frame() -> Iterable[Row]:
     """Measure how long a click takes to be seen."""
-    return bench_house.click_to_frame(row)
+    return bench_server.measure_click_to_frame(make_row)
 
 
 @bench
 def overload() -> list[Row]:
     """Measure the clicks in three labs while someone types the costliest lines into a fourth."""
-    return bench_overload.neighbors(row)
+    return bench_overload.measure_neighbors(make_row)
 
 
 @bench
@@ -217,73 +224,73 @@ def yaml_listing() -> list[Row]:
     query = {"ask": "line", "line": line}
     assert "kind: Pod" in queries.answer(lab, query)["stdout"]
     seconds = statistics.median(_cpu(lambda: queries.answer(lab, query)) for _ in range(5))
-    return [row(f"{line} in the default lab", seconds * 1000, "ms of CPU", 100.0)]
+    return [make_row(f"{line} in the default lab", seconds * 1000, "ms of CPU", 100.0)]
 
 
 @bench
 def takeover() -> list[Row]:
-    """Measure how long a lab stands still when its host is killed."""
-    return bench_house.takeover(row)
+    """Measure how long a lab stalls when its host is killed."""
+    return bench_server.measure_takeover(make_row)
 
 
 @bench
 def fan_out() -> list[Row]:
     """Measure how late frames reach five hundred viewers of one lab."""
-    return bench_house.fan_out(row)
+    return bench_server.measure_fan_out(make_row)
 
 
 @bench
 def all_labs_back() -> list[Row]:
-    """Measure how long it takes until all labs of a killed host go on."""
-    return bench_house.all_labs_back(row)
+    """Measure how long all the labs of a killed host take to resume."""
+    return bench_server.measure_full_recovery(make_row)
 
 
 @bench
 def come_together() -> list[Row]:
     """Measure how long sixty people wait who open a lab in the same second."""
-    return bench_visits.come_together(row)
+    return bench_visits.measure_simultaneous_opens(make_row)
 
 
 @bench
 def come_back() -> list[Row]:
     """Two hundred sockets connect in the same moment."""
-    return bench_visits.come_back(row)
+    return bench_visits.measure_reconnects(make_row)
 
 
 @bench
 def come_and_go() -> list[Row]:
     """Measure by how much a host grows while labs come and go for ten minutes."""
-    return bench_visits.come_and_go(row)
+    return bench_visits.measure_churn(make_row)
 
 
 @bench
 def lessons() -> list[Row]:
     """Measure what the conditions that lessons wait for add to a lab."""
-    return bench_lessons.checks(row)
+    return bench_lessons.measure_conditions(make_row)
 
 
 @bench
 def classroom() -> Iterable[Row]:
     """Measure a class of two hundred with a lab each, and one of thirty whose servers are killed."""
-    return bench_class.classroom(row)
+    return bench_class.measure_classroom(make_row)
 
 
 @bench
 def page() -> list[Row]:
     """Measure what the first load of a page transfers."""
-    return bench_house.page(row)
+    return bench_server.measure_page_size(make_row)
 
 
-def measured(name: str, measure: Measure) -> Iterator[Row]:
+def run_benchmark(name: str, measure: Measure) -> Iterator[Row]:
     """Yield the rows of a measurement; one that fails says so in its place, and takes no other along."""
     try:
         yield from measure()
     except Exception as problem:
         said = " ".join(f"{type(problem).__name__}: {problem}".split())
-        yield {**row(name, 0, "", None), "figure": None, "verdict": "failed", "problem": said}
+        yield {**make_row(name, 0, "", None), "figure": None, "verdict": "failed", "problem": said}
 
 
-def shown(each: Row) -> str:
+def format_row(each: Row) -> str:
     """Return a row as a line of the report."""
     if each["figure"] is None:
         return f"{each['name']:<60}FAILED {each['problem'][:200]}"
@@ -301,7 +308,7 @@ def machine() -> str:
     return f"a {os.cpu_count()}-core {name} with Python {platform.python_version()}"
 
 
-def written(rows: list[Row], page: str, ran: Iterable[str] = ()) -> str:
+def update_page(rows: list[Row], page: str, ran: Iterable[str] = ()) -> str:
     """Return the page with each row updated in place, and new rows added at the end.
 
     ran: the names of the benchmarks that ran. Their earlier failures are removed.
@@ -332,16 +339,16 @@ def main() -> int:
     ran = [name for name in BENCHES if wanted.only in ("", name)]
     for name, measure in BENCHES.items():
         if name in ran:
-            for each in measured(name, measure):
+            for each in run_benchmark(name, measure):
                 rows.append(each)
-                print(shown(each), flush=True)
+                print(format_row(each), flush=True)
     peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     print(f"peak memory {peak:.0f} MiB")
     if wanted.json:
         Path(wanted.json).write_text(json.dumps(rows, indent=1), encoding="utf-8")
     if wanted.page:
         page = PAGE.read_text("utf-8") if PAGE.exists() else ""
-        PAGE.write_text(written(rows, page, ran), encoding="utf-8")
+        PAGE.write_text(update_page(rows, page, ran), encoding="utf-8")
     return int(any(each["verdict"] == "failed" for each in rows))
 
 

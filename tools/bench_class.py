@@ -1,4 +1,4 @@
-"""What a class costs: two hundred learners with a lab each, and the wall open; thirty when a part is killed."""
+"""Class benchmarks: two hundred learners with a lab each and an open dashboard, and failover with thirty."""
 
 import asyncio
 import tempfile
@@ -19,7 +19,7 @@ from tests.clusterlab.class_clients import (
 )
 from tests.clusterlab.postgres import a_database
 from tests.clusterlab.running import Site
-from tools.bench_house import a_house, cpu_of, percentile
+from tools.bench_server import cpu_seconds, percentile, run_server
 
 PEOPLE = 200
 AT_ONCE = 30
@@ -31,8 +31,8 @@ Row = dict[str, Any]
 MakeRow = Callable[..., Row]
 
 
-def classroom(row: MakeRow) -> Iterator[Row]:
-    """Measure a class on Postgres and on SQLite, and how soon all are back when a part is killed."""
+def measure_classroom(row: MakeRow) -> Iterator[Row]:
+    """Measure a class on Postgres and on SQLite, and how quickly it recovers when a process is killed."""
     with a_database(is_lasting=True) as url:
         yield from _class(row, "Postgres", PEOPLE, url)
     yield from _class(row, "SQLite", PEOPLE)
@@ -40,9 +40,9 @@ def classroom(row: MakeRow) -> Iterator[Row]:
 
 
 def _class(row: MakeRow, base: str, people: int, url: str = "") -> Iterator[Row]:
-    """Measure a class from the moment at which its learners go on by themselves."""
+    """Measure a class from the moment that its learners start self-paced work."""
     settings = {"DATABASE_URL": url} if url else {}
-    with a_house(workers=2, **settings) as house:
+    with run_server(workers=2, **settings) as house:
         teacher = Instructor(house.port, SHEET)
         learners, took = on_their_own(house.port, teacher, people)
         of = f"{base}, {people} students"
@@ -124,7 +124,7 @@ async def _wall(
             late.append(time.perf_counter() - done.pop(row["name"]))
 
     console.heard_row = heard
-    before, begun = cpu_of(house.web.pid), time.perf_counter()
+    before, begun = cpu_seconds(house.web.pid), time.perf_counter()
     names, number = list(by_name), 0
     while (elapsed := time.perf_counter() - begun) < MEASURED_S:
         if number <= elapsed * len(names) / ACTS_EVERY_S:
@@ -135,7 +135,7 @@ async def _wall(
             number += 1
             continue
         await asyncio.sleep(0.005)
-    used = (cpu_of(house.web.pid) - before) / (time.perf_counter() - begun)
+    used = (cpu_seconds(house.web.pid) - before) / (time.perf_counter() - begun)
     await console.until(lambda: not done)
     return used, late
 
@@ -144,7 +144,7 @@ async def _wall(
 
 
 def _killed(row: MakeRow) -> Iterator[Row]:
-    """Kill the web server and then a host, and measure the time until everybody goes on."""
+    """Kill the web server and then a host, and measure how long it takes until everyone can continue."""
     with tempfile.TemporaryDirectory(prefix="clusterlab-bench-") as folder:
         site = Site(Path(folder) / "site")
         try:

@@ -1,4 +1,4 @@
-"""What a picture costs, by the size of the lab: ten a second, while pods come and a machine is lost."""
+"""Frame benchmarks by lab size: ten frames a second, while pods start and a machine fails."""
 
 import json
 import resource

@@ -1,4 +1,4 @@
-"""What lessons cost beyond the labs that they run in."""
+"""Lesson benchmarks: the cost of lessons on top of the labs that they run in."""
 
 import time
 from collections.abc import Callable
@@ -27,7 +27,7 @@ NEAR = {
 }
 
 
-def checks(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any]]:
+def measure_conditions(row: Callable[..., dict[str, Any]]) -> list[dict[str, Any]]:
     """Measure two hundred lessons at 1×, each with five conditions, none of which ends it."""
     genesis = Genesis(7, "default", content_of("default"), 1_700_000_000)
     new_lab = Lab.create(genesis).freeze()

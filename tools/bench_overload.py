@@ -1,4 +1,4 @@
-"""Measures how the costliest lines, typed into a real server, affect the other labs on their host."""
+"""Overload benchmarks: how the costliest commands on a real server affect the other labs on their host."""
 
 import time
 import uuid
@@ -6,7 +6,7 @@ from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any
 
-from tools.bench_house import Row, a_house, clicks, percentile
+from tools.bench_server import Row, percentile, run_server, time_clicks
 
 NEIGHBORS = 3
 CLICKS_PER_ROUND = 5
@@ -14,11 +14,11 @@ POLL_S = 0.25
 REPLIES = ("answer", "applied", "refused")
 
 
-def neighbors(row: Callable[..., Row]) -> list[Row]:
+def measure_neighbors(row: Callable[..., Row]) -> list[Row]:
     """Type each set of lines into a new lab while three other labs on the same host keep clicking."""
     from tests.fuzz.costly import LINES
 
-    with a_house() as house, ThreadPoolExecutor(NEIGHBORS + 1) as threads:
+    with run_server() as house, ThreadPoolExecutor(NEIGHBORS + 1) as threads:
         others = [house.open_lab() for _ in range(NEIGHBORS)]
         for viewer in others:
             # Nobody read from this socket while the other labs opened, so it may have been closed.
@@ -39,9 +39,9 @@ def neighbors(row: Callable[..., Row]) -> list[Row]:
 
 
 def _click_during(viewer: Any, typing: Future[Any]) -> list[float]:
-    figures = clicks(viewer, CLICKS_PER_ROUND)
+    figures = time_clicks(viewer, CLICKS_PER_ROUND)
     while not typing.done():
-        figures += clicks(viewer, CLICKS_PER_ROUND)
+        figures += time_clicks(viewer, CLICKS_PER_ROUND)
     return figures
 
 

@@ -1,4 +1,4 @@
-"""What a pod costs in a large cluster: from `kubectl scale` to Running, behind a Service."""
+"""Scale benchmark: the cost per pod in a large cluster, from `kubectl scale` to Running behind a Service."""
 
 import gc
 import time
@@ -66,8 +66,8 @@ def _lab(nodes: int) -> Lab:
     return Lab.create(Genesis(7, "many", str(yaml.safe_dump(scenario)), 1_700_000_000))
 
 
-def from_scale_to_running(row: Rower, nodes: int, pods: int) -> list[Row]:
-    """Measure the CPU of each pod until all run and are listed as endpoints."""
+def measure_scale_up(row: Rower, nodes: int, pods: int) -> list[Row]:
+    """Measure the CPU time per pod until all pods are running and listed as endpoints."""
     # As in a host, which does without the collector.
     gc.collect()
     gc.disable()

@@ -1,4 +1,4 @@
-"""People who come and go: classes that open their labs together or come back, and a host over ten minutes."""
+"""Visitor benchmarks: a class opening labs together, mass reconnects, and ten minutes of lab churn."""
 
 import asyncio
 import gzip
@@ -14,7 +14,7 @@ from typing import Any
 from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
 
-from tools.bench_house import a_house, files_of, transfer
+from tools.bench_server import download, page_asset_sizes, run_server
 
 Row = dict[str, Any]
 PEOPLE = 60
@@ -74,17 +74,17 @@ class Visitor:
         viewer.until(lambda message: message["t"] == "snapshot", PATIENCE_S)
 
 
-def come_together(row: Callable[..., Row]) -> list[Row]:
-    """Let sixty people open a lab in the same second; measure the time until the last sees a picture."""
+def measure_simultaneous_opens(row: Callable[..., Row]) -> list[Row]:
+    """Open sixty labs in the same second, and measure the time until the last one shows a frame."""
     from clusterlab.runtime import keys
 
     client = keys.connection()
-    with a_house(workers=2) as house:
+    with run_server(workers=2) as house:
         house.collect_files()
         first = house.open_lab()
         first.until(lambda message: message["t"] == "snapshot", PATIENCE_S)
-        html = transfer(house.url(f"/lab/{first.lab}?k={first.secret}"))[1]
-        files = list(files_of(html, house.url))
+        html = download(house.url(f"/lab/{first.lab}?k={first.secret}"))[1]
+        files = list(page_asset_sizes(html, house.url))
         # The first lab does not count against what one address may open.
         client.delete(*client.scan_iter("cl:opened:*"))
         visitors = [Visitor(house, files) for _ in range(PEOPLE)]
@@ -107,11 +107,11 @@ def come_together(row: Callable[..., Row]) -> list[Row]:
     return [row(name, max(took), "s", 10.0)]
 
 
-def come_back(row: Callable[..., Row]) -> list[Row]:
-    """The web server starts anew, and the pages of seven classes, each with its lab, come back at once."""
-    opening = "from clusterlab.runtime.opening import open_lab"
+def measure_reconnects(row: Callable[..., Row]) -> list[Row]:
+    """Restart the web server, and measure how long seven classes, each with a lab, take to reconnect together."""
+    opening = "from clusterlab.runtime.lifecycle import open_lab"
     told = f"for _ in range({SOCKETS}): link = open_lab(); print(link.lab_id, link.secret)"
-    with a_house(workers=2) as house:
+    with run_server(workers=2) as house:
         links = [line.split() for line in house.run(f"{opening}\n{told}").splitlines()]
         asyncio.run(_until_all_see(house, links))
         house.web.kill()
@@ -143,12 +143,12 @@ async def _until_all_see(house: Any, links: list[list[str]]) -> float:
     return time.perf_counter() - begun
 
 
-def come_and_go(row: Callable[..., Row]) -> list[Row]:
-    """Let labs come and go for ten minutes; measure how much their host grows after the first."""
+def measure_churn(row: Callable[..., Row]) -> list[Row]:
+    """Open and abandon labs for ten minutes, and measure how much their host's memory grows."""
     from clusterlab.runtime import keys, mailbox
 
     client, chance = keys.connection(), random.Random(7)
-    with a_house(workers=0) as house:
+    with run_server(workers=0) as house:
         house.start_worker(IDLE_S=IDLE_S)
         labs = house.open_many(LABS)
         client.delete(*map(keys.watched, labs))
@@ -186,6 +186,6 @@ def _messages(number: int, chance: random.Random) -> list[Any]:
 
 def _memory_of(pid: int) -> float:
     """Return how many megabytes of memory a process holds."""
-    from clusterlab.runtime import ageing
+    from clusterlab.runtime import recycler
 
-    return ageing.memory(pid) / 1024**2
+    return recycler.resident_memory_bytes(pid) / 1024**2

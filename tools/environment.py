@@ -46,7 +46,7 @@ IGNORED_PIP_SETTINGS = (
 BUILD_FAILED = re.compile(r"Failed (building wheel|to build)|subprocess-exited-with-error")
 
 
-class CannotMake(Exception):
+class SetupError(Exception):
     """The environment can't be set up. The message says why and what to do."""
 
 
@@ -98,13 +98,13 @@ def python_to_use(version=sys.version_info, find=on_path):
         if found:
             return found
     (wanted, minor), (major, mine) = OLDEST, version[:2]
-    raise CannotMake(
+    raise SetupError(
         f"ClusterLab needs Python {wanted}.{minor} or later, but this is Python {major}.{mine}. "
         "Install a newer version, or choose one: make run PYTHON=/path/to/python3"
     )
 
 
-def is_whole(folder):
+def is_usable(folder):
     """Return whether an environment is usable.
 
     Its scripts contain the path where it was created, and its packages only work with that Python version,
@@ -128,7 +128,7 @@ def is_whole(folder):
     return bool(named) and os.path.realpath(os.path.dirname(named[0])) == here
 
 
-def make(python, folder):
+def create_environment(python, folder):
     """Create an environment, and leave nothing behind if that fails."""
     if os.path.lexists(folder):
         print(f"{folder} is incomplete or was moved. Recreating it.", flush=True)
@@ -141,7 +141,7 @@ def make(python, folder):
     succeeded, output = run([python, "-m", "venv", folder, *options])
     if not succeeded:
         shutil.rmtree(folder, ignore_errors=True)
-        raise CannotMake(explain_venv_failure(output))
+        raise SetupError(explain_venv_failure(output))
 
 
 def explain_venv_failure(output):
@@ -205,12 +205,12 @@ def install_with_uv(folder, requirements):
 
 
 def install_with_pip(folder, requirements):
-    """Install the requirements with pip, or raise CannotMake."""
+    """Install the requirements with pip, or raise SetupError."""
     python = os.path.join(folder, "bin", "python")
     if not pip_version(python):
         succeeded, output = run([python, "-m", "ensurepip", "--default-pip"])
         if not succeeded:
-            raise CannotMake(explain_venv_failure(output))
+            raise SetupError(explain_venv_failure(output))
     succeeded, output = run([python, *PIP_INSTALL, "-r", requirements])
     if succeeded:
         return
@@ -220,7 +220,7 @@ def install_with_pip(folder, requirements):
             f"A package has no prebuilt version for this machine ({platform.platform()}). "
             "See docs/running.md for the supported systems, or use Docker."
         )
-    raise CannotMake(f"{output}\n\npip couldn't install {requirements}. {advice}")
+    raise SetupError(f"{output}\n\npip couldn't install {requirements}. {advice}")
 
 
 def install(folder, requirements):
@@ -243,11 +243,11 @@ def main():
     """Set up the environment. On failure, print the reason and return 1."""
     try:
         if sys.platform == "win32":
-            raise CannotMake(NOT_ON_WINDOWS)
-        if not is_whole(FOLDER):
-            make(python_to_use(), FOLDER)
+            raise SetupError(NOT_ON_WINDOWS)
+        if not is_usable(FOLDER):
+            create_environment(python_to_use(), FOLDER)
         install(FOLDER, sys.argv[1])
-    except CannotMake as problem:
+    except SetupError as problem:
         print(problem, file=sys.stderr)
         return 1
     return 0

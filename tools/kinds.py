@@ -66,7 +66,7 @@ def row(info: KindInfo) -> str:
     return f"| {info.kind} | {info.api_version} | {state} |\n"
 
 
-def page() -> str:
+def render_page() -> str:
     """Return the page."""
     listed = sorted(KINDS.values(), key=lambda each: (not each.simulated, each.kind))
     return HEAD + "".join(map(row, listed)) + FIELDS + fields()
@@ -75,9 +75,9 @@ def page() -> str:
 def main() -> int:
     """Write the page, or check it."""
     if "--check" not in sys.argv[1:]:
-        PAGE.write_text(page(), encoding="utf-8")
+        PAGE.write_text(render_page(), encoding="utf-8")
         return 0
-    if PAGE.read_text(encoding="utf-8") == page():
+    if PAGE.read_text(encoding="utf-8") == render_page():
         return 0
     print("docs/kinds.md is out of date: python -m tools.kinds", file=sys.stderr)
     return 1

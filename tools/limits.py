@@ -77,7 +77,7 @@ class Limit:
     reason: str
 
 
-def limits_of(source: str) -> list[Limit]:
+def parse_limits(source: str) -> list[Limit]:
     """Parse a limits.py. A limit without a docstring shares the next one."""
     found: list[Limit] = []
     for node in ast.parse(source).body:
@@ -96,7 +96,7 @@ def names_of(node: ast.stmt) -> list[str]:
     return [ast.unparse(each) for each in node.targets] if isinstance(node, ast.Assign) else []
 
 
-def strays() -> list[str]:
+def find_stray_limits() -> list[str]:
     """Return a problem for each limit that is defined outside a limits.py."""
     found = []
     for path in sorted(path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
@@ -123,10 +123,11 @@ def limit_files() -> list[Path]:
     return [path for package in PACKAGES for path in sorted((ROOT / package).rglob("limits.py"))]
 
 
-def pages() -> list[tuple[str, list[Limit]]]:
+def collect_limits() -> list[tuple[str, list[Limit]]]:
     """Return each directory that has a limits.py, with its limits."""
     return [
-        (str(path.parent.relative_to(ROOT)), limits_of(path.read_text())) for path in limit_files()
+        (str(path.parent.relative_to(ROOT)), parse_limits(path.read_text()))
+        for path in limit_files()
     ]
 
 
@@ -154,7 +155,7 @@ def render(groups: list[tuple[str, list[Limit]]]) -> str:
     return "\n\n".join(parts) + "\n"
 
 
-def complaints(groups: list[tuple[str, list[Limit]]]) -> list[str]:
+def find_problems(groups: list[tuple[str, list[Limit]]]) -> list[str]:
     """Return a problem for each limit that is unused or has no reason."""
     sources = [
         path.read_text()
@@ -174,12 +175,12 @@ def complaints(groups: list[tuple[str, list[Limit]]]) -> list[str]:
 
 def main() -> int:
     """Write the page, or check it."""
-    groups = pages()
+    groups = collect_limits()
     page = render(groups)
     if "--check" not in sys.argv[1:]:
         PAGE.write_text(page)
         return 0
-    wrong = complaints(groups) + strays()
+    wrong = find_problems(groups) + find_stray_limits()
     if not PAGE.exists() or PAGE.read_text() != page:
         wrong.append("docs/limits.md is out of date: python -m tools.limits")
     for line in wrong:

@@ -20,7 +20,7 @@ def main(arguments: list[str]) -> int:
         if not INSTALLED_LOCK.exists() or INSTALLED_LOCK.read_bytes() != LOCK.read_bytes():
             vendor.install_packages(node, FOLDER)
             INSTALLED_LOCK.write_bytes(LOCK.read_bytes())
-    except vendor.CannotBuild as problem:
+    except vendor.BuildError as problem:
         print(f"Can't install ESLint. {problem}", file=sys.stderr)
         return 1
     eslint = [str(node / "node"), str(FOLDER / "node_modules" / "eslint" / "bin" / "eslint.js")]

@@ -18,7 +18,7 @@ APT_TIMEOUT_S = 600
 BROWSERS = ("chromium", "chromium-browser", "google-chrome", "chrome")
 
 
-def chromium() -> str | None:
+def find_chromium() -> str | None:
     """Return the browser that tests use: $CHROMIUM, or the one on PATH."""
     given = os.environ.get("CHROMIUM")
     if given:
@@ -31,7 +31,7 @@ def headless_shell() -> str | None:
     return None if os.environ.get("CHROMIUM") else shutil.which("chromium-headless-shell")
 
 
-def postgres() -> Path | None:
+def find_postgres() -> Path | None:
     """Return the folder with initdb and postgres; Debian keeps them off PATH."""
     on_path = shutil.which("initdb")
     if on_path and shutil.which("postgres"):
@@ -80,8 +80,8 @@ def install(package: str) -> bool:
 def main() -> int:
     """Install what is missing."""
     wanted: tuple[tuple[str, Callable[[], object]], ...] = (
-        ("chromium", chromium),
-        ("postgresql", postgres),
+        ("chromium", find_chromium),
+        ("postgresql", find_postgres),
     )
     for package, find in wanted:
         if find() is None:
@@ -90,7 +90,7 @@ def main() -> int:
             if find() is None:
                 print(f"Couldn't install {package}, so the tests that need it will be skipped.")
     # Optional: without it, the browser tests use Chromium and take longer.
-    if chromium() and not headless_shell() and not os.environ.get("CHROMIUM"):
+    if find_chromium() and not headless_shell() and not os.environ.get("CHROMIUM"):
         install("chromium-headless-shell")
     return 0
 

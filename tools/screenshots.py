@@ -14,7 +14,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from tests.clusterlab.running import PATIENCE_S, Site, free_port
-from tools.machine import chromium
+from tools.machine import find_chromium
 
 IMAGES = Path(__file__).resolve().parents[1] / "docs" / "images"
 LOCALES = {"en": "en-US", "ko": "ko-KR"}
@@ -137,7 +137,7 @@ def save(frames: list[Image.Image], name: str) -> None:
 
 def main() -> None:
     """Take every picture."""
-    binary = chromium() or sys.exit("Chromium isn't installed. Run `make test` to install it.")
+    binary = find_chromium() or sys.exit("Chromium isn't installed. Run `make test` to install it.")
     port = os.environ.get("PORT") or str(free_port())
     url = f"http://127.0.0.1:{port}"
     expect.set_options(timeout=PATIENCE_S * 1000)

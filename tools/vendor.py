@@ -29,7 +29,7 @@ NODE_MIN = 20
 INSTALL_TIMEOUT_S = 300
 
 
-class CannotBuild(Exception):
+class BuildError(Exception):
     """A step failed. The message names the step and includes its output."""
 
 
@@ -67,7 +67,7 @@ def find_node() -> Path | None:
 
 
 def run(what: str, argv: list[str], path: str) -> None:
-    """Run one step, or raise CannotBuild with its name and output."""
+    """Run one step, or raise BuildError with its name and output."""
     try:
         told = subprocess.run(
             argv,
@@ -79,10 +79,10 @@ def run(what: str, argv: list[str], path: str) -> None:
             timeout=INSTALL_TIMEOUT_S,
         )
     except (OSError, subprocess.TimeoutExpired) as problem:
-        raise CannotBuild(f"{what} failed: {problem}") from problem
+        raise BuildError(f"{what} failed: {problem}") from problem
     if told.returncode:
         lines = [line for line in told.stdout.splitlines() if line.strip()]
-        raise CannotBuild("\n  ".join([f"{what} failed:", *lines[:6], *lines[6:][-3:]]))
+        raise BuildError("\n  ".join([f"{what} failed:", *lines[:6], *lines[6:][-3:]]))
 
 
 def ensure_node() -> Path:
@@ -95,7 +95,7 @@ def ensure_node() -> Path:
         run("Installing Node with pip", [*pip, "-r", "requirements-node.txt"], path)
         folder = find_node()
     if folder is None:
-        raise CannotBuild("The Node that pip installed doesn't run on this machine.")
+        raise BuildError("The Node that pip installed doesn't run on this machine.")
     return folder
 
 
@@ -133,7 +133,7 @@ def main() -> int:
         return 0
     try:
         build()
-    except CannotBuild as problem:
+    except BuildError as problem:
         print(f"Can't build the browser packages. {problem}", file=sys.stderr)
         print(
             "Check your network connection and the registry settings of npm and pip.",

@@ -1,4 +1,4 @@
-"""The version of what is built: pip replaces what is installed only by another one."""
+"""Package version. It changes with every commit, because pip only reinstalls a package whose version differs."""
 
 import os
 import subprocess
@@ -10,7 +10,7 @@ STAMP = "%Y%m%d%H%M%S"
 
 
 def version(folder: Path = ROOT) -> str:
-    """Return when a checkout was committed; without git, as in an archive, when this is built."""
+    """Return a version based on the commit time. Without git, as in an archive, use the build time."""
     argv = ["git", "log", "-1", "--format=%cd", f"--date=format-local:{STAMP}"]
     try:
         told = subprocess.run(

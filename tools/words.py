@@ -1,8 +1,7 @@
-"""Every word that a person sees, in both languages.
+"""Translation checker and compiler for all user-facing strings.
 
-`python -m tools.words` writes the lists of the browser's strings and compiles the catalogues;
-`--check` fails when a string has no Korean text, a Korean text is used nowhere, or the list is
-not what the sources say.
+`python -m tools.words` collects the browser's strings and compiles the catalogs. `--check` fails if a string has
+no Korean translation, a translation is unused, or the collected list is out of date.
 """
 
 import json
@@ -14,7 +13,7 @@ from babel.messages import pofile
 
 from clusterlab.labs.glossary import TERMS
 from simulation.lab.catalogs import CATALOG, REASONS
-from tools.catalogues import CATALOGUES, compile_catalogues
+from tools.catalogs import LOCALE_DIR, compile_catalogs
 
 ROOT = Path(__file__).resolve().parents[1]
 LIST = ROOT / "clusterlab" / "labs" / "page_words.json"
@@ -89,10 +88,10 @@ def of_python() -> list[str]:
     return sorted(found)
 
 
-def korean() -> dict[str, str]:
-    """Return English to Korean of all catalogues."""
+def load_korean_translations() -> dict[str, str]:
+    """Return the Korean translations from all catalogs, by English text."""
     texts: dict[str, str] = {}
-    for path in sorted(CATALOGUES.glob("ko/LC_MESSAGES/*.po")):
+    for path in sorted(LOCALE_DIR.glob("ko/LC_MESSAGES/*.po")):
         with path.open("rb") as stream:
             for message in pofile.read_po(stream):
                 if message.id and message.string:
@@ -119,7 +118,7 @@ def problems() -> list[str]:
         *CATALOG.values(),
         *(text for both in TERMS.values() for text in both),
     }
-    known = korean()
+    known = load_korean_translations()
     found = [f"no Korean for: {text}" for text in sorted(wanted - known.keys())]
     found += [f"used nowhere: {text}" for text in sorted(known.keys() - wanted)]
     found += [f"on no page: {text}" for text, pages in scripts.items() if not pages]
@@ -135,7 +134,7 @@ def main() -> int:
         print("\n".join(found) or "every word has both languages")
         return 1 if found else 0
     LIST.write_text(listing(of_scripts()), encoding="utf-8")
-    compile_catalogues()
+    compile_catalogs()
     return 0
 
 

@@ -1,1 +1,1 @@
-"""A class: an instructor, learners who joined by a code, a shared lab, questions, and labs of their own."""
+"""Live classes: an instructor, learners who join with a code, a shared lab, questions and individual labs."""

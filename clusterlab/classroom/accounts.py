@@ -1,4 +1,4 @@
-"""Accounts of instructors: Django's own, with pages of ours. Learners need none."""
+"""Instructor accounts: Django's authentication views with our templates. Learners don't need an account."""
 
 from typing import Any
 
@@ -15,11 +15,11 @@ from django.views.decorators.http import require_http_methods
 from django.views.generic import FormView
 
 from clusterlab.classroom import limits, setup
-from clusterlab.labs.visitors import TOO_MANY, TooManyAttempts, attempt
+from clusterlab.labs.rate_limits import TOO_MANY, TooManyAttempts, attempt
 
 BACKEND = "django.contrib.auth.backends.ModelBackend"
 # Django's forms say these. Its Korean is not in the voice of this site, whose catalogue goes first.
-SAID_BY_FORMS = (
+FORM_MESSAGES = (
     gettext_noop(
         "Enter a valid username. This value may contain only letters, numbers, and @/./+/-/_ characters."
     ),
@@ -38,8 +38,8 @@ class LongEnough(MinimumLengthValidator):
         }
 
 
-class Enter(views.LoginView):
-    """Log in; while there is no account, who sits at the server makes the first one."""
+class SignInView(views.LoginView):
+    """Sign-in page. Until an account exists, it redirects a user on the server itself to first-run setup."""
 
     template_name = "classroom/enter.html"
     redirect_authenticated_user = True
@@ -74,14 +74,14 @@ def has_mail() -> bool:
     return bool(settings.EMAIL_HOST)
 
 
-class Leave(views.LogoutView):
-    """Log out."""
+class SignOutView(views.LogoutView):
+    """Signs the instructor out."""
 
     next_page = reverse_lazy("landing")
 
 
-class First(forms.UserCreationForm):
-    """The first account."""
+class FirstAccountForm(forms.UserCreationForm):
+    """Form that creates the first account."""
 
     class Meta(forms.UserCreationForm.Meta):
         """With an address, for a forgotten password."""
@@ -100,11 +100,11 @@ class First(forms.UserCreationForm):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def first(request: HttpRequest) -> HttpResponse:
-    """Make the first account, and log in with it."""
+def create_first_account(request: HttpRequest) -> HttpResponse:
+    """Create the first account and sign in with it."""
     if not setup.is_allowed(request):
         return redirect("teach-enter")
-    form = First(request.POST or None)
+    form = FirstAccountForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
         # Hashing the password is slow, so do it before taking the lock.
         user = form.save(commit=False)
@@ -117,8 +117,8 @@ def first(request: HttpRequest) -> HttpResponse:
     return render(request, "classroom/first.html", {"form": form})
 
 
-class Mail:
-    """A page that is there only if this site can send e-mail."""
+class EmailRequiredMixin:
+    """Responds with 404 unless this site can send email."""
 
     template_name = "classroom/reset.html"
     extra_context: dict[str, Any]
@@ -130,8 +130,8 @@ class Mail:
         return super().dispatch(request, *args, **kwargs)  # type: ignore[misc]
 
 
-class Reset(Mail, views.PasswordResetView):
-    """Ask for a link."""
+class ResetView(EmailRequiredMixin, views.PasswordResetView):
+    """Form that requests a password reset link."""
 
     extra_context = {"stage": "ask"}
     email_template_name = "classroom/reset.txt"
@@ -147,20 +147,20 @@ class Reset(Mail, views.PasswordResetView):
         return super().form_valid(form)
 
 
-class Sent(Mail, views.PasswordResetDoneView):
-    """The link is on its way."""
+class ResetSentView(EmailRequiredMixin, views.PasswordResetDoneView):
+    """Confirms that the reset link was sent."""
 
     extra_context = {"stage": "sent"}
 
 
-class Renew(Mail, views.PasswordResetConfirmView):
-    """Choose another password."""
+class ResetConfirmView(EmailRequiredMixin, views.PasswordResetConfirmView):
+    """Form that sets a new password."""
 
     extra_context = {"stage": "new"}
     success_url = reverse_lazy("password_reset_complete")
 
 
-class Renewed(Mail, views.PasswordResetCompleteView):
-    """It is changed."""
+class ResetCompleteView(EmailRequiredMixin, views.PasswordResetCompleteView):
+    """Confirms that the password was changed."""
 
     extra_context = {"stage": "done"}

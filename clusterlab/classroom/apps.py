@@ -1,4 +1,4 @@
-"""The Django app of classes."""
+"""Django app configuration for live classes."""
 
 from django.apps import AppConfig
 
@@ -11,4 +11,4 @@ class Classroom(AppConfig):
 
     def ready(self) -> None:
         """Count answers that are given in a lesson."""
-        from clusterlab.classroom import voting  # noqa: F401
+        from clusterlab.classroom import polls  # noqa: F401

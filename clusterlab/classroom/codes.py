@@ -1,11 +1,11 @@
-"""Join codes, and names that nobody has to think up."""
+"""Join codes and generated nicknames."""
 
 import secrets
 
 from django.db.models import Q
 
 from clusterlab.classroom.models import Classroom, Member
-from clusterlab.labs.persons import ALPHABET, written
+from clusterlab.labs.identity import CODE_ALPHABET, normalize_code
 
 CODE_LENGTH = 6
 COLOURS = {
@@ -37,29 +37,31 @@ ANIMALS = {
 def new_code() -> str:
     """Return a code that no class has or had."""
     while True:
-        code = "".join(secrets.choice(ALPHABET) for _ in range(CODE_LENGTH))
+        code = "".join(secrets.choice(CODE_ALPHABET) for _ in range(CODE_LENGTH))
         if not Classroom.objects.filter(Q(code=code) | Q(ended_code=code)).exists():
             return code
 
 
-def read(typed: str) -> str:
-    """Return the code that was typed, if it is one; a Korean keyboard and small letters change nothing."""
-    code = written(typed[:40])
+def parse_code(typed: str) -> str:
+    """Return the join code that was typed, or "" if it's malformed. Case and a Korean keyboard layout don't
+    matter.
+    """
+    code = normalize_code(typed[:40])
     return code if len(code) == CODE_LENGTH and code.isascii() else ""
 
 
-def room_of(typed: str) -> Classroom | None:
-    """Return the open class that a typed code is for."""
-    return Classroom.objects.filter(code=read(typed) or None).first()
+def find_open_class(typed: str) -> Classroom | None:
+    """Return the open class that has this join code."""
+    return Classroom.objects.filter(code=parse_code(typed) or None).first()
 
 
 def has_ended(typed: str) -> bool:
-    """Tell whether a typed code was that of a class which is over."""
-    return Classroom.objects.filter(ended_code=read(typed) or None).exists()
+    """Return whether this join code belonged to a class that has ended."""
+    return Classroom.objects.filter(ended_code=parse_code(typed) or None).exists()
 
 
-def new_name(room: Classroom, language: str) -> str:
-    """Return a name that is free in a class."""
+def new_nickname(room: Classroom, language: str) -> str:
+    """Return a nickname that isn't taken in this class."""
     taken = set(Member.objects.filter(room=room, removed=False).values_list("name", flat=True))
     names = [
         f"{COLOURS[colour]} {ANIMALS[animal]}" if language == "ko" else f"{colour} {animal}"

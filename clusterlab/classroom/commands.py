@@ -1,4 +1,4 @@
-"""What came in from a screen of a class, read: fields that make no sense are refused here."""
+"""Parsing of class commands from the browser. A malformed field raises Refused."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ from simulation.kernel.reasons import Refused
 
 
 class Command(msgspec.Struct):
-    """Something to be done in a class."""
+    """An action to perform in a class, with accessors that validate its fields."""
 
     room: Classroom
     sheet: Sheet
@@ -29,7 +29,7 @@ class Command(msgspec.Struct):
 
     def text(self, name: str, letters: int, is_needed: bool = True) -> str:
         """Return a line that somebody wrote."""
-        return line(self.fields.get(name, ""), letters, is_needed)
+        return parse_text_line(self.fields.get(name, ""), letters, is_needed)
 
     def target(self) -> Member:
         """Return the learner whom it is about."""
@@ -56,16 +56,16 @@ class Command(msgspec.Struct):
         return self.room.members.filter(removed=False)
 
 
-def id_of(fields: dict[str, Any]) -> str:
-    """Return the name under which a page sends something until it is answered; raise Refused if it has none."""
+def parse_message_id(fields: dict[str, Any]) -> str:
+    """Return the ID under which a page resends a message until it's answered. Raise Refused if there is none."""
     id = fields.get("id")
     if not isinstance(id, str) or not 0 < len(id) <= ID_LENGTH_MAX:
         raise Refused("message-malformed")
     return id
 
 
-def line(text: Any, letters: int, is_needed: bool = True) -> str:
-    """Return a text as one line; raise Refused if it is none, or too long."""
+def parse_text_line(text: Any, letters: int, is_needed: bool = True) -> str:
+    """Collapse text to one line. Raise Refused if it isn't a string, is too long, or is required but empty."""
     if not isinstance(text, str) or len(text) > letters or (is_needed and not text.strip()):
         raise Refused("message-malformed")
     return " ".join(text.split())

@@ -1,4 +1,4 @@
-"""One socket: a screen of a class. What it may do is looked up each time it does something."""
+"""WebSocket consumer for one screen of a class. Permissions are checked again on every action."""
 
 import logging
 from collections.abc import Awaitable, Callable
@@ -10,35 +10,35 @@ from django.db import DatabaseError
 from django.http import parse_cookie
 
 from clusterlab import clock
-from clusterlab.classroom import acts, answering, limits, looking
-from clusterlab.classroom.rights import LEARNER, ROLES, Visitor
-from clusterlab.classroom.screens import Screens, screens_of
-from clusterlab.labs.closing import NOT_HERE, OUT_OF_REACH, TOO_MANY_REFUSALS
-from clusterlab.labs.in_turn import InTurn
+from clusterlab.classroom import actions, limits, snapshots, vote_batches
+from clusterlab.classroom.permissions import LEARNER, ROLES, Visitor
+from clusterlab.classroom.screens import ScreenGroup, get_screen_group
+from clusterlab.labs.base_consumer import SequentialConsumer
+from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE, NOT_FOUND, TOO_MANY_REFUSALS
 from clusterlab.labs.limits import REFUSALS_IN_A_ROW_MAX
-from clusterlab.labs.protocol import Bucket, read
+from clusterlab.labs.protocol import TokenBucket, parse_frame
 from clusterlab.labs.threads import in_thread
-from clusterlab.labs.wire import Send, Wire, text_message
+from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from simulation.kernel.reasons import Reason, Refused
 
 log = logging.getLogger(__name__)
 Fields = dict[str, Any]
 
 
-class ClassConsumer(InTurn):
-    """A screen's socket."""
+class ClassConsumer(SequentialConsumer):
+    """The WebSocket of a console, a projector or a learner's page."""
 
     async def __call__(
         self, scope: Any, receive: Callable[[], Awaitable[Any]], send: Callable[[Any], Any]
     ) -> None:
-        """Deal with what comes in, one after the other: nobody does two things at once."""
-        self.scope, self.base_send, self.wire = scope, send, Wire(send)
+        """Handle messages sequentially, because one person only does one thing at a time."""
+        self.scope, self.base_send, self.wire = scope, send, DirectWriter(send)
         self.room_id = scope["url_route"]["kwargs"]["room_id"]
-        self.screens: Screens | None = None
+        self.screens: ScreenGroup | None = None
         self.role, self.member = "", 0
         self.visitor = _visitor(scope)
         self.heard_at, self.rows_at = clock.monotonic(), 0.0
-        self.bucket, self.refused = Bucket(self.heard_at), 0
+        self.bucket, self.refused = TokenBucket(self.heard_at), 0
         self.known_state: Fields | None = None
         self.known_you: Fields | None = None
         self.known_rows: dict[int, Fields] | None = None
@@ -56,16 +56,18 @@ class ClassConsumer(InTurn):
         try:
             member = None
             if role in ROLES:
-                member = await in_thread(looking.let_in)(self.room_id, self.visitor, role)
+                member = await in_thread(snapshots.authorize_socket)(
+                    self.room_id, self.visitor, role
+                )
         except DatabaseError as problem:
             log.warning("database: %s", problem)
-            await self.hang_up(OUT_OF_REACH)
+            await self.hang_up(BACKEND_UNAVAILABLE)
             return
         if member is None:
             await self.tell({"t": "gone"})
-            await self.hang_up(NOT_HERE)
+            await self.hang_up(NOT_FOUND)
             return
-        self.role, self.member, self.screens = role, member, screens_of(self.room_id)
+        self.role, self.member, self.screens = role, member, get_screen_group(self.room_id)
         same = [each for each in self.screens.sockets if member and each.member == member]
         for each in sorted(same, key=lambda each: each.heard_at)[
             : 1 - limits.SOCKETS_PER_MEMBER_MAX
@@ -84,7 +86,7 @@ class ClassConsumer(InTurn):
             return
         id = ""
         try:
-            fields = read(text_data, bytes_data)
+            fields = parse_frame(text_data, bytes_data)
             id = fields["id"] if isinstance(fields.get("id"), str) else ""
             await self._do(fields, id)
             self.refused = 0
@@ -103,22 +105,22 @@ class ClassConsumer(InTurn):
             return
         if do == "state":
             self.known_state = self.known_you = self.known_rows = None
-        elif do == answering.DO and self.role == LEARNER and self.screens is not None:
+        elif do == vote_batches.VOTE_ACTION and self.role == LEARNER and self.screens is not None:
             await self._answer(self.screens, fields)
         else:
-            await in_thread(acts.act)(self.room_id, self.visitor, self.role, fields)
+            await in_thread(actions.perform_action)(self.room_id, self.visitor, self.role, fields)
         await self.tell({"t": "done", "id": id})
         if self.screens is not None:
             self.screens.news.set()
 
-    async def _answer(self, screens: Screens, fields: Fields) -> None:
+    async def _answer(self, screens: ScreenGroup, fields: Fields) -> None:
         try:
-            await screens.answers.add(answering.Answer.of(self.visitor, fields))
+            await screens.answers.add(vote_batches.Answer.of(self.visitor, fields))
         except Refused as refused:
             if refused.reason.key != "moment-unknown":
                 raise
-            # Their lesson goes on from a moment that is being kept: they wait for it, and the others do not.
-            await in_thread(acts.act)(self.room_id, self.visitor, self.role, fields)
+            # This learner's lesson needs a pin that is still being saved. Wait outside the batch.
+            await in_thread(actions.perform_action)(self.room_id, self.visitor, self.role, fields)
 
     async def _refuse(self, id: str, reason: Reason) -> None:
         told = {"key": reason.key, "params": reason.params}
@@ -131,8 +133,8 @@ class ClassConsumer(InTurn):
             await self.hang_up(TOO_MANY_REFUSALS)
 
     async def tell(self, message: Fields) -> None:
-        """Say something; what many are told may be made into a Send before."""
-        send = message if isinstance(message, Send) else text_message(message)
+        """Send a message. One that goes to many sockets can be encoded as an OutgoingMessage in advance."""
+        send = message if isinstance(message, OutgoingMessage) else text_message(message)
         if not self.has_hung_up and not self.wire.write(send):
             await self.base_send(send)
 

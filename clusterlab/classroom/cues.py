@@ -1,4 +1,4 @@
-"""What a cue sheet consists of, once it is read (sheets.py)."""
+"""Data model of a parsed cue sheet. The parser is in sheets.py."""
 
 import msgspec
 
@@ -7,12 +7,12 @@ from clusterlab.lessons.texts import Text
 
 Body = list[Text]
 """Paragraphs, as lessons have them."""
-Words = dict[str, Body]
-"""Language to what is said in it. What is written in one language is shown to everybody."""
+LocalizedText = dict[str, Body]
+"""Paragraphs by language. Text that is written in only one language is shown to everyone."""
 
 
-class Part(msgspec.Struct):
-    """Something that happens in the shared lab, and what is waited for then."""
+class CuePart(msgspec.Struct):
+    """One scene of a cue: what happens in the shared lab, and what the class then waits for."""
 
     scene: Scene
     step: str = ""
@@ -20,12 +20,12 @@ class Part(msgspec.Struct):
     phase: str = ""
 
 
-class Asked(msgspec.Struct):
-    """A question of the sheet."""
+class SheetQuestion(msgspec.Struct):
+    """A question as the cue sheet defines it."""
 
     key: str
     """The step of the lesson, `wait` or `wait/see`, or the cue's own name."""
-    text: Words = {}
+    text: LocalizedText = {}
     answers: dict[str, dict[str, Text]] = {}
     """Language to letter to answer."""
     right: str = ""
@@ -35,8 +35,8 @@ class Asked(msgspec.Struct):
     """A run of the lesson decides it, later."""
 
 
-class Own(msgspec.Struct):
-    """Learners go on in labs of their own."""
+class SelfPacedRange(msgspec.Struct):
+    """The part of the lesson that learners work through in their individual labs."""
 
     step: str = ""
     until: str = ""
@@ -47,28 +47,28 @@ class Cue(msgspec.Struct):
 
     line: int
     minute: int | None = None
-    note: Words = {}
+    note: LocalizedText = {}
     """What the instructor says before it happens; nobody else sees it."""
-    after: Words = {}
+    after: LocalizedText = {}
     """What they say once it has happened, until the next press."""
-    show: Words = {}
-    """What stands on all screens."""
+    show: LocalizedText = {}
+    """The text that every screen shows."""
     step: str = ""
     """The step of the lesson that it comes to."""
     light: list[str] = []
     """What is lit in the picture, as the lesson has it."""
-    parts: list[Part] = []
+    parts: list[CuePart] = []
     terminal: str = ""
-    """What is asked in the terminal; the answer stands on the projector."""
+    """A command to run in the terminal. The projector shows its output."""
     mark: str = ""
     """How the line of it begins that matters."""
-    question: Asked | None = None
+    question: SheetQuestion | None = None
     recall: str = ""
     """The key of an earlier question: what was answered is shown again, beside what came."""
-    own: Own | None = None
+    own: SelfPacedRange | None = None
     together: bool = False
     anew: str | None = None
-    """The shared lab begins anew: as a step of the lesson does, or as the class did if that is empty."""
+    """Restarts the shared lab with this lesson step's setup, or with the class's initial setup if empty."""
 
     @property
     def is_empty(self) -> bool:
@@ -90,7 +90,7 @@ class Cue(msgspec.Struct):
 
 
 class Sheet(msgspec.Struct):
-    """A whole class."""
+    """A whole cue sheet."""
 
     title: dict[str, str]
     lesson: str = ""
@@ -98,7 +98,7 @@ class Sheet(msgspec.Struct):
     minutes: int = 0
     cues: list[Cue] = []
 
-    def asked(self, key: str) -> Asked | None:
+    def asked(self, key: str) -> SheetQuestion | None:
         """Return a question that is asked in it, by its key."""
         found = (cue.question for cue in self.cues if cue.question is not None)
         return next((each for each in found if each.key == key), None)

@@ -9,7 +9,7 @@ import re
 import unicodedata
 
 from clusterlab.classroom import sheets
-from clusterlab.lessons.content import LANGUAGES
+from clusterlab.lessons.registry import LANGUAGES
 from simulation.scenarios.script import ScriptError
 
 NAMES = ("lesson", "scenario", "minutes", "title", *(f"title.{each}" for each in LANGUAGES))
@@ -63,7 +63,7 @@ def _fold(text: str) -> str:
 
 def _is_valid(lines: list[str]) -> bool:
     try:
-        sheets.read("\n".join(lines))
+        sheets.parse_sheet("\n".join(lines))
     except ScriptError:
         return False
     return True

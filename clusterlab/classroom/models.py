@@ -1,8 +1,7 @@
-"""A class as it is stored: what its screens show follows from this alone (state.py).
+"""Database models for live classes. Everything that the screens show is derived from them (state.py).
 
-`number` rises with every step of the class, so that a press that was meant for an earlier one is known.
-Who learns here is a Person as everywhere; a Member is that person in one class, under the name that they
-chose for it.
+`number` increases with every step of a class, which makes stale button presses detectable. A learner is a
+Person, as on the rest of the site. A Member is that person in one class, under the name they chose for it.
 """
 
 import secrets
@@ -55,7 +54,7 @@ class Classroom(models.Model):
     scene = models.IntegerField(default=-1)
     """Which part of the cue the shared lab is at; -1 if it waits for nothing."""
     stop = models.CharField(max_length=40, default="", blank=True)
-    """The stop of a lesson's run at which the shared lab stands still."""
+    """The stop in a lesson's run phase at which the shared lab is paused."""
     read: Any = models.JSONField(default=list)
     """Stops that were gone on from."""
     asked = models.CharField(max_length=80, default="", blank=True)
@@ -65,9 +64,9 @@ class Classroom(models.Model):
     values: Any = models.JSONField(default=dict)
     """Step to what was read in the shared lab at its end, for the texts of the lesson."""
     pins: Any = models.JSONField(default=dict)
-    """Cue to [lab, name of the moment] at which it began; `own`: where learners go on by themselves."""
+    """The [lab, pin] at which each cue began. The key `own` holds the start of self-paced work."""
     left: Any = models.JSONField(null=True)
-    """Where the class was before it went back, if it can go on there (returning.py)."""
+    """Where the class was before it went back, as long as it can resume there (bookmark.py)."""
     link = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
     """The instructor's link to the shared lab."""
     view = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
@@ -117,7 +116,7 @@ class Member(models.Model):
     help = models.CharField(max_length=10, default="", blank=True)
     """What the instructor does in their lab: looking, or taken."""
     link = models.ForeignKey(Link, on_delete=models.SET_NULL, null=True, related_name="+")
-    """A lab of their own, where the class has no lesson."""
+    """The learner's individual lab, in a class that has no lesson."""
 
     class Meta:
         """Each person and each name once; who was removed gives the name free."""

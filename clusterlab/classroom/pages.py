@@ -1,4 +1,4 @@
-"""What the pages of a class have in common."""
+"""Helpers shared by the class views."""
 
 from typing import Any
 
@@ -7,12 +7,12 @@ from django.shortcuts import render
 from django.utils.html import json_script
 from django.utils.translation import get_language, gettext
 
-from clusterlab.classroom import addresses, state
-from clusterlab.classroom.looking import stamped
+from clusterlab.classroom import join_url, state
 from clusterlab.classroom.models import Classroom, Member
-from clusterlab.classroom.opened import sheet_of
-from clusterlab.classroom.rights import INSTRUCTOR, LEARNER, PROJECTOR
-from clusterlab.labs.words import AsWritten
+from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, PROJECTOR
+from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.classroom.snapshots import with_timestamp
+from clusterlab.labs.translations import UnicodeJSONEncoder
 
 TEMPLATES = {
     INSTRUCTOR: "classroom/console.html",
@@ -21,16 +21,16 @@ TEMPLATES = {
 }
 
 
-def said(words: dict[str, Any], language: str) -> Any:
-    """Return words in a language, or in the one in which they were written."""
+def localize(words: dict[str, Any], language: str) -> Any:
+    """Return the text for a language, falling back to the language that it was written in."""
     return words.get(language) or next(iter(words.values()), "")
 
 
-def brief(room: Classroom, language: str) -> dict[str, Any]:
-    """Return a class as lists and headings show it."""
+def summarize_class(room: Classroom, language: str) -> dict[str, Any]:
+    """Return the summary of a class that lists and headings show."""
     return {
         "id": room.id,
-        "title": said(sheet_of(room).title, language) or gettext("Class"),
+        "title": localize(load_sheet(room).title, language) or gettext("Class"),
         "code": room.code or "",
         "is_open": room.ended_at is None,
         "begun": room.begun_at,
@@ -38,34 +38,34 @@ def brief(room: Classroom, language: str) -> dict[str, Any]:
     }
 
 
-def screen(
+def render_screen(
     request: HttpRequest, room: Classroom, role: str, member: Member | None = None
 ) -> HttpResponse:
-    """Return a page that follows a class, with its state as it is now."""
-    sheet = sheet_of(room)
-    address = addresses.address_of(request)
+    """Render a role's live page, with the class's current state embedded in it."""
+    sheet = load_sheet(room)
+    address = join_url.site_url(request)
     join = f"{address}/join" if address else ""
     secret = f"&k={room.secret}" if role == PROJECTOR else ""
-    told = brief(room, get_language())
+    told = summarize_class(room, get_language())
     data = {
         "id": room.id,
         "role": role,
         "ws": f"/ws/class/{room.id}?as={role}{secret}",
         "title": told["title"],
         "join": join,
-        "how": addresses.for_the_room(),
-        "state": stamped(state.states_of(room, sheet)[role]),
+        "how": join_url.lan_setup_hint(),
+        "state": with_timestamp(state.build_states(room, sheet)[role]),
     }
     context = {
         "room": told,
         "me": member.name if member else "",
-        "qr": addresses.qr_of(f"{join}/{room.code}") if join and role != LEARNER else "",
-        "class_data": json_script(data, "class", encoder=AsWritten),
+        "qr": join_url.render_qr_code(f"{join}/{room.code}") if join and role != LEARNER else "",
+        "class_data": json_script(data, "class", encoder=UnicodeJSONEncoder),
     }
-    return unkept(render(request, TEMPLATES[role], context))
+    return disable_caching(render(request, TEMPLATES[role], context))
 
 
-def unkept(response: HttpResponse) -> HttpResponse:
-    """Let no cache keep a page that is somebody's own."""
+def disable_caching(response: HttpResponse) -> HttpResponse:
+    """Mark a personalized response as `no-store`."""
     response["Cache-Control"] = "no-store"
     return response

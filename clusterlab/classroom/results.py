@@ -1,4 +1,4 @@
-"""What came of a class: who was there, how far they came, what was asked and answered."""
+"""Class results: attendance, lesson progress, questions and answers."""
 
 import csv
 import io
@@ -7,22 +7,22 @@ from typing import Any
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from clusterlab.classroom import pages, voting
+from clusterlab.classroom import pages, polls
 from clusterlab.classroom.models import Classroom, Member, Question, Vote
-from clusterlab.classroom.opened import sheet_of
-from clusterlab.lessons.content import lessons
+from clusterlab.classroom.sheet_loader import load_sheet
 from clusterlab.lessons.models import Run
 from clusterlab.lessons.progress import UNSURE
+from clusterlab.lessons.registry import all_lessons
 from clusterlab.lessons.structure import Step
-from clusterlab.lessons.texts import Text, plain
+from clusterlab.lessons.texts import Text, to_plain_text
 
 Fields = dict[str, Any]
 FORMULA = ("=", "+", "-", "@", "\t", "\r")
 """What a spreadsheet takes for the beginning of a formula."""
 
 
-def of(room: Classroom, language: str) -> Fields:
-    """Return the results of a class; `missed`: the question that most got wrong, by its place."""
+def build_results(room: Classroom, language: str) -> Fields:
+    """Return a class's results. `missed` is the index of the question that the most learners got wrong."""
     questions = list(Question.objects.filter(room=room).exclude(stage=Question.EARLY))
     told = [_question(each, language) for each in questions]
     shares = [
@@ -38,20 +38,20 @@ def of(room: Classroom, language: str) -> Fields:
 
 
 def _question(question: Question, language: str) -> Fields:
-    said = pages.said(question.words, language)
+    said = pages.localize(question.words, language)
     answers = dict(said["answers"])
     right = question.came or question.right
     votes = []
     for round in range(1, question.round + 1):
-        spread = voting.spread(question, round)
+        spread = polls.tally_votes(question, round)
         if total := sum(spread.values()):
             count = spread.get(right, 0)
             votes.append({"right": count, "of": total, "share": count / total})
     return {
         "text": " ".join(_filled(each, question) for each in said["text"]),
-        "key": [f"{letter}: {plain(text)}" for letter, text in answers.items()],
+        "key": [f"{letter}: {to_plain_text(text)}" for letter, text in answers.items()],
         "letter": right,
-        "right": plain(answers[right]) if right in answers else "",
+        "right": to_plain_text(answers[right]) if right in answers else "",
         "votes": votes if right else [],
         # Nothing was right or wrong: how many gave each answer is all that there is to say.
         "spread": [] if right else _spread(question, answers),
@@ -69,8 +69,8 @@ def _filled(text: Text, question: Question) -> str:
 
 
 def _spread(question: Question, answers: dict[str, Any]) -> list[Fields]:
-    spread = voting.spread(question, question.round)
-    said = {letter: plain(text) for letter, text in answers.items()}
+    spread = polls.tally_votes(question, question.round)
+    said = {letter: to_plain_text(text) for letter, text in answers.items()}
     said |= {UNSURE: gettext("I don’t know")} if spread.get(UNSURE) else {}
     total = sum(spread.values())
     return [
@@ -79,8 +79,8 @@ def _spread(question: Question, answers: dict[str, Any]) -> list[Fields]:
 
 
 def _members(room: Classroom, questions: list[Question]) -> list[Fields]:
-    sheet = sheet_of(room)
-    lesson = lessons().get(sheet.lesson)
+    sheet = load_sheet(room)
+    lesson = all_lessons().get(sheet.lesson)
     steps = lesson.structure.steps if lesson else []
     members = list(room.members.order_by("name"))
     persons = [each.person_id for each in members]
@@ -131,9 +131,9 @@ def _member(member: Member, run: Run | None, steps: list[Step]) -> Fields:
     }
 
 
-def as_csv(room: Classroom, language: str) -> str:
-    """Return the results as a table that spreadsheets open; what somebody wrote stays text."""
-    found, out = of(room, language), io.StringIO()
+def render_csv(room: Classroom, language: str) -> str:
+    """Render the results as CSV, escaping user input so that spreadsheets treat it as text."""
+    found, out = build_results(room, language), io.StringIO()
     # Excel takes a file for UTF-8 only if it begins so.
     out.write("\ufeff")
     writer = csv.writer(out)
@@ -149,7 +149,7 @@ def as_csv(room: Classroom, language: str) -> str:
     ]
     writer.writerow(
         [
-            as_text(each)
+            escape_formula(each)
             for each in [
                 *heads,
                 *map(_head, found["questions"]),
@@ -162,7 +162,9 @@ def as_csv(room: Classroom, language: str) -> str:
         solved = gettext("solved") if each["solved"] else gettext("open")
         place = [each["step"], each["of"], solved if each["step"] else ""]
         cells = [each["name"], each["seat"], *times, each["minutes"], *place]
-        writer.writerow([as_text(str(cell)) for cell in [*cells, *each["answers"], each["tasks"]]])
+        writer.writerow(
+            [escape_formula(str(cell)) for cell in [*cells, *each["answers"], each["tasks"]]]
+        )
     return out.getvalue()
 
 
@@ -172,6 +174,6 @@ def _head(question: Fields) -> str:
     return f"{question['text']} ({' · '.join([*question['key'], *right])})"
 
 
-def as_text(cell: str) -> str:
-    """Return a cell that no spreadsheet takes for a formula."""
+def escape_formula(cell: str) -> str:
+    """Escape a cell that a spreadsheet would otherwise evaluate as a formula."""
     return f"'{cell}" if cell.startswith(FORMULA) else cell

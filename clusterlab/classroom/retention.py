@@ -1,4 +1,4 @@
-"""Deletes classes with all their data, and ends those that were left open."""
+"""Data retention for classes: ends abandoned classes and deletes old ones."""
 
 from datetime import timedelta
 
@@ -13,8 +13,8 @@ from clusterlab.classroom.models import Classroom
 from clusterlab.runtime.models import Lab
 
 
-def delete(room: Classroom) -> None:
-    """Delete a class with all its data; the labs that learners had to themselves stay theirs."""
+def delete_class(room: Classroom) -> None:
+    """Delete a class and all its data. Learners keep their individual labs."""
     labs = {lab for lab, _ in room.pins.values()}
     if room.left is not None:
         labs |= {room.left["lab"], *(lab for lab, _ in room.left["pins"].values())}
@@ -35,4 +35,4 @@ def forget_classes() -> None:
     if settings.CLASSES_KEPT_DAYS:
         old = now - timedelta(days=settings.CLASSES_KEPT_DAYS)
         for room in Classroom.objects.filter(ended_at__lt=old).select_related("link"):
-            delete(room)
+            delete_class(room)

@@ -1,8 +1,8 @@
-"""The classes that have screens in this process, each looked at for all its sockets together.
+"""Broadcast of class state to the screens that are connected to this process.
 
-Nothing is published. A class is looked at when something was done here, and once a second in any case, so
-that what another process did, or the shared lab, is seen as well, and nothing that is lost can matter. A
-socket is told what it does not know yet.
+There is no pub/sub. Each class is read once for all its sockets: after every local action, and at least once
+a second to pick up changes from other processes and the shared lab. A lost notification therefore does no
+harm. Each socket only receives what has changed for it.
 """
 
 import asyncio
@@ -12,19 +12,19 @@ from functools import partial
 from typing import Any, Protocol
 
 from clusterlab import clock
-from clusterlab.classroom import answering, limits, looking, presence
-from clusterlab.classroom.answering import OUTAGE
-from clusterlab.classroom.looking import Fields, Picture, stamped
-from clusterlab.classroom.rights import INSTRUCTOR, LEARNER, Visitor
-from clusterlab.labs.closing import CANNOT_BE_TOLD, NOT_HERE
-from clusterlab.labs.threads import Together, in_thread
-from clusterlab.labs.wire import Send, text_message
+from clusterlab.classroom import limits, presence, snapshots, vote_batches
+from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, Visitor
+from clusterlab.classroom.snapshots import ClassSnapshot, Fields, with_timestamp
+from clusterlab.classroom.vote_batches import OUTAGE_ERRORS
+from clusterlab.labs.close_codes import NOT_FOUND, SEND_FAILED
+from clusterlab.labs.threads import Batcher, in_thread
+from clusterlab.labs.wire import OutgoingMessage, text_message
 
 log = logging.getLogger(__name__)
 
 
 class Screen(Protocol):
-    """A socket of a class: who is there, and what it has been told."""
+    """A class's WebSocket: who is connected, and what they have been sent."""
 
     visitor: Visitor
     role: str
@@ -45,13 +45,13 @@ class Screen(Protocol):
         """Close the connection itself."""
 
 
-class Screens:
-    """The screens that a class has in this process."""
+class ScreenGroup:
+    """The screens of one class that are connected to this process."""
 
     def __init__(self, id: str) -> None:
         self.id = id
         self.sockets: set[Screen] = set()
-        self.answers: Together[answering.Answer] = Together(partial(answering.take, id))
+        self.answers: Batcher[vote_batches.Answer] = Batcher(partial(vote_batches.record_votes, id))
         self.news = asyncio.Event()
         self.task: asyncio.Task[None] | None = None
         self.listened_at = self.said_at = 0.0
@@ -74,7 +74,7 @@ class Screens:
             self.news.clear()
             try:
                 await self._turn()
-            except OUTAGE as problem:
+            except OUTAGE_ERRORS as problem:
                 log.warning("class %s: %s", self.id, problem)
             except Exception:
                 log.exception("Could not read the state of class %s", self.id)
@@ -87,12 +87,12 @@ class Screens:
         has_wall = any(each.role == INSTRUCTOR for each in self.sockets)
         if has_wall and clock.monotonic() - self.listened_at > limits.LISTEN_PERIOD_S:
             self.listened_at = clock.monotonic()
-            await in_thread(looking.listen)(self.id)
+            await in_thread(snapshots.request_lab_reports)(self.id)
             await self._check_roles()
-        picture = await in_thread(looking.look)(self.id, self._is_wall_due(now))
+        picture = await in_thread(snapshots.take_snapshot)(self.id, self._is_wall_due(now))
         # Made once for each role, and not for each of two hundred learners.
         states = picture.states if picture is not None else {}
-        sends = {role: text_message(stamped(state)) for role, state in states.items()}
+        sends = {role: text_message(with_timestamp(state)) for role, state in states.items()}
         for each in tuple(self.sockets):
             try:
                 await self._tell(each, picture, sends, now)
@@ -100,7 +100,7 @@ class Screens:
                 log.exception("cannot send to a screen of class %s", self.id)
                 self.sockets.discard(each)
                 with contextlib.suppress(Exception):
-                    await each.close(CANNOT_BE_TOLD)
+                    await each.close(SEND_FAILED)
 
     def _is_wall_due(self, now: float) -> bool:
         """Tell whether somebody who looks at the wall is told of it now: it is much to read."""
@@ -117,7 +117,7 @@ class Screens:
             for each in self.sockets
             if each.member and now - each.heard_at < limits.PRESENT_S
         }
-        await in_thread(presence.say)(self.id, here)
+        await in_thread(presence.mark_present)(self.id, here)
         spent = int(now - self.counted_at)
         if spent >= limits.COUNTED_EVERY_S:
             self.counted_at = now
@@ -126,25 +126,32 @@ class Screens:
 
     async def _count(self, here: set[int], seconds: int) -> None:
         try:
-            await in_thread(looking.count)(self.id, here, seconds)
-        except OUTAGE as problem:
+            await in_thread(snapshots.record_attendance)(self.id, here, seconds)
+        except OUTAGE_ERRORS as problem:
             log.warning("Could not record attendance for class %s: %s", self.id, problem)
 
     async def _check_roles(self) -> None:
-        """Close what an instructor left open who has logged out meanwhile."""
+        """Close the sockets of an instructor who has signed out."""
         for each in tuple(self.sockets):
             if each.role == LEARNER:
                 continue
-            if await in_thread(looking.let_in)(self.id, each.visitor, each.role) is None:
-                await each.hang_up(NOT_HERE)
+            if (
+                await in_thread(snapshots.authorize_socket)(self.id, each.visitor, each.role)
+                is None
+            ):
+                await each.hang_up(NOT_FOUND)
 
     async def _tell(
-        self, socket: Screen, picture: Picture | None, sends: dict[str, Send], now: float
+        self,
+        socket: Screen,
+        picture: ClassSnapshot | None,
+        sends: dict[str, OutgoingMessage],
+        now: float,
     ) -> None:
-        """Tell a socket what it does not know; close it if it has no place here any more."""
+        """Send a socket what has changed, or close it if it no longer belongs to the class."""
         if picture is None or (socket.member and socket.member not in picture.yous):
             await socket.tell({"t": "gone"})
-            await socket.hang_up(NOT_HERE)
+            await socket.hang_up(NOT_FOUND)
             return
         state = picture.states[socket.role]
         if socket.known_state != state:
@@ -157,7 +164,7 @@ class Screens:
         if socket.role == INSTRUCTOR and picture.rows is not None:
             await self._tell_rows(socket, picture.rows, now)
         if state["ended"] and socket.role == LEARNER:
-            await socket.hang_up(NOT_HERE)
+            await socket.hang_up(NOT_FOUND)
 
     async def _tell_rows(self, socket: Screen, rows: dict[int, Any], now: float) -> None:
         """Tell the rows that changed, twice a second at most."""
@@ -169,7 +176,7 @@ class Screens:
         if known is None or new or gone:
             socket.known_rows, socket.rows_at = rows, now
             told = {"t": "rows", "all": known is None, "rows": new, "gone": gone}
-            await socket.tell(stamped(told))
+            await socket.tell(with_timestamp(told))
 
 
 def _is_due(socket: Screen, now: float) -> bool:
@@ -177,10 +184,10 @@ def _is_due(socket: Screen, now: float) -> bool:
     return now - socket.rows_at >= limits.LOOK_PERIOD_S
 
 
-_by_loop: dict[Any, dict[str, Screens]] = {}
+_by_loop: dict[Any, dict[str, ScreenGroup]] = {}
 
 
-def _classes() -> dict[str, Screens]:
+def _classes() -> dict[str, ScreenGroup]:
     loop = asyncio.get_running_loop()
     if loop not in _by_loop:
         _by_loop.clear()
@@ -188,6 +195,6 @@ def _classes() -> dict[str, Screens]:
     return _by_loop[loop]
 
 
-def screens_of(id: str) -> Screens:
-    """Return the screens of a class that the running event loop serves."""
-    return _classes().setdefault(id, Screens(id))
+def get_screen_group(id: str) -> ScreenGroup:
+    """Return a class's screen group for the running event loop."""
+    return _classes().setdefault(id, ScreenGroup(id))

@@ -15,8 +15,8 @@ from django.http.request import split_domain_port
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare, salted_hmac
 
-from clusterlab.addresses import HERE
-from clusterlab.runtime import sharing
+from clusterlab.addresses import LOOPBACK_HOSTS
+from clusterlab.runtime import site_lock
 from clusterlab.runtime.models import Installation
 
 PROXY_HEADER_PARTS = ("forwarded", "real-ip", "client-ip", "connecting-ip")
@@ -45,7 +45,7 @@ def save_first_account(user: AbstractBaseUser) -> bool:
     """Save the account, unless another request got there first."""
     with transaction.atomic():
         # An empty user table has no row to lock.
-        Installation.objects.select_for_update().get(name=sharing.name_of_this_site())
+        Installation.objects.select_for_update().get(name=site_lock.get_site_id())
         if not is_needed():
             return False
         user.save()
@@ -54,9 +54,7 @@ def save_first_account(user: AbstractBaseUser) -> bool:
 
 def _token() -> str:
     # Derived instead of stored, so that every web server of a site accepts the same link.
-    return str(salted_hmac("setup", sharing.name_of_this_site(), algorithm="sha256").hexdigest())[
-        :32
-    ]
+    return str(salted_hmac("setup", site_lock.get_site_id(), algorithm="sha256").hexdigest())[:32]
 
 
 def _is_direct(request: HttpRequest) -> bool:
@@ -72,7 +70,7 @@ def _is_direct(request: HttpRequest) -> bool:
         or "via" in headers
         or any(part in header for header in headers for part in PROXY_HEADER_PARTS)
         # A proxy that only passes on the Host header reveals its own name and port there.
-        or (name not in HERE and (port or "80") != request.get_port())
+        or (name not in LOOPBACK_HOSTS and (port or "80") != request.get_port())
         # A bare nginx proxy_pass adds no headers, but speaks HTTP/1.0. Browsers never do.
         or getattr(request, "scope", {}).get("http_version") == "1.0"
     )

@@ -1,4 +1,6 @@
-"""Cue sheets: a class as a text, in the language of scripts.
+"""Cue sheet parser.
+
+A cue sheet describes a class in an extension of the script language:
 
     # title: A node dies
     # lesson: a-node-dies
@@ -7,9 +9,9 @@
     note Nobody is going to help. How long will that last?
     ask wait
 
-`cue` begins one, with its minute. Below it stand acts as in any script (`power-off worker-3`, `kubectl
-scale deployment pay --replicas=2`, `wait 50s`), `until CONDITION`, and the words of this module's table.
-`note.ko` is `note` in Korean, and so is every other word that is shown.
+`cue` starts a cue and gives its minute. The lines below it are script commands (`power-off worker-3`,
+`kubectl scale deployment pay --replicas=2`, `wait 50s`), `until CONDITION`, or keywords from this module's
+table. Every keyword that shows text takes a language suffix: `note.ko` is `note` in Korean.
 """
 
 import re
@@ -19,11 +21,19 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from clusterlab.classroom import limits
-from clusterlab.classroom.cues import Asked, Body, Cue, Own, Part, Sheet, Words
+from clusterlab.classroom.cues import (
+    Body,
+    Cue,
+    CuePart,
+    LocalizedText,
+    SelfPacedRange,
+    Sheet,
+    SheetQuestion,
+)
 from clusterlab.lessons import scenes
-from clusterlab.lessons.content import LANGUAGES, Lesson, lessons
-from clusterlab.lessons.problems import meant
-from clusterlab.lessons.scenes import AS_IT_IS, END, LATE, Scene
+from clusterlab.lessons.problems import suggest_name
+from clusterlab.lessons.registry import LANGUAGES, Lesson, all_lessons
+from clusterlab.lessons.scenes import END, LATE, REAL_TIME_PACE, Scene
 from clusterlab.lessons.structure import FIRST, NEW, Step
 from clusterlab.lessons.texts import Section
 from clusterlab.runtime import pacer
@@ -37,7 +47,7 @@ HEADERS = ("title", "lesson", "scenario", "minutes")
 AUTO: dict[str, Any] = {"paused": False, "mode": "auto"}
 SPEEDS = [f"{speed:g}" for speed in pacer.SPEEDS]
 LATE_AFTER_MS = 30 * 60 * 1000
-"""Lab time after which what never comes is not waited for any more."""
+"""Lab time after which `until` stops waiting for its condition."""
 
 
 class Line(NamedTuple):
@@ -49,20 +59,20 @@ class Line(NamedTuple):
     rest: str
 
 
-def read(text: str) -> Sheet:
-    """Return the class that a text means; raise Mistake with the line and what is wrong there."""
+def parse_sheet(text: str) -> Sheet:
+    """Parse a cue sheet. If it's invalid, raise an error that gives the line and the reason."""
     if len(text) > limits.SHEET_LETTERS_MAX:
         raise ScriptError(
             1, f"The cue sheet is too long. Use at most {limits.SHEET_LETTERS_MAX:,} characters."
         )
     name = exact_headers(text).get("lesson", (0, ""))[1]
-    return _read(text, lessons().get(name))
+    return _read(text, all_lessons().get(name))
 
 
 @lru_cache(maxsize=200)
 def _read(text: str, lesson: Lesson | None) -> Sheet:
     """Remember a sheet for as long as its lesson is the same: an author's is another one after each change."""
-    return Reader(text).sheet
+    return SheetParser(text).sheet
 
 
 def exact_headers(text: str) -> dict[str, tuple[int, str]]:
@@ -77,21 +87,21 @@ def exact_headers(text: str) -> dict[str, tuple[int, str]]:
     return found
 
 
-def said(text: str) -> Body:
-    """Return a line as a page draws it; what stands in backticks is code."""
+def parse_inline(text: str) -> Body:
+    """Parse a line into the text pieces that a page renders. Text in backticks becomes code."""
     pieces = re.split(r"`([^`]+)`", text)
     kinds = ("text", "code")
     return [[[kinds[place % 2], piece] for place, piece in enumerate(pieces) if piece]]
 
 
-class Reader:
-    """Reads one sheet."""
+class SheetParser:
+    """Parses one cue sheet."""
 
     def __init__(self, text: str) -> None:
         headers = exact_headers(text)
         self.lesson = self._lesson(*headers.get("lesson", (0, "")))
         self.sheet = self._begun(headers)
-        self.undecided: list[Asked] = []
+        self.undecided: list[SheetQuestion] = []
         """The sheet's own questions, until the next time that passes decides them."""
         for line in _lines(text):
             self._take(line)
@@ -104,16 +114,16 @@ class Reader:
                 cue.note, cue.after = {}, cue.note
 
     def _lesson(self, line: int, name: str) -> Lesson | None:
-        known = lessons()
+        known = all_lessons()
         if name and name not in known:
-            raise ScriptError(line, f'Unknown lesson "{name}". {meant(name, list(known))}')
+            raise ScriptError(line, f'Unknown lesson "{name}". {suggest_name(name, list(known))}')
         return known.get(name)
 
     def _begun(self, headers: dict[str, tuple[int, str]]) -> Sheet:
         line, scenario = headers.get("scenario", (0, ""))
         if scenario and scenario not in catalogue.names():
             raise ScriptError(
-                line, f'Unknown scenario "{scenario}". {meant(scenario, catalogue.names())}'
+                line, f'Unknown scenario "{scenario}". {suggest_name(scenario, catalogue.names())}'
             )
         line, minutes = headers.get("minutes", (0, "0"))
         if not re.fullmatch("[0-9]{1,3}", minutes):
@@ -170,8 +180,12 @@ class Reader:
 
     def _say(self, cue: Cue, line: Line) -> None:
         name = "after" if line.word == "note" and not cue.is_empty else line.word
-        words: Words = getattr(cue, name)
-        setattr(cue, name, {**words, line.language: words.get(line.language, []) + said(line.rest)})
+        words: LocalizedText = getattr(cue, name)
+        setattr(
+            cue,
+            name,
+            {**words, line.language: words.get(line.language, []) + parse_inline(line.rest)},
+        )
 
     def _quote(self, cue: Cue, line: Line) -> None:
         """What a lesson says at a place is shown."""
@@ -191,7 +205,7 @@ class Reader:
         if phase not in step.phases():
             phases = step.phases()
             raise ScriptError(
-                line.number, f'Step "{id}" has no phase "{phase}". {meant(phase, phases)}'
+                line.number, f'Step "{id}" has no phase "{phase}". {suggest_name(phase, phases)}'
             )
         return step, phase
 
@@ -204,7 +218,9 @@ class Reader:
         step = self.lesson.structure.step(id)
         if step is None:
             ids = [each.id for each in self.lesson.structure.steps]
-            raise ScriptError(line.number, f'The lesson has no step "{id}". {meant(id, ids)}')
+            raise ScriptError(
+                line.number, f'The lesson has no step "{id}". {suggest_name(id, ids)}'
+            )
         return step
 
     # --- questions
@@ -215,16 +231,18 @@ class Reader:
             cue.question, cue.step = self._of_lesson(line, id, phase or "predict"), id
             return
         if cue.question is None:
-            cue.question = Asked(f"cue-{len(self.sheet.cues)}")
+            cue.question = SheetQuestion(f"cue-{len(self.sheet.cues)}")
             self.undecided.append(cue.question)
-        cue.question.text = {**cue.question.text, line.language: said(line.rest)}
+        cue.question.text = {**cue.question.text, line.language: parse_inline(line.rest)}
 
-    def _of_lesson(self, line: Line, id: str, phase: str) -> Asked:
+    def _of_lesson(self, line: Line, id: str, phase: str) -> SheetQuestion:
         step, phase = self._place(line, f"{id}/{phase}")
         if phase == "predict" and step.predict is not None:
-            asked = Asked(id, right=step.predict.right, is_of_run=True)
+            asked = SheetQuestion(id, right=step.predict.right, is_of_run=True)
         elif phase == "see" and step.see is not None and step.see.right:
-            asked = Asked(f"{id}/see", right=step.see.right, is_of_run=bool(step.see.outcomes))
+            asked = SheetQuestion(
+                f"{id}/see", right=step.see.right, is_of_run=bool(step.see.outcomes)
+            )
         else:
             raise ScriptError(
                 line.number,
@@ -240,7 +258,7 @@ class Reader:
         asked = cue.question
         assert asked is not None
         answers = asked.answers.get(line.language, {})
-        asked.answers = {**asked.answers, line.language: {**answers, letter: said(text)[0]}}
+        asked.answers = {**asked.answers, line.language: {**answers, letter: parse_inline(text)[0]}}
 
     def _when(self, cue: Cue, line: Line) -> None:
         letter, source = self._lettered(cue, line)
@@ -273,7 +291,7 @@ class Reader:
         if line.rest not in names:
             raise ScriptError(
                 line.number,
-                f'No earlier question is named "{line.rest}". {meant(line.rest, list(names))}',
+                f'No earlier question is named "{line.rest}". {suggest_name(line.rest, list(names))}',
             )
         cue.recall = names[line.rest]
 
@@ -295,7 +313,7 @@ class Reader:
             )
         last = cue.parts[-1] if cue.parts else None
         if last is None or last.scene.watch is not None:
-            cue.parts.append(Part(Scene(pace=AS_IT_IS, lines=[text])))
+            cue.parts.append(CuePart(Scene(pace=REAL_TIME_PACE, lines=[text])))
         else:
             last.scene.lines = [*last.scene.lines, text]
 
@@ -325,12 +343,12 @@ class Reader:
         lines: list[str] = []
         if cue.parts and cue.parts[-1].scene.watch is None:
             lines = cue.parts.pop().scene.lines
-        cue.parts.append(Part(Scene(pace, {"stops": stops, "reads": reads}, lines)))
+        cue.parts.append(CuePart(Scene(pace, {"stops": stops, "reads": reads}, lines)))
 
     def _do(self, cue: Cue, line: Line) -> None:
         step, phase = self._place(line, f"{line.rest}/do")
         assert self.lesson is not None and step.do is not None
-        scene = scenes.scene_of(self.lesson.structure, step, phase)
+        scene = scenes.build_scene(self.lesson.structure, step, phase)
         typed = _typed(step)
         if not typed and "{" not in step.do.terminal:
             cue.terminal = step.do.terminal
@@ -339,11 +357,11 @@ class Reader:
             if word == "wait":
                 stops = {END: {"after": parse_duration(lasts)}}
                 earlier = Scene(AUTO, {"stops": stops, "reads": {}}, scene.lines)
-                cue.parts.append(Part(earlier, step.id, phase))
+                cue.parts.append(CuePart(earlier, step.id, phase))
                 scene.lines = []
             else:
                 scene.lines = [*scene.lines, text]
-        cue.parts.append(Part(scene, step.id, phase))
+        cue.parts.append(CuePart(scene, step.id, phase))
         cue.step = step.id
 
     def _mark(self, cue: Cue, line: Line) -> None:
@@ -352,8 +370,8 @@ class Reader:
     def _run(self, cue: Cue, line: Line) -> None:
         step, phase = self._place(line, f"{line.rest}/run")
         assert self.lesson is not None
-        scene = scenes.scene_of(self.lesson.structure, step, phase)
-        cue.parts.append(Part(scene, step.id, phase))
+        scene = scenes.build_scene(self.lesson.structure, step, phase)
+        cue.parts.append(CuePart(scene, step.id, phase))
         cue.step = step.id
 
     # --- who is where
@@ -369,11 +387,11 @@ class Reader:
             )
         step, until = found[1], found[2] or ""
         if step and self._step(line, step).start in (FIRST, NEW):
-            # Their labs begin anew there, and so does the one on the wall.
+            # Learners' labs restart at this step, so the shared lab on the projector does too.
             cue.anew = step
         if until:
             self._place(line, until)
-        cue.own, cue.step = Own(step, until), step or cue.step
+        cue.own, cue.step = SelfPacedRange(step, until), step or cue.step
 
     def _together(self, cue: Cue, line: Line) -> None:
         cue.together = True
@@ -384,23 +402,23 @@ class Reader:
         cue.anew = line.rest
 
 
-_WORDS: dict[str, Callable[[Reader, Cue, Line], None]] = {
-    "note": Reader._say,
-    "show": Reader._say,
-    "quote": Reader._quote,
-    "ask": Reader._ask,
-    "answer": Reader._answer,
-    "when": Reader._when,
-    "right": Reader._right,
-    "recall": Reader._recall,
-    "do": Reader._do,
-    "mark": Reader._mark,
-    "run": Reader._run,
-    "wait": Reader._wait,
-    "until": Reader._until,
-    "own": Reader._own,
-    "together": Reader._together,
-    "start-over": Reader._start_over,
+_WORDS: dict[str, Callable[[SheetParser, Cue, Line], None]] = {
+    "note": SheetParser._say,
+    "show": SheetParser._say,
+    "quote": SheetParser._quote,
+    "ask": SheetParser._ask,
+    "answer": SheetParser._answer,
+    "when": SheetParser._when,
+    "right": SheetParser._right,
+    "recall": SheetParser._recall,
+    "do": SheetParser._do,
+    "mark": SheetParser._mark,
+    "run": SheetParser._run,
+    "wait": SheetParser._wait,
+    "until": SheetParser._until,
+    "own": SheetParser._own,
+    "together": SheetParser._together,
+    "start-over": SheetParser._start_over,
 }
 _NEEDS_NOTHING = ("own", "together", "start-over")
 _SHOWN = ("note", "show", "ask", "answer")
@@ -417,7 +435,7 @@ def _lines(text: str) -> Iterator[Line]:
         if dot and name in _SHOWN:
             if language not in LANGUAGES:
                 raise ScriptError(
-                    number, f'Unknown language "{language}". {meant(language, LANGUAGES)}'
+                    number, f'Unknown language "{language}". {suggest_name(language, LANGUAGES)}'
                 )
             yield Line(number, name, language, rest.strip())
         else:

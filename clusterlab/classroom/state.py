@@ -1,16 +1,17 @@
-"""What the screens of a class are told: its state, whole, each time anything of it changes.
+"""Class state messages. The screens receive the full state whenever any part of it changes.
 
-Three roles see the same class: how a class has answered is the instructor's alone until it is shown, and
-so are notes and cues. Texts travel in all languages, for a learner and a projector may differ in theirs.
+The three roles see the same class, but notes and cues are only for the instructor, as is the vote
+distribution until it's revealed. Text is sent in every language, because a learner and the projector may use
+different ones.
 """
 
 from typing import Any
 
-from clusterlab.classroom import alone, cueing, stops, voting
-from clusterlab.classroom.cues import Cue, Sheet, Words
+from clusterlab.classroom import cue_actions, polls, self_paced, stops
+from clusterlab.classroom.cues import Cue, LocalizedText, Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
-from clusterlab.classroom.rights import INSTRUCTOR, ROLES
-from clusterlab.lessons.content import lessons
+from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
+from clusterlab.lessons.registry import all_lessons
 from clusterlab.runtime.models import Link
 
 Fields = dict[str, Any]
@@ -19,12 +20,12 @@ SHOWN_FREELY = ["users", "ingress", "services", "control-plane"]
 OPEN_TO_INSTRUCTOR = (Question.CLOSED, Question.TALKING, *Question.TOLD)
 
 
-def states_of(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
-    """Return the state of a class by role."""
-    told, current = list(voting.told(room)), voting.current(room)
+def build_states(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
+    """Return a class's state message for each role."""
+    told, current = list(polls.revealed_questions(room)), polls.current_question(room)
     question = next((each for each in told if each.key == room.recalled), current)
     cue = sheet.cues[room.cue]
-    if not room.recalled and cue.show and cue.question is None and voting.is_pending(current):
+    if not room.recalled and cue.show and cue.question is None and polls.is_pending(current):
         # It comes back when the lab has decided it: until then there is something else to read.
         question = None
     people = room.members.filter(removed=False).count()
@@ -84,17 +85,17 @@ def _cue(room: Classroom, sheet: Sheet) -> Fields:
         "show": cue.show,
         "terminal": cue.terminal,
         "mark": cue.mark,
-        "step": alone.step_of(sheet, room.cue),
+        "step": self_paced.step_at_cue(sheet, room.cue),
     }
 
 
 def _picture(room: Classroom, sheet: Sheet) -> Fields:
     """Return what the picture has, and what is lit: a lesson shows what it has taught so far."""
-    lesson, cue = lessons().get(sheet.lesson), sheet.cues[room.cue]
+    lesson, cue = all_lessons().get(sheet.lesson), sheet.cues[room.cue]
     if lesson is None:
         return {"shows": SHOWN_FREELY, "names": [], "light": []}
     structure = lesson.structure
-    step = structure.step(alone.step_of(sheet, room.cue)) or structure.steps[0]
+    step = structure.step(self_paced.step_at_cue(sheet, room.cue)) or structure.steps[0]
     known = step.run.stops if step.run and room.stop else []
     # What a question is about is not pointed at.
     spoken_of = [] if room.asked else cue.light
@@ -103,21 +104,21 @@ def _picture(room: Classroom, sheet: Sheet) -> Fields:
     return {"shows": shows, "names": step.names, "light": light}
 
 
-def _stop(room: Classroom, sheet: Sheet) -> Words | None:
-    """Return what a lesson says where its run stands still."""
+def _stop(room: Classroom, sheet: Sheet) -> LocalizedText | None:
+    """Return the lesson's text for the stop at which the shared lab is paused."""
     if not room.stop:
         return None
-    return stops.said_at(sheet, sheet.cues[room.cue].parts[room.scene], room.stop)
+    return stops.stop_text(sheet, sheet.cues[room.cue].parts[room.scene], room.stop)
 
 
-def _task(room: Classroom, sheet: Sheet) -> Words | None:
+def _task(room: Classroom, sheet: Sheet) -> LocalizedText | None:
     """Return what learners do on their own: what the cue says, or the task of the lesson's step."""
-    lesson, cue = lessons().get(sheet.lesson), sheet.cues[room.cue]
+    lesson, cue = all_lessons().get(sheet.lesson), sheet.cues[room.cue]
     if room.mode != Classroom.OWN:
         return None
     if cue.own is not None and cue.show:
         return cue.show
-    id = alone.step_of(sheet, room.cue)
+    id = self_paced.step_at_cue(sheet, room.cue)
     step = lesson.structure.step(id) if lesson else None
     if lesson is None or step is None or step.do is None:
         return None
@@ -125,7 +126,7 @@ def _task(room: Classroom, sheet: Sheet) -> Words | None:
 
 
 def _question(question: Question, people: int) -> Fields:
-    votes = voting.spread(question, question.round)
+    votes = polls.tally_votes(question, question.round)
     languages = question.words.items()
     return {
         "id": question.pk,
@@ -155,7 +156,7 @@ def _seen_by(role: str, asked: Fields | None, question: Question | None) -> Fiel
 def _for_instructor(
     room: Classroom, sheet: Sheet, question: Question | None, told: list[Question]
 ) -> Fields:
-    do = cueing.next_of(room, sheet, question)
+    do = cue_actions.next_action(room, sheet, question)
     place = {"start": room.cue, "go": room.cue + 1}.get(do)
     return {
         "note": sheet.cues[room.cue].after if room.started_at else {},
@@ -191,13 +192,13 @@ def _key_of(cue: Cue) -> str:
     return cue.question.key if cue.question else ""
 
 
-def _asked(cue: Cue, sheet: Sheet) -> Words:
+def _asked(cue: Cue, sheet: Sheet) -> LocalizedText:
     question = cue.question or sheet.asked(cue.recall)
     return question.text if question else {}
 
 
-def you_of(room: Classroom, member: Member, choice: str) -> Fields:
-    """Return what only one learner is told."""
+def build_learner_state(room: Classroom, member: Member, choice: str) -> Fields:
+    """Return the private state message of one learner."""
     leads = room.lead_id == member.pk
     return {
         "t": "you",

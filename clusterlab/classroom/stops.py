@@ -1,20 +1,20 @@
-"""Where the shared lab stands still in the middle of a cue, and what a lesson says there."""
+"""Lesson text for the stops at which the shared lab pauses during a cue."""
 
-from clusterlab.classroom.cues import Part, Sheet, Words
-from clusterlab.lessons.content import lessons
-from clusterlab.lessons.scenes import OWN
+from clusterlab.classroom.cues import CuePart, LocalizedText, Sheet
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.scenes import RESERVED_STOPS
 
 
-def said_at(sheet: Sheet, part: Part, stop: str) -> Words | None:
-    """Return what all screens say at a stop, None if that is nobody's words."""
-    lesson = lessons().get(sheet.lesson)
+def stop_text(sheet: Sheet, part: CuePart, stop: str) -> LocalizedText | None:
+    """Return the text that every screen shows at a stop, or None if the stop isn't from a lesson."""
+    lesson = all_lessons().get(sheet.lesson)
     if lesson is None or not part.step:
         return None
     return lesson.said(part.step, part.phase, stop)
 
 
-def expected(sheet: Sheet, part: Part) -> list[Words]:
-    """Return what is said at the stops that a part of a cue comes to if nobody interferes."""
+def expected_stop_texts(sheet: Sheet, part: CuePart) -> list[LocalizedText]:
+    """Return the text of each stop that a cue part reaches if nobody interferes."""
     names = (part.scene.watch or {}).get("stops", {})
-    found = [said_at(sheet, part, name) for name in names if name not in OWN]
+    found = [stop_text(sheet, part, name) for name in names if name not in RESERVED_STOPS]
     return [words for words in found if words is not None]

@@ -1,28 +1,32 @@
-"""The addresses of classes."""
+"""URL configuration for live classes."""
 
 from django.urls import path
 
-from clusterlab.classroom import accounts, joining, teaching
+from clusterlab.classroom import accounts, instructor_views, learner_views
 
 urlpatterns = [
-    path("teach", teaching.teach, name="teach"),
-    path("teach/notes/<str:name>", teaching.notes, name="teach-notes"),
-    path("teach/enter", accounts.Enter.as_view(), name="teach-enter"),
-    path("teach/first", accounts.first, name="teach-first"),
-    path("teach/leave", accounts.Leave.as_view(), name="teach-leave"),
-    path("teach/reset", accounts.Reset.as_view(), name="password_reset"),
-    path("teach/reset/sent", accounts.Sent.as_view(), name="password_reset_done"),
-    path("teach/reset/done", accounts.Renewed.as_view(), name="password_reset_complete"),
-    path("teach/reset/<uidb64>/<token>", accounts.Renew.as_view(), name="password_reset_confirm"),
-    path("join", joining.join, name="join"),
-    path("join/<str:code>", joining.name, name="join-class"),
-    path("class/<str:id>", joining.here, name="class"),
-    path("class/<str:id>/own", joining.own, name="class-own"),
-    path("class/<str:id>/console", teaching.console, name="class-console"),
-    path("class/<str:id>/projector", teaching.projector, name="class-projector"),
-    path("class/<str:id>/notes", teaching.notes_of_class, name="class-notes"),
-    path("class/<str:id>/look/<int:member>", teaching.look, name="class-look"),
-    path("class/<str:id>/results", teaching.result, name="class-results"),
-    path("class/<str:id>/results.csv", teaching.csv, name="class-csv"),
-    path("class/<str:id>/delete", teaching.delete, name="class-delete"),
+    path("teach", instructor_views.teach, name="teach"),
+    path("teach/notes/<str:name>", instructor_views.show_bundled_notes, name="teach-notes"),
+    path("teach/enter", accounts.SignInView.as_view(), name="teach-enter"),
+    path("teach/first", accounts.create_first_account, name="teach-first"),
+    path("teach/leave", accounts.SignOutView.as_view(), name="teach-leave"),
+    path("teach/reset", accounts.ResetView.as_view(), name="password_reset"),
+    path("teach/reset/sent", accounts.ResetSentView.as_view(), name="password_reset_done"),
+    path("teach/reset/done", accounts.ResetCompleteView.as_view(), name="password_reset_complete"),
+    path(
+        "teach/reset/<uidb64>/<token>",
+        accounts.ResetConfirmView.as_view(),
+        name="password_reset_confirm",
+    ),
+    path("join", learner_views.enter_code, name="join"),
+    path("join/<str:code>", learner_views.enter_name, name="join-class"),
+    path("class/<str:id>", learner_views.show_class, name="class"),
+    path("class/<str:id>/own", learner_views.open_own_lab, name="class-own"),
+    path("class/<str:id>/console", instructor_views.show_console, name="class-console"),
+    path("class/<str:id>/projector", instructor_views.show_projector, name="class-projector"),
+    path("class/<str:id>/notes", instructor_views.show_class_notes, name="class-notes"),
+    path("class/<str:id>/look/<int:member>", instructor_views.open_learner_lab, name="class-look"),
+    path("class/<str:id>/results", instructor_views.show_results, name="class-results"),
+    path("class/<str:id>/results.csv", instructor_views.download_results, name="class-csv"),
+    path("class/<str:id>/delete", instructor_views.delete_class, name="class-delete"),
 ]

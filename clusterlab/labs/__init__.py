@@ -1,1 +1,1 @@
-"""A lab on the web: people, roles, pages, sockets."""
+"""Web frontend for labs: visitors, roles, pages and WebSockets."""

@@ -1,4 +1,4 @@
-"""The app of labs on the web."""
+"""Django app configuration for the lab frontend."""
 
 from django.apps import AppConfig
 

@@ -1,8 +1,8 @@
-"""One socket: a viewer of one lab.
+"""WebSocket consumer for one viewer of a lab.
 
-It owes acknowledgements for a bounded number of frames and of bytes; beyond that it is sent no frame
-until it has caught up, and then one merged delta instead of many. A refused message does not close
-it; a long row of them does, and so do answers that it does not read.
+Flow control limits the number of unacknowledged frames and bytes. A viewer at that limit gets no frames until
+it catches up, and then gets one merged delta instead of many. A refused message doesn't close the socket, but
+a long run of them does, as does failing to read responses.
 """
 
 import asyncio
@@ -21,23 +21,23 @@ from django.utils import timezone
 
 from clusterlab import clock
 from clusterlab.labs import limits
-from clusterlab.labs.closing import (
+from clusterlab.labs.base_consumer import SequentialConsumer
+from clusterlab.labs.close_codes import (
+    ACK_TIMEOUT,
+    BACKEND_UNAVAILABLE,
     MOVED,
-    NOT_HERE,
-    OUT_OF_REACH,
+    NOT_FOUND,
     TOO_MANY_REFUSALS,
-    TOO_SILENT,
 )
-from clusterlab.labs.hub import Watched, hub
-from clusterlab.labs.in_turn import InTurn
-from clusterlab.labs.protocol import Bucket, message_of, read
+from clusterlab.labs.hub import LabFeed, get_hub
+from clusterlab.labs.protocol import TokenBucket, build_host_message, parse_frame
 from clusterlab.labs.threads import in_thread
-from clusterlab.labs.wire import Send, Wire, text_message
+from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 from clusterlab.runtime import mailbox
+from clusterlab.runtime.lifecycle import restart
 from clusterlab.runtime.models import Link
-from clusterlab.runtime.opening import restart
-from clusterlab.runtime.ownership import standstill
-from clusterlab.runtime.retention import visited
+from clusterlab.runtime.ownership import stop_reason
+from clusterlab.runtime.retention import record_visit
 from simulation.kernel.reasons import Reason, Refused
 
 log = logging.getLogger(__name__)
@@ -52,18 +52,18 @@ def find_link(lab: str, secret: str) -> Link | None:
     if link is not None and link.lab.visited_on < timezone.localdate():
         # A busy database must not keep a visitor out: the next visit is noted.
         with contextlib.suppress(DatabaseError):
-            visited(link.lab_id)
+            record_visit(link.lab_id)
     return link
 
 
-class LabConsumer(InTurn):
-    """A viewer's socket."""
+class LabConsumer(SequentialConsumer):
+    """The WebSocket of one viewer."""
 
     async def __call__(
         self, scope: Any, receive: Callable[[], Awaitable[Any]], send: Callable[[Any], Any]
     ) -> None:
         """Deal with what comes in, and leave the hub at the end."""
-        self.scope, self.base_send, self.wire = scope, send, Wire(send)
+        self.scope, self.base_send, self.wire = scope, send, DirectWriter(send)
         self._begin_counting()
         try:
             # The browser may close the tab while a reply is on its way.
@@ -71,7 +71,7 @@ class LabConsumer(InTurn):
                 await self.take_all(receive)
         finally:
             if self.joined:
-                await hub().leave(self.lab, self)
+                await get_hub().leave(self.lab, self)
 
     def _begin_counting(self) -> None:
         """Set what `tell` and the hub read: the first words may be that there is no such lab."""
@@ -79,7 +79,7 @@ class LabConsumer(InTurn):
         self.name = secrets.token_hex(6)
         self.heard_at = self.told_at = clock.monotonic()
         self.resumed_at = 0.0
-        self.bucket, self.answers = Bucket(self.heard_at), Bucket(self.heard_at)
+        self.bucket, self.answers = TokenBucket(self.heard_at), TokenBucket(self.heard_at)
         """For what comes in, and for the refusals that answer it: a flood gets no flood back."""
         self.epoch, self.sent, self.acked = -1, 0, 0
         self.owed: deque[tuple[int, int]] = deque()
@@ -99,17 +99,17 @@ class LabConsumer(InTurn):
             link = await find_link(self.lab, query.get("k", [""])[0])
         except DatabaseError as problem:
             log.warning("Closing a lab socket because the database is unavailable: %s", problem)
-            await self.close(OUT_OF_REACH)
+            await self.close(BACKEND_UNAVAILABLE)
             return
         if link is None or link.lab_id != self.lab:
             told = {"t": "moved", "to": link.lab_id} if link else {"t": "gone"}
             await self.tell(text_message(told))
-            await self.close(MOVED if link else NOT_HERE)
+            await self.close(MOVED if link else NOT_FOUND)
             return
         self.role, self.actor = link.role, link.actor
         told = {"t": "hello", "lab": self.lab, "role": self.role, "name": self.name}
         await self.tell(text_message(told))
-        if reason := standstill(link.lab):
+        if reason := stop_reason(link.lab):
             await self.tell(text_message({"t": "trouble", "reason": reason}))
         await self._join(_number(query, "epoch"), _number(query, "seq"))
 
@@ -118,9 +118,9 @@ class LabConsumer(InTurn):
         # From its first moment in the hub on it may be told something, and hung up.
         self.joined = True
         try:
-            watched = await hub().join(self.lab, self)
+            watched = await get_hub().join(self.lab, self)
         except (redis.RedisError, OSError):
-            await self.hang_up(OUT_OF_REACH)
+            await self.hang_up(BACKEND_UNAVAILABLE)
             return
         # The hub's pulse asks again.
         with contextlib.suppress(redis.RedisError, OSError):
@@ -138,7 +138,7 @@ class LabConsumer(InTurn):
             return
         id = ""
         try:
-            message = read(text_data, bytes_data)
+            message = parse_frame(text_data, bytes_data)
             raw_id = message.get("id", "")
             id = raw_id if isinstance(raw_id, str) else ""
             if not has_token:
@@ -153,12 +153,12 @@ class LabConsumer(InTurn):
             if "restart" in message:
                 await self._restart(id)
                 return
-            wish = message_of(message, self.role, self.actor, self.name)
+            wish = build_host_message(message, self.role, self.actor, self.name)
             await asyncio.to_thread(mailbox.post, self.lab, wish)
             self.refused = 0
         except Refused as refused:
             await self._refuse_one_more(id, refused.reason)
-        except mailbox.Overfull:
+        except mailbox.InboxFull:
             await self._refuse_one_more(id, Reason("too-frequent"))
         except (redis.RedisError, OSError):
             # Who named a message sends it again until it is answered: an outage of seconds is none.
@@ -166,7 +166,7 @@ class LabConsumer(InTurn):
                 await self._refuse("", Reason("out-of-reach"))
 
     async def _restart(self, id: str) -> None:
-        """Let a lab that stands still go on, if its owner asks."""
+        """Restart a stopped lab. Only its owner may do this."""
         if self.role != Link.OWNER:
             raise Refused("only-owner")
         try:
@@ -188,7 +188,7 @@ class LabConsumer(InTurn):
         """Close, once, and deal with nothing that is still under way."""
         if self.joined:
             self.joined, self.has_hung_up = False, True
-            await hub().leave(self.lab, self)
+            await get_hub().leave(self.lab, self)
             await self.close(code)
 
     async def _refuse(self, id: str, reason: Reason) -> None:
@@ -202,7 +202,7 @@ class LabConsumer(InTurn):
         """Tell whether it has not acknowledged everything that it was sent."""
         return self.sent != self.acked or self.owed_bytes > 0
 
-    async def tell(self, send: Send) -> None:
+    async def tell(self, send: OutgoingMessage) -> None:
         """Say something, as it is; close if it has read too little of what was said before."""
         if self.has_hung_up:
             return
@@ -210,7 +210,7 @@ class LabConsumer(InTurn):
         if self.epoch >= 0:
             size = len(send.raw)
             if self.owed_bytes and self.owed_bytes + size > limits.WINDOW_BYTES_MAX:
-                await self.hang_up(TOO_SILENT)
+                await self.hang_up(ACK_TIMEOUT)
                 return
             if not self.owed_bytes:
                 self.owes_since = self.told_at
@@ -226,27 +226,27 @@ class LabConsumer(InTurn):
         self.told_at = clock.monotonic()
         await self.base_send(self._heartbeat())
 
-    def _has_room(self, send: Send) -> bool:
+    def _has_room(self, send: OutgoingMessage) -> bool:
         """Tell whether a frame may be sent, or must wait for acknowledgements."""
         is_within = self.owed_bytes + len(send.raw) <= limits.WINDOW_BYTES_MAX
         return self.sent - self.acked < limits.WINDOW_FRAMES and (is_within or not self.owed_bytes)
 
-    async def delta(self, epoch: int, base: int, seq: int, send: Send) -> None:
+    async def delta(self, epoch: int, base: int, seq: int, send: OutgoingMessage) -> None:
         """The lab moved on."""
         if self.lacks_snapshot:
             return
         if epoch != self.epoch or base != self.sent:
-            await self._catch_up(hub().labs[self.lab])
+            await self._catch_up(get_hub().labs[self.lab])
         elif self._has_room(send):
             self.sent = seq
             await self.tell(send)
 
-    async def snapshot(self, watched: Watched) -> None:
+    async def snapshot(self, watched: LabFeed) -> None:
         """The lab told everything."""
         if self.lacks_snapshot:
             await self._send_all(watched, watched.everything())
 
-    async def _send_all(self, watched: Watched, sends: list[Send]) -> None:
+    async def _send_all(self, watched: LabFeed, sends: list[OutgoingMessage]) -> None:
         if sends:
             self.lacks_snapshot = False
             self.epoch, self.sent = watched.epoch, watched.seq
@@ -256,7 +256,7 @@ class LabConsumer(InTurn):
                 await self.tell(send)
 
     def _owe_from_here(self) -> None:
-        """Frames are counted anew: what was on its way has arrived when the next one has."""
+        """Rebase flow control on the current frame. Acknowledging it covers all bytes still in flight."""
         if self.owed_bytes:
             self.owed = deque([(self.sent, self.owed_bytes)])
 
@@ -270,11 +270,11 @@ class LabConsumer(InTurn):
                 self.owed.popleft()
                 self.owed_bytes -= size
             self.acked = number
-        watched = hub().labs.get(self.lab)
+        watched = get_hub().labs.get(self.lab)
         if watched is not None and not self.lacks_snapshot and watched.seq != self.sent:
             await self._catch_up(watched)
 
-    async def _catch_up(self, watched: Watched) -> None:
+    async def _catch_up(self, watched: LabFeed) -> None:
         """Send one merged delta, or everything if that cannot be built."""
         if self.epoch == watched.epoch and self.sent - self.acked >= limits.WINDOW_FRAMES:
             return
@@ -288,7 +288,7 @@ class LabConsumer(InTurn):
         self.lacks_snapshot = True
         await self._begin(watched, -1, -1)
 
-    async def _begin(self, watched: Watched, epoch: int, seq: int) -> None:
+    async def _begin(self, watched: LabFeed, epoch: int, seq: int) -> None:
         """Bring a viewer who has a frame, or nothing, up to now."""
         if epoch == watched.epoch >= 0 and seq >= 0:
             send = watched.since(epoch, seq)
@@ -300,9 +300,9 @@ class LabConsumer(InTurn):
                 return
         await self._send_all(watched, watched.everything())
         if self.lacks_snapshot:
-            await hub().want_snapshot(self.lab)
+            await get_hub().want_snapshot(self.lab)
 
-    def _heartbeat(self) -> Send:
+    def _heartbeat(self) -> OutgoingMessage:
         return text_message({"t": "heartbeat", "epoch": self.epoch, "seq": self.sent})
 
     async def _resume(self, known: Any) -> None:
@@ -310,7 +310,7 @@ class LabConsumer(InTurn):
         if self.heard_at - self.resumed_at < RESUME_PERIOD_S:
             return
         self.resumed_at = self.heard_at
-        watched = hub().labs[self.lab]
+        watched = get_hub().labs[self.lab]
         epoch, seq = -1, -1
         if isinstance(known, dict):
             found = known.get("epoch"), known.get("seq")

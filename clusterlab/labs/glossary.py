@@ -1,7 +1,7 @@
-"""Two sentences for every term on the screen: what a term's tooltip says, in English.
+"""Glossary: the two-sentence English tooltip for every term on the screen.
 
-They stand in glossary.md, beside each other if they are about the same. The page asks for them when its
-first picture stands, so that they are no part of its first load.
+The entries are in glossary.md, grouped by topic. The page fetches them after its first render, which keeps
+them out of the first load.
 """
 
 import re

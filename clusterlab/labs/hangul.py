@@ -1,4 +1,4 @@
-"""Hangul taken apart into the letters that were typed: a keyboard joins them into syllables by itself."""
+"""Hangul decomposition. It recovers the keystrokes that a Korean keyboard composed into syllables."""
 
 import unicodedata
 
@@ -15,8 +15,8 @@ JOINED = {
 SYLLABLES_BEGIN, SYLLABLES_END = ord("가"), ord("힣")
 
 
-def letters(text: str) -> str:
-    """Return a text with one letter for each key that was pressed."""
+def decompose(text: str) -> str:
+    """Return the text with one jamo for each key that was pressed."""
     # Some systems send syllables as parts that only look joined.
     whole = unicodedata.normalize("NFC", text)
     return "".join(JOINED.get(letter, letter) for each in whole for letter in _apart(each))

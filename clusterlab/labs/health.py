@@ -1,4 +1,4 @@
-"""Is this process alive, and could a visitor open a lab now?"""
+"""Liveness and readiness checks."""
 
 import asyncio
 from collections.abc import Callable
@@ -16,10 +16,10 @@ ANSWER_S = 2.0
 T = TypeVar("T")
 
 
-class Check(Generic[T]):
-    """A question that is asked once at a time: who comes meanwhile hears the same answer.
+class SingleFlightCheck(Generic[T]):
+    """A check that runs one call at a time. Concurrent callers share its result.
 
-    What is asked may be frozen, and then no more than one thread waits for it.
+    If the backend hangs, only one thread is blocked.
     """
 
     def __init__(self, ask: Callable[[], T]) -> None:
@@ -37,12 +37,12 @@ class Check(Generic[T]):
 
 
 def healthz(request: HttpRequest) -> HttpResponse:
-    """Say that this process is alive."""
+    """Report that this process is alive."""
     return HttpResponse("ok\n", content_type="text/plain")
 
 
 async def readyz(request: HttpRequest) -> HttpResponse:
-    """Say whether Redis answers, the database takes writes, and at least one host lives."""
+    """Report whether Redis responds, the database accepts writes, and at least one host is alive."""
     hosts, is_writable = await asyncio.gather(_HOSTS.answer(), _DATABASE.answer())
     found = {"redis": hosts is not None, "database": bool(is_writable), "hosts": hosts or 0}
     return JsonResponse(found, status=200 if all(found.values()) else 503)
@@ -51,7 +51,7 @@ async def readyz(request: HttpRequest) -> HttpResponse:
 def _hosts() -> int | None:
     """Return how many hosts beat, or None if Redis cannot be asked."""
     try:
-        return len(ownership.hosts())
+        return len(ownership.live_hosts())
     except (redis.RedisError, OSError):
         return None
 
@@ -66,4 +66,4 @@ def _is_writable() -> bool:
         return False
 
 
-_HOSTS, _DATABASE = Check(_hosts), Check(_is_writable)
+_HOSTS, _DATABASE = SingleFlightCheck(_hosts), SingleFlightCheck(_is_writable)

@@ -1,9 +1,11 @@
-"""One subscription for a whole process: a single channel-layer channel joins the groups of all labs
-watched here and hands the same message to every socket.
+"""Fan-out hub for lab frames.
 
-A channel per socket costs four times as much. The hub keeps the latest deltas and one snapshot of
-each lab, also for a while after its last viewer left: a socket that is slow gets one merged delta,
-one that comes back gets what it missed, and a new one rarely needs the host.
+Each web process has one channel-layer channel. It subscribes to every lab that is watched in the process and
+forwards each message to that lab's sockets. A channel per socket would cost four times as much.
+
+The hub caches each lab's recent deltas and one snapshot, and keeps them for a while after the last viewer
+leaves. A slow socket gets one merged delta, a reconnecting socket gets what it missed, and a new socket rarely
+needs the host.
 """
 
 import asyncio
@@ -20,8 +22,8 @@ from channels.layers import get_channel_layer
 
 from clusterlab import clock
 from clusterlab.labs import limits
-from clusterlab.labs.closing import CANNOT_BE_TOLD, MOVED, TOO_SILENT
-from clusterlab.labs.wire import Send, text_message
+from clusterlab.labs.close_codes import ACK_TIMEOUT, MOVED, SEND_FAILED
+from clusterlab.labs.wire import OutgoingMessage, text_message
 from clusterlab.runtime import keys, mailbox
 from clusterlab.runtime import limits as runtime_limits
 from simulation.projection.deltas import merge
@@ -38,18 +40,18 @@ class Delta(msgspec.Struct, gc=False):
     text: str
 
 
-class Watched:
-    """A lab that has viewers in this process, or had some a moment ago."""
+class LabFeed:
+    """The sockets and cached frames of a lab that has, or recently had, viewers in this process."""
 
     def __init__(self) -> None:
         self.sockets: set[Socket] = set()
         self.deltas: deque[Delta] = deque(maxlen=limits.FRAMES_KEPT)
         self.epoch, self.seq = -1, -1
-        self.snapshot: tuple[int, Send] | None = None
+        self.snapshot: tuple[int, OutgoingMessage] | None = None
         """The number of the latest snapshot and the message with it."""
         self.asked_at = 0.0
         self.heard_at = self.left_at = clock.monotonic()
-        self.merged: dict[int, Send | None] = {}
+        self.merged: dict[int, OutgoingMessage | None] = {}
         """Merged deltas up to the latest frame, by where they begin."""
 
     def take_delta(self, message: dict[str, Any]) -> bool:
@@ -80,7 +82,7 @@ class Watched:
             each.lacks_snapshot = True
         return True
 
-    def take_snapshot(self, message: dict[str, Any], send: Send) -> bool:
+    def take_snapshot(self, message: dict[str, Any], send: OutgoingMessage) -> bool:
         """Remember a snapshot; one that does not follow is sent to every socket.
 
         One of an earlier epoch is dropped, and False is returned.
@@ -96,7 +98,7 @@ class Watched:
         self.snapshot = (self.seq, send)
         return True
 
-    def since(self, epoch: int, seq: int) -> Send | None:
+    def since(self, epoch: int, seq: int) -> OutgoingMessage | None:
         """Return one delta from a frame to the latest, or None if that cannot be built."""
         if epoch != self.epoch or seq == self.seq:
             return None
@@ -104,11 +106,11 @@ class Watched:
             self.merged[seq] = self._merge([each for each in self.deltas if each.base >= seq], seq)
         return self.merged[seq]
 
-    def _merge(self, missed: list[Delta], seq: int) -> Send | None:
+    def _merge(self, missed: list[Delta], seq: int) -> OutgoingMessage | None:
         if not missed or missed[0].base != seq:
             return None
         if len(missed) == 1:
-            return Send(type="websocket.send", text=missed[0].text)
+            return OutgoingMessage(type="websocket.send", text=missed[0].text)
         delta: list[list[Any]] = []
         messages: list[Any] = []
         whole: dict[str, Any] = {}
@@ -122,7 +124,7 @@ class Watched:
         # A snapshot is compressed, and what no socket takes is of no use.
         return merged if len(merged.raw) <= runtime_limits.FRAME_BYTES_MAX else None
 
-    def everything(self) -> list[Send]:
+    def everything(self) -> list[OutgoingMessage]:
         """Return what brings a new socket up to the latest frame; nothing if that is not known."""
         if self.snapshot is None:
             return []
@@ -146,13 +148,13 @@ class Socket(Protocol):
     def owes(self) -> bool:
         """Tell whether it has not acknowledged everything that it was sent."""
 
-    async def tell(self, send: Send) -> None:
+    async def tell(self, send: OutgoingMessage) -> None:
         """Say something, as it is."""
 
-    async def delta(self, epoch: int, base: int, seq: int, send: Send) -> None:
+    async def delta(self, epoch: int, base: int, seq: int, send: OutgoingMessage) -> None:
         """The lab moved on."""
 
-    async def snapshot(self, watched: Watched) -> None:
+    async def snapshot(self, watched: LabFeed) -> None:
         """The lab told everything."""
 
     async def beat(self) -> None:
@@ -171,11 +173,11 @@ class Hub:
     def __init__(self) -> None:
         self.layer: Any = get_channel_layer()
         self.channel = ""
-        self.labs: dict[str, Watched] = {}
+        self.labs: dict[str, LabFeed] = {}
         self.tasks: list[asyncio.Task[None]] = []
         self.lock = asyncio.Lock()
 
-    async def join(self, lab: str, socket: Socket) -> Watched:
+    async def join(self, lab: str, socket: Socket) -> LabFeed:
         """Send a lab's frames to a socket. If that fails, nothing has changed.
 
         A lab is in `labs` only while this process is subscribed to it.
@@ -184,7 +186,7 @@ class Hub:
             await self._open_channel()
             if lab not in self.labs:
                 await self._subscribe(lab)
-                self.labs[lab] = Watched()
+                self.labs[lab] = LabFeed()
             watched = self.labs[lab]
             first = not watched.sockets
             watched.sockets.add(socket)
@@ -230,7 +232,7 @@ class Hub:
 
     async def keep_watched(self, lab: str) -> None:
         """Renew the mark that a lab is watched."""
-        await asyncio.to_thread(mailbox.watch, lab, limits.WATCH_S)
+        await asyncio.to_thread(mailbox.mark_watched, lab, limits.WATCH_S)
 
     async def want_snapshot(self, lab: str) -> None:
         """Ask the host for everything, at most once a second for all sockets together."""
@@ -239,7 +241,7 @@ class Hub:
         if watched is None or now - watched.asked_at < SNAPSHOT_PERIOD:
             return
         watched.asked_at = now
-        with contextlib.suppress(mailbox.Overfull):
+        with contextlib.suppress(mailbox.InboxFull):
             await asyncio.to_thread(mailbox.post, lab, mailbox.Message("snapshot"))
 
     # --- what comes in
@@ -278,19 +280,19 @@ class Hub:
             case kind:
                 await self._send_to(watched, message, is_last=kind == "moved")
 
-    async def _send_delta(self, watched: Watched, message: dict[str, Any]) -> None:
+    async def _send_delta(self, watched: LabFeed, message: dict[str, Any]) -> None:
         watched.heard_at = clock.monotonic()
         send = _sending(message)
         for each in tuple(watched.sockets):
             told = each.delta(message["epoch"], message["base"], message["seq"], send)
             await self._guarded(watched, each, told)
 
-    async def _send_snapshot(self, watched: Watched) -> None:
+    async def _send_snapshot(self, watched: LabFeed) -> None:
         watched.heard_at = clock.monotonic()
         for each in tuple(watched.sockets):
             await self._guarded(watched, each, each.snapshot(watched))
 
-    async def _send_to(self, watched: Watched, message: dict[str, Any], is_last: bool) -> None:
+    async def _send_to(self, watched: LabFeed, message: dict[str, Any], is_last: bool) -> None:
         """Send a message to its socket, or to all; after the last message of a lab all are closed.
 
         A socket that stayed would keep the old lab running.
@@ -302,8 +304,8 @@ class Hub:
                 if is_last:
                     await self._guarded(watched, each, each.hang_up(MOVED))
 
-    async def _guarded(self, watched: Watched, socket: Socket, sending: Awaitable[None]) -> None:
-        """Send to one socket; if that fails it is closed, and the others go on."""
+    async def _guarded(self, watched: LabFeed, socket: Socket, sending: Awaitable[None]) -> None:
+        """Send to one socket. If that fails, close it without affecting the others."""
         try:
             await sending
         except Disconnected:
@@ -316,9 +318,9 @@ class Hub:
             log.exception("Could not send to socket %s, closing it", socket.name)
             watched.sockets.discard(socket)
             with contextlib.suppress(Exception):
-                await socket.close(CANNOT_BE_TOLD)
+                await socket.close(SEND_FAILED)
 
-    # --- what goes on by itself
+    # --- heartbeats and cleanup
 
     async def _pulses(self) -> None:
         """Send the heartbeats of all labs and sockets."""
@@ -337,14 +339,14 @@ class Hub:
                 except Exception:
                     log.exception("Could not send heartbeats for lab %s", lab)
 
-    async def _pulse(self, lab: str, watched: Watched, now: float, renew: bool) -> None:
+    async def _pulse(self, lab: str, watched: LabFeed, now: float, renew: bool) -> None:
         if not watched.sockets:
             if now - watched.left_at > limits.LINGER_S:
                 await self._forget(lab)
             return
         for each in tuple(watched.sockets):
             if each.owes and now - each.owes_since > limits.SILENCE_MAX_S:
-                await self._guarded(watched, each, each.hang_up(TOO_SILENT))
+                await self._guarded(watched, each, each.hang_up(ACK_TIMEOUT))
             elif now - (each.owes_since if each.owes else each.told_at) >= limits.HEARTBEAT_S - 0.1:
                 # So that a lost last frame is noticed, that the line is alive, and that what was
                 # answered between frames is acknowledged too.
@@ -364,16 +366,16 @@ class Hub:
                 await self.layer.group_discard(keys.group(lab), self.channel)
 
 
-def _sending(message: dict[str, Any]) -> Send:
+def _sending(message: dict[str, Any]) -> OutgoingMessage:
     """Return what a socket is handed of a message of the channel layer."""
     content = "bytes" if "bytes" in message else "text"
-    return Send({"type": "websocket.send", content: message[content]})
+    return OutgoingMessage({"type": "websocket.send", content: message[content]})
 
 
 _hubs: dict[Any, Hub] = {}
 
 
-def hub() -> Hub:
+def get_hub() -> Hub:
     """Return the hub of the running event loop."""
     loop = asyncio.get_running_loop()
     if loop not in _hubs:

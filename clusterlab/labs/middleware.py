@@ -1,4 +1,4 @@
-"""What is the same for all pages: their headers, what they say in an outage, and the health addresses."""
+"""Django middleware for health checks, security headers and the outage page."""
 
 import logging
 import secrets

@@ -1,15 +1,15 @@
-"""Who learns here: a person without an account, and the labs that are theirs."""
+"""Database models for anonymous visitors and the labs that they own."""
 
 import hashlib
 import secrets
 
 from django.db import models, transaction
 
-from clusterlab.runtime.models import ADDRESS, Lab, Link
+from clusterlab.runtime.models import ID_PATTERN, Lab, Link
 
 
-def digest(token: str) -> str:
-    """Return what is stored of a token: reading the database does not give access to it."""
+def hash_token(token: str) -> str:
+    """Hash a token for storage, so that reading the database doesn't reveal it."""
     return hashlib.sha256(token.encode()).hexdigest()
 
 
@@ -27,12 +27,12 @@ class Person(models.Model):
     def new(cls) -> tuple["Person", str]:
         """Make a person; return it with the token that only its browser keeps."""
         token = secrets.token_urlsafe(24)
-        return cls.objects.create(token=digest(token)), token
+        return cls.objects.create(token=hash_token(token)), token
 
     @classmethod
     def of(cls, token: str) -> "Person | None":
         """Return the person that a token is for."""
-        return cls.objects.filter(token=digest(token)).first() if token else None
+        return cls.objects.filter(token=hash_token(token)).first() if token else None
 
     def forget(self) -> None:
         """Delete a person with everything that is theirs: answers, progress, labs."""
@@ -62,7 +62,7 @@ class OwnedLab(models.Model):
     def by(cls, secret: str) -> "OwnedLab | None":
         """Return what the secret of an owner's link opens."""
         # Postgres takes no NUL, and what is no secret of ours need not be looked for.
-        return cls.objects.filter(link=secret).first() if ADDRESS.fullmatch(secret) else None
+        return cls.objects.filter(link=secret).first() if ID_PATTERN.fullmatch(secret) else None
 
     def __str__(self) -> str:
         return f"{self.link_id} of {self.person_id}"

@@ -1,4 +1,4 @@
-"""What may come in from a socket: parsed, measured, authorised. What does not fit is refused."""
+"""WebSocket protocol: parsing, size limits, authorization and rate limiting of incoming messages."""
 
 from typing import Any
 
@@ -14,8 +14,8 @@ WITH_FILES = ("kubectl", "apply")
 """Commands that carry manifests."""
 
 
-def read(text: str | None, raw: bytes | None) -> dict[str, Any]:
-    """Return the message of a frame; raise Refused if it is none."""
+def parse_frame(text: str | None, raw: bytes | None) -> dict[str, Any]:
+    """Decode a WebSocket frame into a message. Raise Refused if it's malformed or too large."""
     content = text.encode() if text is not None else raw or b""
     if len(content) > limits.MESSAGE_BYTES_MAX:
         raise Refused(
@@ -49,8 +49,8 @@ def _has_nul(message: Any) -> bool:
     return False
 
 
-def message_of(message: dict[str, Any], role: str, actor: str, socket: str) -> Message:
-    """Return the message to the lab's host; raise Refused if the sender may not, or if it makes no sense."""
+def build_host_message(message: dict[str, Any], role: str, actor: str, socket: str) -> Message:
+    """Convert a client's message into one for the lab's host. Raise Refused if it's forbidden or malformed."""
     id = message.get("id", "")
     if not isinstance(id, str) or len(id) > limits.ID_LENGTH_MAX:
         raise Refused("message-malformed")
@@ -69,8 +69,8 @@ def message_of(message: dict[str, Any], role: str, actor: str, socket: str) -> M
     raise Refused("message-unknown")
 
 
-class Bucket:
-    """Lets messages through at a rate, with a burst."""
+class TokenBucket:
+    """Token bucket rate limiter for messages."""
 
     def __init__(self, now: float) -> None:
         self.tokens, self.at = float(limits.MESSAGES_BURST), now

@@ -1,4 +1,4 @@
-"""Threads in which sockets read and write the database, each with a connection that it keeps."""
+"""Worker threads for database access from WebSocket consumers. Each thread keeps its connection open."""
 
 import asyncio
 import contextlib
@@ -16,7 +16,7 @@ KEPT_S = 60
 
 
 def in_thread(function: Callable[..., Any]) -> Any:
-    """Return a function that reads the database for a coroutine, and keeps no other waiting for it."""
+    """Wrap a function that uses the database, so that a coroutine can await it without blocking the others."""
 
     @functools.wraps(function)
     def with_connection(*args: Any) -> Any:
@@ -36,15 +36,18 @@ def in_thread(function: Callable[..., Any]) -> Any:
 _writing = threading.Lock()
 
 
-def writing_in_turn() -> contextlib.AbstractContextManager[Any]:
-    """Let this process write in a row where the database has one writer: it makes others sleep, and longer each time."""
+def serialize_writes() -> contextlib.AbstractContextManager[Any]:
+    """Return a lock that queues this process's writes on SQLite, whose own busy handler sleeps longer on each
+    retry.
+    """
     return _writing if connection.vendor == "sqlite" else contextlib.nullcontext()
 
 
-class Together(Generic[Item]):
-    """Does in one thread, at once, what many sockets ask for in the same moment.
+class Batcher(Generic[Item]):
+    """Groups concurrent requests from many sockets into batches, and runs each batch in one thread.
 
-    The first does not wait for others. What comes while it is done is the next to be done, all of it.
+    The first request doesn't wait for others. Everything that arrives while a batch is running forms the next
+    batch.
     """
 
     def __init__(self, do: Callable[[list[Item]], list[Exception | None]]) -> None:
@@ -68,7 +71,7 @@ class Together(Generic[Item]):
             except Exception as problem:
                 problems = [problem] * len(some)
             for (_, done), problem in zip(some, problems, strict=True):
-                # Whoever closed the page meanwhile does not wait any more.
+                # The future is already canceled if its page was closed during the batch.
                 if done.done():
                     continue
                 if problem is None:

@@ -1,4 +1,4 @@
-"""A lab on the web: opening it, its page, starting it over, and a kind word when it is gone."""
+"""Views for labs: create, show and start over, plus translation endpoints and error pages."""
 
 import secrets
 
@@ -11,11 +11,11 @@ from django.utils.translation import get_language, override
 from django.views.decorators.http import require_POST, require_safe
 
 from clusterlab import clock
-from clusterlab.labs import persons
-from clusterlab.labs.printed import printed
-from clusterlab.labs.visitors import why_not
-from clusterlab.labs.words import AsWritten, terms
-from clusterlab.runtime import opening, pacer, sizes
+from clusterlab.labs import identity
+from clusterlab.labs.rate_limits import admit_lab
+from clusterlab.labs.terminal_messages import translate_terminal_messages
+from clusterlab.labs.translations import UnicodeJSONEncoder, translate_glossary
+from clusterlab.runtime import lifecycle, pacer, sizes
 from clusterlab.runtime.models import Link
 from simulation.scenarios import catalogue
 
@@ -25,7 +25,7 @@ NEW_S = 15
 
 @require_POST
 def new_lab(request: HttpRequest) -> HttpResponse:
-    """Open a running lab with one click; what is shown to who may not is up to the caller."""
+    """Create a running lab. A refusal is a bare status code, and the caller renders the page for it."""
     scenario = request.POST.get("scenario", catalogue.DEFAULT)
     workers = request.POST.get("workers", "")
     if scenario not in catalogue.names() or not _is_offered(workers):
@@ -33,26 +33,28 @@ def new_lab(request: HttpRequest) -> HttpResponse:
     content = catalogue.content_of(scenario)
     if workers:
         content = catalogue.with_workers(content, int(workers))
-    if status := why_not(request, "lab", settings.LABS_PER_HOUR):
+    if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
         return HttpResponse(status=status)
     # Together, for the database lets one write at a time, and a class comes in the same second.
     with transaction.atomic():
-        link = opening.open_lab(scenario, content=content, paused=request.POST.get("paused") == "1")
-        person, token = persons.met(request)
-        persons.own(person, link)
-    return persons.remember(redirect(f"/lab/{link.lab_id}?k={link.secret}"), token)
+        link = lifecycle.open_lab(
+            scenario, content=content, paused=request.POST.get("paused") == "1"
+        )
+        person, token = identity.get_or_create_person(request)
+        identity.record_owner(person, link)
+    return identity.set_person_cookie(redirect(f"/lab/{link.lab_id}?k={link.secret}"), token)
 
 
 def _is_offered(workers: str) -> bool:
     """Tell whether a cluster of so many workers can be opened; nothing leaves it to the scenario."""
     return not workers or workers in [
-        str(each) for each, is_there in sizes.offered().items() if is_there
+        str(each) for each, is_there in sizes.available_sizes().items() if is_there
     ]
 
 
 @require_safe
 def lab(request: HttpRequest, lab_id: str, **more: object) -> HttpResponse:
-    """Show a lab to who has a link to it; more: what else its template is to know."""
+    """Show a lab to anyone who has a link to it. `more` is extra template context."""
     link = Link.find(lab_id, request.GET.get("k", ""))
     if link is None:
         return _unkept(render(request, "gone.html", {"is_lab": True}, status=404))
@@ -77,34 +79,34 @@ def lab(request: HttpRequest, lab_id: str, **more: object) -> HttpResponse:
 
 @require_POST
 def start_over(request: HttpRequest, lab_id: str) -> HttpResponse:
-    """Begin a lab anew for everybody who has a link to it, if its owner asks."""
+    """Replace a lab with a fresh one for everyone who has a link to it. Only its owner may do this."""
     link = Link.find(lab_id, request.GET.get("k", ""))
     if link is None or link.role != Link.OWNER:
         return _unkept(render(request, "gone.html", {"is_lab": True}, status=404))
-    if link.lab_id == lab_id and pacer.may_act(pacer.read(link.lab.pace), link.actor):
-        if status := why_not(request, "lab", settings.LABS_PER_HOUR):
+    if link.lab_id == lab_id and pacer.may_act(pacer.load_pace(link.lab.pace), link.actor):
+        if status := admit_lab(request, "lab", settings.LABS_PER_HOUR):
             return HttpResponse(status=status)
-        opening.start_over(lab_id)
+        lifecycle.start_over(lab_id)
         link.refresh_from_db()
     return _unkept(redirect(f"/lab/{link.lab_id}?k={link.secret}"))
 
 
 @require_safe
 def glossary(request: HttpRequest, language: str) -> HttpResponse:
-    """Return what the tooltips of a language say: term to its title and its text."""
+    """Return each glossary term's title and tooltip text in a language."""
     if language not in dict(settings.LANGUAGES):
         raise Http404
     with override(language):
-        return JsonResponse(terms(), encoder=AsWritten)
+        return JsonResponse(translate_glossary(), encoder=UnicodeJSONEncoder)
 
 
 @require_safe
 def terminal(request: HttpRequest, language: str) -> HttpResponse:
-    """Return what the terminal says itself, from English to a language."""
+    """Return the translations of the terminal's messages for a language."""
     if language not in dict(settings.LANGUAGES):
         raise Http404
     with override(language):
-        return JsonResponse(printed(), encoder=AsWritten)
+        return JsonResponse(translate_terminal_messages(), encoder=UnicodeJSONEncoder)
 
 
 def _unkept(response: HttpResponse) -> HttpResponse:

@@ -1,8 +1,8 @@
-"""Messages that are made once and sent to many sockets, and the shortest way there.
+"""Fast path for sending one message to many WebSockets.
 
-Daphne makes a WebSocket frame of a message for each socket anew, and then asks the event loop when that may be
-written. With five hundred viewers that is most of what a frame costs. Where its connection has nothing
-waiting, the frame, made once, is written to it at once; in all other cases it goes Daphne's own way.
+Daphne builds a new WebSocket frame for each socket, and then waits for the event loop to write it. With five
+hundred viewers, that is most of the cost of a frame. This module builds the frame once, and writes it directly
+to any connection that has nothing queued. Other connections use Daphne's normal path.
 """
 
 from collections.abc import Awaitable, Callable
@@ -17,8 +17,8 @@ from twisted.internet.tcp import Connection
 _ENCODER = msgspec.json.Encoder()
 
 
-class Send(dict[str, Any]):
-    """A message of ASGI: text, or bytes if it is compressed."""
+class OutgoingMessage(dict[str, Any]):
+    """An ASGI send message that caches its WebSocket frame. It holds text, or bytes if it's compressed."""
 
     @cached_property
     def raw(self) -> bytes:
@@ -34,21 +34,21 @@ class Send(dict[str, Any]):
         return frame
 
 
-def text_message(content: dict[str, Any]) -> Send:
-    """Return the message that carries some content."""
-    return Send(type="websocket.send", text=_ENCODER.encode(content).decode())
+def text_message(content: dict[str, Any]) -> OutgoingMessage:
+    """Encode content as a JSON text message."""
+    return OutgoingMessage(type="websocket.send", text=_ENCODER.encode(content).decode())
 
 
-class Wire:
-    """The connection behind a socket, as far as it is one of Daphne's."""
+class DirectWriter:
+    """Writes straight to a socket's transport, if the socket belongs to Daphne."""
 
     def __init__(self, send: Callable[[Any], Awaitable[None]]) -> None:
         # Daphne gives each application its own method, with the connection as the first argument.
         given = send.args[:1] if isinstance(send, partial) else ()
         self._protocol = next((each for each in given if isinstance(each, WebSocketProtocol)), None)
 
-    def write(self, send: Send) -> bool:
-        """Write a message at once; return False, and write nothing, if it has to go the usual way."""
+    def write(self, send: OutgoingMessage) -> bool:
+        """Write a message immediately. Return False without writing if it has to take the normal path."""
         protocol = self._protocol
         if protocol is None or protocol.state != protocol.STATE_OPEN or protocol.send_queue:
             return False

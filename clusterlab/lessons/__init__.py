@@ -1,1 +1,1 @@
-"""The course: what lessons say and check, who learns them, and how far they have come."""
+"""Lessons and incidents: loading, validation, pages and learner progress."""

@@ -1,10 +1,10 @@
-"""The app of the course."""
+"""Django app configuration for lessons."""
 
 from django.apps import AppConfig
 
 
 class LessonsConfig(AppConfig):
-    """Lessons, and who has come how far in them."""
+    """Lessons and each learner's progress in them."""
 
     name = "clusterlab.lessons"
     label = "lessons"

@@ -1,7 +1,7 @@
-"""Pages of the documentation of Kubernetes and Docker that lessons may link to.
+"""Kubernetes and Docker documentation pages that lessons may link to, with their Korean titles.
 
-Each has its title in Korean. A list of our own, so that a lesson is proved without the network. Open a page
-before you add it, in Korean too if it stands among those.
+Keeping the list here lets lessons be checked without network access. Open a page before you add it. If you
+list it as available in both languages, open the Korean version too.
 """
 
 from collections.abc import Iterable
@@ -73,7 +73,7 @@ IN_ENGLISH = {
     "concepts/services-networking/gateway": "게이트웨이 API",
 }
 
-OF_DOCKER = {
+DOCKER_PAGES = {
     "docker/engine/containers/start-containers-automatically": "컨테이너 자동으로 시작하기",
     "docker/engine/storage": "컨테이너의 데이터 보관하기",
     "docker/get-started/docker-concepts/building-images/understanding-image-layers": "이미지 레이어 이해하기",
@@ -82,7 +82,7 @@ OF_DOCKER = {
 }
 """Pages of Docker's documentation, which is in English only."""
 
-PAGES = (*IN_BOTH, *IN_ENGLISH, *OF_DOCKER)
+PAGES = (*IN_BOTH, *IN_ENGLISH, *DOCKER_PAGES)
 
 
 NAMED = {
@@ -121,20 +121,20 @@ NAMED = {
 
 def address(page: str, language: str) -> str:
     """Return the address of a page, in a language if it exists there."""
-    if page in OF_DOCKER:
+    if page in DOCKER_PAGES:
         return f"{DOCKER_SITE}/{page.removeprefix('docker/')}/"
     prefix = f"/{language}" if language != "en" and page in IN_BOTH else ""
     return f"{SITE}{prefix}/docs/{page}/"
 
 
-def links(pages: Iterable[str], language: str) -> list[dict[str, str]]:
-    """Return pages as a template and a script draw links to them."""
+def build_links(pages: Iterable[str], language: str) -> list[dict[str, str]]:
+    """Return the link data for these pages, for use in templates and scripts."""
     return [{"title": title(page, language), "href": address(page, language)} for page in pages]
 
 
 def title(page: str, language: str) -> str:
     """Return what a page is about: in English as its address has it, Taint and toleration."""
     if language == "ko":
-        known = IN_BOTH | IN_ENGLISH | OF_DOCKER
+        known = IN_BOTH | IN_ENGLISH | DOCKER_PAGES
         return known[page] if page in IN_BOTH else f"{known[page]} (영어)"
     return NAMED.get(page) or page.rpartition("/")[2].replace("-", " ").capitalize()

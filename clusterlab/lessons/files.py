@@ -1,4 +1,4 @@
-"""The files of a lesson: texts, as people save them."""
+"""Lesson file input, which tolerates the encodings and line endings that editors produce."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -7,38 +7,39 @@ from clusterlab.lessons import limits
 from simulation.scenarios import encodings
 
 
-class Unreadable(Exception):
-    """A file is no text; where, and what its author can do."""
+class UnreadableFile(Exception):
+    """A file can't be read as text. The error has the line number and advice for the author."""
 
     def __init__(self, text: str, line: int = 1) -> None:
         super().__init__(text)
         self.text, self.line = text, line
 
 
-def text_of(path: Path) -> str:
-    """Return what a file says, with \\n at the end of its lines; raise Unreadable."""
+def read_text_file(path: Path) -> str:
+    """Return a file's text with Unix line endings, or raise UnreadableFile."""
     try:
         if path.stat().st_size > limits.FILE_BYTES_MAX:
-            raise Unreadable(
+            raise UnreadableFile(
                 f"The file is too large. Keep it under {limits.FILE_BYTES_MAX // 1000} KB."
             )
         text = encodings.decode_text(path.read_bytes())
     except FileNotFoundError:
-        raise Unreadable("The file is missing. Create it, or check its name.") from None
+        raise UnreadableFile("The file is missing. Create it, or check its name.") from None
     except OSError as problem:
-        raise Unreadable(f"Cannot read the file: {problem.strerror}.") from None
+        raise UnreadableFile(f"Cannot read the file: {problem.strerror}.") from None
     except encodings.UnsupportedEncoding as problem:
-        raise Unreadable(str(problem), problem.line) from None
+        raise UnreadableFile(str(problem), problem.line) from None
     if "\0" in text:
         line = text[: text.index("\0")].count("\n") + 1
-        raise Unreadable("The file is not UTF-8 text. Save it as UTF-8.", line)
+        raise UnreadableFile("The file is not UTF-8 text. Save it as UTF-8.", line)
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
-def manifests_in(folder: Path) -> Iterator[Path]:
-    """Return the YAML files of a lesson, which its labs and its editor may be given.
+def find_manifests(folder: Path) -> Iterator[Path]:
+    """Yield a lesson's YAML files, which its labs and its editor may use.
 
-    A link that leads out of the folder is none: lessons are passed on, and read by learners.
+    Symlinks that point outside the folder are skipped, because lessons are shared and learners can read these
+    files.
     """
     home = folder.resolve()
     for path in sorted(folder.glob("*.yaml")):

@@ -1,4 +1,4 @@
-"""What home shows: where one was, what there is to learn, and the labs that are one's own."""
+"""Home page data: where the learner left off, the available lessons, and the learner's labs."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -8,32 +8,39 @@ from typing import Any
 from django.utils import timezone
 
 from clusterlab.labs.models import OwnedLab, Person
-from clusterlab.lessons import content, incidents, limits
+from clusterlab.lessons import incidents, limits, registry
+from clusterlab.lessons.loader import Lesson
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.reading import Lesson
-from clusterlab.lessons.texts import plain
+from clusterlab.lessons.texts import to_plain_text
 
 NEW, HERE, DONE = "new", "here", "done"
-MET = "pod"
-"""The term that symptoms of incidents speak of: who has not met it cannot repair anything."""
+INCIDENT_PREREQUISITE = "pod"
+"""The glossary term that incident symptoms rely on. Incidents are offered once the learner knows it."""
 MINUTE_S, HOUR_S, DAY_S = 60, 3_600, 86_400
 
 
-def context(person: Person | None, language: str) -> dict[str, Any]:
-    """Return what the template of home needs.
+def build_context(person: Person | None, language: str) -> dict[str, Any]:
+    """Return the template context for the home page.
 
-    `lessons`: those of the course, each as `entry` says, in rows of `columns`; `hours` and `minutes`:
-    what they take together. `school`: those of the school. `here`: the one that was left open, with a sentence about its present
-    state. `next`: the one to begin with, if none is open. `of_class`: one that a class had come to when it ended: the
-    course goes on behind it, and it can still be finished. `may_repair`: whether incidents are offered. `labs`: free labs.
+    "lessons" holds a `lesson_card` for each course lesson, in rows of "columns". "hours" and "minutes" are
+    their total length. "school" holds the school's lessons. "here" is the lesson in progress, with a sentence
+    about its state. "next" is the lesson to start if none is in progress. "of_class" is a lesson that was
+    unfinished when its class ended: the course continues after it, but it can still be finished. "may_repair"
+    is whether incidents are offered. "labs" lists the free labs.
     """
     runs = {run.lesson: run for run in Run.objects.filter(person=person)} if person else {}
-    shown = [entry(each, runs.get(name), language) for name, each in content.course().items()]
-    school = [entry(each, runs.get(name), language) for name, each in content.of_school().items()]
+    shown = [
+        lesson_card(each, runs.get(name), language)
+        for name, each in registry.course_lessons().items()
+    ]
+    school = [
+        lesson_card(each, runs.get(name), language)
+        for name, each in registry.school_lessons().items()
+    ]
     here = _latest((run for run in runs.values() if not run.left_open), language)
     left_open = [run for run in runs.values() if run.left_open]
     # An incident beside the lesson was for who was early.
-    of_class = _latest((run for run in left_open if run.lesson in content.lessons()), language)
+    of_class = _latest((run for run in left_open if run.lesson in registry.all_lessons()), language)
     following = _next(shown, of_class)
     if here is None and following is None:
         # Nothing else is left.
@@ -41,11 +48,12 @@ def context(person: Person | None, language: str) -> dict[str, Any]:
     hours, minutes = divmod(sum(each["minutes"] for each in shown), 60)
     return {
         "lessons": shown,
-        "columns": columns(len(shown)),
+        "columns": column_count(len(shown)),
         "school": school,
         "done": sum(each["state"] == DONE for each in shown),
         "may_repair": any(
-            each["state"] == DONE and MET in each["earned"] for each in [*shown, *school]
+            each["state"] == DONE and INCIDENT_PREREQUISITE in each["earned"]
+            for each in [*shown, *school]
         ),
         "hours": hours,
         "minutes": minutes,
@@ -59,10 +67,10 @@ def context(person: Person | None, language: str) -> dict[str, Any]:
 
 def _latest(runs: Iterable[Run], language: str) -> dict[str, Any] | None:
     """Return the lesson in which something was done last, of those that are open."""
-    known = [(run, called(run.lesson)) for run in runs if run.step]
+    known = [(run, find_lesson(run.lesson)) for run in runs if run.step]
     there = [(run, lesson) for run, lesson in known if lesson is not None]
     run, lesson = max(there, key=lambda each: each[0].changed_at, default=(None, None))
-    return entry(lesson, run, language) if lesson is not None else None
+    return lesson_card(lesson, run, language) if lesson is not None else None
 
 
 def _next(shown: list[dict[str, Any]], of_class: dict[str, Any] | None) -> dict[str, Any] | None:
@@ -72,18 +80,18 @@ def _next(shown: list[dict[str, Any]], of_class: dict[str, Any] | None) -> dict[
     return next((each for each in shown[behind:] + shown if each["state"] == NEW), None)
 
 
-def called(name: str) -> Lesson | None:
-    """Return the lesson or the incident with an address."""
-    return content.lessons().get(name) or incidents.called(name)
+def find_lesson(name: str) -> Lesson | None:
+    """Return the lesson or incident with this name."""
+    return registry.all_lessons().get(name) or incidents.find_incident(name)
 
 
-def columns(count: int) -> int:
-    """Return how many lessons stand in a row, so that all rows are about as long."""
+def column_count(count: int) -> int:
+    """Return how many lessons to put in each row, so that the rows are about equally long."""
     return ceil(count / ceil(count / limits.LESSONS_IN_A_ROW_MAX)) if count else 0
 
 
-def entry(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
-    """Return a lesson as home and its own page show it."""
+def lesson_card(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
+    """Return the summary of a lesson that the home page and its cover page show."""
     structure, words = lesson.structure, lesson.words[language]
     found = {
         "name": lesson.name,
@@ -97,7 +105,7 @@ def entry(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
         "earned": structure.earned,
         "state": NEW,
         "steps": len(structure.steps),
-        "sentence": plain(words.steps[structure.steps[0].id].text[0]),
+        "sentence": to_plain_text(words.steps[structure.steps[0].id].text[0]),
     }
     if run is None:
         return found
@@ -110,7 +118,7 @@ def entry(lesson: Lesson, run: Run | None, language: str) -> dict[str, Any]:
         "is_done": run.done_at is not None,
         "step": place + 1,
         "minutes_left": left,
-        "sentence": plain(words.steps[run.step].text[0]),
+        "sentence": to_plain_text(words.steps[run.step].text[0]),
     }
 
 
@@ -120,14 +128,14 @@ def _labs(person: Person) -> list[dict[str, Any]]:
     return [
         {
             "url": f"/lab/{each.link.lab_id}?k={each.link.secret}",
-            "opened": since(each.opened_at, timezone.now()),
+            "opened": time_ago(each.opened_at, timezone.now()),
         }
         for each in owned[: limits.LABS_SHOWN_MAX]
     ]
 
 
-def since(then: datetime, now: datetime) -> dict[str, Any]:
-    """Return how long ago something was, as a person says it: a number of one unit."""
+def time_ago(then: datetime, now: datetime) -> dict[str, Any]:
+    """Return the time since an event as a number and a single unit."""
     seconds = int((now - then).total_seconds())
     for unit, length in (("day", DAY_S), ("h", HOUR_S)):
         if seconds >= length:

@@ -1,11 +1,11 @@
-"""Incidents: something is broken, only its symptoms are told, and every way to repair it counts.
+"""Incidents: troubleshooting exercises that only describe the symptoms and accept any fix.
 
-A folder of incidents/ is one kind: incident.yaml says what breaks, what shows and when it is repaired,
-en.md and ko.md what is said. A seed chooses the case, and with it the commands that break the lab. What
-comes of it is a lesson of three steps: it is learned and proved by the same means as any other.
+Each folder in incidents/ is one kind of incident. Its incident.yaml defines what breaks, when the symptoms
+appear and when it counts as fixed. The text is in en.md and ko.md. A seed selects the case, and with it the
+commands that break the lab. The result is a three-step lesson, which is played and tested like any other.
 
-An incident is called by the number of its kind and its seed, incident-7-4711: its address gives nothing
-away, and names the same one for as long as the kind keeps its number.
+An incident's name consists of its kind's number and its seed, as in incident-7-4711. The name doesn't give
+away the cause, and it stays valid as long as the kind keeps its number.
 """
 
 import logging
@@ -19,33 +19,33 @@ from pathlib import Path
 import msgspec
 from django.conf import settings
 
-from clusterlab.lessons import fitting
-from clusterlab.lessons.problems import Mistakes, Problem
-from clusterlab.lessons.reading import INCIDENT, LANGUAGES, OF_INCIDENTS, Lesson, Words
+from clusterlab.lessons import text_validation
+from clusterlab.lessons.loader import INCIDENT, INCIDENT_PREFIX, LANGUAGES, Lesson, LessonText
+from clusterlab.lessons.problems import InvalidLesson, Problem
 from clusterlab.lessons.structure import (
     Condition,
-    Course,
-    Nothing,
+    Narration,
     Recall,
+    RunPhase,
     Span,
-    Spoken,
     Step,
     Structure,
     Task,
+    TextPhase,
 )
-from clusterlab.lessons.texts import Reader, Section, plain
-from clusterlab.lessons.written import BAD, Written
+from clusterlab.lessons.texts import MarkdownParser, Section, to_plain_text
+from clusterlab.lessons.yaml_reader import INVALID, YamlReader
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, SECOND, Duration
 
 log = logging.getLogger(__name__)
 
-FOLDER = Path(settings.BASE_DIR) / "incidents"
+INCIDENTS_DIR = Path(settings.BASE_DIR) / "incidents"
 FILE = "incident.yaml"
-NAMED = re.compile(r"\{([a-z]+)\}")
-"""What a case says stands in braces, in the commands and in the texts alike."""
-ADDRESS = re.compile(rf"{OF_INCIDENTS}([1-9][0-9]?)-([1-9][0-9]{{0,8}})")
+PLACEHOLDER = re.compile(r"\{([a-z]+)\}")
+"""A case's variables appear in braces, in both commands and text."""
+NAME_PATTERN = re.compile(rf"{INCIDENT_PREFIX}([1-9][0-9]?)-([1-9][0-9]{{0,8}})")
 SEEDS = 10**9
 CALL, REPAIR, LEARNED = "call", "repair", "learned"
 ROUTES = ("shop.local/", "shop.local/cart", "shop.local/pay")
@@ -57,7 +57,7 @@ SPEED = "100"
 """Its symptoms are waited for, not its course watched."""
 LEFT_ALONE = {"nobody": ["wait 10m"]}
 """An incident that ends by itself teaches to wait."""
-SAID = ("symptoms", "hints", "cause", "signs", "rule")
+REQUIRED_SECTIONS = ("symptoms", "hints", "cause", "signs", "rule")
 
 
 class Incident(Record):
@@ -81,68 +81,70 @@ class Incident(Record):
     """Terms that no lesson explains and this incident does."""
 
 
-def folders() -> Iterator[Path]:
-    """Return the folders of all kinds of incidents."""
-    yield from sorted(path.parent for path in FOLDER.glob(f"[0-9][0-9]-*/{FILE}"))
+def incident_folders() -> Iterator[Path]:
+    """Yield the folder of each kind of incident."""
+    yield from sorted(path.parent for path in INCIDENTS_DIR.glob(f"[0-9][0-9]-*/{FILE}"))
 
 
-def another(had: Collection[str]) -> str:
-    """Return the address of an incident, of a kind that somebody who had these had longest ago.
+def pick_incident(had: Collection[str]) -> str:
+    """Return the name of a new incident, of the kind that the learner has seen least recently.
 
-    had: addresses, the oldest first.
+    `had` lists the names of the learner's earlier incidents, oldest first.
     """
-    kinds = [_number(folder) for folder in folders()]
-    found = (ADDRESS.fullmatch(each) for each in had)
+    kinds = [_number(folder) for folder in incident_folders()]
+    found = (NAME_PATTERN.fullmatch(each) for each in had)
     latest = {int(each[1]): place for place, each in enumerate(found) if each is not None}
     oldest = min(latest.get(kind, -1) for kind in kinds)
     kind = secrets.choice([each for each in kinds if latest.get(each, -1) == oldest])
-    return f"{OF_INCIDENTS}{kind}-{1 + secrets.randbelow(SEEDS - 1)}"
+    return f"{INCIDENT_PREFIX}{kind}-{1 + secrets.randbelow(SEEDS - 1)}"
 
 
-def called(name: str) -> Lesson | None:
-    """Return the incident with an address, None if there is none."""
-    found = ADDRESS.fullmatch(name)
-    folder = next((each for each in folders() if found and _number(each) == int(found[1])), None)
+def find_incident(name: str) -> Lesson | None:
+    """Return the incident with this name, or None."""
+    found = NAME_PATTERN.fullmatch(name)
+    folder = next(
+        (each for each in incident_folders() if found and _number(each) == int(found[1])), None
+    )
     if found is None or folder is None:
         return None
-    paths = [*folder.glob("*.*"), *FOLDER.glob("*.md")]
+    paths = [*folder.glob("*.*"), *INCIDENTS_DIR.glob("*.md")]
     return _called(name, folder, int(found[2]), tuple(path.stat().st_mtime_ns for path in paths))
 
 
 @lru_cache(maxsize=200)
 def _called(name: str, folder: Path, seed: int, changed: tuple[int, ...]) -> Lesson | None:
     try:
-        return msgspec.structs.replace(made(folder, seed), name=name)
-    except Mistakes as mistakes:
+        return msgspec.structs.replace(build_incident(folder, seed), name=name)
+    except InvalidLesson as mistakes:
         log.error("Skipping incident %s:\n%s", folder.name, mistakes)
         return None
 
 
 def cause_of(incident: Lesson, language: str) -> str:
-    """Return what an incident turned out to be: its title, which stands nowhere before it is repaired."""
-    return plain(incident.words[language].steps[LEARNED].parts["say"].text[0])
+    """Return an incident's cause. This is its real title, which is hidden until the incident is fixed."""
+    return to_plain_text(incident.words[language].steps[LEARNED].parts["say"].text[0])
 
 
 def _number(folder: Path) -> int:
     return int(folder.name.partition("-")[0])
 
 
-def made(folder: Path, seed: int) -> Lesson:
-    """Return the lesson that a seed makes of a kind; raise Mistakes."""
-    written = Written(f"{folder.name}/{FILE}")
+def build_incident(folder: Path, seed: int) -> Lesson:
+    """Build the lesson for a kind of incident and a seed, or raise InvalidLesson."""
+    written = YamlReader(f"{folder.name}/{FILE}")
     content = _content(folder / FILE, written.problems)
     general = written.read(content, Incident)
     if not isinstance(general, Incident):
-        raise Mistakes(sorted(set(written.problems)))
+        raise InvalidLesson(sorted(set(written.problems)))
     case = _case(general, seed, folder.name)
-    written = Written(written.file)
+    written = YamlReader(written.file)
     found = written.read(_filled(content, case), Incident)
     texts = {language: _texts(folder, language, case, written) for language in LANGUAGES}
     for one, other in pairwise(texts):
         files = (f"{folder.name}/{one}.md", f"{folder.name}/{other}.md")
-        written.problems += fitting.twins(files, texts[one][1], texts[other][1])
-    if written.problems or found is BAD:
-        raise Mistakes(sorted(set(written.problems)))
+        written.problems += text_validation.compare_languages(files, texts[one][1], texts[other][1])
+    if written.problems or found is INVALID:
+        raise InvalidLesson(sorted(set(written.problems)))
     words = {language: _words(language, *said) for language, said in texts.items()}
     lines = written.lines | {_place(path): line for path, line in written.lines.items()}
     return Lesson(
@@ -166,7 +168,7 @@ def _case(incident: Incident, seed: int, kind: str) -> dict[str, str]:
 
 def _filled(text: str, case: dict[str, str]) -> str:
     """Put in what names in braces stand for; others are values that the lab gives."""
-    return NAMED.sub(lambda found: case.get(found[1], found[0]), text)
+    return PLACEHOLDER.sub(lambda found: case.get(found[1], found[0]), text)
 
 
 def _content(path: Path, problems: list[Problem]) -> str:
@@ -183,7 +185,7 @@ def _content(path: Path, problems: list[Problem]) -> str:
 
 def _structure(incident: Incident) -> Structure:
     lost = " + ".join(f'failed("{route}", "{CALL}-end")' for route in ROUTES)
-    call = Course(until=incident.shows, limit=BREAKS_WITHIN, speed=SPEED, acts=incident.breaks)
+    call = RunPhase(until=incident.shows, limit=BREAKS_WITHIN, speed=SPEED, acts=incident.breaks)
     repair = Task(
         goal=incident.goal,
         control="any",
@@ -196,14 +198,14 @@ def _structure(incident: Incident) -> Structure:
     )
     steps = [
         Step(id=CALL, recall=Recall(), run=call),
-        Step(id=REPAIR, do=repair, after=Spoken()),
-        Step(id=LEARNED, say=Spoken(), after=Spoken(), rule=Nothing()),
+        Step(id=REPAIR, do=repair, after=Narration()),
+        Step(id=LEARNED, say=Narration(), after=Narration(), rule=TextPhase()),
     ]
     return Structure(number=0, minutes=MINUTES, steps=steps, shows=SHOWS, earned=incident.earned)
 
 
 def _place(path: tuple[str | int, ...]) -> tuple[str | int, ...]:
-    """Return where a part of an incident stands in the lesson that is made of it."""
+    """Map a path in incident.yaml to the matching path in the generated lesson."""
     if path[:1] == ("breaks",):
         return ("steps", 0, "run", "acts", *path[1:])
     if path[:1] == ("shows",):
@@ -215,27 +217,29 @@ def _place(path: tuple[str | int, ...]) -> tuple[str | int, ...]:
 
 
 def _texts(
-    folder: Path, language: str, case: dict[str, str], written: Written
+    folder: Path, language: str, case: dict[str, str], written: YamlReader
 ) -> tuple[str, Section]:
     """Read what is said of an incident in a language, and tell what is missing."""
     file = f"{folder.name}/{language}.md"
-    reader = Reader(file)
+    reader = MarkdownParser(file)
     title, root = reader.read(_filled(_content(folder / f"{language}.md", written.problems), case))
     written.problems += reader.problems
-    for name in SAID:
+    for name in REQUIRED_SECTIONS:
         said = root.parts.get(name)
         if said is None or not (said.items if name == "hints" else said.text):
             written.problems.append(
                 Problem(file, said.line if said else 1, f'Add text under "## {name}".')
             )
-        elif name == "hints" and len(said.items) != fitting.HINTS:
-            written.problems.append(Problem(file, said.line, fitting.WRONG_HINT_COUNT))
+        elif name == "hints" and len(said.items) != text_validation.HINT_COUNT:
+            written.problems.append(Problem(file, said.line, text_validation.WRONG_HINT_COUNT))
     return title, root
 
 
-def _words(language: str, title: str, said: Section) -> Words:
+def _words(language: str, title: str, said: Section) -> LessonText:
     """Put what is said of an incident into what is said of all."""
-    about, frame = Reader(f"{language}.md").read((FOLDER / f"{language}.md").read_text("utf-8"))
+    about, frame = MarkdownParser(f"{language}.md").read(
+        (INCIDENTS_DIR / f"{language}.md").read_text("utf-8")
+    )
     steps = frame.parts
     parts = said.parts
     task = steps[REPAIR].parts["do"]
@@ -248,4 +252,4 @@ def _words(language: str, title: str, said: Section) -> Words:
         parts["cause"], text=[[["strong", title]], *parts["cause"].text]
     )
     steps[LEARNED].parts = {"say": cause, "after": parts["signs"], "rule": parts["rule"]}
-    return Words(about, plain(frame.text[0]), steps)
+    return LessonText(about, to_plain_text(frame.text[0]), steps)

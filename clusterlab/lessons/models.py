@@ -1,4 +1,4 @@
-"""How far a person has come in a lesson, and what they said on the way."""
+"""Database model for a learner's progress and answers in a lesson."""
 
 from django.db import models
 
@@ -7,7 +7,7 @@ from clusterlab.runtime.models import Link
 
 
 class Run(models.Model):
-    """One person in one lesson. To start over is to begin it anew."""
+    """One person's progress in one lesson. Starting over replaces the run."""
 
     person = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="runs")
     lesson = models.CharField(max_length=100)
@@ -46,7 +46,7 @@ class Run(models.Model):
     frozen = models.BooleanField(default=False, db_default=False)
     """A class lets nothing be done at present."""
     taken = models.BooleanField(default=False, db_default=False)
-    """The instructor works in its lab: no other one is begun in its place meanwhile."""
+    """The instructor has taken over this run's lab, so the learner can't switch to another lab."""
     left_open = models.BooleanField(default=False, db_default=False)
     """It was not done when its class ended, and its learner has not gone on in it since."""
     begun_at = models.DateTimeField(auto_now_add=True)

@@ -1,17 +1,17 @@
-"""What the lesson's page is given: its words and structure once, and after each act where one is.
+"""Lesson page data: the text and structure, sent once, and the run's state, sent after every action.
 
-What would give an answer away stays here until it may be known: which answers are right, what the lab
-is asked, and what is said about each answer.
+Anything that would give away an answer stays on the server until the learner may see it: the right answers,
+the conditions that the lab checks, and the feedback for each answer.
 """
 
 from typing import Any
 
-from clusterlab.lessons import content, progress, recalling, stages
-from clusterlab.lessons.content import Lesson
-from clusterlab.lessons.documentation import links
+from clusterlab.lessons import missed_questions, progress, registry, run_labs
+from clusterlab.lessons.documentation import build_links
+from clusterlab.lessons.loader import INCIDENT
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.progress import place_of
-from clusterlab.lessons.reading import INCIDENT
+from clusterlab.lessons.progress import current_position
+from clusterlab.lessons.registry import Lesson
 from clusterlab.lessons.scenes import ASKED, LATE, RETRY
 from clusterlab.lessons.structure import Step
 from clusterlab.lessons.texts import Section, Text
@@ -20,20 +20,20 @@ Body = list[Text]
 EDITOR = "editor"
 
 
-def lesson_of(lesson: Lesson, language: str) -> dict[str, Any]:
-    """Return a lesson's words and structure in a language."""
+def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
+    """Return a lesson's text and structure in one language."""
     structure, words = lesson.structure, lesson.words[language]
     return {
         "name": lesson.name,
         "source": lesson.source,
         "only": lesson.only_in,
         "number": lesson.number,
-        "of": content.length_of_course(),
+        "of": registry.course_length(),
         "title": words.title,
         "minutes": structure.minutes,
         "home": "/",
         "next": _next(lesson, language),
-        "links": links(structure.links, language),
+        "links": build_links(structure.links, language),
         "steps": [
             {
                 "id": step.id,
@@ -54,7 +54,7 @@ def _next(lesson: Lesson, language: str) -> dict[str, str] | None:
     """Return the lesson that follows, if there is one; after an incident comes another one."""
     if lesson.source == INCIDENT:
         return {"title": lesson.words[language].title, "href": "/incident"}
-    known = [each for each in content.lessons().values() if each.source == lesson.source]
+    known = [each for each in registry.all_lessons().values() if each.source == lesson.source]
     names = [each.name for each in known]
     place = names.index(lesson.name) + 1 if lesson.name in names else len(names)
     for each in known[place:]:
@@ -143,14 +143,14 @@ def _times(step: Step, phase: str) -> dict[str, Any]:
 # --- where one is
 
 
-def state_of(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
-    """Return where a run stands, with what may be known there."""
+def serialize_run(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
+    """Return a run's state, with only what the learner may see at its position."""
     steps = [step.id for step in lesson.structure.steps]
     link = run.link
     return {
         "url": f"/lesson/{lesson.name}/act",
         "lesson": lesson.name,
-        "at": place_of(run),
+        "at": current_position(run),
         "step": run.step,
         "phase": run.phase,
         "stop": run.stop,
@@ -164,12 +164,13 @@ def state_of(run: Run, lesson: Lesson, language: str) -> dict[str, Any]:
         "outcomes": run.outcomes,
         "ways": run.ways,
         "marks": run.marks,
-        "begun": stages.begun(run) if run.phase == "run" else None,
+        "begun": run_labs.phase_started_at(run) if run.phase == "run" else None,
         # The lab begins a moment after that: the page need not wait for it.
         "asked": ASKED in run.read,
         "hints": run.hints,
         "missed": sorted(run.missed),
-        "wrong": bool(run.answers.get(place_of(run), {}).get("wrong")) and run.phase == "see",
+        "wrong": bool(run.answers.get(current_position(run), {}).get("wrong"))
+        and run.phase == "see",
         "retry": RETRY in run.read and run.phase == "do",
         "recall": _recall(run, lesson, language),
         "debrief": _debrief(run, lesson, language) if run.phase == "debrief" else [],
@@ -184,8 +185,8 @@ def _recall(run: Run, lesson: Lesson, language: str) -> dict[str, Any] | None:
     """Return the question about an earlier lesson, and what is said to the answer once there is one."""
     if run.phase != "recall":
         return None
-    answer = run.answers.get(place_of(run))
-    found = recalling.asked(run)
+    answer = run.answers.get(current_position(run))
+    found = missed_questions.get_question(run)
     if found is None:
         said = lesson.words[language].steps[run.step].parts.get("recall") or Section(0)
         after = _part(said, "after").text if answer else None
@@ -217,7 +218,7 @@ def _debrief(run: Run, lesson: Lesson, language: str) -> list[dict[str, Any]]:
     """Return what was said beside what happened: what one was sure of and missed comes first."""
     here = lesson.structure.step(run.step)
     found = []
-    for step in progress.told(run, lesson, here) if here else ():
+    for step in progress.debrief_predictions(run, lesson, here) if here else ():
         assert step.predict is not None
         answer = run.answers[f"{step.id}/predict"]
         came = run.outcomes.get(step.id, "")
@@ -225,7 +226,7 @@ def _debrief(run: Run, lesson: Lesson, language: str) -> list[dict[str, Any]]:
             said = _said(lesson, step, answer["choice"], language)
         else:
             words = lesson.words[language].steps[step.predict.decided or step.id]
-            said = _part(words.parts["run"], progress.way_of(run, step)).text
+            said = _part(words.parts["run"], progress.prediction_ending(run, step)).text
         right = answer["choice"] == came
         found.append({"step": step.id, **answer, "right": right, "came": came, "said": said})
     return sorted(found, key=lambda each: (each["right"], not each["right"] and not each["sure"]))

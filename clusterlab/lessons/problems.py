@@ -1,4 +1,4 @@
-"""What is wrong with a lesson: where, and in words that its author can act upon."""
+"""Lesson validation errors, with locations and messages that an author can act on."""
 
 from difflib import get_close_matches
 from typing import NamedTuple
@@ -8,7 +8,7 @@ LISTED = 20
 
 
 class Problem(NamedTuple):
-    """One thing that is wrong, and its place."""
+    """One validation error and its location."""
 
     file: str
     line: int
@@ -20,15 +20,15 @@ class Problem(NamedTuple):
         return f"{place}: {self.text}"
 
 
-class Mistakes(Exception):
-    """Everything that is wrong, at once."""
+class InvalidLesson(Exception):
+    """Reports all of a lesson's problems together."""
 
     def __init__(self, problems: list[Problem]) -> None:
         super().__init__("\n".join(map(str, problems)))
         self.problems = problems
 
 
-def meant(name: str, known: list[str] | tuple[str, ...]) -> str:
+def suggest_name(name: str, known: list[str] | tuple[str, ...]) -> str:
     """Return a sentence that suggests the closest valid name, or lists the valid names."""
     close = get_close_matches(name.lower(), known, n=1)
     if close:

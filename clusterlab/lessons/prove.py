@@ -1,7 +1,7 @@
-"""`python -m clusterlab.lessons.prove [FOLDER ...]`: does each lesson and incident say and do what it should?
+"""Lesson tester: `python -m clusterlab.lessons.prove [FOLDER ...]`.
 
-Reads them, holds their words to the rules, and plays them on the engine. Without folders it takes
-all of them. What is proved is told a line each; what is wrong, with its file and line.
+Loads each lesson or incident, lints its text, and plays it on the engine. Without arguments, it tests
+everything that is bundled. It prints a line for each check that passes, and the file and line of each problem.
 """
 
 import os
@@ -14,57 +14,57 @@ from tempfile import TemporaryDirectory
 import django
 import msgspec
 
-from clusterlab.lessons.problems import Mistakes, Problem
+from clusterlab.lessons.problems import InvalidLesson, Problem
 
 Say = Callable[[str], None]
 
 
 def prove(folder: Path, say: Say) -> list[Problem]:
     """Prove one lesson; say what is proved, and return what is wrong."""
-    from clusterlab.lessons import content, playing, rules
+    from clusterlab.lessons import lint, playthrough, registry
 
     try:
-        lesson = content.read(folder)
-    except Mistakes as mistakes:
+        lesson = registry.load_folder(folder)
+    except InvalidLesson as mistakes:
         say(f"\n{folder.name}")
         return mistakes.problems
     titles = " · ".join(lesson.words[language].title for language in lesson.languages)
     say(f"\n{lesson.number or folder.name} {titles}")
-    problems = list(rules.problems_of(lesson))
+    problems = list(lint.lint_lesson(lesson))
     if not problems:
         alike = "" if lesson.only_in else "both languages match, "
         say(f"  text         {alike}within the length limits")
-    for seed in playing.SEEDS:
-        played = playing.Playing(lesson, seed)
+    for seed in playthrough.SEEDS:
+        played = playthrough.Playthrough(lesson, seed)
         played.play()
         problems += played.problems
-        if seed == playing.SEEDS[0]:
+        if seed == playthrough.SEEDS[0]:
             for step, told in played.told.items():
                 say(f"  {step:<12} " + ", ".join(told))
     if not problems:
-        say(f"  passed       with seeds {' and '.join(map(str, playing.SEEDS))}")
+        say(f"  passed       with seeds {' and '.join(map(str, playthrough.SEEDS))}")
     return problems
 
 
 def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
     """Prove what the first seeds make of an incident: each case once, in two labs."""
-    from clusterlab.lessons import incidents, playing, rules
+    from clusterlab.lessons import incidents, lint, playthrough
 
     problems: list[Problem] = []
     cases: set[bytes] = set()
     say(f"\n{folder.name}")
     for seed in range(1, seeds + 1):
         try:
-            lesson = incidents.made(folder, seed)
-        except Mistakes as mistakes:
+            lesson = incidents.build_incident(folder, seed)
+        except InvalidLesson as mistakes:
             return mistakes.problems
         case = msgspec.json.encode((lesson.structure, lesson.words))
         if case in cases:
             continue
         cases.add(case)
-        problems += rules.problems_of(lesson)
-        for number in playing.SEEDS:
-            played = playing.Playing(lesson, number)
+        problems += lint.lint_lesson(lesson)
+        for number in playthrough.SEEDS:
+            played = playthrough.Playthrough(lesson, number)
             played.play()
             problems += played.problems
     if not problems:
@@ -73,15 +73,15 @@ def prove_incident(folder: Path, say: Say, seeds: int = 100) -> list[Problem]:
 
 
 def folders_of(path: Path) -> list[Path]:
-    """Return the lessons or incidents that a folder is or has; raise Mistakes if there are none."""
-    from clusterlab.lessons import content, incidents
+    """Return the lesson or incident folders at a path. Raise InvalidLesson if there are none."""
+    from clusterlab.lessons import incidents, registry
 
     if (path / incidents.FILE).is_file():
         return [path]
     found = sorted(each.parent for each in path.glob(f"*/{incidents.FILE}"))
-    found = found or content.folders_in(path)
+    found = found or registry.find_lesson_folders(path)
     if not found:
-        raise Mistakes(
+        raise InvalidLesson(
             [Problem(str(path), 0, 'The folder is empty. Create a lesson with "lesson new".')]
         )
     return found
@@ -89,15 +89,15 @@ def folders_of(path: Path) -> list[Path]:
 
 def report(arguments: list[str], say: Say = print) -> bool:
     """Prove the lessons and incidents of some folders, or all; say whether anything is wrong, and return it."""
-    from clusterlab.lessons import content, incidents
+    from clusterlab.lessons import incidents, registry
 
     try:
         folders = [each for name in arguments for each in folders_of(Path(name).resolve())]
-    except Mistakes as mistakes:
+    except InvalidLesson as mistakes:
         say(str(mistakes))
         return True
     found: dict[Path, list[Problem]] = {}
-    for folder in folders or [*content.folders(), *incidents.folders()]:
+    for folder in folders or [*registry.course_folders(), *incidents.incident_folders()]:
         proves = prove_incident if (folder / incidents.FILE).is_file() else prove
         found[folder] = proves(folder, say)
     wrong = [problem for problems in found.values() for problem in problems]

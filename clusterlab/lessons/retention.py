@@ -1,4 +1,4 @@
-"""Deletes people of whom nothing is left, and those whose cookie has expired."""
+"""Data retention for people: deletes those who have no data left or whose cookie has expired."""
 
 import logging
 from datetime import datetime, timedelta
@@ -6,21 +6,21 @@ from datetime import datetime, timedelta
 from celery import shared_task
 from django.utils import timezone
 
+from clusterlab.labs.identity import COOKIE_MAX_AGE_S
 from clusterlab.labs.models import Person
-from clusterlab.labs.persons import AGE_S
 from clusterlab.lessons import limits
 from clusterlab.lessons.models import Run
 
 log = logging.getLogger(__name__)
 
 
-def forget(now: datetime) -> int:
-    """Delete some people who will not come back; return how many.
+def delete_stale_persons(now: datetime) -> int:
+    """Delete a batch of people who won't return, and return how many were deleted.
 
-    Labs are deleted by runtime/retention.py. A person without labs and lessons has nothing to come back
-    for, and after the life of a cookie without a change no browser knows them.
+    Labs are deleted by runtime/retention.py. A person without labs or lessons has nothing to return to. After a
+    cookie's lifetime without any activity, no browser can identify them.
     """
-    Run.objects.filter(changed_at__lt=now - timedelta(seconds=AGE_S)).delete()
+    Run.objects.filter(changed_at__lt=now - timedelta(seconds=COOKIE_MAX_AGE_S)).delete()
     # A new person may be about to open the first lab.
     known = Person.objects.filter(created_at__lt=now - timedelta(days=1))
     some = list(
@@ -35,5 +35,5 @@ def forget(now: datetime) -> int:
 @shared_task(name="lessons.forget_persons", ignore_result=True)
 def forget_persons() -> None:
     """Delete until there is nothing left to delete."""
-    while count := forget(timezone.now()):
+    while count := delete_stale_persons(timezone.now()):
         log.warning("%s people were forgotten: nothing of theirs was left", count)

@@ -1,29 +1,29 @@
-"""What a lab does while a phase lasts: what is waited for, how fast time passes, what happens.
+"""Scenes: what a lab watches for, how fast it runs, and which commands it gets during a phase.
 
-The server posts these scenes to a lab's host, and the proof plays the same ones on the engine, so that
-a lesson that was proved is the lesson that is learned. A watch is plain data here, as it travels
-(simulation/lab/conditions/observer.py).
+The server sends these scenes to a lab's host, and the lesson tester plays the same scenes on the engine, so
+the tested lesson is the one that learners get. A watch is plain data here, in its wire format
+(simulation/lab/conditions/).
 """
 
 from typing import Any
 
 import msgspec
 
-from clusterlab.lessons.structure import Course, Step, Structure, Task
+from clusterlab.lessons.structure import RunPhase, Step, Structure, Task
 from simulation.kernel.units import SECOND, Duration
 
 GOAL, END, LATE, RETRY = "goal", "end", "late", "retry"
 """Stops that every lesson has; a lesson's own have its ids."""
 ASKED = "asked"
-"""Not a stop: the learner has asked to see what is offered, not forced."""
-OWN = (GOAL, END, LATE, RETRY, ASKED)
-AS_IT_IS = {"paused": False, "speed": 1.0}
+"""Not a real stop. It records that the learner chose to play an optional run phase."""
+RESERVED_STOPS = (GOAL, END, LATE, RETRY, ASKED)
+REAL_TIME_PACE = {"paused": False, "speed": 1.0}
 RETRY_AFTER: Duration = 15 * SECOND
 """A goal that is out of reach is given up after this: what went wrong has to be seen first."""
 
 
 class Scene(msgspec.Struct):
-    """What a lab is told when a phase begins."""
+    """The instructions that a lab gets at the start of a phase."""
 
     pace: dict[str, Any] = msgspec.field(default_factory=lambda: {"paused": True})
     watch: dict[str, Any] | None = None
@@ -31,8 +31,8 @@ class Scene(msgspec.Struct):
     """What happens at its beginning, as lines of a script."""
 
 
-def scene_of(structure: Structure, step: Step, phase: str) -> Scene:
-    """Return what a lab does in a phase; it stands still where there is something to read."""
+def build_scene(structure: Structure, step: Step, phase: str) -> Scene:
+    """Return the scene for a phase. The lab is paused in phases that only have text to read."""
     if phase == "do" and step.do is not None:
         reads = dict(step.do.values)
         if step.run is None:
@@ -56,14 +56,14 @@ def outcomes_at(structure: Structure, step: Step) -> dict[str, str]:
     return found
 
 
-def came_true(read: dict[str, Any], question: str, letters: list[str]) -> str:
-    """Return the one answer that came true; empty if none did, or several."""
+def true_answer(read: dict[str, Any], question: str, letters: list[str]) -> str:
+    """Return the one answer that came true, or "" if none or several did."""
     found = [letter for letter in letters if read.get(f"{question}={letter}") is True]
     return found[0] if len(found) == 1 else ""
 
 
-def way_of(read: dict[str, Any], run: Course) -> str:
-    """Return which other way led to the end, if one did."""
+def alternative_ending(read: dict[str, Any], run: RunPhase) -> str:
+    """Return the alternative ending that a run phase reached, or "" if it ended normally."""
     return next((name for name in run.ways if read.get(_way(name)) is True), "")
 
 
@@ -73,13 +73,13 @@ def _way(name: str) -> str:
 
 def _task(step: Step, task: Task, reads: dict[str, str]) -> Scene:
     """Time passes while there is a goal to reach; a question to the terminal needs none."""
-    pace = AS_IT_IS | {"speed": float(task.speed)}
+    pace = REAL_TIME_PACE | {"speed": float(task.speed)}
     if not task.goal:
-        # Comes at once: what the learner is about to look at is what is so now. Where a run follows,
-        # the line changes something, and time has to pass for it to be answered.
+        # The goal is reached immediately, because the learner only inspects the current state. If a run follows,
+        # the command changes something, so lab time has to pass for it to finish.
         asked = {"stops": {GOAL: {"after": 0, "mark": step.id, "pause": False}}, "reads": reads}
         return Scene(watch=asked) if step.run is None else Scene(pace, asked)
-    # The run that follows goes on from here, without a halt at the very moment that matters.
+    # If a run follows, don't pause at the goal, which is the moment that the learner needs to watch.
     goal = {"when": task.goal, "holds": task.holds, "mark": step.id, "pause": step.run is None}
     stops: dict[str, Any] = {GOAL: goal}
     if task.retry:
@@ -87,7 +87,7 @@ def _task(step: Step, task: Task, reads: dict[str, str]) -> Scene:
     return Scene(pace, {"stops": stops, "near": task.near, "reads": reads})
 
 
-def _course(step: Step, run: Course, reads: dict[str, str]) -> Scene:
+def _course(step: Step, run: RunPhase, reads: dict[str, str]) -> Scene:
     pace: dict[str, Any] = {"paused": False}
     if run.speed == "auto":
         pace["mode"] = "auto"

@@ -1,7 +1,7 @@
-"""What a lesson.yaml holds: steps, and in each step its phases, in the order in which they happen.
+"""Schema of lesson.yaml: a list of steps, each with phases that play in a fixed order.
 
-Everything that is the same in all languages stands there: what is checked, where the clock stops,
-which answer is right. Conditions are CEL (simulation/lab/conditions/observer.py); words are texts.py's.
+The file holds everything that doesn't depend on the language, such as the checks, the stops and the right
+answers. Conditions are written in CEL (simulation/lab/conditions/). The text is parsed by texts.py.
 """
 
 from typing import Annotated
@@ -68,8 +68,8 @@ Span = Annotated[Duration, "span"]
 """Written 10s, 5m or 1h."""
 
 
-class Setup(Record):
-    """The lab that a lesson or a step begins with."""
+class LabSetup(Record):
+    """The lab that a lesson or a step starts with."""
 
     scenario: str = "default"
     """A scenario of the engine, or ./FILE.yaml beside the lesson."""
@@ -81,14 +81,14 @@ class Setup(Record):
     """About how many workers, with pods and users in proportion; 0: as many as the scenario has."""
 
 
-class Spoken(Record):
-    """Words beside what they are about."""
+class Narration(Record):
+    """A phase that shows text and highlights the parts of the picture that it refers to."""
 
     light: list[str] = []
 
 
 class Recall(Record):
-    """A question about an earlier lesson. One that the learner missed there takes its place."""
+    """A question about an earlier lesson. If the learner missed a question there, that one is asked instead."""
 
     right: str = ""
     """Empty: nothing is asked of who missed nothing."""
@@ -109,17 +109,17 @@ class Prediction(Record):
 
 
 class Task(Record):
-    """Something to do."""
+    """A phase in which the learner does something."""
 
     goal: Condition = ""
     terminal: str = ""
-    """The line that stands in the terminal; with no goal the task is done when a line was run.
-    Values in braces are filled as in texts: an address differs from run to run."""
+    """The command that is prefilled in the terminal. Without a goal, running any command completes the task.
+    Placeholders in braces work as they do in text, because values such as IP addresses differ between runs."""
     control: str = ""
     speed: str = "1"
-    """How fast time passes meanwhile: what a line brings about may be too quick to be seen."""
+    """The lab's speed during the task. At normal speed, a command's effect may be too quick to see."""
     draft: str = ""
-    """A line that stands in the terminal to be changed, where there is a goal. What fails comes back."""
+    """For a task with a goal, a prefilled command for the learner to edit. A failed command is prefilled again."""
     holds: Span = 0
     """The goal must stay true for so long."""
     retry: Condition = ""
@@ -144,17 +144,17 @@ class Stop(Record):
     light: list[str] = []
 
 
-class Course(Record):
-    """Time that passes."""
+class RunPhase(Record):
+    """A phase in which lab time passes."""
 
     until: Condition = ""
     lasts: Span = msgspec.field(name="for", default=0)
     limit: Span = 0
-    """With `until`: after so long the learner may go on without it."""
+    """The timeout for `until`, after which the learner may continue anyway."""
     speed: str = "auto"
     stops: list[Stop] = []
     ways: dict[str, Condition] = {}
-    """Other ways to the end than the lesson's: each has words of its own."""
+    """Alternative endings, by name. Each one needs a section in the text."""
     values: dict[str, Condition] = {}
     acts: list[str] = []
     """What happens at its beginning, as lines of a script."""
@@ -164,8 +164,8 @@ class Course(Record):
     """The mark at which the bar of times begins."""
 
 
-class Look(Record):
-    """A question about what was seen."""
+class Observation(Record):
+    """A question about what the learner just saw."""
 
     right: str = ""
     outcomes: dict[str, Condition] = {}
@@ -174,8 +174,8 @@ class Look(Record):
     """The stop that a wrong answer looks back at."""
 
 
-class Nothing(Record):
-    """A phase that has words only."""
+class TextPhase(Record):
+    """A phase that only has text."""
 
 
 class Step(Record):
@@ -183,24 +183,24 @@ class Step(Record):
 
     id: str
     start: str = ""
-    """Empty: the lab goes on; `first`, `new`, or an earlier step whose beginning it is."""
-    lab: Setup | None = None
+    """`first`, `new`, or an earlier step to rewind to. If it's empty, the step keeps the current lab."""
+    lab: LabSetup | None = None
     shows: list[str] | None = None
     names: list[str] = []
     """Nodes whose pods show their names."""
     scales: str | None = None
     """A Deployment: what is asked of it, what its pods use and its autoscaler's sum are the picture."""
-    say: Spoken | None = None
+    say: Narration | None = None
     recall: Recall | None = None
     predict: Prediction | None = None
     do: Task | None = None
-    run: Course | None = None
-    see: Look | None = None
-    after: Spoken | None = None
+    run: RunPhase | None = None
+    see: Observation | None = None
+    after: Narration | None = None
     debrief: list[str] | None = None
     """The steps whose predictions are set beside what happened."""
-    rule: Nothing | None = None
-    simplified: Nothing | None = None
+    rule: TextPhase | None = None
+    simplified: TextPhase | None = None
 
     def phases(self) -> list[str]:
         """Return the phases that this step has, in their order."""
@@ -215,7 +215,7 @@ class Structure(Record):
     number: int = 0
     """The lesson's position in the course. Accepted but ignored in a school's lesson."""
     picture: str = ""
-    lab: Setup = Setup()
+    lab: LabSetup = LabSetup()
     shows: list[str] = []
     scales: str = ""
     earned: list[str] = []

@@ -1,9 +1,9 @@
-"""The words of a lesson in one language: Markdown, read into plain data that a page can draw.
+"""Markdown parser for a lesson's text in one language. It produces plain data for the page to render.
 
-Headings say what a text is for: `# title`, `## step`, `### phase`, `#### part`. A text is a list of
-pieces: ["text", …], ["code", …], ["strong", …], ["link", …, address] and ["value", name] for what
-stands in braces and is filled from the learner's own run; ["value", name, "code"] if that is something
-to type. There is no HTML.
+Headings assign text to its place: `# title`, `## step`, `### phase`, `#### part`. A text is a list of pieces:
+["text", …], ["code", …], ["strong", …], ["link", …, url] and ["value", name]. A value is a placeholder in
+braces that is filled in from the learner's run. It's ["value", name, "code"] if the learner should type it.
+HTML isn't allowed.
 """
 
 import re
@@ -60,7 +60,7 @@ _MARKDOWN.inline.ruler.at("emphasis", _korean_emphasis)
 
 
 class Section(msgspec.Struct):
-    """What stands under one heading."""
+    """The content under one heading."""
 
     line: int
     text: list[Text] = []
@@ -73,29 +73,29 @@ class Section(msgspec.Struct):
     """The headings below it, in their order."""
 
 
-def plain(text: Text) -> str:
-    """Return a text without its marks; a value stands there by its name."""
+def to_plain_text(text: Text) -> str:
+    """Return a text without formatting. A placeholder appears as its name in braces."""
     return "".join(f"{{{piece[1]}}}" if piece[0] == "value" else piece[1] for piece in text)
 
 
-def texts_of(section: Section) -> Iterator[Text]:
-    """Return all texts of a section and of those below it."""
+def walk_texts(section: Section) -> Iterator[Text]:
+    """Yield every text in a section and its subsections."""
     yield from section.text
     yield from section.answers.values()
     yield from section.items
     for part in section.parts.values():
-        yield from texts_of(part)
+        yield from walk_texts(part)
 
 
-class Reader:
-    """Reads one file; what is wrong with it is noted."""
+class MarkdownParser:
+    """Parses one Markdown file and collects its problems."""
 
     def __init__(self, file: str) -> None:
         self.file = file
         self.problems: list[Problem] = []
 
     def read(self, content: str) -> tuple[str, Section]:
-        """Return the title and what stands below it."""
+        """Return the title and the root section."""
         root = Section(1)
         path = [root]
         title = ""

@@ -1,1 +1,1 @@
-"""Labs hosted in Celery workers: journal, ownership, pace, frames."""
+"""Lab runtime: hosts labs in Celery workers, and handles journals, ownership, pace and frames."""

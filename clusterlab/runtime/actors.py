@@ -1,4 +1,4 @@
-"""Who did something in a lab, as far as somebody who asks may know: a lab knows links and no names."""
+"""Actor labels for causal chains. A lab only knows links, not names, so each label is relative to the viewer."""
 
 from typing import Any
 
@@ -6,16 +6,16 @@ from django.db import DatabaseError
 
 from clusterlab.runtime.models import Link
 
-CLASS = "class"
-"""Whoever leads a class."""
+CLASS_ACTOR = "class"
+"""The actor for commands that are sent on behalf of a class."""
 YOU, YOUR_LINK, OWNER, OTHER = "you", "your-link", "owner", "other"
 
 
-def named(chain: list[dict[str, Any]], lab: str, asker: str) -> None:
-    """Say of each cause who it was, in place of their link."""
+def label_actors(chain: list[dict[str, Any]], lab: str, asker: str) -> None:
+    """Replace the link in each entry of a causal chain with a label, such as "you" or "owner"."""
     actors = {entry["actor"] for entry in chain if entry["actor"]}
     links: dict[str, Link] = {}
-    if actors - {CLASS}:
+    if actors - {CLASS_ACTOR}:
         try:
             links = {link.actor: link for link in Link.objects.filter(lab_id=lab)}
         except DatabaseError:
@@ -27,8 +27,8 @@ def named(chain: list[dict[str, Any]], lab: str, asker: str) -> None:
 
 
 def _who(actor: str, links: dict[str, Link], asker: str) -> str:
-    if actor == CLASS:
-        return CLASS
+    if actor == CLASS_ACTOR:
+        return CLASS_ACTOR
     is_owner = actor in links and links[actor].role == Link.OWNER
     if actor == asker:
         return YOU if is_owner else YOUR_LINK

@@ -1,4 +1,4 @@
-"""The app of the runtime."""
+"""Django app configuration for the runtime."""
 
 from django.apps import AppConfig
 

@@ -1,9 +1,9 @@
-"""Journals and checkpoints: how a lab survives its host.
+"""Journal and checkpoint storage, which lets a lab survive the loss of its host.
 
-A row is in the journal before its command is acknowledged. A checkpoint saves time: thawing one and
-replaying the rows behind it gives the same lab, which its digest proves. Where a lab was played by an
-earlier ENGINE its checkpoints are more than that: they are what is left of its past. The lab goes on
-from the last of them by today's rules.
+A command is written to the journal before it's acknowledged. Checkpoints save time: loading one and replaying
+the later entries gives the same lab, which its digest verifies. For a lab that ran on an earlier ENGINE, the
+checkpoints are also the only record of its past. Such a lab continues from its last checkpoint under the
+current engine's rules.
 """
 
 import logging
@@ -15,8 +15,8 @@ import msgspec
 from django.db import DataError, IntegrityError, transaction
 from django.db.models import F, QuerySet
 
-from clusterlab.runtime import crashes, jobs, keys, limits, models, sparse
-from clusterlab.runtime.new_labs import new_lab
+from clusterlab.runtime import checkpoint_retention, crashes, jobs, keys, limits, models
+from clusterlab.runtime.lab_cache import new_lab
 from simulation.lab import commands, migrations
 from simulation.lab.genesis import ENGINE, STATE, Genesis
 from simulation.lab.lab import Lab
@@ -28,11 +28,11 @@ UNWRITABLE = (DataError, IntegrityError, ValueError, TypeError, OverflowError)
 
 
 class Fenced(Exception):
-    """Another host writes this lab's journal now."""
+    """Another host now owns this lab's journal."""
 
 
-class Row(msgspec.Struct):
-    """A command on its way into the journal."""
+class PendingEntry(msgspec.Struct):
+    """A command that is waiting to be written to the journal."""
 
     lab: str
     epoch: int
@@ -44,12 +44,12 @@ class Row(msgspec.Struct):
     """The latest row that its lab has taken, -1 if that does not matter."""
 
 
-Batch = dict[tuple[str, int], dict[str, Row]]
+Batch = dict[tuple[str, int], dict[str, PendingEntry]]
 """Rows by lab and epoch, and then by command id."""
 
 
-class Cached(msgspec.Struct):
-    """A checkpoint as Redis keeps it."""
+class CachedCheckpoint(msgspec.Struct):
+    """A checkpoint in the form that is cached in Redis."""
 
     seq: int
     at: int
@@ -63,7 +63,7 @@ class Cached(msgspec.Struct):
         return self.engine == ENGINE and self.state in migrations.supported_versions()
 
 
-class Restored(NamedTuple):
+class RestoredLab(NamedTuple):
     """A restored lab, and how many seconds it would take to restore it again from its checkpoint."""
 
     universe: Lab
@@ -75,13 +75,13 @@ def genesis_of(lab: models.Lab) -> Genesis:
     return Genesis(lab.seed, lab.scenario, lab.content, lab.born_at, lab.engine, lab.state)
 
 
-def append(rows: list[Row]) -> dict[str, int]:
-    """Write rows of several labs in one transaction; return the number by lab and command id.
+def append_entries(rows: list[PendingEntry]) -> dict[str, int]:
+    """Write entries for several labs in one transaction. Return their sequence numbers by lab and command ID.
 
-    A lab whose epoch has moved on gets no number for its rows: its host is fenced. A command whose
-    id is in the journal already is not written again, and its number is negative; unless the lab has
-    not taken it yet: then its host did not hear that it was written, and it is dated anew. A row that the
-    database cannot hold gets 0; it takes no other row down with it.
+    If a lab's epoch has changed, its host is fenced and its entries get no numbers. A command that is already
+    in the journal isn't written again, and its number is returned negated. The exception is a command that the
+    lab hasn't applied yet: its host missed the confirmation, so the entry gets a new timestamp and a positive
+    number. An entry that the database rejects gets 0, and doesn't affect the others.
     """
     by_lab: Batch = {}
     for row in rows:
@@ -99,7 +99,7 @@ def append(rows: list[Row]) -> dict[str, int]:
     return numbers
 
 
-def _append_to(lab: tuple[str, int], rows: dict[str, Row]) -> dict[str, int]:
+def _append_to(lab: tuple[str, int], rows: dict[str, PendingEntry]) -> dict[str, int]:
     try:
         with transaction.atomic():
             return _written({lab: rows})
@@ -129,7 +129,7 @@ def _written(by_lab: Batch) -> dict[str, int]:
                 fresh.append(_entry(row, head + 1 + len(fresh) - first))
                 numbers[f"{lab} {row.id}"] = fresh[-1].seq
             elif 0 <= row.taken < seq:
-                # The lab went on meanwhile, and what is replayed has to come when it came.
+                # The lab has advanced since the first write. A replay must use the time at which it's applied.
                 models.JournalEntry.objects.filter(lab_id=lab, seq=seq).update(at=row.at)
                 numbers[f"{lab} {row.id}"] = seq
             else:
@@ -152,7 +152,7 @@ def _held(by_lab: Batch) -> dict[tuple[str, int], int]:
     return {(lab, epoch): head for lab, epoch, head in found if (lab, epoch) in by_lab}
 
 
-def _entry(row: Row, seq: int) -> models.JournalEntry:
+def _entry(row: PendingEntry, seq: int) -> models.JournalEntry:
     return models.JournalEntry(
         lab_id=row.lab,
         seq=seq,
@@ -176,11 +176,11 @@ return redis.call('EXPIRE', KEYS[1], ARGV[3])
 """
 
 
-def keep(lab: str, epoch: int, seq: int, at: int, content: bytes) -> None:
-    """Keep a checkpoint in the database and then in Redis; raise Fenced if the epoch moved on.
+def save_checkpoint(lab: str, epoch: int, seq: int, at: int, content: bytes) -> None:
+    """Save a checkpoint to the database and then to Redis. Raise Fenced if the epoch has changed.
 
-    The database comes first: a host that takes the lab over moves the epoch, and from then on
-    builds upon all that was stored before.
+    The database comes first, because a host that takes over increments the epoch and then builds on everything
+    that was stored before.
     """
     with transaction.atomic():
         as_mine = models.Lab.objects.filter(id=lab, epoch=epoch)
@@ -194,12 +194,12 @@ def keep(lab: str, epoch: int, seq: int, at: int, content: bytes) -> None:
     if len(content) > limits.CACHED_BYTES_MAX:
         client.delete(keys.checkpoint(lab))
         return
-    cached = msgspec.msgpack.encode(Cached(seq, at, content, STATE, ENGINE))
+    cached = msgspec.msgpack.encode(CachedCheckpoint(seq, at, content, STATE, ENGINE))
     client.eval(_KEEP, 1, keys.checkpoint(lab), str(epoch), cached, str(limits.FORGET_S))
 
 
-def reach(lab: str, epoch: int, at: int) -> None:
-    """Remember how far a lab's time has come; raise Fenced if the epoch moved on."""
+def save_lab_time(lab: str, epoch: int, at: int) -> None:
+    """Save a lab's current time. Raise Fenced if the epoch has changed."""
     if not models.Lab.objects.filter(id=lab, epoch=epoch).update(reached=at):
         raise Fenced(lab)
 
@@ -214,69 +214,75 @@ def _thin(lab: str) -> None:
     for some in (every.filter(engine=ENGINE), every.exclude(engine=ENGINE)):
         kept = list(some.values_list("at", "id"))
         while len(kept) > limits.CHECKPOINTS_KEPT:
-            _, id = kept.pop(sparse.dispensable([at for at, _ in kept]))
+            _, id = kept.pop(checkpoint_retention.pick_checkpoint_to_drop([at for at, _ in kept]))
             gone.append(id)
     models.Checkpoint.objects.filter(id__in=gone).delete()
 
 
-def newest(lab: str, head: int | None = None) -> Cached | None:
-    """Return the newest checkpoint there is; one that is ahead of the journal is ignored."""
+def latest_checkpoint(lab: str, head: int | None = None) -> CachedCheckpoint | None:
+    """Return the latest checkpoint, ignoring any that is ahead of the journal."""
     cached = None
     raw = keys.connection().hget(keys.checkpoint(lab), "content")
     if raw:
-        cached = msgspec.msgpack.decode(raw, type=Cached)
+        cached = msgspec.msgpack.decode(raw, type=CachedCheckpoint)
         if not cached.can_be_played or (head is not None and cached.seq > head):
             # The database has it too, or a later one.
             cached = None
-    known = stored_of(lab) if head is None else stored_of(lab).filter(seq__lte=head)
+    known = (
+        readable_checkpoints(lab)
+        if head is None
+        else readable_checkpoints(lab).filter(seq__lte=head)
+    )
     stored = known.first()
     if stored is not None and (cached is None or stored.at > cached.at):
-        cached = as_cached(stored)
+        cached = to_cached_checkpoint(stored)
     return cached
 
 
-def stored_of(lab: str) -> QuerySet[models.Checkpoint]:
-    """Return the checkpoints of a lab that can be read, the latest first."""
+def readable_checkpoints(lab: str) -> QuerySet[models.Checkpoint]:
+    """Return the checkpoints of a lab that this release can read, latest first."""
     return models.Checkpoint.objects.filter(lab_id=lab, state__in=migrations.supported_versions())
 
 
-def as_cached(stored: models.Checkpoint) -> Cached:
-    """Return a checkpoint of the database."""
-    return Cached(stored.seq, stored.at, bytes(stored.content), stored.state, stored.engine)
+def to_cached_checkpoint(stored: models.Checkpoint) -> CachedCheckpoint:
+    """Convert a checkpoint's database row to its cached form."""
+    return CachedCheckpoint(
+        stored.seq, stored.at, bytes(stored.content), stored.state, stored.engine
+    )
 
 
-def thaw(genesis: Genesis, checkpoint: Cached) -> Lab:
-    """Return a lab as a checkpoint has it, whichever release made it."""
+def thaw(genesis: Genesis, checkpoint: CachedCheckpoint) -> Lab:
+    """Load a lab from a checkpoint, whichever release wrote it."""
     numbers = {"engine": checkpoint.engine, "state": checkpoint.state}
     return Lab.thaw(msgspec.structs.replace(genesis, **numbers), checkpoint.content)
 
 
-class Stored(NamedTuple):
-    """What is left of a lab: its newest checkpoint, if there is one, and the journal behind that."""
+class RestoreSource(NamedTuple):
+    """A lab's latest checkpoint, if it has one, and the journal entries after it."""
 
-    checkpoint: Cached | None
+    checkpoint: CachedCheckpoint | None
     rows: list[models.JournalEntry]
 
 
-def read(lab: models.Lab) -> Stored:
-    """Return what a lab is to be restored from."""
-    checkpoint = newest(lab.id, lab.head)
-    return Stored(checkpoint, _behind(lab.id, checkpoint.seq if checkpoint else 0))
+def load_restore_source(lab: models.Lab) -> RestoreSource:
+    """Load the checkpoint and journal entries that are needed to restore a lab."""
+    checkpoint = latest_checkpoint(lab.id, lab.head)
+    return RestoreSource(checkpoint, _behind(lab.id, checkpoint.seq if checkpoint else 0))
 
 
 def _behind(lab: str, seq: int) -> list[models.JournalEntry]:
     return list(models.JournalEntry.objects.filter(lab_id=lab, seq__gt=seq).order_by("seq"))
 
 
-def restore(lab: models.Lab, reached: int = 0, stored: Stored | None = None) -> Restored:
-    """Return a lab as viewers last saw it: its time must not go back.
+def restore(lab: models.Lab, reached: int = 0, stored: RestoreSource | None = None) -> RestoredLab:
+    """Restore a lab to the latest time that viewers saw, so that its clock never goes backward.
 
-    One that was played by an earlier engine goes on from its last checkpoint by new rules, says so,
-    and is to be stored at once, so that it says so once.
+    A lab from an earlier engine continues from its last checkpoint under the new rules, and announces the
+    update. It's due for a checkpoint immediately, so that it only announces it once.
     """
-    told = keys.connection().get(keys.reached(lab.id))
+    told = keys.connection().get(keys.lab_time(lab.id))
     genesis = genesis_of(lab)
-    checkpoint, rows = stored or read(lab)
+    checkpoint, rows = stored or load_restore_source(lab)
     if checkpoint is None:
         universe, has_copy = new_lab(genesis)
         begun = jobs.cpu_time() if has_copy else -math.inf
@@ -287,11 +293,11 @@ def restore(lab: models.Lab, reached: int = 0, stored: Stored | None = None) -> 
         begun = -math.inf
     _submit(universe, rows)
     _advance(universe, max(reached, lab.reached, int(told or 0)))
-    return Restored(universe, jobs.cpu_time() - begun)
+    return RestoredLab(universe, jobs.cpu_time() - begun)
 
 
 def replay(universe: Lab, lab: str, after: int) -> int:
-    """Submit a journal's rows behind a number; return how many there were."""
+    """Submit the journal entries after a sequence number, and return how many there were."""
     return _submit(universe, _behind(lab, after))
 
 
@@ -315,12 +321,12 @@ def _advance(universe: Lab, until: int) -> None:
 
 
 def resubmit(universe: Lab, row: models.JournalEntry) -> None:
-    """Let a command of the journal take effect once more."""
+    """Apply a journal entry's command again."""
     universe.submit(commands.parse(row.command), row.command_id, row.actor)
 
 
-class Leaving(NamedTuple):
-    """How a lab is left by a host that ends: it is replayed up to here."""
+class Handoff(NamedTuple):
+    """The state in which an exiting host leaves a lab. The next host replays up to this point."""
 
     id: str
     epoch: int
@@ -328,11 +334,11 @@ class Leaving(NamedTuple):
     pace: dict[str, Any]
 
 
-def leave(labs: list[Leaving]) -> None:
-    """Remember how far labs have come, and that no host has them.
+def save_handoffs(labs: list[Handoff]) -> None:
+    """Save each lab's time and pace, and mark it as having no host.
 
-    All in one transaction and without checkpoints, for the process is about to end: since the last
-    checkpoint of a lab little has happened in it that takes long to replay.
+    This takes one transaction and writes no checkpoints, because the process is about to exit. Replaying from
+    each lab's last checkpoint is quick anyway.
     """
     with transaction.atomic():
         for lab in labs:

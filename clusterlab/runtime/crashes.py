@@ -13,8 +13,8 @@ from typing import Any
 import msgspec
 
 from clusterlab import clock
-from clusterlab.runtime import keys, limits, models, publishing
-from clusterlab.runtime.mailbox import refusal_of
+from clusterlab.runtime import keys, limits, models, publisher
+from clusterlab.runtime.mailbox import build_refusal
 from simulation.kernel.reasons import Reason
 from simulation.kubectl.session import DONE
 from simulation.lab.genesis import ENGINE
@@ -52,7 +52,7 @@ def running_session(universe: Lab) -> Suspect | None:
     return None
 
 
-def announcement(lab: str, suspect: Suspect | None) -> str:
+def format_announcement(lab: str, suspect: Suspect | None) -> str:
     """Return what a host stores in Redis about its current work."""
     return f"{lab}\n{msgspec.json.encode(suspect).decode()}" if suspect else lab
 
@@ -80,7 +80,7 @@ def ban(lab: str, suspect: Suspect, is_certain: bool) -> None:
     pipe.execute()
     log.warning("Lab %s will not run %s %r again", lab, suspect.kind, suspect.id)
     if suspect.id:
-        publishing.publish([publishing.encoded(lab, refusal_of(suspect.id, BANNED))])
+        publisher.publish([publisher.encode_message(lab, build_refusal(suspect.id, BANNED))])
 
 
 def _remove_from_journal(lab: str, id: str) -> models.JournalEntry | None:
@@ -91,7 +91,7 @@ def _remove_from_journal(lab: str, id: str) -> models.JournalEntry | None:
             "Removing command %s from the journal of lab %s: %.500r", row.seq, lab, row.command
         )
         models.Checkpoint.objects.filter(lab_id=lab, seq__gte=row.seq, engine=ENGINE).delete()
-        keys.connection().delete(keys.checkpoint(lab), keys.looked(lab))
+        keys.connection().delete(keys.checkpoint(lab), keys.lookback_progress(lab))
         row.delete()
     return row
 

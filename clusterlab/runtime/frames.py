@@ -1,4 +1,4 @@
-"""What the viewers of one lab are told: what changed since the last frame, or everything."""
+"""Frames for a lab's viewers: a delta since the previous frame, or a full snapshot."""
 
 from typing import Any
 
@@ -7,14 +7,14 @@ from simulation.kernel.units import Instant
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 
-TIME_TOLD_EVERY_S = 1.0
-"""Seconds after which viewers of a lab in which nothing happens get its time."""
+IDLE_FRAME_PERIOD_S = 1.0
+"""How often viewers get a time update from a lab in which nothing is happening."""
 Shown = dict[str, Any]
 """How the lab is played, or what it watches, as pages read it."""
 
 
-class Frames:
-    """Numbered frames of one lab in the hands of one host."""
+class FrameStream:
+    """The numbered sequence of frames that one host produces for one lab."""
 
     def __init__(self, epoch: int, universe: Lab) -> None:
         self.epoch = epoch
@@ -25,7 +25,7 @@ class Frames:
         self.watch_row: Shown | None = None
 
     def follow(self, universe: Lab) -> None:
-        """Go on with a lab that was restored from its journal."""
+        """Switch to a lab that was restored from its journal."""
         self.folder = FrameFolder(universe, self.folder.history)
         # A number without a delta: hubs notice that one is missing.
         self.number += 1
@@ -37,7 +37,7 @@ class Frames:
         now_s = clock.monotonic()
         quiet = not (delta or messages or changed)
         # Pages run a playing lab's clock themselves, but only a frame moves a paused lab's clock.
-        can_wait = now_s - self.told_at < TIME_TOLD_EVERY_S and not pace["paused"]
+        can_wait = now_s - self.told_at < IDLE_FRAME_PERIOD_S and not pace["paused"]
         if quiet and (can_wait or self.told == now):
             return []
         self.told_at, self.told = now_s, now

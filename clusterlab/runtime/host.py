@@ -1,11 +1,11 @@
-"""The host: many labs in one thread, each served when it is due.
+"""Host loop: serves many labs in one thread, each when it's due.
 
-One turn serves all labs that are due with one database transaction and one pipelined round trip:
-messages in, journal, acknowledgement, time, frames out. Between turns it sleeps until a wake-up. A
-command is in the journal before it is acknowledged, and from the journal it goes into the lab before
-anything else can fail. Redis and the database may go away at any time: labs go on
-without the database, and a command that it does not take waits, which its sender is told (storage.py).
-What goes wrong with one lab, whatever it is, keeps no other from being served.
+A turn serves every due lab with one database transaction and one pipelined Redis round trip. It reads messages,
+journals and acknowledges commands, advances time, and publishes frames. Between turns, the host sleeps until
+it's woken. A command is journaled before it's acknowledged, and then applied before anything else can fail.
+
+Redis and the database may become unavailable at any time. Labs keep running without the database, but their
+commands wait and the senders are notified (storage.py). No failure in one lab keeps another from being served.
 
 Each lab's share of a turn runs as a job (jobs.py). A job that takes too long is suspended and resumed
 in later turns.
@@ -27,26 +27,32 @@ from clusterlab import clock
 from clusterlab.runtime import (
     archive,
     jobs,
-    keeping,
     keys,
+    lifecycle,
     limits,
     mailbox,
-    opening,
-    publishing,
-    reporting,
+    persistence,
+    publisher,
+    status_reports,
 )
-from clusterlab.runtime.hosted import Hosted
-from clusterlab.runtime.keeper import OUTAGE, STORE_RETRY_S, Keeper, LabJob, described
+from clusterlab.runtime.hosted_lab import HostedLab
+from clusterlab.runtime.lab_cache import new_lab
+from clusterlab.runtime.lab_manager import (
+    OUTAGE_ERRORS,
+    STORE_RETRY_S,
+    LabJob,
+    LabManager,
+    log_lab_error,
+)
 from clusterlab.runtime.models import Lab as LabRow
-from clusterlab.runtime.new_labs import new_lab
 from simulation.kernel.reasons import Reason
 from simulation.lab.genesis import Genesis
 from simulation.scenarios import catalogue
 
 log = logging.getLogger(__name__)
 
-LOOK_PERIOD_S = 0.5
-"""How often a host looks for labs without a host, and renews its leases."""
+SCAN_PERIOD_S = 0.5
+"""How often a host renews its leases and scans for labs that have no host."""
 REDIS_RETRY_S = 0.2
 TURNS_AVERAGED = 5
 """One long turn, such as that in which a large lab is created, is no lack of room."""
@@ -54,18 +60,18 @@ Outgoing = tuple[str, dict[str, Any]]
 """A lab, and a message to its viewers."""
 
 
-def new_name() -> str:
-    """Return a name no other host has."""
+def new_host_name() -> str:
+    """Return a unique host name."""
     return f"{socket.gethostname()}-{os.getpid()}-{time.monotonic_ns() % 1_000_000}"
 
 
-class Host(Keeper):
+class Host(LabManager):
     """The loop that serves the labs of a host."""
 
     def __init__(self, name: str) -> None:
         super().__init__(name)
         self.next_look = self.say_busy_at = 0.0
-        self.out: list[publishing.Encoded] = []
+        self.out: list[publisher.EncodedMessage] = []
         self.reached: dict[str, int] = {}
         self.troubles: list[tuple[str, int, str]] = []
         """What finished jobs left for `_finish`: messages, the time that they show, and labs to stop."""
@@ -100,7 +106,7 @@ class Host(Keeper):
         self.slices_left_s = limits.JOB_SLICES_PER_TURN_S
         if begun >= self.next_look:
             # Set first: after a look that failed, labs are served before the next one.
-            self.next_look = begun + LOOK_PERIOD_S
+            self.next_look = begun + SCAN_PERIOD_S
             if not self._look():
                 self.next_look = begun
         now = clock.monotonic()
@@ -123,7 +129,7 @@ class Host(Keeper):
         """
         self.is_tidy = True
         content = catalogue.content_of(catalogue.DEFAULT)
-        new_lab(Genesis(opening.SEED_OF_THE_FIRST_LAB, catalogue.DEFAULT, content, 0))
+        new_lab(Genesis(lifecycle.DEFAULT_SEED, catalogue.DEFAULT, content, 0))
         gc.collect()
 
     def _sleep(self) -> None:
@@ -158,7 +164,7 @@ class Host(Keeper):
 
     # --- a turn
 
-    def _serve(self, due: list[Hosted]) -> None:
+    def _serve(self, due: list[HostedLab]) -> None:
         """Serve labs that are due.
 
         1. Labs that missed a row of their journal are replayed. 2. Messages come in. 3. Commands are
@@ -182,35 +188,35 @@ class Host(Keeper):
 
     def _resume(self) -> None:
         """Resume suspended jobs round-robin while the turn has time left, and always at least one."""
-        waiting = jobs.waiting_for_room(self.suspended.values())
+        waiting = jobs.deferred_jobs(self.suspended.values())
         resumed, ends = [], clock.monotonic() + self.slices_left_s
         for job in [job for job in self.suspended.values() if job not in waiting]:
             resumed.append(job.lab)
             try:
                 self._run(job)
-            except OUTAGE as problem:
+            except OUTAGE_ERRORS as problem:
                 log.warning("Could not take over lab %s: %s", job.lab, problem)
             if clock.monotonic() >= ends:
                 break
         now_s = clock.monotonic()
         if now_s >= self.say_busy_at:
             self.say_busy_at = now_s + limits.BUSY_EVERY_S
-            self.out += (publishing.encoded(lab, {"t": "busy"}) for lab in self.suspended)
+            self.out += (publisher.encode_message(lab, {"t": "busy"}) for lab in self.suspended)
         self._finish(resumed)
 
     def _play(
-        self, hosted: Hosted, rows: list[archive.Row], numbers: dict[str, int] | None
+        self, hosted: HostedLab, rows: list[archive.PendingEntry], numbers: dict[str, int] | None
     ) -> None:
         """Run a lab's share of a turn, and leave the results for `_finish`."""
         try:
             told = self._serve_one(hosted, rows, numbers)
-            self.out += [publishing.encoded(*each) for each in told]
+            self.out += [publisher.encode_message(*each) for each in told]
             if told:
                 self.reached[hosted.id] = hosted.universe.now
         except Exception as problem:
-            # Out at once: it may have taken half of its commands.
+            # Drop the lab immediately, because it may have applied only some of its commands.
             self.labs.pop(hosted.id, None)
-            self.troubles.append((hosted.id, hosted.epoch, described(hosted.id, problem)))
+            self.troubles.append((hosted.id, hosted.epoch, log_lab_error(hosted.id, problem)))
 
     def _finish(self, labs: list[str]) -> None:
         """Publish what jobs produced, then report on and store the labs that aren't suspended."""
@@ -218,23 +224,23 @@ class Host(Keeper):
         out, reached, troubles = self.out, self.reached, self.troubles
         self.out, self.reached, self.troubles = [], {}, []
         try:
-            publishing.publish(out, reached)
+            publisher.publish(out, reached)
         finally:
             for trouble in troubles:
                 self._stop(*trouble)
         served = [self.labs[lab] for lab in labs if lab in self.labs]
         now_s = clock.monotonic()
-        reporting.keep([each.reporter for each in served if each.has_to_report(now_s)])
+        status_reports.save_reports([each.reporter for each in served if each.has_to_report(now_s)])
         self._store(served)
 
-    def _journal(self, rows: list[archive.Row]) -> dict[str, int] | None:
+    def _journal(self, rows: list[archive.PendingEntry]) -> dict[str, int] | None:
         """Write commands down and return their numbers; None if that has to wait."""
         try:
-            return self.storage.do(partial(archive.append, rows))
+            return self.storage.do(partial(archive.append_entries, rows))
         except DatabaseError:
             return None
 
-    def _collect(self, due: list[Hosted]) -> None:
+    def _collect(self, due: list[HostedLab]) -> None:
         """Take messages out of the inboxes; a lab keeps them until its commands are journaled."""
         pipe = keys.connection().pipeline(transaction=False)
         for hosted in due:
@@ -247,7 +253,7 @@ class Host(Keeper):
                 except msgspec.MsgspecError as problem:
                     log.warning("Ignoring a malformed message for lab %s: %s", hosted.id, problem)
 
-    def _replay(self, hosted: Hosted) -> None:
+    def _replay(self, hosted: HostedLab) -> None:
         """Restore a lab from its journal, under the same lease and epoch. It stays stale if that fails."""
         hosted.due = clock.monotonic() + STORE_RETRY_S
         mine = LabRow.objects.filter(id=hosted.id, epoch=hosted.epoch)
@@ -256,9 +262,9 @@ class Host(Keeper):
             if row is None:
                 self.labs.pop(hosted.id, None)
                 return
-            stored = self.storage.do(partial(archive.read, row))
+            stored = self.storage.do(partial(archive.load_restore_source, row))
             restored = archive.restore(row, hosted.universe.now, stored)
-        except OUTAGE as problem:
+        except OUTAGE_ERRORS as problem:
             log.warning("Could not replay lab %s, will retry: %s", hosted.id, problem)
             return
         except Exception as problem:
@@ -268,7 +274,7 @@ class Host(Keeper):
         hosted.due = clock.monotonic()
 
     def _serve_one(
-        self, hosted: Hosted, rows: list[archive.Row], numbers: dict[str, int] | None
+        self, hosted: HostedLab, rows: list[archive.PendingEntry], numbers: dict[str, int] | None
     ) -> list[Outgoing]:
         lab = hosted.id
         messages, hosted.messages = hosted.messages, []
@@ -300,7 +306,7 @@ class Host(Keeper):
         hosted.advance()
         hosted.type_lines()
         if hosted.watching.has_news and clock.monotonic() >= hosted.store_at:
-            self._by_itself(hosted, partial(keeping.keep_watch, self.storage))
+            self._by_itself(hosted, partial(persistence.save_watch, self.storage))
             if lab not in self.labs:
                 return out
         out += [(lab, frame) for frame in hosted.frames()]
@@ -311,7 +317,9 @@ class Host(Keeper):
         hosted.due = now_s + hosted.period(now_s)
         return out
 
-    def _take_effect(self, hosted: Hosted, row: archive.Row, number: int) -> dict[str, Any]:
+    def _take_effect(
+        self, hosted: HostedLab, row: archive.PendingEntry, number: int
+    ) -> dict[str, Any]:
         """Apply a row that has a number; negative ones were journaled before, 0 is unwritable."""
         if number == 0:
             reason = Reason("message-malformed")
@@ -326,7 +334,7 @@ class Host(Keeper):
 
     # --- what can wait
 
-    def _store(self, due: list[Hosted]) -> None:
+    def _store(self, due: list[HostedLab]) -> None:
         """Keep pace, time reached and checkpoints, of those first that have waited longest.
 
         What fails is tried again later; what does not fit into this turn has the next.
@@ -336,7 +344,7 @@ class Host(Keeper):
         begun = now_s = clock.monotonic()
         for hosted in sorted(due, key=lambda hosted: hosted.reached_at):
             if hosted.id in self.labs and not hosted.is_stale and hosted.has_to_store(now_s):
-                self._by_itself(hosted, partial(keeping.store, self.storage))
+                self._by_itself(hosted, partial(persistence.save_if_due, self.storage))
                 now_s = clock.monotonic()
                 if now_s - begun > limits.STORE_S:
                     return

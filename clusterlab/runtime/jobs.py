@@ -74,7 +74,7 @@ def work_on(suspect: Suspect | None) -> None:
         job.work_on(suspect)
 
 
-def waiting_for_room(jobs: Iterable[Job]) -> list[Job]:
+def deferred_jobs(jobs: Iterable[Job]) -> list[Job]:
     """Return the long jobs that must wait for older ones to end. A job's memory grows with its work."""
     long = [job for job in jobs if job.cpu_s >= limits.LONG_JOB_S]
     return sorted(long, key=lambda job: job.started_at)[limits.LONG_JOBS_MAX :]

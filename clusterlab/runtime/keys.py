@@ -1,7 +1,7 @@
-"""The names of everything in Redis, each with a bound and a time to live.
+"""Redis key names. Every key has a size limit and a time to live.
 
-Nothing here is the truth; what is lost is found again in the database. The names stay as they are: during an
-update two releases share them.
+Redis is never the source of truth: anything that it loses is recovered from the database. Don't change the
+names, because two releases share them during an upgrade.
 """
 
 import hashlib
@@ -31,7 +31,7 @@ def wake_ups(host: str) -> str:
     return f"{_OURS}bell:{host}"
 
 
-def serving(host: str) -> str:
+def current_work(host: str) -> str:
     """The lab and the message that a host is working on right now. Empty between turns."""
     return f"{_OURS}serving:{host}"
 
@@ -46,8 +46,8 @@ def banned(lab: str) -> str:
     return f"{_OURS}banned:{lab}"
 
 
-def turn(host: str) -> str:
-    """How long a turn of a host takes at present, in milliseconds."""
+def turn_duration(host: str) -> str:
+    """How long a host's turns currently take, in milliseconds."""
     return f"{_OURS}turn:{host}"
 
 
@@ -71,38 +71,38 @@ def new_lab(name: str) -> str:
     return f"{_OURS}newborn:{name}"
 
 
-def creating(name: str) -> str:
-    """Whether a host is making that checkpoint."""
+def new_lab_lock(name: str) -> str:
+    """The lock that a host holds while it creates that checkpoint."""
     return f"{_OURS}newborn:{name}:bearing"
 
 
-def reached(lab: str) -> str:
-    """The latest instant of a lab that its viewers have seen."""
+def lab_time(lab: str) -> str:
+    """The latest lab time that viewers have seen."""
     return f"{_OURS}reached:{lab}"
 
 
-def looking(lab: str) -> str:
-    """Viewers of a lab's past, and the instant that each wants to see."""
+def lookback_requests(lab: str) -> str:
+    """The time in a lab's past that each viewer has requested."""
     return f"{_OURS}looking:{lab}"
 
 
-def looker(lab: str) -> str:
-    """The task that works out a lab's past."""
+def lookback_task(lab: str) -> str:
+    """The task that is replaying a lab's past."""
     return f"{_OURS}looker:{lab}"
 
 
-def looked(lab: str) -> str:
-    """Where the work on a lab's past stopped, for the next task."""
+def lookback_progress(lab: str) -> str:
+    """Where the replay of a lab's past stopped, for the next task."""
     return f"{_OURS}looked:{lab}"
 
 
-def opened(address: str, hour: int, what: str = "lab") -> str:
-    """How many labs an address opened within an hour, or how often it did something else."""
+def rate_counter(address: str, hour: int, what: str = "lab") -> str:
+    """How many times an address opened a lab, or did something else, within an hour."""
     return f"{_OURS}opened:{what}:{address}:{hour}"
 
 
-def transfer(code: str) -> str:
-    """The person whom a code brings to another device; the code itself is not kept."""
+def transfer_code(code: str) -> str:
+    """The token that a transfer code redeems. Only a hash of the code is stored."""
     return f"{_OURS}transfer:{hashlib.sha256(code.encode()).hexdigest()}"
 
 
@@ -121,33 +121,33 @@ def group_channel(lab: str) -> str:
 
 
 def audience(lab: str) -> str:
-    """Who reads how a lab is doing, beside its viewers: the wall of a class."""
+    """The dashboard that reads a lab's status reports."""
     return f"{_OURS}audience:{lab}"
 
 
 def reports(audience: str) -> str:
-    """How each of its labs is doing."""
+    """The status reports of an audience's labs."""
     return f"{_OURS}reports:{audience}"
 
 
-def class_heard(room: str, id: str) -> str:
-    """Whether something was done in a class already."""
+def class_message_seen(room: str, id: str) -> str:
+    """Whether a class has already processed a message."""
     return f"{_OURS}class:{room}:heard:{id}"
 
 
-def class_present(room: str) -> str:
-    """The learners of a class who are there: a sorted set by when they were last heard of."""
+def class_presence(room: str) -> str:
+    """A class's learners, as a sorted set scored by when each was last seen."""
     return f"{_OURS}class:{room}:present"
 
 
-WANTED = f"{_OURS}wanted"
-"""Labs that should run: a sorted set by when they were last asked for."""
+WANTED_LABS = f"{_OURS}wanted"
+"""The labs that should be running, as a sorted set scored by when each was last requested."""
 
 HOSTS = f"{_OURS}hosts"
 """Hosts that are alive, by when they last said so."""
 
-GOING = f"{_OURS}going"
-"""The host that is being replaced; the others stay meanwhile."""
+RECYCLE_LOCK = f"{_OURS}going"
+"""The host that is being recycled. The other hosts wait for their turn."""
 
 SITE = f"{_OURS}site"
 """The installation that this Redis serves, as `manage.py up` last said."""

@@ -1,6 +1,6 @@
 """Limits for the runtime. Use them as `limits.NAME`, so that tests can lower them."""
 
-# --- what lies in Redis
+# --- data in Redis
 
 LEASE_MS = 1_500
 """How long a host can go without renewing a lab's lease before it's presumed dead."""
@@ -98,7 +98,7 @@ RESTARTS_PER_HOUR = 6
 IDLE_S = 60.0
 """Time without viewers after which a host unloads a lab."""
 
-# --- when a host starts anew
+# --- host restarts
 
 HOST_BYTES_MAX = 2 * 1024**3
 """Memory at which a host hands over its labs and restarts, on the assumption that it's leaking. A

@@ -1,14 +1,14 @@
-"""Looking back: a lab as it stood at an earlier instant, worked out beside the living one.
+"""Lookback: reconstructs a lab's state at an earlier time, without involving the running lab.
 
-Genesis and journal say everything, so any worker can find out. The running lab is not asked and not
-disturbed; it only confirms that the instant has passed, so that no viewer looks ahead. Where an earlier ENGINE
-played the lab, the past is what was stored then, and never what today's would make of it.
+The genesis and the journal determine everything, so any worker can do this. The running lab only confirms that
+the time has passed, which keeps viewers from seeing the future. For time that ran on an earlier ENGINE, the past
+is what was stored then, never what the current engine would make of it.
 
-However old a lab and however many look, the work is bounded: a viewer has one wish, the latest;
-those who wish for the same instant are answered together; one task at a time works for a lab, for
-a second, then others have their turn, and it goes on where it stopped. So a viewer who gave up waiting
-and asks again is further than before. Checkpoints on the way to an instant are kept for a while:
-dragging along the timeline asks for neighbours.
+The work is limited regardless of a lab's age and its number of viewers. Each viewer has one pending request,
+the latest, and requests for the same time are answered together. One task at a time works on a lab. It yields
+after a second and later resumes where it stopped, so a viewer who gives up and retries still makes progress.
+Checkpoints leading up to a time are cached for a while, because dragging along the timeline requests nearby
+times.
 """
 
 import secrets
@@ -24,10 +24,10 @@ from celery import shared_task
 from django.db import close_old_connections
 
 from clusterlab import clock
-from clusterlab.runtime import archive, keys, limits, models, publishing
-from clusterlab.runtime.forking import keeper_of
+from clusterlab.runtime import archive, keys, limits, models, publisher
+from clusterlab.runtime.forks import find_ancestor_at
 from clusterlab.runtime.jobs import Job
-from clusterlab.runtime.new_labs import new_lab
+from clusterlab.runtime.lab_cache import new_lab
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import MINUTE, Instant
 from simulation.lab.genesis import ENGINE, STATE
@@ -35,7 +35,7 @@ from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
 
 QUEUE = "replay"
-"""Workers of their own; the broker keeps what waits for them in a list of this name."""
+"""The queue for dedicated lookback workers. The broker keeps its tasks in a Redis list with this name."""
 STEP = 5 * MINUTE
 """Lab time between two kept checkpoints: replaying that much takes some 20 ms."""
 GIST = {"machine": ("power", "cut"), "office": ("holder",), "pod": ("node",)}
@@ -52,8 +52,8 @@ _trails: OrderedDict[str, Trail] = OrderedDict()
 _lock = Lock()
 
 
-class Wish(msgspec.Struct):
-    """What a viewer wants to see, under which id, and until when (Unix time) the viewer waits."""
+class LookbackRequest(msgspec.Struct):
+    """The lab time that a viewer wants to see, the request's ID, and the Unix time at which it expires."""
 
     at: Instant
     id: str
@@ -79,16 +79,18 @@ if redis.call('GET', KEYS[2]) ~= ARGV[1] then return 0 end
 if redis.call('HLEN', KEYS[1]) == 0 then redis.call('DEL', KEYS[2]) return 0 end
 return redis.call('EXPIRE', KEYS[2], ARGV[2])
 """
-"""Whether a task has more to do is decided together with taking its name off: a wish comes before
-that and is seen, or after that and starts a task of its own."""
+"""Checks for pending requests and unregisters the task in one atomic step. A request either arrives
+earlier and is seen, or arrives later and starts a new task."""
 
 
-def ask(lab: str, at: Instant, id: str, socket: str) -> None:
-    """Have a moment worked out; the answer comes by itself. It replaces the socket's last wish."""
+def request_frame(lab: str, at: Instant, id: str, socket: str) -> None:
+    """Request a lab's frame at an earlier time, replacing the socket's last request. The result is published
+    later.
+    """
     client, token = keys.connection(), secrets.token_hex(8)
-    wish = msgspec.msgpack.encode(Wish(at, id, clock.time() + limits.LOOK_EXPIRES_S))
+    wish = msgspec.msgpack.encode(LookbackRequest(at, id, clock.time() + limits.LOOK_EXPIRES_S))
     answer = client.eval(
-        _WISH, 2, keys.looking(lab), keys.looker(lab), socket, wish, str(limits.LOOKERS_MAX),
+        _WISH, 2, keys.lookback_requests(lab), keys.lookback_task(lab), socket, wish, str(limits.LOOKERS_MAX),
         str(limits.LOOK_EXPIRES_S), token, str(limits.LOOK_FORGOTTEN_S),
     )  # fmt: skip
     if answer == b"full":
@@ -100,7 +102,7 @@ def ask(lab: str, at: Instant, id: str, socket: str) -> None:
             raise Refused("too-frequent")
         _enqueue(lab, token)
     except Exception:
-        client.delete(keys.looker(lab))
+        client.delete(keys.lookback_task(lab))
         raise
 
 
@@ -108,35 +110,35 @@ def _enqueue(lab: str, token: str) -> None:
     look_back.apply_async((lab, token), queue=QUEUE, retry=False)
 
 
-def _wishes(lab: str) -> Iterator[tuple[str, bytes, Wish]]:
+def _wishes(lab: str) -> Iterator[tuple[str, bytes, LookbackRequest]]:
     """Yield socket, raw wish and wish of the viewers who still wait, the earliest first."""
     client = keys.connection()
     found = [
-        (socket.decode(), raw, msgspec.msgpack.decode(raw, type=Wish))
-        for socket, raw in client.hgetall(keys.looking(lab)).items()
+        (socket.decode(), raw, msgspec.msgpack.decode(raw, type=LookbackRequest))
+        for socket, raw in client.hgetall(keys.lookback_requests(lab)).items()
     ]
     for socket, raw, wish in sorted(found, key=lambda each: each[2].until):
         if wish.until < clock.time():
-            client.eval(_GRANT, 1, keys.looking(lab), socket, raw)
+            client.eval(_GRANT, 1, keys.lookback_requests(lab), socket, raw)
         else:
             yield socket, raw, wish
 
 
 @shared_task(name="runtime.look_back", ignore_result=True)
 def look_back(lab: str, token: str) -> None:
-    """Work on a lab's past for a while, and come again if there is more to do."""
+    """Replay a lab's past for one time slice, and requeue the task if there is more to do."""
     close_old_connections()
     client = keys.connection()
-    if client.get(keys.looker(lab)) != token.encode():
+    if client.get(keys.lookback_task(lab)) != token.encode():
         # It was given up, and another task does this now.
         return
     try:
         _work(lab, clock.monotonic() + limits.LOOK_BUDGET_S)
-        names = keys.looking(lab), keys.looker(lab)
+        names = keys.lookback_requests(lab), keys.lookback_task(lab)
         if client.eval(_GO_ON, 2, *names, token, str(limits.LOOK_FORGOTTEN_S)):
             _enqueue(lab, token)
     except Exception:
-        client.delete(keys.looking(lab), keys.looker(lab))
+        client.delete(keys.lookback_requests(lab), keys.lookback_task(lab))
         raise
 
 
@@ -146,27 +148,27 @@ def _work(lab: str, deadline: float) -> None:
         wish = next((wish for _, _, wish in _wishes(lab)), None)
         if wish is None:
             return
-        told = _moment_in_slices(lab, wish.at, deadline)
-        # Looked up again: others joined meanwhile, and some wish for something else by now.
+        told = _frame_at_in_slices(lab, wish.at, deadline)
+        # Reload the requests, because some may have arrived or changed during the replay.
         same = [each for each in _wishes(lab) if each[2].at == wish.at]
         if told is None:
-            publishing.publish([
-                publishing.encoded(lab, {"t": "looking", "id": each.id, "socket": socket})
+            publisher.publish([
+                publisher.encode_message(lab, {"t": "looking", "id": each.id, "socket": socket})
                 for socket, _, each in same
             ])  # fmt: skip
             return
         client = keys.connection()
-        publishing.publish([
-            publishing.encoded(lab, {**told, "id": each.id, "socket": socket})
+        publisher.publish([
+            publisher.encode_message(lab, {**told, "id": each.id, "socket": socket})
             for socket, raw, each in same
-            if client.eval(_GRANT, 1, keys.looking(lab), socket, raw)
+            if client.eval(_GRANT, 1, keys.lookback_requests(lab), socket, raw)
         ])  # fmt: skip
         if clock.monotonic() > deadline:
             return
 
 
 class _Replay(NamedTuple):
-    """A call of `moment` that can be suspended in the middle of a costly line."""
+    """A call of `frame_at` that can be suspended in the middle of a costly line."""
 
     at: Instant
     job: Job
@@ -183,8 +185,8 @@ class _Suspended(local):
 _suspended = _Suspended()
 
 
-def _moment_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] | None:
-    """Like `moment`, but one costly line can't keep other labs waiting long past the deadline."""
+def _frame_at_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] | None:
+    """Like `frame_at`, but one costly line can't keep other labs waiting long past the deadline."""
     replays, result = _suspended.replays, list[dict[str, Any] | None]()
     for other, (ran_at, _) in list(replays.items()):
         if clock.monotonic() - ran_at > limits.LOOK_FORGOTTEN_S:
@@ -192,7 +194,7 @@ def _moment_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] 
     if lab in replays:
         _, replay = replays.pop(lab)
     else:
-        replay = _Replay(at, Job(lambda: result.append(moment(lab, at, deadline))), result)
+        replay = _Replay(at, Job(lambda: result.append(frame_at(lab, at, deadline))), result)
     has_room = len(replays) < limits.LOOKS_SUSPENDED_MAX
     if not replay.job.resume(deadline + limits.LOOK_OVERTIME_S if has_room else inf):
         replays[lab] = clock.monotonic(), replay
@@ -203,13 +205,13 @@ def _moment_in_slices(lab: str, at: Instant, deadline: float) -> dict[str, Any] 
 # --- the past
 
 
-def moment(lab: str, at: Instant, deadline: float = inf) -> dict[str, Any] | None:
-    """Return the frame of a lab at an instant that it has passed; None if there is not enough time.
+def frame_at(lab: str, at: Instant, deadline: float = inf) -> dict[str, Any] | None:
+    """Return a lab's frame at a past time, or None if the deadline passes first.
 
-    Then what was done is kept, and the next call goes on from there. The frame says which instant it
-    shows: where an earlier engine's checkpoint is all that is known, that one's.
+    In that case, progress is saved and the next call resumes from it. The frame includes the time that it
+    shows, which is a checkpoint's time if only an earlier engine's checkpoint is available.
     """
-    row, at = keeper_of(models.Lab.objects.get(id=lab), at)
+    row, at = find_ancestor_at(models.Lab.objects.get(id=lab), at)
     lab = row.id
     universe, seq, can_go_on = _nearest(row, at)
     if not can_go_on:
@@ -220,7 +222,7 @@ def moment(lab: str, at: Instant, deadline: float = inf) -> dict[str, Any] | Non
         archive.resubmit(universe, entry)
         seq = entry.seq
         if clock.monotonic() > deadline:
-            _stop(lab, universe, seq)
+            _save_progress(lab, universe, seq)
             return None
     if not _advance(lab, universe, at, seq, at, deadline):
         return None
@@ -253,15 +255,15 @@ def _nearest(row: models.Lab, at: Instant) -> Start:
     with _lock:
         trail = _trails.get(row.id, {})
         kept = [
-            archive.Cached(seq, when, content, STATE, ENGINE)
+            archive.CachedCheckpoint(seq, when, content, STATE, ENGINE)
             for when, (seq, content) in trail.items()
         ]
-    raw = keys.connection().get(keys.looked(row.id))
+    raw = keys.connection().get(keys.lookback_progress(row.id))
     if raw is not None:
-        kept.append(msgspec.msgpack.decode(raw, type=archive.Cached))
+        kept.append(msgspec.msgpack.decode(raw, type=archive.CachedCheckpoint))
     kept = [each for each in kept if each.at <= at and each.can_be_played]
     nearest = max(kept, key=lambda each: (each.at, each.seq), default=None)
-    every = archive.stored_of(row.id)
+    every = archive.readable_checkpoints(row.id)
     stored = every.filter(at__lte=at).first()
     if nearest is not None and (stored is None or nearest.at >= stored.at):
         return Start(archive.thaw(genesis, nearest), nearest.seq)
@@ -281,7 +283,7 @@ def _behind(
     """
     before = stored.id if stored else None
     is_ours = later is None or ENGINE in (later.engine, stored.engine if stored else None)
-    if not is_ours and not leads_to(row.id, before, later.id):
+    if not is_ours and not is_reproducible(row.id, before, later.id):
         return Start(_thawed(row, stored or later), (stored or later).seq, False)
     universe = _thawed(row, stored)
     if stored is not None and (later is None or later.engine != stored.engine):
@@ -290,8 +292,8 @@ def _behind(
 
 
 @lru_cache(maxsize=limits.PROOFS_KEPT)
-def leads_to(lab: str, before: int | None, after: int) -> bool:
-    """Tell whether today's engine leads from a checkpoint, or from the beginning, to what the next one shows."""
+def is_reproducible(lab: str, before: int | None, after: int) -> bool:
+    """Return whether the current engine reproduces a checkpoint from the previous one, or from the start."""
     row = models.Lab.objects.get(id=lab)
     start = models.Checkpoint.objects.get(id=before) if before else None
     end = models.Checkpoint.objects.get(id=after)
@@ -325,7 +327,7 @@ def _thawed(row: models.Lab, stored: models.Checkpoint | None) -> Lab:
     genesis = archive.genesis_of(row)
     if stored is None:
         return new_lab(genesis).universe
-    return archive.thaw(genesis, archive.as_cached(stored))
+    return archive.thaw(genesis, archive.to_cached_checkpoint(stored))
 
 
 def _advance(
@@ -337,23 +339,25 @@ def _advance(
         step = min((universe.now // STEP + 1) * STEP, until)
         while not universe.advance(step, CHUNK_EVENTS).done:
             if clock.monotonic() > deadline:
-                _stop(lab, universe, seq)
+                _save_progress(lab, universe, seq)
                 return False
         if universe.now % STEP == 0 and universe.now >= near:
-            _keep(lab, universe.now, seq, universe.freeze())
+            _cache_checkpoint(lab, universe.now, seq, universe.freeze())
     universe.advance(until)
     return True
 
 
-def _stop(lab: str, universe: Lab, seq: int) -> None:
-    """Keep what was done so far, for this worker and for the others."""
+def _save_progress(lab: str, universe: Lab, seq: int) -> None:
+    """Save the replay's progress, for this worker and for the others."""
     content = universe.freeze()
-    _keep(lab, universe.now, seq, content)
-    cached = msgspec.msgpack.encode(archive.Cached(seq, universe.now, content, STATE, ENGINE))
-    keys.connection().set(keys.looked(lab), cached, ex=limits.FORGET_S)
+    _cache_checkpoint(lab, universe.now, seq, content)
+    cached = msgspec.msgpack.encode(
+        archive.CachedCheckpoint(seq, universe.now, content, STATE, ENGINE)
+    )
+    keys.connection().set(keys.lookback_progress(lab), cached, ex=limits.FORGET_S)
 
 
-def _keep(lab: str, at: Instant, seq: int, content: bytes) -> None:
+def _cache_checkpoint(lab: str, at: Instant, seq: int, content: bytes) -> None:
     with _lock:
         trail = _trails.setdefault(lab, OrderedDict())
         _trails.move_to_end(lab)

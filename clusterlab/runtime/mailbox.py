@@ -1,4 +1,4 @@
-"""Messages from sockets to labs: commands, questions, pace. Posting one wakes the right host."""
+"""Lab inboxes for commands, queries and pace changes. Posting a message wakes the lab's host."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ class Message(msgspec.Struct):
     """A request to a lab, and the socket that it comes from."""
 
     kind: str
-    """command, query, pace, snapshot or wake; from the server alone also scene (watching.py)."""
+    """command, query, pace, snapshot or wake; from the server alone also scene (watches.py)."""
     id: str = ""
     actor: str = ""
     socket: str = ""
@@ -23,18 +23,18 @@ class Message(msgspec.Struct):
     body: dict[str, Any] = {}
 
 
-def refusal_of(id: str, reason: Reason) -> dict[str, Any]:
-    """Return what a page hears of a command that is not done."""
+def build_refusal(id: str, reason: Reason) -> dict[str, Any]:
+    """Return the message that tells a page that its command was refused."""
     return {"t": "refused", "id": id, "reason": {"key": reason.key, "params": reason.params}}
 
 
-def refusal(message: Message, reason: Reason) -> dict[str, Any]:
-    """Return the refusal of a message, for its sender."""
-    return {**refusal_of(message.id, reason), "socket": message.socket}
+def refuse_message(message: Message, reason: Reason) -> dict[str, Any]:
+    """Return a refusal that is addressed to a message's sender."""
+    return {**build_refusal(message.id, reason), "socket": message.socket}
 
 
-class Overfull(Exception):
-    """Too many messages wait for this lab."""
+class InboxFull(Exception):
+    """A lab has too many pending messages."""
 
 
 _POST = """
@@ -44,20 +44,20 @@ if used + #ARGV[1] > tonumber(ARGV[4]) then return 0 end
 redis.call('RPUSH', KEYS[1], ARGV[1])
 return redis.call('EXPIRE', KEYS[1], ARGV[3])
 """
-"""One script checks for room and appends: two posts at once must not exceed the bound."""
+"""Checks for room and appends in one script, so that concurrent posts can't exceed the limit."""
 
 
 def post(lab: str, message: Message) -> None:
-    """Put a message into a lab's inbox and wake its host; raise Overfull if it has too many."""
+    """Add a message to a lab's inbox and wake its host. Raise InboxFull if there is no room."""
     client = keys.connection()
     pipe = client.pipeline(transaction=False)
     bounds = str(limits.INBOX_MAX), str(limits.FORGET_S), str(limits.INBOX_BYTES_MAX)
     pipe.eval(_POST, 1, keys.inbox(lab), _ENCODER.encode(message), *bounds)
     pipe.get(keys.lease(lab))
-    want(pipe, lab)
+    mark_wanted(pipe, lab)
     had_room, host, *_ = pipe.execute()
     if not had_room:
-        raise Overfull(lab)
+        raise InboxFull(lab)
     wake(host.decode() if host else "")
 
 
@@ -72,20 +72,20 @@ def wake(host: str) -> None:
     pipe.execute()
 
 
-def watch(lab: str, seconds: int) -> None:
-    """Mark a lab as watched for the next seconds."""
+def mark_watched(lab: str, seconds: int) -> None:
+    """Mark a lab as having viewers for a number of seconds."""
     client = keys.connection()
     pipe = client.pipeline(transaction=False)
     pipe.set(keys.watched(lab), b"1", ex=seconds)
-    want(pipe, lab)
+    mark_wanted(pipe, lab)
     pipe.execute()
 
 
-def want(pipe: Any, lab: str) -> None:
+def mark_wanted(pipe: Any, lab: str) -> None:
     """Add a lab to those that should run, as a part of a pipeline."""
-    pipe.zadd(keys.WANTED, {lab: clock.time()})
-    pipe.zremrangebyrank(keys.WANTED, 0, -limits.WANTED_MAX - 1)
-    pipe.expire(keys.WANTED, limits.ACTIVE_S)
+    pipe.zadd(keys.WANTED_LABS, {lab: clock.time()})
+    pipe.zremrangebyrank(keys.WANTED_LABS, 0, -limits.WANTED_MAX - 1)
+    pipe.expire(keys.WANTED_LABS, limits.ACTIVE_S)
 
 
 _DECODER = msgspec.json.Decoder(Message)

@@ -1,7 +1,7 @@
-"""What a killed process must not lose: labs, their journals, their checkpoints, their links.
+"""Database models for everything that must survive a crash: labs, journals, checkpoints and links.
 
-The truth about who hosts a lab is its epoch: appending to a journal moves the head only for the
-host that holds the present epoch, so a host that was presumed dead cannot write any more.
+A lab's epoch is the fencing token that decides which host owns it. Only the host with the current epoch can
+append to the journal, so a host that was presumed dead can no longer write.
 """
 
 import hashlib
@@ -11,8 +11,8 @@ import secrets
 from django.db import models
 from django.utils import timezone
 
-ADDRESS = re.compile(r"[A-Za-z0-9_-]{1,40}")
-"""What an id of a lab and a secret are made of."""
+ID_PATTERN = re.compile(r"[A-Za-z0-9_-]{1,40}")
+"""The format of lab IDs and link secrets."""
 
 
 def new_lab_id() -> str:
@@ -44,15 +44,15 @@ class Lab(models.Model):
     reached = models.BigIntegerField(default=0)
     """The instant it was last known to have reached."""
     watch = models.JSONField(default=dict, db_default=models.Value({}, models.JSONField()))
-    """What a lesson waits for in it, and what has come true (simulation/lab/conditions/observer.py)."""
+    """The conditions that a lesson waits for, and which of them are met (simulation/lab/conditions/observer.py)."""
     trouble = models.TextField(default="", blank=True)
-    """Why it stands still; empty while it is well."""
+    """Why the lab was stopped. Empty while it's healthy."""
     falls = models.JSONField(default=list)
     """Unix times at which a host crashed while it worked on it."""
     parent = models.ForeignKey(
         "self", on_delete=models.SET_NULL, null=True, default=None, related_name="forks"
     )
-    """The lab that this one went off from (forking.py)."""
+    """The lab that this one went off from (forks.py)."""
     begins_at = models.BigIntegerField(default=0, db_default=0)
     """The instant of that; what came before is the parent's."""
     created_at = models.DateTimeField(auto_now_add=True)
@@ -60,7 +60,7 @@ class Lab(models.Model):
     """The day of the last visit; labs without visits are deleted."""
 
     class Meta:
-        """No table name of its own."""
+        """Uses Django's default table name."""
 
     def __str__(self) -> str:
         return self.id
@@ -163,7 +163,7 @@ class Link(models.Model):
         link that is found may be to another lab than was asked for.
         """
         # Postgres takes no NUL, and what is no address of ours need not be looked for.
-        if not (ADDRESS.fullmatch(lab) and ADDRESS.fullmatch(secret)):
+        if not (ID_PATTERN.fullmatch(lab) and ID_PATTERN.fullmatch(secret)):
             return None
         return cls.objects.select_related("lab").filter(secret=secret).first()
 

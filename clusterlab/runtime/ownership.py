@@ -1,4 +1,4 @@
-"""Who hosts which lab: a lease in Redis for speed, an epoch in the database for truth."""
+"""Lab ownership: a lease in Redis for speed, and an epoch in the database as the source of truth."""
 
 import contextlib
 import logging
@@ -9,7 +9,7 @@ import redis
 from django.db import transaction
 
 from clusterlab import clock
-from clusterlab.runtime import crashes, keys, limits, models, publishing
+from clusterlab.runtime import crashes, keys, limits, models, publisher
 from clusterlab.runtime.watchdog_process import ENDED, PENDING
 from simulation.kernel.reasons import Reason
 from simulation.lab.genesis import ENGINE, STATE
@@ -37,22 +37,21 @@ def claim(lab: str, host: str) -> models.Lab | None:
         taken = _move_epoch(lab, host)
     finally:
         if taken is None:
-            release(lab, host)
+            release_lease(lab, host)
     return taken
 
 
 def _move_epoch(lab: str, host: str) -> models.Lab | None:
-    """Move the epoch from what it was found to be; return the row of the new one.
+    """Increment the epoch with a compare-and-swap, and return the updated row.
 
-    A host may stand still between any two lines, for longer than its lease. So each epoch is given
-    to one host only, and the row is read once more afterwards: the host before may have written
-    until the epoch moved.
+    A host can stall between any two lines for longer than its lease, so each epoch must go to only one host.
+    The row is read again afterward, because the previous host could write until the epoch changed.
     """
     found = models.Lab.objects.filter(id=lab).first()
     if found is None or found.trouble:
-        keys.connection().zrem(keys.WANTED, lab)
+        keys.connection().zrem(keys.WANTED_LABS, lab)
         if found is not None:
-            publishing.publish([publishing.trouble(lab, "lab-stopped")])
+            publisher.publish([publisher.encode_trouble(lab, "lab-stopped")])
         return None
     if needs_newer_release(found):
         # A newer host may be there: it is still wanted.
@@ -77,8 +76,8 @@ def _move_epoch(lab: str, host: str) -> models.Lab | None:
             crashes.ban(lab, suspect, is_certain=is_quarantined or verdict == ENDED)
     if is_quarantined:
         log.warning("Lab %s crashed its host twice and is stopped until its owner restarts it", lab)
-        keys.connection().zrem(keys.WANTED, lab)
-        publishing.publish([publishing.trouble(lab, "lab-stopped")])
+        keys.connection().zrem(keys.WANTED_LABS, lab)
+        publisher.publish([publisher.encode_trouble(lab, "lab-stopped")])
         return None
     return models.Lab.objects.filter(id=lab, epoch=epoch).first()
 
@@ -88,8 +87,8 @@ def needs_newer_release(lab: models.Lab) -> bool:
     return lab.engine > ENGINE or lab.state > STATE
 
 
-def standstill(lab: models.Lab) -> Reason | None:
-    """Return why a lab stands still, None if it does not."""
+def stop_reason(lab: models.Lab) -> Reason | None:
+    """Return why a lab is stopped, or None if it isn't."""
     if needs_newer_release(lab):
         return Reason("needs-newer-release", {"engine": lab.engine, "state": lab.state})
     return Reason("lab-stopped") if lab.trouble else None
@@ -101,7 +100,9 @@ def _last_work(lab: models.Lab, host: str) -> tuple[bool, crashes.Suspect | None
     A host that takes its own lab again didn't crash.
     """
     if lab.host not in ("", host):
-        serving, verdict = keys.connection().mget(keys.serving(lab.host), keys.verdict(lab.host))
+        serving, verdict = keys.connection().mget(
+            keys.current_work(lab.host), keys.verdict(lab.host)
+        )
         worked_on, suspect = crashes.read_announcement(serving)
         if worked_on == lab.id:
             return True, suspect, verdict
@@ -113,7 +114,7 @@ def give_up(lab: str, host: str, epoch: int, suspect: crashes.Suspect) -> None:
     with transaction.atomic():
         if models.Lab.objects.filter(id=lab, epoch=epoch).update(host=""):
             crashes.ban(lab, suspect, is_certain=True)
-    release(lab, host)
+    release_lease(lab, host)
 
 
 class Announcer:
@@ -124,7 +125,7 @@ class Announcer:
     """
 
     def __init__(self, host: str) -> None:
-        self.key = keys.serving(host)
+        self.key = keys.current_work(host)
         self.line: Any = None
 
     def say(self, lab: str) -> None:
@@ -153,17 +154,17 @@ class Announcer:
         return self.line
 
 
-def renew(labs: list[str], host: str, turn_ms: int = 0, slow: Sequence[str] = ()) -> None:
-    """Renew the leases of a host's labs, its own entry among the hosts, and how long its turns take.
+def renew_leases(labs: list[str], host: str, turn_ms: int = 0, slow: Sequence[str] = ()) -> None:
+    """Renew a host's leases and its entry in the host list, and report how long its turns take.
 
-    slow: labs that keep it busy for longer.
+    `slow` lists the labs that need a longer lease.
     """
     now = clock.time()
     pipe: Any = keys.connection().pipeline(transaction=False)
     pipe.zadd(keys.HOSTS, {host: now})
     pipe.zremrangebyscore(keys.HOSTS, 0, now - limits.HOST_FORGOTTEN_S)
     pipe.expire(keys.HOSTS, limits.HOST_FORGOTTEN_S)
-    pipe.set(keys.turn(host), turn_ms, ex=limits.HOST_FORGOTTEN_S)
+    pipe.set(keys.turn_duration(host), turn_ms, ex=limits.HOST_FORGOTTEN_S)
     for some, lease_ms in ((labs, limits.LEASE_MS), (slow, limits.SLOW_LEASE_MS)):
         if some:
             leases = [keys.lease(lab) for lab in some]
@@ -171,24 +172,24 @@ def renew(labs: list[str], host: str, turn_ms: int = 0, slow: Sequence[str] = ()
     pipe.execute()
 
 
-def hosts() -> set[str]:
-    """Return the hosts that renewed their entry lately."""
+def live_hosts() -> set[str]:
+    """Return the hosts that renewed their entry recently."""
     since = clock.time() - limits.BEAT_MAX_S
     return {host.decode() for host in keys.connection().zrangebyscore(keys.HOSTS, since, "+inf")}
 
 
-def has_room() -> bool:
-    """Tell whether one more lab would run as it should; without a host it waits for one."""
-    known = hosts()
-    turns = keys.connection().mget([keys.turn(host) for host in known]) if known else []
+def has_capacity() -> bool:
+    """Return whether any host has time for another lab. With no hosts at all, return True, and the lab waits."""
+    known = live_hosts()
+    turns = keys.connection().mget([keys.turn_duration(host) for host in known]) if known else []
     return not turns or any(turn is None or int(turn) < limits.TURN_MS_MAX for turn in turns)
 
 
-def take_back(epochs: dict[str, int], host: str) -> set[str]:
-    """Take leases back that Redis lost; return the labs whose host this still is.
+def reacquire_leases(epochs: dict[str, int], host: str) -> set[str]:
+    """Reacquire leases that Redis lost, and return the labs that this host still owns.
 
-    Another host may have had a lab meanwhile, and may even have let it go: the database knows. It
-    is asked when the lease is there again, so that no host takes the lab after the answer.
+    Another host may have taken a lab in between, and even released it again, which only the database shows. The
+    database is checked after the lease is back, so that no host can take the lab after the check.
     """
     pipe: Any = keys.connection().pipeline(transaction=False)
     for lab in epochs:
@@ -201,17 +202,17 @@ def take_back(epochs: dict[str, int], host: str) -> set[str]:
     finally:
         for lab in leased:
             if lab not in still:
-                release(lab, host)
+                release_lease(lab, host)
     return still
 
 
-def release(lab: str, host: str) -> None:
-    """Let a lease go, if it is still ours."""
+def release_lease(lab: str, host: str) -> None:
+    """Release a lease if this host still holds it."""
     keys.connection().eval(_RELEASE, 1, keys.lease(lab), host)
 
 
 def release_all(labs: list[str], host: str) -> None:
-    """Let the leases of many labs go, and be no host any more."""
+    """Release the leases of these labs, and remove the host from the host list."""
     pipe: Any = keys.connection().pipeline(transaction=False)
     for lab in labs:
         pipe.eval(_RELEASE, 1, keys.lease(lab), host)
@@ -219,17 +220,17 @@ def release_all(labs: list[str], host: str) -> None:
     pipe.execute()
 
 
-def let_go(lab: str, host: str, epoch: int) -> None:
-    """Give a lab up on purpose: this is not a crash."""
+def release_lab(lab: str, host: str, epoch: int) -> None:
+    """Release a lab deliberately, so that it doesn't count as a crash."""
     models.Lab.objects.filter(id=lab, epoch=epoch).update(host="")
-    release(lab, host)
+    release_lease(lab, host)
 
 
-def orphans() -> list[str]:
-    """Return labs that should run and have no host, those with viewers first."""
+def find_orphans() -> list[str]:
+    """Return the labs that should be running but have no host, starting with the ones that have viewers."""
     client = keys.connection()
-    client.zremrangebyscore(keys.WANTED, 0, clock.time() - limits.ACTIVE_S)
-    wanted = [lab.decode() for lab in client.zrange(keys.WANTED, 0, -1)]
+    client.zremrangebyscore(keys.WANTED_LABS, 0, clock.time() - limits.ACTIVE_S)
+    wanted = [lab.decode() for lab in client.zrange(keys.WANTED_LABS, 0, -1)]
     if not wanted:
         return []
     pipe: Any = client.pipeline(transaction=False)

@@ -1,9 +1,9 @@
-"""How fast a lab is played. None of this is part of the universe.
+"""Playback speed. It isn't part of the simulated state.
 
-Auto plays at 1× while there is something to see and hurries, at most 60×, towards what the cluster
-is waiting for; it arrives softly, a few lab seconds early. Towards what only repeats it does not
-hurry: a lab with a broken image would be carried through hours in which nothing is new. Pure functions of a Pace and of what the
-lab says.
+Auto mode plays at 1× while there is something to see. Otherwise, it speeds up to at most 60× toward the next
+thing that the cluster is waiting for, and slows down a few lab seconds early. It doesn't speed up for repeating
+events, or a lab with a broken image would race through hours in which nothing new happens. These functions
+depend only on a Pace and on what the lab reports.
 """
 
 from typing import Any
@@ -47,11 +47,11 @@ class Pace(msgspec.Struct):
     holders: tuple[str, ...] = ()
     """The actors who alone may act and set the pace; none: everybody who has a link for it."""
     frozen: bool = False
-    """Time stands still, and nobody may act. What `paused` was is so again afterwards."""
+    """The clock is stopped and nobody may act. Unfreezing the lab leaves `paused` as it was."""
 
 
-def asked(pace: Pace, wish: dict[str, Any]) -> str:
-    """Change a pace as a viewer wishes; return what is wrong with the wish, if anything."""
+def apply_request(pace: Pace, wish: dict[str, Any]) -> str:
+    """Apply a viewer's pace change. Return the name of the invalid field, or "" on success."""
     if "mode" in wish and wish["mode"] not in ("auto", "manual"):
         return "mode"
     speed = wish.get("speed", pace.speed)
@@ -73,33 +73,33 @@ def asked(pace: Pace, wish: dict[str, Any]) -> str:
 
 
 def pause(pace: Pace) -> None:
-    """Let a lab stand still where it is."""
+    """Pause a lab and cancel any step in progress."""
     pace.paused, pace.stepping = True, False
 
 
-def kept(pace: Pace) -> dict[str, Any]:
-    """Return what is remembered of a pace when another host takes the lab over."""
-    return {"mode": pace.mode, "speed": pace.speed, "paused": pace.paused, **held(pace)}
+def dump_pace(pace: Pace) -> dict[str, Any]:
+    """Return the parts of a pace that are saved for the next host."""
+    return {"mode": pace.mode, "speed": pace.speed, "paused": pace.paused, **hold_state(pace)}
 
 
-def read(row: dict[str, Any]) -> Pace:
-    """Return the pace that was remembered."""
+def load_pace(row: dict[str, Any]) -> Pace:
+    """Load a saved pace."""
     return msgspec.convert(row, Pace, strict=False)
 
 
-def of_a_fork(row: dict[str, Any]) -> dict[str, Any]:
-    """Return the pace of a lab that goes off from another: it stands still, and nobody holds it."""
+def fork_pace(row: dict[str, Any]) -> dict[str, Any]:
+    """Return the saved pace for a fork: paused, and not held by anyone."""
     return {**row, "paused": True, "holders": [], "frozen": False}
 
 
-def held(pace: Pace) -> dict[str, Any]:
-    """Return who holds a lab and whether it is frozen; nothing of a lab that is free."""
+def hold_state(pace: Pace) -> dict[str, Any]:
+    """Return a lab's holders and whether it's frozen. The result is empty for an unrestricted lab."""
     found = {"holders": list(pace.holders), "frozen": pace.frozen}
     return {name: value for name, value in found.items() if value}
 
 
-def hold(pace: Pace, wish: dict[str, Any]) -> None:
-    """Let a lab be somebody's alone, or freeze it, or let it go, as the server says."""
+def set_hold(pace: Pace, wish: dict[str, Any]) -> None:
+    """Restrict a lab to certain actors, freeze it, or release it, as the server requests."""
     pace.holders, pace.frozen = tuple(wish.get("holders", ())), bool(wish.get("frozen"))
 
 
@@ -132,8 +132,8 @@ def end_step(pace: Pace, now: Instant, end: Instant | None, is_notable: bool) ->
         pace.stepping = False
 
 
-def speed_now(pace: Pace, now: Instant, awaited: Countdown | None, clock: float) -> float:
-    """Return lab seconds a second for the next tenth of a second."""
+def current_speed(pace: Pace, now: Instant, awaited: Countdown | None, clock: float) -> float:
+    """Return the speed for the next tenth of a second, in lab seconds per real second."""
     if pace.paused or pace.frozen:
         return 0.0
     if pace.mode != "auto":
@@ -147,8 +147,10 @@ def speed_now(pace: Pace, now: Instant, awaited: Countdown | None, clock: float)
     return pace.current
 
 
-def as_row(pace: Pace, speed: float, awaited: Countdown | None, behind: bool) -> dict[str, Any]:
-    """Return the pace as frames carry it."""
+def to_frame_row(
+    pace: Pace, speed: float, awaited: Countdown | None, behind: bool
+) -> dict[str, Any]:
+    """Return the pace in the form that frames carry."""
     waiting = None
     if awaited is not None:
         reason = {"key": awaited.reason.key, "params": awaited.reason.params}
@@ -163,4 +165,4 @@ def as_row(pace: Pace, speed: float, awaited: Countdown | None, behind: bool) ->
     }
     # Not by whom: viewers need no name of an actor.
     is_held = {"frozen": pace.frozen, "taken": bool(pace.holders)}
-    return {**row, "held": is_held} if held(pace) else row
+    return {**row, "held": is_held} if hold_state(pace) else row

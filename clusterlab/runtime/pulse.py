@@ -16,7 +16,7 @@ BEATS_PER_LEASE = 3
 
 
 class Pulse:
-    """Calls something again and again while the thread that made it gets on with its work."""
+    """Calls a function periodically in a background thread."""
 
     def __init__(self, beat: Callable[[], None]) -> None:
         self._beat = beat

@@ -1,4 +1,4 @@
-"""Deletes labs that had no visit for a long time, a few at a time."""
+"""Data retention for labs: deletes labs that haven't been visited for a long time, in batches."""
 
 import logging
 from collections.abc import Iterator
@@ -16,8 +16,8 @@ from clusterlab.runtime.models import Lab
 log = logging.getLogger(__name__)
 
 
-def visited(lab: str) -> None:
-    """Note today's visit; raise DatabaseError at once if SQLite is busy with another write."""
+def record_visit(lab: str) -> None:
+    """Record today's visit. If SQLite is busy with another write, raise DatabaseError instead of waiting."""
     today = timezone.localdate()
     earlier = Lab.objects.filter(id=lab, visited_on__lt=today)
     # An update locks the database even if it finds nothing, and most visits are not the day's first.
@@ -40,8 +40,8 @@ def _without_waiting() -> Iterator[None]:
             cursor.execute(f"PRAGMA busy_timeout = {waits_ms}")
 
 
-def forget(today: date) -> int:
-    """Delete what is too old on a day; return how many labs that were."""
+def delete_stale_labs(today: date) -> int:
+    """Delete a batch of the labs that have expired by this date, and return how many were deleted."""
     if not settings.LABS_KEPT_DAYS:
         return 0
     oldest = today - timedelta(days=settings.LABS_KEPT_DAYS)
@@ -56,7 +56,7 @@ def forget(today: date) -> int:
 @shared_task(name="runtime.forget_labs", ignore_result=True)
 def forget_labs() -> None:
     """Delete until there is nothing left to delete."""
-    while count := forget(timezone.localdate()):
+    while count := delete_stale_labs(timezone.localdate()):
         log.warning(
             "Deleted %s labs that nobody had visited for %s days", count, settings.LABS_KEPT_DAYS
         )

@@ -1,30 +1,30 @@
-"""How large the clusters are that home offers.
+"""Cluster sizes that the home page offers.
 
-Up to a thousand workers a host can create one while somebody waits. A larger one takes it longer than its leases
-last, and is offered once its copy lies there.
+A host can create a cluster of up to a thousand workers while the visitor waits. A larger cluster takes longer
+than the host's leases last, so it's only offered once it's in the disk cache.
 """
 
 from functools import cache
 
 from django.conf import settings
 
-from clusterlab.runtime import copies, new_labs
-from clusterlab.runtime.opening import SEED_OF_THE_FIRST_LAB
+from clusterlab.runtime import disk_cache, lab_cache
+from clusterlab.runtime.lifecycle import DEFAULT_SEED
 from simulation.lab.genesis import Genesis
 from simulation.scenarios import catalogue
 
 
-def offered() -> dict[int, bool]:
-    """Return the numbers of workers, and whether a cluster of so many can be opened now."""
+def available_sizes() -> dict[int, bool]:
+    """Return each worker count, and whether a cluster of that size can be opened now."""
     found = dict.fromkeys(catalogue.SIZES, True)
     if settings.WORKERS_MAX >= catalogue.LARGEST:
-        name = new_labs.name_of(genesis_of(catalogue.LARGEST))
-        found[catalogue.LARGEST] = copies.has(name)
+        name = lab_cache.cache_key(genesis_for_size(catalogue.LARGEST))
+        found[catalogue.LARGEST] = disk_cache.has_entry(name)
     return found
 
 
 @cache
-def genesis_of(workers: int) -> Genesis:
-    """Return how a cluster begins that is opened from home."""
+def genesis_for_size(workers: int) -> Genesis:
+    """Return the genesis of the home page's cluster with this many workers."""
     content = catalogue.with_workers(catalogue.content_of(catalogue.LARGE), workers)
-    return Genesis(SEED_OF_THE_FIRST_LAB, catalogue.LARGE, content, 0)
+    return Genesis(DEFAULT_SEED, catalogue.LARGE, content, 0)

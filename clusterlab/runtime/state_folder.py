@@ -1,4 +1,4 @@
-"""The folder in which a start keeps everything: it is one start's at a time, with the files of its release."""
+"""State folder: the lock that limits it to one server at a time, and the release's static files."""
 
 import hashlib
 import shutil
@@ -11,18 +11,18 @@ from django.contrib.staticfiles.management.commands import collectstatic
 from django.core.files.storage import storages
 from django.core.management import call_command
 
-OURS = "static-"
+STATIC_PREFIX = "static-"
 
 
-class Occupied(Exception):
-    """Another start uses the folder; the text is its address."""
+class FolderInUse(Exception):
+    """Another server is using the folder. The message is that server's URL."""
 
 
-def occupy(folder: Path, address: str) -> IO[str]:
-    """Keep every other start out of a folder for as long as the returned file is open.
+def lock_folder(folder: Path, address: str) -> IO[str]:
+    """Lock a state folder for as long as the returned file stays open.
 
-    Two would have one database and two Redis, and take each other's labs away. The kernel lets go of the
-    lock when the process is gone, however it ended.
+    Two servers would share one database but have separate Redis instances, so they would take each other's
+    labs. The kernel releases the lock when the process exits, even after a crash.
     """
     # Windows has no such module.
     import fcntl
@@ -34,20 +34,20 @@ def occupy(folder: Path, address: str) -> IO[str]:
         lock.seek(0)
         said = lock.read()
         lock.close()
-        raise Occupied(said) from None
+        raise FolderInUse(said) from None
     lock.truncate(0)
     lock.write(address)
     lock.flush()
     return lock
 
 
-def collect_files(folder: Path, is_ours: bool) -> Path:
-    """Compress the page's files into a folder that is named by their content, and return it.
+def collect_static_files(folder: Path, is_ours: bool) -> Path:
+    """Collect and compress the static files into a folder that is named after their content, and return it.
 
-    A web server keeps the lengths that it read at its start, so what it serves must never change.
-    is_ours: no other start uses the folder, and what earlier releases left can go.
+    A web server caches file sizes at startup, so the files that it serves must never change. `is_ours` means
+    that no other server uses the folder, so files from earlier releases can be deleted.
     """
-    found = folder / f"{OURS}{_digest()}"
+    found = folder / f"{STATIC_PREFIX}{_digest()}"
     if not found.exists():
         making = Path(tempfile.mkdtemp(prefix="making-", dir=folder))
         collecting = collectstatic.Command()
@@ -61,7 +61,11 @@ def collect_files(folder: Path, is_ours: bool) -> Path:
             # Another start was faster.
             shutil.rmtree(making)
     if is_ours:
-        for old in (*folder.glob(f"{OURS}*"), *folder.glob("making-*"), folder / "staticfiles"):
+        for old in (
+            *folder.glob(f"{STATIC_PREFIX}*"),
+            *folder.glob("making-*"),
+            folder / "staticfiles",
+        ):
             if old != found:
                 shutil.rmtree(old, ignore_errors=True)
     return found

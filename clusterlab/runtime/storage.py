@@ -1,9 +1,8 @@
-"""The database as a host meets it: it may be slow, locked, full or frozen, and no lab waits for it.
+"""A host's database access, which keeps labs running when the database is slow, locked, full or hung.
 
-One act at a time is done in a thread of its own, and the host waits for it for a moment only. What takes
-longer goes on without it; what came of it is not known then, as after a connection that broke, so
-whatever is done here can be done again. After an act that failed nothing is asked of the database but
-whether it takes writes again.
+Operations run one at a time in a dedicated thread, and the host only waits briefly. A slower operation continues
+in the background with an unknown outcome, as after a dropped connection, so every operation must be idempotent.
+After a failure, the only thing sent to the database is a probe of whether it accepts writes again.
 """
 
 import contextlib
@@ -29,8 +28,8 @@ log = logging.getLogger(__name__)
 T = TypeVar("T")
 
 
-class Away(OperationalError):
-    """The database does not answer, or not in time."""
+class DatabaseUnavailable(OperationalError):
+    """The database didn't respond in time."""
 
 
 def probe() -> None:
@@ -39,7 +38,7 @@ def probe() -> None:
 
 
 class Storage:
-    """Does what a host wants of the database; in the host's own thread until it is started."""
+    """Runs a host's database operations. Until it's started, they run in the calling thread."""
 
     def __init__(self) -> None:
         self._thread: ThreadPoolExecutor | None = None
@@ -65,21 +64,22 @@ class Storage:
             self._thread = None
 
     def do(self, act: Callable[[], T], patience_s: float = 0.0) -> T:
-        """Return what an act returns; raise Away if it takes longer than a host may wait.
+        """Run an operation and return its result. Raise DatabaseUnavailable if it takes longer than a host may
+        wait.
 
-        patience_s: how long that is, if not as long as usual.
+        `patience_s` overrides the usual timeout.
         """
         if self._thread is None:
             return _done(act)
         if not self.answers:
-            raise Away("the database is not responding")
+            raise DatabaseUnavailable("the database is not responding")
         self._begin(act)
         under_way = self._under_way
         try:
             result: T = under_way.result(patience_s or self._patience_s)  # type: ignore[union-attr]
         except TimeoutError:
             if not under_way.done():  # type: ignore[union-attr]
-                raise Away("the database did not respond in time") from None
+                raise DatabaseUnavailable("the database did not respond in time") from None
             raise
         finally:
             # An error holds the frame that it came through, and that must not hold the error.

@@ -1,9 +1,9 @@
-"""Starts the parts of ClusterLab on one machine and ends them together.
+"""Process supervisor that starts and stops ClusterLab's processes on one machine.
 
-Children are killed by the kernel when this process dies, however it dies, and a janitor that hears
-its end sweeps up what it had in files (and, where the kernel does not do that, children); a child that ends by
-itself is started again, more and more slowly. Ctrl-C reaches only this process, which stops web
-and workers, and then what they need.
+However this process dies, the kernel kills its children, and a janitor process deletes its temporary files. On
+systems where the kernel doesn't kill the children, the janitor does. A child that exits is restarted with
+exponential backoff. Ctrl-C only reaches this process, which stops the web server and the workers before the
+services that they depend on.
 """
 
 import ctypes
@@ -22,11 +22,12 @@ from clusterlab.runtime import limits
 
 BACKOFF_FIRST_S = 0.5
 STOP_GRACE_S = 9.0
-"""Time to end by themselves, which takes less than a second; a host whose database is slow has to store
-its labs meanwhile."""
+"""How long children get to exit. It usually takes under a second, but a host may have to save its labs to a slow
+database.
+"""
 PR_SET_PDEATHSIG = 1
 VALKEY_MIN = (6, 2)
-"""The first that takes a number of messages out of a list at once."""
+"""The first version whose LPOP accepts a count."""
 
 
 def die_with_parent() -> None:
@@ -195,7 +196,7 @@ def valkey_argv(binary: str, socket: Path, folder: Path) -> list[str]:
 
 
 def wait_for(what: Callable[[], bool], seconds: float, watch: Callable[[], None]) -> bool:
-    """Wait until something holds, watching over the children meanwhile."""
+    """Wait until a condition is true or the time is up, calling `watch` between checks to supervise the children."""
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         if what():

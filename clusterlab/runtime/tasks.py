@@ -1,7 +1,7 @@
-"""The Celery tasks: one that hosts labs for as long as its worker lives.
+"""Celery task that hosts labs for as long as its worker runs.
 
-A bootstep of each host worker starts the task on the worker's own queue and starts it again should
-it ever end; shutting the worker down drains it.
+In each host worker, a bootstep starts the task on the worker's queue and restarts it if it ever ends. Shutting
+down the worker drains the host.
 """
 
 import contextlib
@@ -18,7 +18,7 @@ from django.conf import settings
 
 from clusterlab.celery import app
 from clusterlab.runtime import keys, mailbox
-from clusterlab.runtime.host import Host, new_name
+from clusterlab.runtime.host import Host, new_host_name
 
 log = logging.getLogger(__name__)
 
@@ -33,7 +33,7 @@ _ending = threading.Event()
 @shared_task(name="runtime.host_labs", acks_late=False, ignore_result=True)
 def host_labs() -> None:
     """Host labs until the worker shuts down, or is to be replaced."""
-    host = Host(new_name())
+    host = Host(new_host_name())
     _running[host.name] = host
     try:
         with host.watchdog.watching(settings.REDIS_URL, keys.verdict(host.name)):
@@ -69,7 +69,7 @@ class HostStep(bootsteps.StartStopStep):
         self.queue = ""
 
     def start(self, parent: Any) -> None:
-        """Watch over the task from a thread of its own."""
+        """Start a background thread that monitors the task."""
         queues = [name for name in parent.app.amqp.queues if name.startswith(HOST_PREFIX)]
         if queues:
             self.queue = queues[0]

@@ -17,7 +17,7 @@ import tempfile
 from collections.abc import Iterator
 
 from clusterlab.runtime import limits, watchdog_process
-from clusterlab.runtime.watchdog_process import EXIT_SIGNAL, SHARED, Orders
+from clusterlab.runtime.watchdog_process import EXIT_SIGNAL, SHARED, WatchdogConfig
 
 
 class Watchdog:
@@ -27,7 +27,7 @@ class Watchdog:
         self.memory_bytes = limits.HOST_EXIT_BYTES
         self._piece = 0
         self._shared: mmap.mmap | bytearray = bytearray(SHARED.size)
-        self._orders: Orders | None = None
+        self._orders: WatchdogConfig | None = None
         self._process: subprocess.Popen[bytes] | None = None
 
     def allow(self, cpu_s: float) -> None:
@@ -47,7 +47,7 @@ class Watchdog:
             file.truncate(SHARED.size)
             self._shared = mmap.mmap(file.fileno(), SHARED.size)
             self.allow(limits.LONG_TURN_CPU_S)
-            self._orders = Orders(
+            self._orders = WatchdogConfig(
                 os.getpid(),
                 file.fileno(),
                 redis_url,

@@ -27,7 +27,7 @@ SHARED = struct.Struct("qdq")
 """The number of the current piece of work, the CPU seconds that it may use, and the memory limit."""
 
 
-class Orders(NamedTuple):
+class WatchdogConfig(NamedTuple):
     """What the watchdog reads from its standard input. The Redis URL may contain a password."""
 
     pid: int
@@ -62,7 +62,7 @@ def usage_from_ps(pid: int) -> Usage:
     return Usage(sum(float(part) * unit for part, unit in parts), int(kib) * 1024)
 
 
-def _wait_for_violation(orders: Orders, client: redis.Redis) -> str:
+def _wait_for_violation(orders: WatchdogConfig, client: redis.Redis) -> str:
     """Return which limit the host passed, or nothing if it exited first."""
     shared = mmap.mmap(orders.shared_fd, SHARED.size)
     measure = usage_from_proc if sys.platform == "linux" else usage_from_ps
@@ -93,7 +93,7 @@ def _record(client: redis.Redis, key: str, verdict: bytes, lasts_s: float) -> No
 
 def main() -> None:
     """Watch the parent process until it exits or has to be ended."""
-    orders = Orders(*json.load(sys.stdin))
+    orders = WatchdogConfig(*json.load(sys.stdin))
     wait_s = orders.wait_s
     client = redis.Redis.from_url(
         orders.redis_url, socket_timeout=wait_s, socket_connect_timeout=wait_s

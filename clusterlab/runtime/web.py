@@ -5,13 +5,13 @@ import sys
 from django.conf import settings
 from django.http.request import validate_host
 
-from clusterlab.addresses import HERE
+from clusterlab.addresses import LOOPBACK_HOSTS
 from clusterlab.runtime import limits
 
-EVERYWHERE = ("0.0.0.0", "::")
+WILDCARD_HOSTS = ("0.0.0.0", "::")
 
 
-def daphne(host: str, port: int) -> list[str]:
+def daphne_argv(host: str, port: int) -> list[str]:
     """Return the command that starts a web server on this address."""
     # A colon separates the parts of an endpoint.
     interface = host.strip("[]").replace(":", r"\:")
@@ -35,17 +35,17 @@ def public_url(host: str, port: int) -> str:
         or settings.TRUSTED_PROXIES
         or not validate_host(_direct_name(host), settings.ALLOWED_HOSTS)
     )
-    if is_proxied and name not in HERE:
+    if is_proxied and name not in LOOPBACK_HOSTS:
         return f"{'https' if settings.BEHIND_TLS else 'http'}://{name}/"
     return direct_url(host, port)
 
 
 def _direct_name(host: str) -> str:
-    if host in EVERYWHERE:
+    if host in WILDCARD_HOSTS:
         return _best_name()
     return f"[{host}]" if ":" in host else host
 
 
 def _best_name() -> str:
     names = [name for name in settings.ALLOWED_HOSTS if name[0] not in ".*"]
-    return min(names, key=lambda name: name in HERE, default="127.0.0.1")
+    return min(names, key=lambda name: name in LOOPBACK_HOSTS, default="127.0.0.1")

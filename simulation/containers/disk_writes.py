@@ -63,7 +63,7 @@ def read(words: tuple[str, ...]) -> tuple[Filled, ...]:
             if filling is not None:
                 into = inner if rounds else found
                 into.append(Filled(filling.path, filling.size, elapsed))
-        elapsed += script_analysis.slept(step)
+        elapsed += script_analysis.sleep_duration(step)
     return (*found, *_again(inner, elapsed - begun, rounds))
 
 

@@ -175,13 +175,13 @@ def _dd(place: ExecContext, words: list[str]) -> ExecResult:
             return ExecResult("", f"dd: {why}\n", FAILED)
         if "of" not in given:
             return ExecResult(text)
-        filling = dd.Filling(given["of"], dd.size_of(text), dd.BLOCK)
-        told = dd.said_of(filling, None, place.system == "alpine")
+        filling = dd.FileFill(given["of"], dd.size_of(text), dd.BLOCK)
+        told = dd.format_dd_summary(filling, None, place.system == "alpine")
         return ExecResult("", told, written={place.whole(given["of"]): text})
     path = place.whole(filling.path)
     room = place.room_at(path)
     size = filling.size if room is None else min(filling.size, room)
-    told = dd.said_of(filling, room, place.system == "alpine")
+    told = dd.format_dd_summary(filling, room, place.system == "alpine")
     return ExecResult("", told, int(size < filling.size), {path: dd.Zeros(size)})
 
 

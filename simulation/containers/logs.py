@@ -1,16 +1,18 @@
 """Container logs.
 
 Nothing is stored while a program runs. The log is computed from its start time and its output schedule
-(`Said` in `containers/script_analysis.py`).
+(`ScheduledLogLine` in `containers/script_analysis.py`).
 """
 
-from simulation.containers.script_analysis import Said
+from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kernel.units import Instant
 from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
 
 
-def generate_log(says: tuple[Said, ...], started: Instant, until: Instant) -> list[LogLine]:
+def generate_log(
+    says: tuple[ScheduledLogLine, ...], started: Instant, until: Instant
+) -> list[LogLine]:
     """Return the most recent lines that a program printed between its start and an instant."""
     lines: list[LogLine] = []
     for each in says:

@@ -17,7 +17,7 @@ from simulation.containers.images.profiles import (
     profile_of,
 )
 from simulation.containers.images.well_known import missing_env_failure
-from simulation.containers.script_analysis import Said
+from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
 from simulation.kernel.units import MIB, Bytes
@@ -140,12 +140,14 @@ def _well_known(image: Image, place: ExecContext, dice: Dice) -> ProcessModel:
         return _ended(tuple(need.text.splitlines()), need.exit_code)
     behaviour = behavior_of(program, (), (), dice)
     if "library/hello-world" in program:
-        behaviour = msgspec.structs.replace(behaviour, says=tuple(Said(0, each) for each in HELLO))
+        behaviour = msgspec.structs.replace(
+            behaviour, says=tuple(ScheduledLogLine(0, each) for each in HELLO)
+        )
     if behaviour.ports is None:
         behaviour = msgspec.structs.replace(behaviour, ports=image.config.ports or None)
     line = next((text for part, text in STARTS.items() if part in program), "")
     if line and not behaviour.says:
-        says = (Said(behaviour.ready_after, line),)
+        says = (ScheduledLogLine(behaviour.ready_after, line),)
         behaviour = msgspec.structs.replace(behaviour, says=says, tells_all=True)
     page = place.files.get("/usr/share/nginx/html/index.html", "")
     return ProcessModel(behaviour, profile_of(program, dice).memory, page)
@@ -251,7 +253,7 @@ def _said(said: exec_commands.ExecResult) -> ProcessModel:
 
 
 def _ended(lines: tuple[str, ...], exit_code: int) -> ProcessModel:
-    says = tuple(Said(0, line) for line in lines)
+    says = tuple(ScheduledLogLine(0, line) for line in lines)
     return ProcessModel(
         Behavior(0, QUICK_STOP, EXIT_SOON, exit_code, (), says=says, tells_all=True)
     )

@@ -6,8 +6,8 @@ the traffic.
 
 from simulation.containers import engine
 from simulation.kernel.records import Record
-from simulation.machines.cables import INTERNET
 from simulation.machines.engine_state import Container
+from simulation.machines.links import INTERNET
 from simulation.machines.machine import Machine
 from simulation.machines.room import Room
 

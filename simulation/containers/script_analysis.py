@@ -63,7 +63,7 @@ class File(Record):
     until: Duration | None = None
 
 
-class Said(Record):
+class ScheduledLogLine(Record):
     """A line that a program prints so long after its start, and then perhaps again and again."""
 
     after: Duration
@@ -71,7 +71,7 @@ class Said(Record):
     every: Duration = 0
 
 
-class Asking(Record):
+class PollingRequest(Record):
     """A URL that a program asks for again and again, and how long it rests in between."""
 
     host: str
@@ -90,10 +90,10 @@ class Script(Record):
     hands_over: bool
     """It becomes another program by exec."""
     files: tuple[File, ...]
-    says: tuple[Said, ...]
+    says: tuple[ScheduledLogLine, ...]
     tells_all: bool
     """Whether `says` is all that it prints."""
-    asks: Asking | None = None
+    asks: PollingRequest | None = None
 
 
 PORT_DIGITS, CODE_DIGITS, SPAN_DIGITS = 5, 18, 12
@@ -123,7 +123,9 @@ def read(text: str) -> Script:
     steps = [step.split() for step in steps_of(text)]
     ports = _ports(text) + [port for words in steps for port in served_by(words)]
     is_endless = bool(
-        ENDLESS.search(text) or ports or any(follows(each) or goes_on(each) for each in steps)
+        ENDLESS.search(text)
+        or ports
+        or any(is_tail_follow(each) or goes_on(each) for each in steps)
     )
     hands_over = HANDED_OVER.search(text) is not None
     says, tells_all = _says(text)
@@ -148,7 +150,7 @@ def ends_by_itself(text: str) -> bool:
     return name in (*SILENT, *ONCE) or any(word in ("-c", "-e", "--version") for word in words)
 
 
-def follows(words: Sequence[str]) -> bool:
+def is_tail_follow(words: Sequence[str]) -> bool:
     """Tell whether a command is a tail that waits for more lines."""
     is_tail = bool(words) and words[0].rpartition("/")[2] == "tail"
     return is_tail and any(FOLLOWS.fullmatch(word) for word in words[1:])
@@ -174,7 +176,7 @@ def served_by(words: Sequence[str]) -> list[str]:
     return []
 
 
-def _asks(text: str, pause: Duration) -> Asking | None:
+def _asks(text: str, pause: Duration) -> PollingRequest | None:
     """Return what a loop asks for by curl or wget."""
     for step in steps_of(text):
         program, *words = step.partition(">")[0].split()
@@ -185,7 +187,7 @@ def _asks(text: str, pause: Duration) -> Asking | None:
         found = URL.fullmatch(urls[0]) if urls else None
         if found is not None:
             port = int(found["port"] or 80)
-            return Asking(found["host"], port, found["path"] or "/", pause)
+            return PollingRequest(found["host"], port, found["path"] or "/", pause)
     return None
 
 
@@ -223,7 +225,7 @@ def steps_of(text: str) -> list[str]:
     return [re.sub(r"^(?:do|then)\s+", "", step) for step in steps if step]
 
 
-def slept(step: str) -> Duration:
+def sleep_duration(step: str) -> Duration:
     """Return how long a command does nothing but sleep."""
     found = SLEEP.match(step)
     return _span(found[1], found[2]) if found else 0
@@ -234,7 +236,7 @@ def _files(text: str) -> tuple[File, ...]:
     found: dict[str, File] = {}
     elapsed = 0
     for step in steps_of(text):
-        elapsed += slept(step)
+        elapsed += sleep_duration(step)
         program, *paths = step.split()
         written = WRITES.search(step)
         made = paths if program == "touch" else [written[1]] if written else []
@@ -246,9 +248,9 @@ def _files(text: str) -> tuple[File, ...]:
     return tuple(found.values())
 
 
-def _says(text: str) -> tuple[tuple[Said, ...], bool]:
+def _says(text: str) -> tuple[tuple[ScheduledLogLine, ...], bool]:
     """Return what a script prints, and whether that is all."""
-    said: list[Said] = []
+    said: list[ScheduledLogLine] = []
     elapsed, looped_from, before, is_known = 0, -1, 0, "||" not in text
     for step in steps_of(text):
         program = step.split()[0]
@@ -263,14 +265,16 @@ def _says(text: str) -> tuple[tuple[Said, ...], bool]:
             line = _echoed(step)
             is_known = is_known and line is not None
             if line is not None and not WRITES.search(step):
-                said.append(Said(elapsed, line))
+                said.append(ScheduledLogLine(elapsed, line))
         elif program not in SILENT:
             is_known = False
-        elapsed += slept(step)
+        elapsed += sleep_duration(step)
     if looped_from < 0:
         return tuple(said), is_known
     every = elapsed - looped_from
-    again = [Said(each.after, each.text, every) for each in said[before:]] if every else []
+    again = (
+        [ScheduledLogLine(each.after, each.text, every) for each in said[before:]] if every else []
+    )
     return (*said[:before], *again), is_known and every > 0
 
 

@@ -7,7 +7,7 @@ that lacks a file or a library fails here too, with its language's error message
 
 import re
 
-from simulation.containers.script_analysis import Said
+from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kernel.records import Record
 from simulation.kernel.units import MIB, Bytes, Duration
 from simulation.machines.limits import ANSWER_CHARACTERS_MAX
@@ -39,7 +39,7 @@ class AppModel(Record):
 
     ports: tuple[int, ...] = ()
     is_endless: bool = False
-    says: tuple[Said, ...] = ()
+    says: tuple[ScheduledLogLine, ...] = ()
     answer: str = ""
     """Its response to requests."""
     exit_code: int = 0
@@ -73,7 +73,7 @@ def analyze_python(
             f"    {text.splitlines()[line - 1].strip()}",
             f"ModuleNotFoundError: No module named '{library}'",
         )
-        return AppModel(says=tuple(Said(0, each) for each in said), exit_code=1)
+        return AppModel(says=tuple(ScheduledLogLine(0, each) for each in said), exit_code=1)
     port = FLASK_PORT if "flask" in text.lower() else PYTHON_PORT
     return _read(text, port, "127.0.0.1" if ".run(" in text else "")
 
@@ -84,7 +84,7 @@ def analyze_javascript(text: str) -> AppModel:
 
 
 def _read(text: str, port: int, host: str) -> AppModel:
-    says = tuple(Said(0, found[1]) for found in PRINT.findall(text))
+    says = tuple(ScheduledLogLine(0, found[1]) for found in PRINT.findall(text))
     if not LISTENS.search(text):
         return AppModel((), bool(ENDLESS.search(text)), says)
     named = PORT.search(text)
@@ -94,7 +94,10 @@ def _read(text: str, port: int, host: str) -> AppModel:
     host = bound[2] if bound else host
     # What listens on 127.0.0.1 hears only its own container, whatever is published.
     ports = (port,) if host in WILDCARD_ADDRESSES else ()
-    says = (*says, Said(STARTUP_TIME, f" * Running on http://{host or '0.0.0.0'}:{port}"))
+    says = (
+        *says,
+        ScheduledLogLine(STARTUP_TIME, f" * Running on http://{host or '0.0.0.0'}:{port}"),
+    )
     return AppModel(ports, True, says, extract_response(text), memory=WEB_APP_MEMORY)
 
 

@@ -47,7 +47,7 @@ FILES = ("[", "cat", "ls", "stat", "test")
 LEAST_PAUSE: Duration = SECOND
 
 
-class Waiting(Record):
+class WaitLoop(Record):
     """A loop that ends when a command succeeds."""
 
     condition: str
@@ -63,7 +63,7 @@ class Waiting(Record):
     """What it does then."""
 
 
-def read(text: str) -> Waiting | None:
+def read(text: str) -> WaitLoop | None:
     """Return the first loop of a script that waits for something, None if there is none."""
     # The patterns below take quadratic time on a long run of spaces.
     text = re.sub(r"[^\S\n]{80,}", " ", text)
@@ -80,15 +80,15 @@ def read(text: str) -> Waiting | None:
     rest, rounds = _rest(found["then"]), _count(found["rounds"] or "")
     body = found["body"].replace(tried[0], "")
     waiting = _waiting(tried["if"] or tried["and"], body, "" if leaves else rest)
-    return Waiting(
+    return WaitLoop(
         waiting.condition, waiting.pause, waiting.says, waiting.then, rounds, rest if rounds else ""
     )
 
 
-def _waiting(condition: str, body: str, then: str) -> Waiting:
+def _waiting(condition: str, body: str, then: str) -> WaitLoop:
     pause = int(sum(float(each) for each in SLEPT.findall(body)) * SECOND)
     said = tuple("".join(each).strip() for each in ECHOED.findall(body))
-    return Waiting(condition.strip(), max(pause, LEAST_PAUSE), said, then)
+    return WaitLoop(condition.strip(), max(pause, LEAST_PAUSE), said, then)
 
 
 def _rest(text: str) -> str:

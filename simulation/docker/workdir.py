@@ -31,7 +31,7 @@ class Line(Record):
     """Whether to append to the file."""
 
 
-def understood(words: list[str]) -> Line | None:
+def parse_file_command(words: list[str]) -> Line | None:
     """Return what a line means; None if it is about something else; raise DockerError."""
     if not words or words[0] not in NAMES:
         return None

@@ -17,7 +17,7 @@ from simulation.kube.settings import Settings
 from simulation.kube.store.events import EventLog
 from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import Store
-from simulation.machines.cables import Links
+from simulation.machines.links import Links
 from simulation.machines.machine import CONTROL_PLANE, ON, SERVER, VIRTUAL, WORKER, Machine
 from simulation.machines.room import ExternalState, Room
 

@@ -13,7 +13,7 @@ import msgspec
 
 from simulation.containers import engine, server_fill, virtual_machines
 from simulation.containers.images.web_servers import WebResponse
-from simulation.containers.script_analysis import Asking
+from simulation.containers.script_analysis import PollingRequest
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.change_tracker import ChangeTracker
 from simulation.kernel.dice import Dice
@@ -64,7 +64,7 @@ from simulation.kube.store.events import EventLog
 from simulation.kube.store.store import Change, Store, compact_for_checkpoint
 from simulation.kube.store.writes import Refused
 from simulation.kube.world_state import WorldState
-from simulation.machines.cables import Links
+from simulation.machines.links import Links
 from simulation.raft.roles import Role
 
 
@@ -297,7 +297,7 @@ class World(Cluster):
         processes.on_container_started(self, node, container)
         control_plane.on_component_started(self, node, container)
 
-    def on_client_started(self, pod: Pod, container: str, asks: Asking) -> None:
+    def on_client_started(self, pod: Pod, container: str, asks: PollingRequest) -> None:
         clients.add_client(self, pod, container, asks)
 
     def run_network_command(self: Self, pod: Pod, words: tuple[str, ...]) -> ProgramResult | None:

@@ -25,7 +25,7 @@ from simulation.kube.settings import Settings
 from simulation.kube.store.events import EventLogState
 from simulation.kube.store.ledger import Ledger
 from simulation.kube.store.store import StoreState
-from simulation.machines.cables import LinksState
+from simulation.machines.links import LinksState
 from simulation.machines.machine import Machine
 from simulation.machines.room import ExternalState
 

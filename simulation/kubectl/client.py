@@ -10,12 +10,12 @@ from simulation.kube.api.reads import list_kind, lookup_object
 from simulation.kube.api.registry.warnings import DEPRECATION_WARNINGS
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.ages import human_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, Target
 from simulation.kubectl.cli.selectors import filter_by_selectors
 from simulation.kubectl.errors import API_ENDPOINT, connection_refused_text, server_not_found
 from simulation.kubectl.impersonation import ForbiddenError, authorize
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 PORT = 6443
 
 
-def resolve_server(world: "World", call: Call) -> str:
+def resolve_server(world: "World", call: ParsedCommand) -> str:
     """Return the control plane node that --server selects by name or address. "" means any of them."""
     given = call.server
     if given == API_ENDPOINT.partition(":")[0]:
@@ -54,7 +54,7 @@ def format_connection_error(world: "World", server: str) -> str:
     return connection_refused_text(address)
 
 
-def namespace_of(resource: Resource, call: Call) -> str:
+def namespace_of(resource: Resource, call: ParsedCommand) -> str:
     """Return the namespace that a call uses for a resource, or "" if the resource is cluster-scoped."""
     return call.namespace if resource.namespaced else ""
 
@@ -93,7 +93,7 @@ def deprecation_warnings(asked_for: Iterable[Resource]) -> str:
     )
 
 
-def require_object(world: "World", call: Call, target: Target) -> AnyObject:
+def require_object(world: "World", call: ParsedCommand, target: Target) -> AnyObject:
     """Return the object that a target names. Raise CommandError if it doesn't exist."""
     found = get_object(world, call, target.resource, target.name)
     if found is None:
@@ -103,7 +103,9 @@ def require_object(world: "World", call: Call, target: Target) -> AnyObject:
     return found
 
 
-def get_object(world: "World", call: Call, resource: Resource, name: str) -> AnyObject | None:
+def get_object(
+    world: "World", call: ParsedCommand, resource: Resource, name: str
+) -> AnyObject | None:
     """Return an object by name, or None. Raise ForbiddenError if the user may not get it."""
     charge(20)
     namespace = namespace_of(resource, call)
@@ -112,7 +114,7 @@ def get_object(world: "World", call: Call, resource: Resource, name: str) -> Any
     return lookup_object(world, resource.kind, namespace, name)
 
 
-def list_objects(world: "World", call: Call, resource: Resource) -> list[AnyObject]:
+def list_objects(world: "World", call: ParsedCommand, resource: Resource) -> list[AnyObject]:
     """Return the objects of a resource that match the call's namespace and selectors."""
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
     authorize(world, call, "list", resource, namespace)
@@ -124,7 +126,7 @@ def list_objects(world: "World", call: Call, resource: Resource) -> list[AnyObje
 
 
 def fetch_targets(
-    world: "World", call: Call, wanted: list[Target]
+    world: "World", call: ParsedCommand, wanted: list[Target]
 ) -> tuple[list[tuple[Resource, AnyObject]], list[str]]:
     """Return (resource, object) for all targets, and an error message for each that can't be read."""
     found: list[tuple[Resource, AnyObject]] = []

@@ -11,7 +11,7 @@ from simulation.kube.api.rbac.authorizer import (
 )
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Requester, Write
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource
 from simulation.kubectl.errors import refusal_text
 from simulation.shell.errors import CommandError
@@ -28,7 +28,7 @@ class ForbiddenError(CommandError):
     """The API server denied a read."""
 
 
-def impersonated_user(call: Call) -> Requester | None:
+def impersonated_user(call: ParsedCommand) -> Requester | None:
     """Return the user that `--as` names, or None without it. Raise CommandError if only groups are given."""
     name, groups = call.flag("as"), call.every("as-group")
     if not name:
@@ -53,7 +53,7 @@ def service_account_user(namespace: str, name: str) -> Requester:
 
 def authorize(
     world: "World",
-    call: Call,
+    call: ParsedCommand,
     verb: str,
     resource: Resource,
     namespace: str = "",
@@ -70,7 +70,7 @@ def authorize(
         _raise(world, who, request_attributes(verb, resource.kind, namespace, name, part), context)
 
 
-def authorize_url(world: "World", call: Call, url: str) -> None:
+def authorize_url(world: "World", call: ParsedCommand, url: str) -> None:
     """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
     who = impersonated_user(call)
     if who is not None:
@@ -87,7 +87,7 @@ MANAGERS = {"apply": "kubectl-client-side-apply", "scale": "kubectl"}
 """As whom kubectl manages the fields that it sets, if not by the name of its verb."""
 
 
-def with_field_manager(call: Call, write: Write) -> Write:
+def with_field_manager(call: ParsedCommand, write: Write) -> Write:
     """Return the write with its field manager set."""
     verb = call.verb.partition(" ")[0]
     name = call.flag("field-manager") or MANAGERS.get(verb, f"kubectl-{verb}")
@@ -95,7 +95,7 @@ def with_field_manager(call: Call, write: Write) -> Write:
     return msgspec.structs.replace(write, manager=name, part=part)
 
 
-def with_impersonation(call: Call, write: Write) -> Write:
+def with_impersonation(call: ParsedCommand, write: Write) -> Write:
     """Return the write with the impersonated user as its requester."""
     who = impersonated_user(call)
     if who is None:

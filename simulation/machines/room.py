@@ -7,8 +7,8 @@ from simulation.kernel.dice import Dice
 from simulation.kernel.records import State
 from simulation.kernel.timeline import Timeline
 from simulation.kernel.units import Instant
-from simulation.machines.cables import Links
 from simulation.machines.engine_state import Image
+from simulation.machines.links import Links
 from simulation.machines.machine import Machine
 
 

@@ -14,7 +14,7 @@ from playwright.sync_api import Browser, expect, sync_playwright
 from clusterlab.runtime import keys
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import PATIENCE_S, TEST_SETTINGS, Site
-from tools.machine import chromium, headless_shell
+from tools.machine import find_chromium, headless_shell
 
 CHROMIUM_FLAGS = [
     "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync",
@@ -41,7 +41,7 @@ def site(tmp_path_factory: pytest.TempPathFactory, site_tmpdir: Path) -> Iterato
 @pytest.fixture(scope="package")
 def browser() -> Iterator[Browser]:
     """Chromium. The headless shell is the same engine without a window, and needs half the CPU."""
-    binary = headless_shell() or chromium()
+    binary = headless_shell() or find_chromium()
     if binary is None:
         pytest.skip("Chromium isn't installed")
     with sync_playwright() as playwright:
@@ -54,7 +54,7 @@ def stop_background_work(site: Site, tmpdir: Path) -> None:
     """Unload all labs, which hosts would keep running for a minute, and stop prebuilding large clusters."""
     (socket,) = tmpdir.glob("*/valkey.sock")
     with redis.Redis(unix_socket_path=str(socket)) as valkey:
-        valkey.delete(keys.WANTED)
+        valkey.delete(keys.WANTED_LABS)
         # A host drops a lab as soon as someone else holds its lease.
         for lease in valkey.keys(keys.lease("*")):
             valkey.set(lease, "finished-test")

@@ -6,11 +6,11 @@ import io
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from clusterlab.labs.persons import TYPED
+from clusterlab.labs.identity import HANGUL_TO_LATIN
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import Site
 
-HANGUL = {latin: hangul for hangul, latin in TYPED.items()}
+HANGUL = {latin: hangul for hangul, latin in HANGUL_TO_LATIN.items()}
 
 
 class Classroom:

@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, expect
 from tests.browser.conftest import CHROMIUM_FLAGS
 from tests.browser.visitor import Visit, Visitor
 from tests.clusterlab.running import Site
-from tools.machine import chromium
+from tools.machine import find_chromium
 
 GONE = {"en": "This lab no longer exists", "ko": "삭제됐거나 없는 실험실이에요"}
 
@@ -83,7 +83,7 @@ def test_a_browser_that_blocks_cookies_shows_a_lab(
     (tmp_path / "Default" / "Preferences").write_text(json.dumps(blocked))
     context = browser.browser_type.launch_persistent_context(
         tmp_path,
-        executable_path=chromium(),
+        executable_path=find_chromium(),
         locale=lang,
         reduced_motion="reduce",
         args=CHROMIUM_FLAGS,

@@ -7,9 +7,9 @@ from django.contrib.auth import get_user_model
 from django.test import Client
 
 from clusterlab import clock
-from clusterlab.classroom import acts, looking, opening, ready
+from clusterlab.classroom import actions, bundled_sheets, creation, snapshots
 from clusterlab.classroom.models import Classroom
-from clusterlab.classroom.rights import INSTRUCTOR, LEARNER, Visitor
+from clusterlab.classroom.permissions import INSTRUCTOR, LEARNER, Visitor
 from clusterlab.runtime.host import Host
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.sockets import Socket
@@ -43,14 +43,14 @@ class Hall:
 
     def __init__(self, sheet: str = DEMO, names: str = Classroom.MADE_UP) -> None:
         self.user, self.browser = an_instructor()
-        self.id = opening.open_class(self.user, sheet, names).id
+        self.id = creation.open_class(self.user, sheet, names).id
         self.host = Host("a")
         self.serve()
         self.do("next")
 
     @classmethod
     def ready(cls) -> "Hall":
-        return cls(ready.texts()["a-node-dies"])
+        return cls(bundled_sheets.read_sources()["a-node-dies"])
 
     @property
     def room(self) -> Classroom:
@@ -79,16 +79,16 @@ class Hall:
             fields = {"n": self.room.number, **fields}
         try:
             told = {"do": do, "id": f"m{next(ids)}", **fields}
-            acts.act(self.id, Visitor.of(cookies, fields.get("k", "")), role, told)
+            actions.perform_action(self.id, Visitor.of(cookies, fields.get("k", "")), role, told)
         except Refused as refused:
             return refused.reason.key
         finally:
             self.serve()
         return ""
 
-    def picture(self) -> looking.Picture:
+    def picture(self) -> snapshots.ClassSnapshot:
         """Return what all screens are told."""
-        found = looking.look(self.id, has_wall=True)
+        found = snapshots.take_snapshot(self.id, has_wall=True)
         assert found is not None
         return found
 

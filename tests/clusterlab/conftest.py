@@ -60,7 +60,7 @@ def shared_house(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
 @pytest.fixture
 def house(shared_house: House) -> Iterator[House]:
     """The shared house with one worker. Tests may kill its processes and start others."""
-    keys.connection().delete(keys.WANTED)
+    keys.connection().delete(keys.WANTED_LABS)
     if not shared_house.workers:
         shared_house.start_worker()
     yield shared_house

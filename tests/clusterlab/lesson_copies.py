@@ -4,9 +4,9 @@ import re
 import shutil
 from pathlib import Path
 
-from clusterlab.lessons import content
+from clusterlab.lessons import registry
 
-MODEL = content.FOLDER / "07-a-node-dies"
+MODEL = registry.COURSE_DIR / "07-a-node-dies"
 
 
 def copied(to: Path) -> Path:

@@ -15,7 +15,7 @@ import psycopg
 
 from clusterlab.runtime.supervisor import die_with_parent
 from tests.clusterlab.running import PATIENCE_S, QUIET
-from tools.machine import postgres
+from tools.machine import find_postgres
 
 
 def a_user() -> dict[str, object]:
@@ -47,7 +47,7 @@ def a_database(is_lasting: bool = False) -> Iterator[str]:
 
     is_lasting: it writes as safely as one that is used, and so takes as long.
     """
-    binaries = postgres()
+    binaries = find_postgres()
     assert binaries is not None, "there is no Postgres on this machine"
     user = a_user()
     # Whoever Postgres runs as may not see root's own temporary folder.

@@ -23,7 +23,7 @@ from typing import Any
 from websockets.sync.client import ClientConnection, connect
 
 from clusterlab.runtime.supervisor import die_with_parent
-from clusterlab.runtime.web import daphne
+from clusterlab.runtime.web import daphne_argv
 
 ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_S = 300.0
@@ -123,7 +123,7 @@ class House:
 
     def start_web(self) -> None:
         """Start Daphne and wait until it answers."""
-        self.web = start(daphne("127.0.0.1", self.port)[1:], self.environ)
+        self.web = start(daphne_argv("127.0.0.1", self.port)[1:], self.environ)
         deadline = time.monotonic() + PATIENCE_S
         while True:
             with contextlib.suppress(OSError), urllib.request.urlopen(self.url("/healthz")):
@@ -153,7 +153,7 @@ class House:
 
     def open_many(self, count: int) -> list[str]:
         """Open many labs at once, past the limit of one visitor, and return their ids."""
-        opening = "from clusterlab.runtime.opening import open_lab"
+        opening = "from clusterlab.runtime.lifecycle import open_lab"
         return self.run(f"{opening}\nfor _ in range({count}): print(open_lab().lab_id)").split()
 
     def run(self, code: str) -> str:

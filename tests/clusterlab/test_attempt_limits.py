@@ -11,8 +11,8 @@ from django.test.utils import CaptureQueriesContext
 
 from clusterlab.classroom import limits
 from clusterlab.classroom.models import Classroom
+from clusterlab.labs import identity, rate_limits
 from clusterlab.labs import limits as lab_limits
-from clusterlab.labs import persons, visitors
 from clusterlab.labs.models import Person
 from tests.clusterlab.classroom import DEMO, a_browser, an_instructor
 from tests.clusterlab.fake_clock import FakeClock
@@ -73,10 +73,10 @@ def test_guesses_that_are_still_being_checked_count_toward_the_limit() -> None:
 
     def guess_again_before_returning() -> None:
         checked.append(True)
-        visitors.attempt(request, "enter", 2, guess_again_before_returning)
+        rate_limits.attempt(request, "enter", 2, guess_again_before_returning)
 
-    with pytest.raises(visitors.TooManyAttempts):
-        visitors.attempt(request, "enter", 2, guess_again_before_returning)
+    with pytest.raises(rate_limits.TooManyAttempts):
+        rate_limits.attempt(request, "enter", 2, guess_again_before_returning)
 
     assert len(checked) == 2
 
@@ -102,7 +102,7 @@ def test_past_the_limit_a_transfer_code_is_neither_checked_nor_used_up(clock: Fa
         return visible(a_browser().post("/course/enter", {"code": code}), code)
 
     clock.advance(19 * 60)
-    *codes, last = (persons.code_for(Person.new()[1]) for _ in range(4))
+    *codes, last = (identity.create_transfer_code(Person.new()[1]) for _ in range(4))
     assert [enter(code)[0] for code in (*codes, "22222222", "22222222")] == [302] * 3 + [404] * 2
 
     assert enter(last) == enter("22222222")

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from django.test import RequestFactory
 
-from clusterlab.classroom import addresses
+from clusterlab.classroom import join_url
 
 AT_HOME = "localhost:8000"
 LAPTOP = ["localhost", "127.0.0.1", "192.168.0.24", "kims-laptop", "kims-laptop.local"]
@@ -42,14 +42,14 @@ def test_phones_get_an_address_that_they_can_reach_or_none(
 
     request = RequestFactory().get("/", headers={"host": came_by})
 
-    assert addresses.address_of(request) == address
+    assert join_url.site_url(request) == address
 
 
 def test_an_instructor_reads_how_this_server_lets_phones_in(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.delenv("HOST", raising=False)
-    assert addresses.for_the_room() == "HOST=0.0.0.0 make run"
+    assert join_url.lan_setup_hint() == "HOST=0.0.0.0 make run"
 
     monkeypatch.setenv("HOST", "0.0.0.0")
-    assert addresses.for_the_room().startswith("ALLOWED_HOSTS=")
+    assert join_url.lan_setup_hint().startswith("ALLOWED_HOSTS=")

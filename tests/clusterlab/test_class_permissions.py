@@ -12,13 +12,13 @@ from django.test import Client
 from django.utils import timezone
 
 from clusterlab.asgi import application
-from clusterlab.classroom import acts, answering
+from clusterlab.classroom import actions, vote_batches
 from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom.permissions import PERMISSIONS, ROLES, Visitor
 from clusterlab.classroom.retention import forget_classes
-from clusterlab.classroom.rights import RIGHTS, ROLES, Visitor
-from clusterlab.labs.closing import NOT_HERE
+from clusterlab.labs.close_codes import NOT_FOUND
 from clusterlab.labs.models import Person
-from clusterlab.runtime.opening import open_lab
+from clusterlab.runtime.lifecycle import open_lab
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.classroom import DEMO, a_browser, an_instructor, heard
 from tests.clusterlab.sockets import Socket
@@ -74,7 +74,7 @@ def cast() -> Iterator[Cast]:
 
 def why_not(cast: Cast, who: str, claimed: str, act: str) -> str:
     try:
-        acts.act(
+        actions.perform_action(
             cast.room.id, cast.visitor(who), claimed, {"do": act, "id": f"{who}{claimed}{act}"}
         )
     except Refused as refused:
@@ -84,8 +84,8 @@ def why_not(cast: Cast, who: str, claimed: str, act: str) -> str:
 
 @pytest.mark.slow
 def test_the_table_names_every_act_and_whoever_claims_a_role_has_to_have_it(cast: Cast) -> None:
-    known = {*acts.ACTS, answering.DO}
-    assert known | set(PAGES) | {"state"} == set(RIGHTS)
+    known = {*actions.ACTIONS, vote_batches.VOTE_ACTION}
+    assert known | set(PAGES) | {"state"} == set(PERMISSIONS)
 
     for who, claimed, act in itertools.product(cast.browsers, ROLES, known):
         # An instructor's browser may be a projector too.
@@ -153,7 +153,7 @@ async def test_who_is_removed_while_the_page_is_open_can_do_nothing_more() -> No
     assert (await heard(socket, "refused", "gone", "done"))["t"] != "done"
     while (last := await socket.receive_output())["type"] != "websocket.close":
         pass
-    assert last["code"] == NOT_HERE
+    assert last["code"] == NOT_FOUND
     assert (await Member.objects.aget()).hand_at is not None
 
     # Nor does the cookie open the instructor's view.

@@ -9,12 +9,12 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
-from clusterlab.classroom import looking, retention, sheets, unwritten
+from clusterlab.classroom import retention, sheet_generator, sheets, snapshots
 from clusterlab.classroom.models import Classroom, Member, Question
-from clusterlab.classroom.rights import LEARNER, PROJECTOR
-from clusterlab.lessons.content import lessons
+from clusterlab.classroom.permissions import LEARNER, PROJECTOR
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.texts import plain
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.texts import to_plain_text
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Lab
 from tests.clusterlab.classroom import Hall, an_instructor
@@ -78,7 +78,7 @@ def test_a_note_stands_there_before_the_press_that_it_is_about() -> None:
     def notes() -> list[str]:
         state = hall.state()
         told = [state["note"], state["next"].get("note", {})]
-        return [plain(words["en"][0]) if words else "" for words in told]
+        return [to_plain_text(words["en"][0]) if words else "" for words in told]
 
     assert notes() == ["Look", "Decide alone"]
     hall.do("next")
@@ -105,9 +105,9 @@ def test_the_cue_sheet_of_the_manual_can_be_taught() -> None:
 
 
 def results(hall: Hall) -> dict:
-    from clusterlab.classroom.results import of
+    from clusterlab.classroom.results import build_results
 
-    return of(hall.room, "en")
+    return build_results(hall.room, "en")
 
 
 def taught(hall: Hall) -> list[str]:
@@ -137,13 +137,13 @@ QUICK_LESSONS = ("container-or-virtual-machine", "who-repairs-it-at-night", "who
         *QUICK_LESSONS,
         *(
             pytest.param(name, marks=pytest.mark.soak)
-            for name in lessons()
+            for name in all_lessons()
             if name not in QUICK_LESSONS
         ),
     ],
 )
 def test_a_class_can_be_taken_through_every_lesson(name: str) -> None:
-    hall = Hall(unwritten.of_lesson(lessons()[name]))
+    hall = Hall(sheet_generator.generate_for_lesson(all_lessons()[name]))
 
     assert taught(hall) == []
     assert hall.room.questions.exists()
@@ -217,7 +217,7 @@ def test_a_class_is_deleted_with_the_lab_that_it_left_on_its_way_back() -> None:
     hall.do("go", cue=0)
     labs.append(hall.state()["lab"]["id"])
 
-    retention.delete(hall.room)
+    retention.delete_class(hall.room)
 
     assert not Lab.objects.filter(id__in=labs).exists()
 
@@ -415,7 +415,7 @@ def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab(clock: Fake
     ):
         here = tern.post("/lesson/a-node-dies/act", told, content_type="application/json").json()
     assert here["at"] == "plug/do"
-    looking.listen(hall.id)
+    snapshots.request_lab_reports(hall.id)
     hall.host._take(here["lab"]["id"])
     own = hall.host.labs[here["lab"]["id"]]
     hall.host._check_leases()
@@ -498,7 +498,7 @@ def test_the_projector_says_what_learners_do_on_their_own() -> None:
 
     task = hall.state(PROJECTOR)["task"]
 
-    assert plain(task["en"][0]).startswith("Get through the same outage")
+    assert to_plain_text(task["en"][0]).startswith("Get through the same outage")
     hall.do("next")
     assert hall.state(PROJECTOR)["task"] is None
 
@@ -522,7 +522,7 @@ def test_a_class_can_be_read_before_it_is_opened_and_while_it_goes_on() -> None:
 
     for path in ("/teach/notes/a-node-dies", f"/class/{hall.id}/notes"):
         page = hall.browser.get(path).content.decode()
-        assert page.count('<p class="minute num">') == len(sheets.read(hall.room.sheet).cues)
+        assert page.count('<p class="minute num">') == len(sheets.parse_sheet(hall.room.sheet).cues)
         assert "Point out each of the five pods on worker-3." in page
         assert "power-off worker-3" in page
     assert hall.browser.get("/teach/notes/nothing").status_code == 404
@@ -577,7 +577,7 @@ def test_who_is_in_a_learners_lab_sees_whose_it_is_and_what_their_screen_says() 
     assert 'data-name="gold tern"' in hall.browser.get(address).content.decode()
     assert 'data-name="gold tern"' not in tern.get(address).content.decode()
     screen = hall.picture().rows[me]["screen"]
-    assert plain(screen["text"]["en"][0]).startswith("Get through the same outage")
+    assert to_plain_text(screen["text"]["en"][0]).startswith("Get through the same outage")
     # What was opened to work there only looks on once the lab was given back.
     hall.do("give-back", member=me)
     assert 'data-role="viewer"' in hall.browser.get(address).content.decode()
@@ -595,7 +595,7 @@ def test_a_file_that_was_sent_is_the_class_that_is_opened_and_stays_chosen() -> 
     assert "The file is empty." in send("\n").content.decode()
 
     assert send("# title: My own\ncue\n").status_code == 302
-    assert sheets.read(Classroom.objects.get().sheet).title["en"] == "My own"
+    assert sheets.parse_sheet(Classroom.objects.get().sheet).title["en"] == "My own"
 
 
 OWN_QUESTION = "ask Who?\nanswer a I\nanswer b You\nright b\n"

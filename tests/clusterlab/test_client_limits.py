@@ -2,7 +2,7 @@
 
 import re
 
-from clusterlab.labs import closing, limits
+from clusterlab.labs import close_codes, limits
 from tests.clusterlab.running import ROOT
 
 SOCKET = (ROOT / "static" / "js" / "net" / "socket.js").read_text(encoding="utf-8")
@@ -29,11 +29,11 @@ def test_the_page_gives_a_line_up_only_after_several_beats() -> None:
 
 
 def test_the_page_gives_up_where_there_is_no_lab_and_nowhere_else() -> None:
-    assert re.findall(r"code === (\d+)", SOCKET) == [str(closing.NOT_HERE)]
+    assert re.findall(r"code === (\d+)", SOCKET) == [str(close_codes.NOT_FOUND)]
 
 
 def test_each_reason_to_close_has_a_code_of_its_own() -> None:
-    codes = {name: code for name, code in vars(closing).items() if name.isupper()}
+    codes = {name: code for name, code in vars(close_codes).items() if name.isupper()}
 
     assert len(set(codes.values())) == len(codes) == 6
     # RFC 6455, 7.4.2: what is left to applications.

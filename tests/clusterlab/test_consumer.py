@@ -15,11 +15,11 @@ from django.db import OperationalError, connection, connections
 from clusterlab.asgi import application
 from clusterlab.labs import hub as hubs
 from clusterlab.labs import limits
-from clusterlab.labs.closing import MOVED, NOT_HERE, OUT_OF_REACH, TOO_MANY_REFUSALS
+from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE, MOVED, NOT_FOUND, TOO_MANY_REFUSALS
 from clusterlab.labs.consumer import LabConsumer
 from clusterlab.runtime import keys, mailbox
+from clusterlab.runtime.lifecycle import open_lab, start_over
 from clusterlab.runtime.models import Lab, Link
-from clusterlab.runtime.opening import open_lab, start_over
 from simulation.lab.genesis import ENGINE, STATE
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.sockets import Socket
@@ -103,7 +103,7 @@ async def at_frame_7() -> AsyncIterator[tuple[Socket, LabConsumer]]:
     path = f"/ws/lab/{link.lab_id}?k={link.secret}"
     socket = Socket(application, path, headers=[(b"origin", b"http://localhost")])
     assert (await socket.connect())[0]
-    while not (watched := hubs.hub().labs.get(link.lab_id)) or not watched.sockets:
+    while not (watched := hubs.get_hub().labs.get(link.lab_id)) or not watched.sockets:
         await asyncio.sleep(0.01)
     (consumer,) = watched.sockets
     await tell(consumer, t="snapshot", epoch=1, seq=7)
@@ -119,7 +119,7 @@ async def tell(consumer: LabConsumer, t: str, size: int = 0, **numbers: int) -> 
     """Let a lab say something."""
     content = {"t": t, **numbers, "d": [], "messages": ["x" * size]}
     text = json.dumps(content)
-    await hubs.hub()._receive({"t": t, "lab": consumer.lab, "text": text, **numbers})
+    await hubs.get_hub()._receive({"t": t, "lab": consumer.lab, "text": text, **numbers})
 
 
 async def close_code(socket: Socket) -> int:
@@ -151,7 +151,7 @@ async def test_answers_that_are_not_acknowledged_close_the_socket(
         for _ in range(4):
             await tell(consumer, "answer", 900)
 
-        assert await close_code(socket) == hubs.TOO_SILENT
+        assert await close_code(socket) == hubs.ACK_TIMEOUT
 
 
 async def test_frames_that_are_not_acknowledged_wait_and_come_as_one(
@@ -191,12 +191,12 @@ async def test_who_owes_an_acknowledgement_is_closed_whatever_else_it_says(
         clock.advance(limits.SILENCE_MAX_S - 1)
         await socket.send_json_to(said)
         await received(socket)
-        watched = hubs.hub().labs[consumer.lab]
+        watched = hubs.get_hub().labs[consumer.lab]
         assert consumer in watched.sockets
         clock.advance(2)
-        await hubs.hub()._pulse(consumer.lab, watched, clock.monotonic(), False)
+        await hubs.get_hub()._pulse(consumer.lab, watched, clock.monotonic(), False)
 
-        assert await close_code(socket) == hubs.TOO_SILENT
+        assert await close_code(socket) == hubs.ACK_TIMEOUT
         assert consumer not in watched.sockets
 
 
@@ -273,7 +273,7 @@ async def test_who_comes_while_the_database_is_away_is_told_to_come_back(
 
     monkeypatch.setattr(Link, "find", fail)
 
-    assert (await first_words(link))["code"] == OUT_OF_REACH
+    assert (await first_words(link))["code"] == BACKEND_UNAVAILABLE
 
 
 async def test_a_lab_that_needs_a_newer_release_says_so_at_once() -> None:
@@ -305,4 +305,4 @@ async def test_a_late_visitor_is_told_where_the_lab_moved_or_that_it_is_gone() -
     assert await visit() == ({"t": "moved", "to": new.id}, MOVED)
 
     await Lab.objects.all().adelete()
-    assert await visit() == ({"t": "gone"}, NOT_HERE)
+    assert await visit() == ({"t": "gone"}, NOT_FOUND)

@@ -6,8 +6,8 @@ import pytest
 
 from clusterlab.labs import limits
 from clusterlab.lessons import page
-from clusterlab.lessons.content import lessons
 from clusterlab.lessons.models import Run
+from clusterlab.lessons.registry import all_lessons
 from clusterlab.runtime import keys
 from clusterlab.runtime.models import JournalEntry, Lab
 from tests.clusterlab.learner import Learner
@@ -275,10 +275,10 @@ def test_a_scene_that_got_lost_is_posted_again_and_happens_once() -> None:
 
 
 def test_the_page_is_not_told_what_is_right_before_it_may_be_known() -> None:
-    lesson = lessons()["a-node-dies"]
+    lesson = all_lessons()["a-node-dies"]
     learner = at_the_plug()
 
-    told = json.dumps([page.lesson_of(lesson, "en"), learner.state])
+    told = json.dumps([page.serialize_lesson(lesson, "en"), learner.state])
 
     assert '"right"' not in told
     assert "machine(" not in told

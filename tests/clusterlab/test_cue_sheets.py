@@ -5,7 +5,7 @@ import pytest
 from clusterlab.classroom import headers, sheets
 from clusterlab.classroom.cues import Sheet
 from clusterlab.classroom.models import Classroom
-from clusterlab.classroom.opened import sheet_of
+from clusterlab.classroom.sheet_loader import load_sheet
 from simulation.scenarios.script import ScriptError
 from tests.clusterlab.classroom import an_instructor
 
@@ -14,7 +14,7 @@ CAPITALIZED = f"# Title: Mine\n# Minutes: 20\n# Lesson: a-node-dies\n# Scenario:
 
 
 def read_new(text: str) -> Sheet:
-    return sheets.read(headers.normalize(text))
+    return sheets.parse_sheet(headers.normalize(text))
 
 
 @pytest.mark.django_db(transaction=True)
@@ -22,14 +22,14 @@ def test_capitalized_headers_apply_to_a_new_class() -> None:
     _, browser = an_instructor()
 
     browser.post("/teach", {"what": "file", "text": CAPITALIZED})
-    sheet = sheet_of(Classroom.objects.get())
+    sheet = load_sheet(Classroom.objects.get())
 
     assert (sheet.title["en"], sheet.minutes) == ("Mine", 20)
     assert (sheet.lesson, sheet.scenario) == ("a-node-dies", "servers")
 
 
 def test_a_stored_sheet_keeps_ignoring_its_capitalized_headers() -> None:
-    sheet = sheet_of(Classroom(sheet=CAPITALIZED))
+    sheet = load_sheet(Classroom(sheet=CAPITALIZED))
 
     assert (sheet.title, sheet.minutes, sheet.lesson, sheet.scenario) == ({}, 0, "", "default")
 
@@ -75,4 +75,4 @@ def test_a_misspelled_lesson_is_reported_on_its_line_when_the_cues_need_it() -> 
 def test_any_space_separates_a_command_from_its_arguments(space: str) -> None:
     text = "cue 3\nask Who?\nanswer a Me\nanswer b You\nwait 5m at 4\nown\n"
 
-    assert sheets.read(text.replace(" ", space)) == sheets.read(text)
+    assert sheets.parse_sheet(text.replace(" ", space)) == sheets.parse_sheet(text)

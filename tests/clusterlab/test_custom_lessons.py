@@ -12,15 +12,15 @@ from django.test import Client
 
 from clusterlab.classroom import sheets
 from clusterlab.classroom.models import Classroom
-from clusterlab.classroom.opened import sheet_of
-from clusterlab.lessons import content, limits
+from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.lessons import limits, registry
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
-MODEL = content.FOLDER / "07-a-node-dies"
+MODEL = registry.COURSE_DIR / "07-a-node-dies"
 PAGES = ("notes", "projector", "results", "results.csv")
 """Of a class, for its instructor."""
 Write = Callable[..., Path]
@@ -31,8 +31,8 @@ def school(tmp_path: Path, settings: Any, monkeypatch: pytest.MonkeyPatch) -> Wr
     """A school's folder, as the setting names it. What it is called with puts a lesson into it."""
     settings.LESSONS_DIR = tmp_path / "school"
     settings.LESSONS_DIR.mkdir()
-    monkeypatch.setattr(content, "LOOK_PERIOD_S", 0)
-    monkeypatch.setattr(content, "_known", content.Known())
+    monkeypatch.setattr(registry, "LOOK_PERIOD_S", 0)
+    monkeypatch.setattr(registry, "_known", registry.ScanResult())
 
     def write(name: str, without: str = "") -> Path:
         folder = Path(shutil.copytree(MODEL, settings.LESSONS_DIR / name))
@@ -61,7 +61,7 @@ def teacher() -> Client:
 
 
 def told() -> list[str]:
-    return [str(problem) for problem in content.problems()]
+    return [str(problem) for problem in registry.school_problems()]
 
 
 def test_a_school_s_lesson_stands_on_home_and_is_played_like_the_others(school: Write) -> None:
@@ -124,7 +124,7 @@ def test_who_is_in_a_lesson_goes_on_while_it_is_being_rewritten(school: Write) -
 def test_a_name_that_cannot_be_an_address_is_refused(school: Write, name: str, said: str) -> None:
     school(name)
 
-    assert content.of_school() == {}
+    assert registry.school_lessons() == {}
     (problem,) = told()
     assert problem.startswith(f"{name}: ")
     assert said in problem
@@ -134,7 +134,7 @@ def test_two_folders_of_one_name_are_told_apart(school: Write) -> None:
     school("1-our-shop")
     school("2-our-shop")
 
-    assert [each.folder.name for each in content.of_school().values()] == ["1-our-shop"]
+    assert [each.folder.name for each in registry.school_lessons().values()] == ["1-our-shop"]
     assert told() == [
         '2-our-shop: The folder 1-our-shop already uses the lesson name "our-shop". Rename this folder.'
     ]
@@ -156,7 +156,7 @@ def test_a_lesson_in_one_language_is_shown_in_that_one_and_says_so(
 ) -> None:
     school("our-shop", without=without)
     other = {"ko": "en", "en": "ko"}[reader]
-    title = content.of_school()["our-shop"].words[other].title
+    title = registry.school_lessons()["our-shop"].words[other].title
 
     for address in ("/", "/lesson/our-shop"):
         assert f'lang="{other}">{title}' in page(address, reader)
@@ -196,7 +196,7 @@ def test_a_lesson_is_read_however_an_editor_saved_it(
         text = path.read_text(encoding="utf-8").replace("\n", ends)
         path.write_bytes(text.encode(encoding))
 
-    found = content.of_school()
+    found = registry.school_lessons()
 
     assert told() == []
     assert found["saved"].words == found["plain"].words
@@ -209,7 +209,7 @@ def test_what_korean_windows_calls_ansi_is_read_and_a_western_letter_is_named(
     folder = school("our-shop")
     korean = (folder / "ko.md").read_text(encoding="utf-8")
     (folder / "ko.md").write_bytes(korean.encode("cp949"))
-    assert content.of_school()["our-shop"].words["ko"].title in korean
+    assert registry.school_lessons()["our-shop"].words["ko"].title in korean
 
     (folder / "en.md").write_bytes("# A café\n\n## Ça\n".encode("latin-1"))
     assert told() == [
@@ -242,7 +242,7 @@ def test_html_in_a_lesson_is_refused_and_what_looks_like_it_stays_text(school: W
 def test_a_cue_sheet_can_name_a_lesson_of_the_school(school: Write) -> None:
     school("our-shop")
 
-    sheet = sheets.read("# lesson: our-shop\n\ncue 0\nask plug\n")
+    sheet = sheets.parse_sheet("# lesson: our-shop\n\ncue 0\nask plug\n")
 
     assert sheet.lesson == "our-shop"
     assert sheet.cues[0].question is not None
@@ -285,7 +285,7 @@ def test_a_class_outlives_its_lesson(school: Write, becomes: str) -> None:
     for address in ("/teach", opened["Location"], *(f"/class/{room.id}/{each}" for each in PAGES)):
         assert instructor.get(address).status_code == 200, address
     assert "An evening" in instructor.get("/teach").content.decode()
-    left = sheet_of(room)
+    left = load_sheet(room)
     assert [cue.minute for cue in left.cues] == [0, 5, 9, 20]
     assert left.cues[3].after == {"en": [[["text", "That was it."]]]}
 
@@ -300,4 +300,4 @@ def test_a_school_s_lesson_whose_lab_cannot_start_is_reported_and_not_offered(
     (problem,) = told()
 
     assert problem.startswith("our-shop/more.yaml:1: Cannot start a lab")
-    assert content.of_school() == {}
+    assert registry.school_lessons() == {}

@@ -16,7 +16,7 @@ from django.conf import settings
 
 from clusterlab.runtime import lookback, tasks
 from clusterlab.runtime.management.commands import up
-from clusterlab.runtime.web import daphne
+from clusterlab.runtime.web import daphne_argv
 from tests.clusterlab.compose_file import Composed
 from tests.clusterlab.running import ROOT
 
@@ -108,7 +108,7 @@ def test_the_environment_is_built_before_and_the_files_are_copied_after() -> Non
 def test_containers_start_the_same_parts_as_make_run() -> None:
     *_, image = (ROOT / "Dockerfile").read_text().splitlines()
     composed = Composed(SECRET_KEY="s", DB_PASSWORD="p").commands
-    (_, *web) = daphne("0.0.0.0", 8000)
+    (_, *web) = daphne_argv("0.0.0.0", 8000)
 
     assert json.loads(image.removeprefix("CMD ")) == web[1:]
     assert composed.pop("web")[-1].endswith(f"&& exec {' '.join(web[1:])}")

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from clusterlab.runtime import keys, publishing
+from clusterlab.runtime import keys, publisher
 from clusterlab.runtime.mailbox import Message, post
 from tests import bootstrap
 from tests.clusterlab.faults import frozen, until_it_takes_labs
@@ -55,7 +55,7 @@ def wait_for_frame(ears: Any, number: int) -> None:
     deadline = time.monotonic() + PATIENCE_S
     while time.monotonic() < deadline:
         heard = ears.get_message(timeout=0.5)
-        if heard and publishing._layer().deserialize(heard["data"]).get("seq", -1) >= number:
+        if heard and publisher._layer().deserialize(heard["data"]).get("seq", -1) >= number:
             return
     raise AssertionError("the lab did not go on")
 

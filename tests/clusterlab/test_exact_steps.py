@@ -4,8 +4,8 @@ import pytest
 
 from clusterlab.runtime import pacer
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
 
 pytestmark = pytest.mark.django_db(transaction=True)

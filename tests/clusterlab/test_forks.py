@@ -5,12 +5,12 @@ from datetime import date, timedelta
 import pytest
 
 from clusterlab.runtime import archive, lookback, retention
-from clusterlab.runtime.forking import fork
+from clusterlab.runtime.forks import fork_lab
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.hosted_lab import HostedLab
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Link, Pin
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
 from simulation.lab import commands
@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 OFF = {"do": "power-off", "node": "worker-3"}
 
 
-def a_pinned_lab() -> tuple[Host, Hosted]:
+def a_pinned_lab() -> tuple[Host, HostedLab]:
     """Return a lab that lost a worker five seconds ago and was pinned there as `plug`."""
     lab = open_lab().lab
     host = Host("a")
@@ -34,7 +34,7 @@ def a_pinned_lab() -> tuple[Host, Hosted]:
     return host, hosted
 
 
-def told(host: Host, hosted: Hosted, message: Message) -> None:
+def told(host: Host, hosted: HostedLab, message: Message) -> None:
     post(hosted.id, message)
     host._serve([hosted])
 
@@ -42,7 +42,7 @@ def told(host: Host, hosted: Hosted, message: Message) -> None:
 def test_a_fork_goes_on_exactly_as_the_other_lab_would_have() -> None:
     host, parent = a_pinned_lab()
 
-    link = fork(Lab.objects.get(id=parent.id), "plug")
+    link = fork_lab(Lab.objects.get(id=parent.id), "plug")
     host._take(link.lab_id)
     forked = host.labs[link.lab_id]
 
@@ -60,7 +60,7 @@ def test_a_fork_has_its_own_journal_and_links_and_counts_from_the_same_marks() -
     host, parent = a_pinned_lab()
     row = Lab.objects.get(id=parent.id)
 
-    link = fork(row, "plug")
+    link = fork_lab(row, "plug")
     host._take(link.lab_id)
     forked = host.labs[link.lab_id]
     reads = {"took": 'seconds("plug")', "lost": 'failed("pay", "plug")'}
@@ -77,26 +77,26 @@ def test_a_fork_has_its_own_journal_and_links_and_counts_from_the_same_marks() -
 
 def test_the_past_before_a_fork_is_its_parents() -> None:
     _, parent = a_pinned_lab()
-    link = fork(Lab.objects.get(id=parent.id), "plug")
+    link = fork_lab(Lab.objects.get(id=parent.id), "plug")
     pinned = Pin.objects.get(lab=parent.id)
     before = pinned.at - 5 * SECOND - 1
 
-    then = lookback.moment(link.lab_id, before)
-    there = lookback.moment(link.lab_id, pinned.at)
+    then = lookback.frame_at(link.lab_id, before)
+    there = lookback.frame_at(link.lab_id, pinned.at)
 
-    assert then == lookback.moment(parent.id, before)
+    assert then == lookback.frame_at(parent.id, before)
     assert then["state"]["machine"]["worker-3"]["power"] == "on"
     assert there["state"]["machine"]["worker-3"]["power"] == "off"
 
 
 def test_a_fork_lives_on_when_its_parent_is_forgotten() -> None:
     _, parent = a_pinned_lab()
-    link = fork(Lab.objects.get(id=parent.id), "plug")
+    link = fork_lab(Lab.objects.get(id=parent.id), "plug")
     begins_at = link.lab.begins_at
     Lab.objects.filter(id=parent.id).update(visited_on=date(2020, 1, 1))
 
-    assert retention.forget(date(2020, 1, 1) + timedelta(days=1_000)) == 1
-    then = lookback.moment(link.lab_id, 1_000)
+    assert retention.delete_stale_labs(date(2020, 1, 1) + timedelta(days=1_000)) == 1
+    then = lookback.frame_at(link.lab_id, 1_000)
     restored = archive.restore(Lab.objects.get(id=link.lab_id)).universe
 
     assert not Pin.objects.exists()
@@ -105,10 +105,10 @@ def test_a_fork_lives_on_when_its_parent_is_forgotten() -> None:
 
 def test_however_long_a_fork_lives_it_can_be_born_again() -> None:
     _, parent = a_pinned_lab()
-    lab = fork(Lab.objects.get(id=parent.id), "plug").lab
+    lab = fork_lab(Lab.objects.get(id=parent.id), "plug").lab
     content = bytes(Checkpoint.objects.get(lab=lab).content)
     for number in range(40):
-        archive.keep(lab.id, 0, 0, lab.begins_at + number * 60 * SECOND, content)
+        archive.save_checkpoint(lab.id, 0, 0, lab.begins_at + number * 60 * SECOND, content)
 
     assert Checkpoint.objects.filter(lab=lab).last().at == lab.begins_at
 
@@ -117,7 +117,7 @@ def test_a_moment_that_was_not_pinned_cannot_be_returned_to() -> None:
     lab = open_lab().lab
 
     with pytest.raises(Refused) as refused:
-        fork(lab, "plug")
+        fork_lab(lab, "plug")
 
     assert refused.value.reason.key == "moment-unknown"
     assert Lab.objects.count() == 1

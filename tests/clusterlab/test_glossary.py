@@ -8,8 +8,8 @@ from django.test import Client
 from django.utils.translation import override
 
 from clusterlab.labs.glossary import TERMS
-from clusterlab.labs.spellings import SPELLINGS
-from clusterlab.labs.words import terms
+from clusterlab.labs.glossary_patterns import TERM_PATTERNS
+from clusterlab.labs.translations import translate_glossary
 
 ROOT = Path(__file__).resolve().parents[2]
 MARKED = re.compile(r"""data-term["']?\s*[:=,]\s*["']([a-z-]+)["']|\bterm: "([a-z-]+)\"""")
@@ -30,7 +30,7 @@ def test_every_marked_term_is_explained() -> None:
 def test_a_term_is_explained_in_at_least_two_sentences(term: str) -> None:
     for language in ("en", "ko"):
         with override(language):
-            _, text, _ = terms()[term]
+            _, text, _ = translate_glossary()[term]
         assert len(re.findall(r"[.?!](?= |$)", text)) >= 2
 
 
@@ -50,8 +50,10 @@ def test_a_language_that_is_not_spoken_here_has_no_terms() -> None:
 @pytest.mark.parametrize("language", ["en", "ko"])
 def test_what_sentences_spell_is_found_and_has_no_group_that_counts(language: str) -> None:
     with override(language):
-        spelled = {term: spelling for term, (_, _, spelling) in terms().items() if spelling}
-    assert spelled.keys() == SPELLINGS.keys() <= TERMS.keys()
+        spelled = {
+            term: spelling for term, (_, _, spelling) in translate_glossary().items() if spelling
+        }
+    assert spelled.keys() == TERM_PATTERNS.keys() <= TERMS.keys()
     assert all(re.compile(each).groups == 0 for each in spelled.values())
     sentence = {"en": "evicted by a controller", "ko": "컨트롤러가 축출"}[language]
     for term in ("evicted", "controller"):

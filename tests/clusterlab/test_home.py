@@ -10,10 +10,10 @@ from django.conf import settings
 from django.test import Client
 
 from clusterlab.labs import limits
-from clusterlab.lessons.content import lessons
-from clusterlab.lessons.home import columns, since
+from clusterlab.lessons.home import column_count, time_ago
 from clusterlab.lessons.models import Run
-from clusterlab.runtime import copies, new_labs, sizes
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.runtime import disk_cache, lab_cache, sizes
 from clusterlab.runtime.limits import COPY_FILE_BYTES_MIN
 from simulation.scenarios import catalogue
 from tests.clusterlab.classroom import Hall
@@ -29,14 +29,14 @@ def a_browser(language: str = "en") -> Client:
 
 
 def test_every_lesson_has_its_drawing() -> None:
-    wanted = {lesson.structure.picture for lesson in lessons().values()}
+    wanted = {lesson.structure.picture for lesson in all_lessons().values()}
 
     assert {name for name in wanted if not (DRAWINGS / f"{name}.svg").exists()} == set()
 
 
 @pytest.mark.parametrize(("count", "row"), [(0, 0), (1, 1), (7, 7), (8, 4), (9, 5), (12, 6)])
 def test_lessons_stand_in_rows_of_about_the_same_length(count: int, row: int) -> None:
-    assert columns(count) == row
+    assert column_count(count) == row
 
 
 @pytest.mark.parametrize(
@@ -49,19 +49,19 @@ def test_lessons_stand_in_rows_of_about_the_same_length(count: int, row: int) ->
     ],
 )
 def test_how_long_ago_a_lab_was_opened_is_one_number(span: timedelta, unit: str, n: int) -> None:
-    assert since(NOW - span, NOW) == {"unit": unit, "n": n}
+    assert time_ago(NOW - span, NOW) == {"unit": unit, "n": n}
 
 
 def test_a_newcomer_has_one_button_that_starts_the_first_lesson() -> None:
     page = a_browser().get("/").content.decode()
 
-    first = next(iter(lessons()))
+    first = next(iter(all_lessons()))
     assert page.count('class="primary"') == 1
     assert f'action="/lesson/{first}/start"' in page
 
 
 def test_who_has_done_a_lesson_is_offered_the_next_one() -> None:
-    first, second = list(lessons().values())[:2]
+    first, second = list(all_lessons().values())[:2]
     learner = Learner(first.name)
     learner.begin()
     Run.objects.update(step="", phase="", done_at=NOW)
@@ -91,7 +91,7 @@ def test_after_a_class_the_course_goes_on_behind_its_lesson_and_the_task_can_be_
 
     page = tern.get("/").content.decode()
 
-    following = list(lessons().values())[lessons()["a-node-dies"].number]
+    following = list(all_lessons().values())[all_lessons()["a-node-dies"].number]
     assert "Up next" in page
     assert f"Start lesson {following.number}</button>" in page
     assert '<a href="/lesson/a-node-dies">Finish “A node dies” from your class' in page
@@ -110,7 +110,7 @@ def test_who_has_done_everything_but_the_task_of_a_class_is_offered_that() -> No
     Run.objects.update(left_open=True)
     Run.objects.bulk_create(
         Run(person=run.person, lesson=name, step="", phase="", done_at=NOW)
-        for name in lessons()
+        for name in all_lessons()
         if name != "a-node-dies"
     )
 
@@ -125,7 +125,8 @@ def test_who_has_done_everything_is_offered_a_lab() -> None:
     run = Run.objects.get()
     Run.objects.all().delete()
     Run.objects.bulk_create(
-        Run(person=run.person, lesson=name, step="", phase="", done_at=NOW) for name in lessons()
+        Run(person=run.person, lesson=name, step="", phase="", done_at=NOW)
+        for name in all_lessons()
     )
 
     page = learner.client.get("/").content.decode()
@@ -189,8 +190,8 @@ def test_a_cluster_of_thousands_is_offered_where_it_is_wanted_and_once_it_is_pre
     browser, asked = a_browser(), {"scenario": "large", "workers": str(catalogue.LARGEST)}
 
     before, refused = browser.get("/").content.decode(), browser.post("/", asked).status_code
-    name = new_labs.name_of(sizes.genesis_of(catalogue.LARGEST))
-    copies.write(name, b"a copy" * COPY_FILE_BYTES_MIN)
+    name = lab_cache.cache_key(sizes.genesis_for_size(catalogue.LARGEST))
+    disk_cache.write_entry(name, b"a copy" * COPY_FILE_BYTES_MIN)
     after, opened = browser.get("/").content.decode(), browser.post("/", asked).status_code
 
     assert ('value="5000" disabled' in before, refused) == (True, 404)

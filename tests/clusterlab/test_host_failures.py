@@ -7,12 +7,12 @@ import redis
 from django.db import OperationalError
 
 from clusterlab.labs import protocol
-from clusterlab.runtime import archive, host, hosted, keeping, keys, limits, publishing
+from clusterlab.runtime import archive, host, hosted_lab, keys, limits, persistence, publisher
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.hosted_lab import HostedLab
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
@@ -22,7 +22,7 @@ POWER_OFF = {"do": "power-off", "node": "worker-3"}
 
 
 @pytest.fixture
-def hosting() -> tuple[Host, Hosted]:
+def hosting() -> tuple[Host, HostedLab]:
     """A host with one lab, which is due."""
     lab = open_lab().lab
     taken = Host("a")
@@ -35,12 +35,12 @@ def command(id: str, node: str = "worker-3", socket: str = "") -> Message:
     return Message("command", id, "owner", socket, {"do": "power-off", "node": node})
 
 
-def is_on(lab: Hosted, node: str = "worker-3") -> bool:
+def is_on(lab: HostedLab, node: str = "worker-3") -> bool:
     """Tell whether a machine of a lab is powered."""
     return lab.universe.world.machines[node].power == "on"
 
 
-def well(lab: Hosted) -> bool:
+def well(lab: HostedLab) -> bool:
     """Tell whether a lab is not stopped."""
     return Lab.objects.get(id=lab.id).trouble == ""
 
@@ -61,11 +61,11 @@ def fails_once(
 
 
 def test_a_command_takes_effect_although_redis_fails_after_it_was_journaled(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
-    fails_once(monkeypatch, publishing, "publish", redis.ConnectionError("gone"))
+    fails_once(monkeypatch, publisher, "publish", redis.ConnectionError("gone"))
 
     with pytest.raises(redis.ConnectionError):
         taken._serve([lab])
@@ -75,7 +75,7 @@ def test_a_command_takes_effect_although_redis_fails_after_it_was_journaled(
 
 
 def test_a_commit_whose_answer_is_lost_is_found_in_the_journal(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch, clock: FakeClock
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
@@ -97,7 +97,7 @@ def test_a_commit_whose_answer_is_lost_is_found_in_the_journal(
 
 
 def test_commands_wait_while_the_database_is_away_and_the_lab_goes_on(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch, clock: FakeClock
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
@@ -115,12 +115,12 @@ def test_commands_wait_while_the_database_is_away_and_the_lab_goes_on(
 
 
 def test_the_same_command_twice_in_one_turn_is_written_once_and_answered_twice(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     taken, lab = hosting
     told: list[Any] = []
-    monkeypatch.setattr(publishing, "encoded", lambda lab, content: told.append(content))
-    monkeypatch.setattr(publishing, "publish", lambda *_: None)
+    monkeypatch.setattr(publisher, "encode_message", lambda lab, content: told.append(content))
+    monkeypatch.setattr(publisher, "publish", lambda *_: None)
     post(lab.id, command("c1", socket="old"))
     post(lab.id, command("c1", socket="new"))
 
@@ -132,12 +132,12 @@ def test_the_same_command_twice_in_one_turn_is_written_once_and_answered_twice(
 
 
 def test_a_refused_command_that_is_sent_again_is_refused_again_even_by_a_thawed_lab(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     taken, lab = hosting
     told: list[Any] = []
-    monkeypatch.setattr(publishing, "encoded", lambda lab, content: told.append(content))
-    monkeypatch.setattr(publishing, "publish", lambda *_: None)
+    monkeypatch.setattr(publisher, "encode_message", lambda lab, content: told.append(content))
+    monkeypatch.setattr(publisher, "publish", lambda *_: None)
     senseless = {"do": "power-on", "node": "worker-1"}
     for _ in range(2):
         post(lab.id, Message("command", "c1", "owner", "one", senseless))
@@ -154,10 +154,10 @@ def test_a_refused_command_that_is_sent_again_is_refused_again_even_by_a_thawed_
 def test_a_row_that_cannot_be_written_takes_no_other_down_with_it() -> None:
     first, second = open_lab().lab, open_lab().lab
 
-    def a_row(lab: Lab, id: str, command: Any = POWER_OFF) -> archive.Row:
-        return archive.Row(lab.id, lab.epoch, 1000, id, "owner", command)
+    def a_row(lab: Lab, id: str, command: Any = POWER_OFF) -> archive.PendingEntry:
+        return archive.PendingEntry(lab.id, lab.epoch, 1000, id, "owner", command)
 
-    numbers = archive.append(
+    numbers = archive.append_entries(
         [a_row(first, "a"), a_row(first, "bad", {"do": object()}), a_row(second, "c")]
     )
 
@@ -175,17 +175,17 @@ def test_a_row_that_cannot_be_written_takes_no_other_down_with_it() -> None:
 )
 def test_the_character_that_postgres_cannot_hold_is_refused(text: str, good: bool) -> None:
     if good:
-        assert protocol.read(text, None)
+        assert protocol.parse_frame(text, None)
         return
     with pytest.raises(Refused):
-        protocol.read(text, None)
+        protocol.parse_frame(text, None)
 
 
 @pytest.mark.parametrize(
     "problem", [redis.ConnectionError("gone"), OperationalError("gone"), OSError("gone")]
 )
 def test_an_outage_while_storing_stops_no_lab(
-    hosting: tuple[Host, Hosted],
+    hosting: tuple[Host, HostedLab],
     monkeypatch: pytest.MonkeyPatch,
     problem: Exception,
     clock: FakeClock,
@@ -207,13 +207,13 @@ def test_an_outage_while_storing_stops_no_lab(
 
 
 def test_time_goes_on_where_it_was_without_a_checkpoint(
-    hosting: tuple[Host, Hosted], clock: FakeClock
+    hosting: tuple[Host, HostedLab], clock: FakeClock
 ) -> None:
     taken, lab = hosting
     lab.replay_s = 1.0
     taken._store([lab])
     lab.universe.advance(lab.universe.now + 60_000)
-    clock.advance(hosted.REACHED_EVERY_S)
+    clock.advance(hosted_lab.SAVE_TIME_PERIOD_S)
 
     taken._store([lab])
     keys.connection().delete(keys.lease(lab.id))
@@ -226,7 +226,7 @@ def test_time_goes_on_where_it_was_without_a_checkpoint(
 
 
 def test_nobody_sees_the_time_of_a_lab_go_back(
-    hosting: tuple[Host, Hosted], clock: FakeClock
+    hosting: tuple[Host, HostedLab], clock: FakeClock
 ) -> None:
     taken, lab = hosting
     lab.replay_s = 0.0
@@ -242,7 +242,7 @@ def test_nobody_sees_the_time_of_a_lab_go_back(
 
 
 def test_a_host_of_an_earlier_epoch_cannot_say_how_far_it_came(
-    hosting: tuple[Host, Hosted],
+    hosting: tuple[Host, HostedLab],
 ) -> None:
     stale, lab = hosting
     keys.connection().delete(keys.lease(lab.id))
@@ -272,7 +272,7 @@ def test_a_lab_that_is_stored_all_the_time_lets_others_have_their_turn(
 
 
 def test_a_wish_about_the_pace_that_is_sent_again_is_fulfilled_once(
-    hosting: tuple[Host, Hosted],
+    hosting: tuple[Host, HostedLab],
 ) -> None:
     _, lab = hosting
     lab.change_pace(Message("pace", "one", body={"paused": True}))
@@ -285,20 +285,20 @@ def test_a_wish_about_the_pace_that_is_sent_again_is_fulfilled_once(
 
 
 def test_a_letter_that_nobody_can_read_disturbs_nobody(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     taken, lab = hosting
     keys.connection().rpush(keys.inbox(lab.id), b"\xff no message")
     post(lab.id, command("good"))
     post(lab.id, Message("command", "bad", "owner", "", {"do": "kaboom"}))
-    real = hosted.commands.parse
+    real = hosted_lab.commands.parse
 
     def parse(body: dict[str, Any]) -> Any:
         if body["do"] == "kaboom":
             raise ZeroDivisionError
         return real(body)
 
-    monkeypatch.setattr(hosted.commands, "parse", parse)
+    monkeypatch.setattr(hosted_lab.commands, "parse", parse)
 
     taken._serve([lab])
 
@@ -325,7 +325,7 @@ def test_a_lab_that_cannot_be_revived_for_an_outage_is_free_for_the_next_host(
 
 
 def test_a_turn_that_fails_unexpectedly_does_not_end_the_host(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     taken, lab = hosting
     turns = []
@@ -345,36 +345,36 @@ def test_a_turn_that_fails_unexpectedly_does_not_end_the_host(
 
 
 def test_a_host_of_an_earlier_epoch_cannot_overwrite_checkpoints(
-    hosting: tuple[Host, Hosted],
+    hosting: tuple[Host, HostedLab],
 ) -> None:
     stale, lab = hosting
     keys.connection().delete(keys.lease(lab.id))
     newer = Host("b")
     newer._take(lab.id)
-    keeping.checkpoint(newer.storage, newer.labs[lab.id])
-    kept = archive.newest(lab.id)
+    persistence.write_checkpoint(newer.storage, newer.labs[lab.id])
+    kept = archive.latest_checkpoint(lab.id)
     lab.universe.advance(lab.universe.now + 60_000)
 
     with pytest.raises(archive.Fenced):
-        keeping.checkpoint(stale.storage, lab)
+        persistence.write_checkpoint(stale.storage, lab)
     lab.replay_s = 1.0
     stale._store([lab])
 
-    assert archive.newest(lab.id) == kept
+    assert archive.latest_checkpoint(lab.id) == kept
     assert Checkpoint.objects.filter(lab_id=lab.id).count() == 1
     assert lab.id not in stale.labs
 
 
 def test_a_checkpoint_that_is_too_large_for_redis_is_read_from_the_database(
-    hosting: tuple[Host, Hosted], monkeypatch: pytest.MonkeyPatch
+    hosting: tuple[Host, HostedLab], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host, lab = hosting
-    keeping.checkpoint(host.storage, lab)
+    persistence.write_checkpoint(host.storage, lab)
     lab.universe.advance(lab.universe.now + 60_000)
     monkeypatch.setattr(limits, "CACHED_BYTES_MAX", 1_000)
 
-    keeping.checkpoint(host.storage, lab)
-    newest = archive.newest(lab.id)
+    persistence.write_checkpoint(host.storage, lab)
+    newest = archive.latest_checkpoint(lab.id)
 
     assert not keys.connection().exists(keys.checkpoint(lab.id))
     assert newest is not None
@@ -388,9 +388,9 @@ def test_a_quarantined_lab_has_no_host_and_is_wanted_by_nobody() -> None:
 
     for name in ("first", "second", "third"):
         ownership.claim(lab.id, name)
-        keys.connection().set(keys.serving(name), lab.id)
+        keys.connection().set(keys.current_work(name), lab.id)
         keys.connection().delete(keys.lease(lab.id))
 
     lab.refresh_from_db()
     assert (lab.trouble, lab.host) == ("quarantined", "")
-    assert keys.connection().zscore(keys.WANTED, lab.id) is None
+    assert keys.connection().zscore(keys.WANTED_LABS, lab.id) is None

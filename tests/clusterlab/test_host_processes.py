@@ -24,7 +24,7 @@ SMALL = {"HOST_EXIT_BYTES": 500_000_000, "HOST_EXIT_BYTES_PER_MACHINE": 0, "TURN
 @pytest.fixture
 def house(shared_house: House) -> Iterator[House]:
     """The shared house without workers, because each test starts its own kind."""
-    keys.connection().delete(keys.WANTED)
+    keys.connection().delete(keys.WANTED_LABS)
     yield shared_house
     shared_house.close_viewers()
     shared_house.kill_workers()
@@ -77,7 +77,7 @@ def test_the_labs_of_an_oversized_worker_resume_elsewhere_and_its_process_exits(
 ) -> None:
     client = keys.connection()
     # While another host is being replaced, the oversized one takes labs like any other.
-    client.set(keys.GOING, "another host")
+    client.set(keys.RECYCLE_LOCK, "another host")
     house.start_worker(HOST_BYTES_MAX=1, HOST_LIVES_S=0)
     viewer = house.open_lab()
     viewer.ask({"do": "power-off", "node": "worker-3"})
@@ -87,7 +87,7 @@ def test_the_labs_of_an_oversized_worker_resume_elsewhere_and_its_process_exits(
     oversized, other = house.workers
     until_it_takes_labs(other)
 
-    client.delete(keys.GOING)
+    client.delete(keys.RECYCLE_LOCK)
 
     assert oversized.wait(PATIENCE_S) == 0
     wait_until(lambda: holders_of(labs) == {other.pid})

@@ -2,9 +2,9 @@
 
 import pytest
 
-from clusterlab.runtime import ageing, limits, ownership
+from clusterlab.runtime import limits, ownership, recycler
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.opening import open_lab
+from clusterlab.runtime.lifecycle import open_lab
 from tests.clusterlab.fake_clock import FakeClock
 
 HEAVY = {"HOST_BYTES_MAX": 1, "HOST_LIVES_S": 0}
@@ -54,20 +54,20 @@ def test_hosts_go_one_at_a_time(heavy: None, clock: FakeClock) -> None:
 
 
 def test_a_process_knows_how_heavy_it_is() -> None:
-    before = ageing.memory()
+    before = recycler.resident_memory_bytes()
     held = bytearray(50 * 1024**2)
 
-    assert 40 * 1024**2 < ageing.memory() - before < 80 * 1024**2
+    assert 40 * 1024**2 < recycler.resident_memory_bytes() - before < 80 * 1024**2
     del held
 
 
 def test_a_host_that_says_nothing_for_a_while_counts_as_gone(
     clock: FakeClock,
 ) -> None:
-    ownership.renew([], "silent")
+    ownership.renew_leases([], "silent")
     clock.advance(limits.BEAT_MAX_S - 1)
-    before = "silent" in ownership.hosts()
+    before = "silent" in ownership.live_hosts()
     clock.advance(2)
 
     assert before
-    assert "silent" not in ownership.hosts()
+    assert "silent" not in ownership.live_hosts()

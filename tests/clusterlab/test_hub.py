@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from clusterlab.labs.closing import CANNOT_BE_TOLD, MOVED
-from clusterlab.labs.hub import Hub, Watched
-from clusterlab.labs.wire import Send
-from clusterlab.runtime import limits, publishing
+from clusterlab.labs.close_codes import MOVED, SEND_FAILED
+from clusterlab.labs.hub import Hub, LabFeed
+from clusterlab.labs.wire import OutgoingMessage
+from clusterlab.runtime import limits, publisher
 from tests import bootstrap
 from tests.clusterlab.running import PATIENCE_S
 
@@ -34,9 +34,9 @@ def a_snapshot(seq: int, epoch: int = 1) -> dict[str, Any]:
     return {"t": "snapshot", "epoch": epoch, "seq": seq}
 
 
-def a_lab(*deltas: dict[str, Any], snapshot: int = 0) -> Watched:
+def a_lab(*deltas: dict[str, Any], snapshot: int = 0) -> LabFeed:
     """A lab of which a snapshot and deltas came in."""
-    watched = Watched()
+    watched = LabFeed()
     watched.take_snapshot(a_snapshot(snapshot), {"bytes": b"all"})
     for delta in deltas:
         watched.take_delta(delta)
@@ -84,11 +84,11 @@ class Socket:
         self.name, self.lacks_snapshot = "one", False
         self.deltas: list[int] = []
         self.snapshots = 0
-        self.told: list[Send] = []
+        self.told: list[OutgoingMessage] = []
         self.closed = 0
         self.breaks = False
 
-    async def tell(self, send: Send) -> None:
+    async def tell(self, send: OutgoingMessage) -> None:
         if self.breaks:
             raise ValueError("too large for it")
         self.told.append(send)
@@ -99,14 +99,14 @@ class Socket:
     async def hang_up(self, code: int) -> None:
         self.closed = code
 
-    async def delta(self, epoch: int, base: int, seq: int, send: Send) -> None:
+    async def delta(self, epoch: int, base: int, seq: int, send: OutgoingMessage) -> None:
         self.deltas.append(epoch)
 
-    async def snapshot(self, watched: Watched) -> None:
+    async def snapshot(self, watched: LabFeed) -> None:
         self.snapshots += 1
 
 
-def watched_by(socket: Socket, watched: Watched) -> Hub:
+def watched_by(socket: Socket, watched: LabFeed) -> Hub:
     """A hub with one viewer of one lab."""
     hub = Hub()
     hub.labs["lab"] = watched
@@ -115,7 +115,7 @@ def watched_by(socket: Socket, watched: Watched) -> Hub:
 
 
 async def test_a_host_that_lost_the_lab_changes_nothing_and_reaches_nobody() -> None:
-    socket, watched = Socket(), Watched()
+    socket, watched = Socket(), LabFeed()
     hub = watched_by(socket, watched)
     watched.take_snapshot(a_snapshot(7, epoch=2), {"bytes": b"new"})
     socket.lacks_snapshot = False
@@ -165,7 +165,7 @@ def test_a_snapshot_that_does_not_follow_is_needed_by_everybody() -> None:
 async def test_a_socket_that_cannot_be_told_is_closed_and_nobody_waits_for_it(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    broken, well, watched = Socket(), Socket(), Watched()
+    broken, well, watched = Socket(), Socket(), LabFeed()
     broken.breaks = True
     hub = watched_by(broken, watched)
     watched.sockets.add(well)  # type: ignore[arg-type]
@@ -177,7 +177,7 @@ async def test_a_socket_that_cannot_be_told_is_closed_and_nobody_waits_for_it(
     monkeypatch.setattr(asyncio, "sleep", sleep)
     await hub._receive({"t": "answer", "lab": "lab", "text": "{}"})
 
-    assert broken.closed == CANNOT_BE_TOLD
+    assert broken.closed == SEND_FAILED
     assert broken not in watched.sockets
     assert (len(well.told), well.closed, slept) == (1, 0, [])
 
@@ -225,7 +225,9 @@ async def test_who_gives_up_waiting_for_valkey_leaves_nothing_behind(known: list
     finally:
         bootstrap._server.send_signal(signal.SIGCONT)
     await hub.join("lab", socket)  # type: ignore[arg-type]
-    publishing.publish([publishing.encoded("lab", {"t": "delta", "epoch": 1, "base": 0, "seq": 1})])
+    publisher.publish(
+        [publisher.encode_message("lab", {"t": "delta", "epoch": 1, "base": 0, "seq": 1})]
+    )
     async with asyncio.timeout(PATIENCE_S):
         while not socket.deltas:
             await asyncio.sleep(0.01)

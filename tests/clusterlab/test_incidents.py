@@ -6,20 +6,20 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from clusterlab.lessons import incidents, playing
-from clusterlab.lessons.problems import Mistakes
+from clusterlab.lessons import incidents, playthrough
+from clusterlab.lessons.problems import InvalidLesson
 from clusterlab.lessons.prove import prove_incident
-from clusterlab.lessons.texts import plain, texts_of
+from clusterlab.lessons.texts import to_plain_text, walk_texts
 from tests.clusterlab.learner import Learner
 
-KINDS = list(incidents.folders())
+KINDS = list(incidents.incident_folders())
 
 
 @pytest.fixture
 def copied(tmp_path: Path) -> Path:
     """A kind of incident that can be spoiled."""
     folder = tmp_path / "05-wrong-port"
-    shutil.copytree(incidents.FOLDER / folder.name, folder)
+    shutil.copytree(incidents.INCIDENTS_DIR / folder.name, folder)
     return folder
 
 
@@ -32,7 +32,7 @@ def test_there_are_more_kinds_than_a_class_has_evenings() -> None:
 def test_an_incident_breaks_and_is_repaired_by_each_way(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(playing, "SEEDS", playing.SEEDS[:1])
+    monkeypatch.setattr(playthrough, "SEEDS", playthrough.SEEDS[:1])
 
     assert prove_incident(folder, lambda line: None, seeds=1) == []
 
@@ -45,9 +45,9 @@ def test_other_cases_of_an_incident_break_and_are_repaired_too(folder: Path) -> 
 
 
 def test_a_seed_chooses_the_commands_and_another_one_others() -> None:
-    folder = incidents.FOLDER / "05-wrong-port"
+    folder = incidents.INCIDENTS_DIR / "05-wrong-port"
 
-    first, again, *others = [incidents.made(folder, seed) for seed in (1, 1, 2, 3, 4, 5)]
+    first, again, *others = [incidents.build_incident(folder, seed) for seed in (1, 1, 2, 3, 4, 5)]
 
     assert first.structure == again.structure
     assert any(each.structure != first.structure for each in others)
@@ -55,14 +55,14 @@ def test_a_seed_chooses_the_commands_and_another_one_others() -> None:
 
 @pytest.mark.parametrize("folder", KINDS, ids=lambda folder: folder.name)
 def test_no_name_of_a_case_is_left_in_braces(folder: Path) -> None:
-    lesson = incidents.made(folder, 1)
+    lesson = incidents.build_incident(folder, 1)
 
     for words in lesson.words.values():
-        said = [text for step in words.steps.values() for text in texts_of(step)]
+        said = [text for step in words.steps.values() for text in walk_texts(step)]
         values = {piece[1] for text in said for piece in text if piece[0] == "value"}
         assert values == {"took", "lost"}
         assert not any(
-            "{" in plain([piece]) for text in said for piece in text if piece[0] != "value"
+            "{" in to_plain_text([piece]) for text in said for piece in text if piece[0] != "value"
         )
 
 
@@ -86,7 +86,7 @@ def test_no_name_of_a_case_is_left_in_braces(folder: Path) -> None:
 def test_an_incident_that_does_not_do_what_it_says_is_found(
     copied: Path, monkeypatch: pytest.MonkeyPatch, file: str, old: str, new: str, said: str
 ) -> None:
-    monkeypatch.setattr(playing, "SEEDS", playing.SEEDS[:1])
+    monkeypatch.setattr(playthrough, "SEEDS", playthrough.SEEDS[:1])
     content = (copied / file).read_text(encoding="utf-8")
     assert old in content
     (copied / file).write_text(content.replace(old, new), encoding="utf-8")
@@ -99,8 +99,8 @@ def test_an_incident_that_does_not_do_what_it_says_is_found(
 def test_a_folder_without_texts_names_them(copied: Path) -> None:
     (copied / "ko.md").unlink()
 
-    with pytest.raises(Mistakes, match=r"05-wrong-port/ko.md:1: Cannot read the file"):
-        incidents.made(copied, 1)
+    with pytest.raises(InvalidLesson, match=r"05-wrong-port/ko.md:1: Cannot read the file"):
+        incidents.build_incident(copied, 1)
 
 
 # --- on the web
@@ -131,7 +131,7 @@ def test_an_incident_is_repaired_and_then_explained() -> None:
 def test_always_another_kind_comes_until_all_were_there() -> None:
     had: list[str] = []
     for _ in range(2 * len(KINDS)):
-        had.append(incidents.another(had))
+        had.append(incidents.pick_incident(had))
 
     kinds = [each.split("-")[1] for each in had]
     assert len(set(kinds[: len(KINDS)])) == len(KINDS)
@@ -141,7 +141,7 @@ def test_always_another_kind_comes_until_all_were_there() -> None:
 @pytest.mark.parametrize("name", ["incident-99-1", "incident-5-0", "incident-5", "incident-5-1x"])
 @pytest.mark.django_db(transaction=True)
 def test_an_address_of_no_incident_leads_to_none(name: str) -> None:
-    assert incidents.called(name) is None
+    assert incidents.find_incident(name) is None
     assert Client().get(f"/lesson/{name}").status_code == 404
 
 

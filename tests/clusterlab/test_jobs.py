@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from clusterlab.runtime import archive, jobs, keys, limits, lookback, publishing
+from clusterlab.runtime import archive, jobs, keys, limits, lookback, publisher
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Checkpoint, Lab
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel import budget
 from simulation.kernel.limits import SLICE_WORK
 from simulation.lab import lab as engine
@@ -57,9 +57,9 @@ class Rig:
 
 @pytest.fixture
 def rig(monkeypatch: pytest.MonkeyPatch) -> Iterator[Rig]:
-    rig, encoded, submit = Rig(), publishing.encoded, engine.Lab.submit
+    rig, encoded, submit = Rig(), publisher.encode_message, engine.Lab.submit
 
-    def record(lab: str, content: dict[str, Any]) -> publishing.Encoded:
+    def record(lab: str, content: dict[str, Any]) -> publisher.EncodedMessage:
         rig.sent.append({**content, "lab": lab})
         return encoded(lab, content)
 
@@ -75,7 +75,7 @@ def rig(monkeypatch: pytest.MonkeyPatch) -> Iterator[Rig]:
 
     monkeypatch.setattr(limits, "JOB_SLICE_S", 0.0)
     monkeypatch.setattr(limits, "QUERY_MS_PER_TURN", 0)
-    monkeypatch.setattr(publishing, "encoded", record)
+    monkeypatch.setattr(publisher, "encode_message", record)
     monkeypatch.setitem(queries._QUESTIONS, "slow", slow_query)
     monkeypatch.setattr(engine.Lab, "submit", slow_submit)
     monkeypatch.setattr(rig.host, "_sleep", lambda: None)
@@ -299,8 +299,8 @@ def test_looking_back_suspends_a_costly_line_if_there_is_room(
     monkeypatch.setattr(limits, "LOOKS_SUSPENDED_MAX", room)
 
     tries = 1
-    while (picture := lookback._moment_in_slices(lab, at, clock.monotonic() + 600)) is None:
+    while (picture := lookback._frame_at_in_slices(lab, at, clock.monotonic() + 600)) is None:
         tries += 1
 
     assert (tries > SLICES) == is_suspended
-    assert picture == lookback.moment(lab, at)
+    assert picture == lookback.frame_at(lab, at)

@@ -9,8 +9,8 @@ from django.db import OperationalError
 
 from clusterlab.runtime import archive, host, keys, models, ownership
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
-from clusterlab.runtime.opening import open_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -63,7 +63,7 @@ def test_an_idle_lab_that_cannot_be_let_go_stops_no_other(
     taken._turn()
 
     assert list(taken.labs) == [good]
-    assert taken.labs[good].due > taken.next_look - host.LOOK_PERIOD_S, "it was served"
+    assert taken.labs[good].due > taken.next_look - host.SCAN_PERIOD_S, "it was served"
     assert Lab.objects.get(id=bad).trouble == trouble
     assert Lab.objects.get(id=idle).host == "", "it was let go"
 
@@ -73,15 +73,15 @@ def test_an_idle_lab_that_the_database_does_not_take_is_let_go_later(
 ) -> None:
     taken, (idle, good) = hosting(2)
     make_idle(taken, idle)
-    keep = archive.keep
+    keep = archive.save_checkpoint
 
     def away(*args: Any) -> None:
         raise OperationalError("away")
 
-    monkeypatch.setattr(archive, "keep", away)
+    monkeypatch.setattr(archive, "save_checkpoint", away)
     taken._turn()
     meanwhile = sorted(taken.labs)
-    monkeypatch.setattr(archive, "keep", keep)
+    monkeypatch.setattr(archive, "save_checkpoint", keep)
     make_idle(taken, idle)
     taken.next_look = 0.0
     taken._turn()
@@ -100,7 +100,7 @@ def test_after_a_look_that_fails_labs_are_served_before_the_next(
     def away() -> list[str]:
         raise redis.ConnectionError("away")
 
-    monkeypatch.setattr(ownership, "orphans", away)
+    monkeypatch.setattr(ownership, "find_orphans", away)
     monkeypatch.setattr(taken, "_serve", served.append)
     monkeypatch.setattr(taken, "_sleep", lambda: None)
     with pytest.raises(redis.ConnectionError):

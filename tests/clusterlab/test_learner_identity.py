@@ -6,12 +6,12 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from clusterlab.labs import limits, persons
+from clusterlab.labs import identity, limits
 from clusterlab.labs.models import Person
 from clusterlab.lessons import retention
-from clusterlab.lessons.content import lessons
 from clusterlab.lessons.models import Run
-from clusterlab.lessons.texts import plain
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.texts import to_plain_text
 from clusterlab.runtime.models import Lab, Link
 from tests.clusterlab.learner import Learner
 
@@ -30,7 +30,7 @@ def test_looking_leaves_no_trace_and_opening_a_lab_does() -> None:
 
     opened = browser.post("/")
 
-    cookie = browser.cookies[persons.COOKIE]
+    cookie = browser.cookies[identity.COOKIE]
     assert (cookie["httponly"], cookie["samesite"]) == (True, "Lax")
     assert Person.objects.get().token != cookie.value, "only its digest is stored"
     assert [lab["url"] for lab in browser.get("/").context["labs"]] == [opened.url]
@@ -48,8 +48,8 @@ def test_home_shows_where_one_was_in_a_sentence_about_the_present_state() -> Non
     assert home["here"]["name"] == "a-node-dies"
     assert (home["here"]["step"], home["here"]["steps"]) == (2, 8)
     assert home["here"]["minutes_left"] == 8
-    words = lessons()["a-node-dies"].words["ko"].steps[Run.objects.get().step]
-    assert home["here"]["sentence"] == plain(words.text[0])
+    words = all_lessons()["a-node-dies"].words["ko"].steps[Run.objects.get().step]
+    assert home["here"]["sentence"] == to_plain_text(words.text[0])
 
 
 def test_a_code_takes_a_person_to_another_device_once() -> None:
@@ -66,7 +66,7 @@ def test_a_code_takes_a_person_to_another_device_once() -> None:
 
 
 def test_a_korean_keyboard_writes_the_same_code() -> None:
-    assert persons.written("ㅁ7ㅡ 2ㅂㄹ-ㅃ") == "A7M2QFQ"
+    assert identity.normalize_code("ㅁ7ㅡ 2ㅂㄹ-ㅃ") == "A7M2QFQ"
 
 
 def test_a_token_from_another_site_on_this_machine_is_kept() -> None:
@@ -177,10 +177,10 @@ def test_of_whom_nothing_is_left_nothing_is_kept() -> None:
     later = timezone.now() + timedelta(days=90)
     Lab.objects.all().delete()
 
-    assert retention.forget(later) == 1, "who learned something is still known"
+    assert retention.delete_stale_persons(later) == 1, "who learned something is still known"
     fresh.post("/")
-    assert retention.forget(timezone.now()) == 0
-    assert retention.forget(later + timedelta(days=400)) == 1
+    assert retention.delete_stale_persons(timezone.now()) == 0
+    assert retention.delete_stale_persons(later + timedelta(days=400)) == 1
 
 
 @pytest.mark.parametrize(
@@ -196,4 +196,4 @@ def test_of_whom_nothing_is_left_nothing_is_kept() -> None:
 def test_a_korean_keyboard_joins_what_was_typed_and_it_is_taken_apart(
     typed: str, meant: str
 ) -> None:
-    assert persons.written(typed) == meant
+    assert identity.normalize_code(typed) == meant

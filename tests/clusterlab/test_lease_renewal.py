@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 import redis
 
-from clusterlab.runtime import archive, keys, limits, mailbox, new_labs, ownership
+from clusterlab.runtime import archive, keys, lab_cache, limits, mailbox, ownership
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
-from clusterlab.runtime.opening import open_lab
 from clusterlab.runtime.pulse import BEATS_PER_LEASE, Pulse
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
@@ -112,7 +112,7 @@ def test_a_late_pulse_renews_nothing_until_the_host_has_checked_its_leases(
     beat_past_any_lease(host, clock)
     assert not is_leased(lab)
 
-    mailbox.watch(lab, limits.FORGET_S)
+    mailbox.mark_watched(lab, limits.FORGET_S)
     host._look()
     beat_past_any_lease(host, clock)
     assert is_leased(lab)
@@ -157,7 +157,7 @@ def test_a_lab_that_is_quarantined_is_played_by_nobody_any_more() -> None:
     taken = []
     for name in ("first", "second"):
         taken.append(ownership.claim(lab, name))
-        keys.connection().set(keys.serving(name), lab)
+        keys.connection().set(keys.current_work(name), lab)
         keys.connection().delete(keys.lease(lab))
 
     assert ownership.claim(lab, "third") is None
@@ -165,13 +165,13 @@ def test_a_lab_that_is_quarantined_is_played_by_nobody_any_more() -> None:
     slow = taken[-1]
     assert slow is not None
     assert Lab.objects.get(id=lab).trouble == "quarantined"
-    assert ownership.take_back({lab: slow.epoch}, "second") == set()
+    assert ownership.reacquire_leases({lab: slow.epoch}, "second") == set()
 
 
 def test_a_lab_without_a_prepared_copy_is_created_only_once(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(new_labs, "_copies", {})
+    monkeypatch.setattr(lab_cache, "_copies", {})
     monkeypatch.setattr(limits, "NEW_LAB_BYTES_MAX", 0)
     lab, host = open_lab().lab_id, Host("first")
 

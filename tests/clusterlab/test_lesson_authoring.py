@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from clusterlab.lessons import playing
+from clusterlab.lessons import playthrough
 from tests.clusterlab.running import ROOT
 
 GUIDE = (ROOT / "docs" / "writing.md").read_text(encoding="utf-8")
@@ -16,7 +16,7 @@ GUIDE = (ROOT / "docs" / "writing.md").read_text(encoding="utf-8")
 @pytest.fixture
 def one_seed(monkeypatch: pytest.MonkeyPatch) -> None:
     """Play each lesson once instead of twice."""
-    monkeypatch.setattr(playing, "SEEDS", playing.SEEDS[:1])
+    monkeypatch.setattr(playthrough, "SEEDS", playthrough.SEEDS[:1])
 
 
 def lesson(*arguments: object) -> str:

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from clusterlab.lessons import content
-from clusterlab.lessons.problems import Mistakes
+from clusterlab.lessons import registry
+from clusterlab.lessons.problems import InvalidLesson
 from tests.clusterlab import lesson_copies
 from tests.clusterlab.lesson_copies import MODEL, edit
 
@@ -17,25 +17,25 @@ def copied(tmp_path: Path) -> Path:
 
 
 def told(folder: Path) -> list[str]:
-    with pytest.raises(Mistakes) as mistakes:
-        content.read(folder)
+    with pytest.raises(InvalidLesson) as mistakes:
+        registry.load_folder(folder)
     return [str(problem) for problem in mistakes.value.problems]
 
 
-@pytest.mark.parametrize("folder", list(content.folders()), ids=lambda folder: folder.name)
+@pytest.mark.parametrize("folder", list(registry.course_folders()), ids=lambda folder: folder.name)
 @pytest.mark.slow
 def test_every_lesson_can_be_read(folder: Path) -> None:
-    lesson = content.read(folder)
+    lesson = registry.load_folder(folder)
 
     assert lesson.words.keys() == {"en", "ko"}
 
 
 def test_a_text_is_pieces_that_a_page_can_draw() -> None:
-    said = content.read(MODEL).words["en"].steps["wait"].parts["predict"].parts["said"]
+    said = registry.load_folder(MODEL).words["en"].steps["wait"].parts["predict"].parts["said"]
 
     assert said.answers["a"] == said.answers["b"]
     assert said.answers["c"][:2] == [["text", "Recovery took "], ["value", "took"]]
-    rule = content.read(MODEL).words["en"].steps["told"].parts["rule"].text[0]
+    rule = registry.load_folder(MODEL).words["en"].steps["told"].parts["rule"].text[0]
     assert [piece[0] for piece in rule] == ["strong", "code", "strong"]
 
 
@@ -154,16 +154,16 @@ def test_a_lab_that_could_not_begin_is_told_before_anybody_waits_for_it(
 def test_a_lesson_that_is_being_written_keeps_no_other_from_being_read(
     copied: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(content, "FOLDER", copied.parent)
-    monkeypatch.setattr(content, "LOOK_PERIOD_S", 0)
-    monkeypatch.setattr(content, "_known", content.Known())
-    assert list(content.lessons()) == ["a-node-dies"]
+    monkeypatch.setattr(registry, "COURSE_DIR", copied.parent)
+    monkeypatch.setattr(registry, "LOOK_PERIOD_S", 0)
+    monkeypatch.setattr(registry, "_known", registry.ScanResult())
+    assert list(registry.all_lessons()) == ["a-node-dies"]
 
     edit(copied / "lesson.yaml", "minutes: 9", "minutes: some")
-    assert not content.lessons()
+    assert not registry.all_lessons()
 
     edit(copied / "lesson.yaml", "minutes: some", "minutes: 10")
-    assert content.lessons()["a-node-dies"].structure.minutes == 10
+    assert registry.all_lessons()["a-node-dies"].structure.minutes == 10
 
 
 @pytest.mark.parametrize(
@@ -175,9 +175,9 @@ def test_a_course_has_a_length_once_no_lesson_before_the_last_is_missing(
 ) -> None:
     for name in names:
         (tmp_path / name).mkdir()
-    monkeypatch.setattr(content, "FOLDER", tmp_path)
+    monkeypatch.setattr(registry, "COURSE_DIR", tmp_path)
 
-    assert content.length_of_course() == length
+    assert registry.course_length() == length
 
 
 def test_a_lab_has_no_more_workers_than_can_be_played(copied: Path) -> None:

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from clusterlab.lessons import content, rules
+from clusterlab.lessons import lint, registry
 from clusterlab.lessons.management.commands.lesson import STARTER
-from clusterlab.lessons.texts import Reader, Section, Text, plain
+from clusterlab.lessons.texts import MarkdownParser, Section, Text, to_plain_text
 
 
 def parse(markdown: str) -> Section:
-    reader = Reader("ko.md")
+    reader = MarkdownParser("ko.md")
     _, root = reader.read(f"# Title\n{markdown}\n")
     assert reader.problems == []
     return root
@@ -24,7 +24,7 @@ def test_any_space_can_follow_a_heading_or_list_marker(space: str) -> None:
     for marker in ("#", "\n-", "\n1."):
         typed = typed.replace(f"{marker} ", marker + space)
 
-    assert Reader("en.md").read(typed) == Reader("en.md").read(text)
+    assert MarkdownParser("en.md").read(typed) == MarkdownParser("en.md").read(text)
 
 
 def test_a_heading_can_use_full_width_marks() -> None:
@@ -55,8 +55,8 @@ def test_bold_works_between_punctuation_and_hangul(markdown: str, pieces: Text) 
 def test_a_paragraph_or_item_keeps_its_leading_date() -> None:
     root = parse("2026. 3. 2. 개강\n\n- 3. 9. 휴강\n- 종강")
 
-    assert [plain(text) for text in root.text] == ["2026. 3. 2. 개강"]
-    assert [plain(text) for text in root.items] == ["3. 9. 휴강", "종강"]
+    assert [to_plain_text(text) for text in root.text] == ["2026. 3. 2. 개강"]
+    assert [to_plain_text(text) for text in root.items] == ["3. 9. 휴강", "종강"]
 
 
 def test_a_link_around_code_keeps_its_address() -> None:
@@ -77,7 +77,7 @@ def test_markup_that_cannot_be_shown_is_reported_but_the_lesson_still_loads(
     text = path.read_text(encoding="utf-8").replace("### say\n", f"### say\n{markdown}\n\n")
     path.write_text(text, encoding="utf-8")
 
-    (problem,) = rules.problems_of(content.read(path.parent))
+    (problem,) = lint.lint_lesson(registry.load_folder(path.parent))
 
     assert (problem.file, problem.line) == ("our-shop/en.md", 7)
     assert message in problem.text

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from clusterlab.lessons import content
+from clusterlab.lessons import registry
 from clusterlab.lessons.management.commands.lesson import STARTER
 from clusterlab.lessons.models import Run
 from tests.clusterlab.learner import Learner
@@ -17,8 +17,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 @pytest.fixture
 def lesson(tmp_path: Path, settings: Any, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The lesson that its author begins with, on a site that `lesson try` has started."""
-    monkeypatch.setattr(content, "LOOK_PERIOD_S", 0)
-    monkeypatch.setattr(content, "_known", content.Known())
+    monkeypatch.setattr(registry, "LOOK_PERIOD_S", 0)
+    monkeypatch.setattr(registry, "_known", registry.ScanResult())
     settings.LESSONS_ARE_TRIED = True
     settings.LESSONS_DIR = Path(shutil.copytree(STARTER, tmp_path / "our-shop"))
     return settings.LESSONS_DIR

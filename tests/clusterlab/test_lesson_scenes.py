@@ -6,14 +6,14 @@ import pytest
 from django.db import DatabaseError
 
 from clusterlab import clock
-from clusterlab.labs.hub import Watched
+from clusterlab.labs.hub import LabFeed
 from clusterlab.runtime import keys, limits
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.hosted import Hosted
-from clusterlab.runtime.keeper import STORE_RETRY_S
+from clusterlab.runtime.hosted_lab import HostedLab
+from clusterlab.runtime.lab_manager import STORE_RETRY_S
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab, Pin
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -26,7 +26,7 @@ PLUG = {
 }
 
 
-def a_hosted_lab() -> tuple[Host, Hosted]:
+def a_hosted_lab() -> tuple[Host, HostedLab]:
     lab = open_lab().lab
     host = Host("a")
     host._take(lab.id)
@@ -34,7 +34,7 @@ def a_hosted_lab() -> tuple[Host, Hosted]:
 
 
 def turn(
-    host: Host, hosted: Hosted, *messages: Message, seconds: float = 0.0
+    host: Host, hosted: HostedLab, *messages: Message, seconds: float = 0.0
 ) -> list[dict[str, Any]]:
     """Serve a lab once, as if so much time had passed; return the frames that its viewers got."""
     for message in messages:
@@ -205,7 +205,7 @@ def test_who_holds_a_lab_is_stored_though_the_pace_beside_it_makes_no_sense() ->
 
 
 def test_who_missed_frames_hears_what_they_said_of_the_watch() -> None:
-    watched = Watched()
+    watched = LabFeed()
     frame = '{"t":"delta","epoch":1,"base":%d,"seq":%d,"at":1,"d":[],"messages":[]%s}'
     for base, more in enumerate(["", ',"watch":{"id":"x"}', ""]):
         text = frame % (base, base + 1, more)

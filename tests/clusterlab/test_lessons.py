@@ -4,16 +4,16 @@ from pathlib import Path
 
 import pytest
 
-from clusterlab.lessons import content, playing
+from clusterlab.lessons import playthrough, registry
 from clusterlab.lessons.prove import prove
 from tests.clusterlab.lesson_copies import copied, edit
 
 pytestmark = pytest.mark.slow
 
-LESSONS = list(content.folders())
+LESSONS = list(registry.course_folders())
 SEEDS = [
-    playing.SEEDS[0],
-    *(pytest.param(seed, marks=pytest.mark.soak) for seed in playing.SEEDS[1:]),
+    playthrough.SEEDS[0],
+    *(pytest.param(seed, marks=pytest.mark.soak) for seed in playthrough.SEEDS[1:]),
 ]
 """Learners' labs all have the first seed."""
 
@@ -21,7 +21,7 @@ SEEDS = [
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("folder", LESSONS, ids=lambda folder: folder.name)
 def test_every_lesson_is_proved(folder: Path, seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(playing, "SEEDS", (seed,))
+    monkeypatch.setattr(playthrough, "SEEDS", (seed,))
 
     assert prove(folder, lambda line: None) == []
 
@@ -74,11 +74,11 @@ class Found(BaseException):
 def test_a_lesson_that_does_not_do_what_it_says_is_found(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, old: str, new: str, said: str
 ) -> None:
-    def stop_if_expected(_: playing.Playing, text: str, *path: str | int) -> None:
+    def stop_if_expected(_: playthrough.Playthrough, text: str, *path: str | int) -> None:
         if said in text:
             raise Found
 
-    monkeypatch.setattr(playing.Playing, "_wrong", stop_if_expected)
+    monkeypatch.setattr(playthrough.Playthrough, "_wrong", stop_if_expected)
     folder = copied(tmp_path)
     edit(folder / "lesson.yaml", old, new)
 
@@ -103,7 +103,7 @@ def test_a_lesson_that_does_not_do_what_it_says_is_found(
 def test_a_mistake_in_the_text_is_found_without_playing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, file: str, old: str, new: str, said: str
 ) -> None:
-    monkeypatch.setattr(playing, "SEEDS", ())
+    monkeypatch.setattr(playthrough, "SEEDS", ())
     folder = copied(tmp_path)
     edit(folder / file, old, new)
 

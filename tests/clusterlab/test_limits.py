@@ -18,28 +18,28 @@ from clusterlab.labs import limits as web_limits
 from clusterlab.labs import protocol
 from clusterlab.runtime import (
     archive,
-    copies,
-    keeping,
+    disk_cache,
     keys,
+    lifecycle,
     limits,
     lookback,
     mailbox,
-    opening,
     ownership,
     pacer,
-    publishing,
+    persistence,
+    publisher,
     retention,
     supervisor,
 )
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.hosted_lab import HostedLab
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message
 from clusterlab.runtime.management.commands import up
 from clusterlab.runtime.management.commands.up import Command
 from clusterlab.runtime.models import Checkpoint, Lab
-from clusterlab.runtime.opening import open_lab
-from clusterlab.runtime.reporting import Reporter
-from clusterlab.runtime.web import daphne
+from clusterlab.runtime.status_reports import Reporter
+from clusterlab.runtime.web import daphne_argv
 from simulation.kernel.reasons import Reason, Refused
 from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.lab import commands
@@ -51,7 +51,7 @@ from tests.clusterlab.running import ROOT, wait_until
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def hosting() -> tuple[Host, Hosted]:
+def hosting() -> tuple[Host, HostedLab]:
     """A host with one lab."""
     host = Host("a")
     lab = open_lab().lab_id
@@ -74,7 +74,7 @@ def letters_that_wait() -> int:
     for number in range(5):
         try:
             mailbox.post(lab, Message("snapshot", str(number)))
-        except mailbox.Overfull:
+        except mailbox.InboxFull:
             break
         count += 1
     return count
@@ -86,7 +86,7 @@ def bytes_that_wait() -> int:
     for number in range(20):
         try:
             mailbox.post(lab, Message("query", str(number), body={"ask": "x" * 900}))
-        except mailbox.Overfull:
+        except mailbox.InboxFull:
             break
         count += 1
     return count
@@ -117,7 +117,7 @@ def lease_of_a_lab_that_runs() -> int:
     """Return how long a lab is leased whose lease was renewed."""
     lab = open_lab().lab_id
     ownership.claim(lab, "a")
-    ownership.renew([lab], "a")
+    ownership.renew_leases([lab], "a")
     return lease_of(lab)
 
 
@@ -130,18 +130,18 @@ def labs_that_may_take_long() -> int:
 def files_of_new_labs() -> int:
     """Keep three copies of new labs, and count those that stay."""
     for name in "abc":
-        copies.write(name, bytes(limits.COPY_FILE_BYTES_MIN))
-    return sum(copies.read(name) is not None for name in "abc")
+        disk_cache.write_entry(name, bytes(limits.COPY_FILE_BYTES_MIN))
+    return sum(disk_cache.read_entry(name) is not None for name in "abc")
 
 
 def bytes_of_a_message() -> int:
     """Return how long a message the web server is told to take."""
-    return int(daphne("::1", 8000)[-2])
+    return int(daphne_argv("::1", 8000)[-2])
 
 
 def connections_that_wait() -> int:
     """Return how many connections the web server is told to let wait."""
-    (listens,) = (each for each in daphne("::1", 8000) if each.startswith("tcp:"))
+    (listens,) = (each for each in daphne_argv("::1", 8000) if each.startswith("tcp:"))
     return int(listens.rpartition("=")[2])
 
 
@@ -150,7 +150,7 @@ def deaths_until_quarantine() -> int:
     lab, count = open_lab().lab_id, 0
     while count < 9 and ownership.claim(lab, f"host-{count}"):
         keys.connection().delete(keys.lease(lab))
-        keys.connection().set(keys.serving(f"host-{count}"), lab)
+        keys.connection().set(keys.current_work(f"host-{count}"), lab)
         count += 1
     return count
 
@@ -160,7 +160,7 @@ def times_to_go_on() -> int:
     lab, count = open_lab().lab_id, 0
     while count < 9:
         try:
-            opening.restart(lab)
+            lifecycle.restart(lab)
         except Refused:
             break
         count += 1
@@ -171,7 +171,7 @@ def seconds_of_blame() -> int:
     """Return how long it is known what a host worked on."""
     announcer = ownership.Announcer("a")
     announcer.say("lab")
-    key = keys.serving("a")
+    key = keys.current_work("a")
     wait_until(lambda: keys.connection().get(key) == b"lab")
     return round(keys.connection().ttl(key), -3)
 
@@ -180,7 +180,7 @@ def deaths_remembered() -> int:
     """Return how many deaths count, one of which was 40 seconds ago."""
     lab = open_lab().lab_id
     Lab.objects.filter(id=lab).update(host="dead", falls=[clock.time() - 40])
-    keys.connection().set(keys.serving("dead"), lab)
+    keys.connection().set(keys.current_work("dead"), lab)
     ownership.claim(lab, "a")
     return len(Lab.objects.get(id=lab).falls)
 
@@ -193,7 +193,7 @@ def idle_s() -> float:
     return hosted.idle_at - hosted.last
 
 
-def scale(hosted: Hosted) -> None:
+def scale(hosted: HostedLab) -> None:
     """Have something done in a lab: in a calm one nothing happens for hours."""
     argv = ["kubectl", "scale", "deployment/web", "--replicas=5"]
     command = commands.parse({"do": "kubectl", "argv": argv, "files": {}})
@@ -275,14 +275,14 @@ def speed_of_auto() -> float:
     """Let Auto hurry towards something far away, and return the most it comes to."""
     pace = pacer.Pace(current=1000.0)
     awaited = Countdown(due=10**9, since=0, reason=Reason("message-malformed"))
-    return pacer.speed_now(pace, 0, awaited, clock=1000.0)
+    return pacer.current_speed(pace, 0, awaited, clock=1000.0)
 
 
 def trails() -> int:
     """Leave checkpoints of three labs behind, and count the labs that are remembered."""
     lookback._trails.clear()
     for lab in ("a", "b", "c"):
-        lookback._keep(lab, 1, 0, b"")
+        lookback._cache_checkpoint(lab, 1, 0, b"")
     assert "c" in lookback._trails
     return len(lookback._trails)
 
@@ -291,7 +291,7 @@ def steps_of_a_trail() -> int:
     """Leave three checkpoints of one lab behind, and count those that are remembered."""
     lookback._trails.clear()
     for at in (1, 2, 3):
-        lookback._keep("a", at, 0, b"")
+        lookback._cache_checkpoint("a", at, 0, b"")
     assert 3 in lookback._trails["a"]
     return len(lookback._trails["a"])
 
@@ -301,7 +301,7 @@ def checkpoints() -> int:
     host, hosted = hosting()
     for _ in range(5):
         hosted.universe.advance(hosted.universe.now + 10 * SECOND)
-        keeping.checkpoint(host.storage, hosted)
+        persistence.write_checkpoint(host.storage, hosted)
     latest = Checkpoint.objects.filter(lab_id=hosted.id).first()
     assert latest is not None and latest.at == hosted.universe.now
     return Checkpoint.objects.filter(lab_id=hosted.id).count()
@@ -334,7 +334,7 @@ def seconds_for_a_checkpoint() -> int:
     waited: list[float] = []
     host.storage.do = lambda act, patience_s=0.0: waited.append(patience_s)  # type: ignore[method-assign,assignment,return-value]
     size = len(hosted.universe.freeze())
-    keeping.checkpoint(host.storage, hosted)
+    persistence.write_checkpoint(host.storage, hosted)
     return round((waited[0] - limits.PATIENCE_S) * 1000 / size)
 
 
@@ -378,9 +378,9 @@ def hosts_of_a_machine() -> int:
 def characters_of_text() -> int:
     """Return the longest picture that is sent as text."""
     for size in range(1, 200):
-        _, raw = publishing.encoded("lab", {"t": "snapshot", "state": "x" * size})
-        if "bytes" in publishing._layer().deserialize(raw):
-            return len(publishing._JSON.encode({"t": "snapshot", "state": "x" * (size - 1)}))
+        _, raw = publisher.encode_message("lab", {"t": "snapshot", "state": "x" * size})
+        if "bytes" in publisher._layer().deserialize(raw):
+            return len(publisher._JSON.encode({"t": "snapshot", "state": "x" * (size - 1)}))
     raise AssertionError("nothing is ever compressed")
 
 
@@ -388,12 +388,12 @@ def bytes_of_an_answer() -> int:
     """Return the longest answer that is told and not refused, in bytes of Hangul."""
     for size in range(1, 400):
         content = {"t": "answer", "id": "q", "socket": "s", "body": "한" * size}
-        _, raw = publishing.encoded("lab", content)
-        message = publishing._layer().deserialize(raw)
+        _, raw = publisher.encode_message("lab", content)
+        message = publisher._layer().deserialize(raw)
         if message["t"] == "refused":
             assert '"frame-too-large"' in message["text"]
             assert message["socket"] == "s"
-            return len(publishing._JSON.encode({**content, "body": "한" * (size - 1)}))
+            return len(publisher._JSON.encode({**content, "body": "한" * (size - 1)}))
     raise AssertionError("no answer is too large")
 
 
@@ -402,7 +402,7 @@ def forgotten_at_once() -> int:
     for _ in range(3):
         lab = open_lab().lab_id
         Lab.objects.filter(id=lab).update(visited_on=date(2000, 1, 1))
-    return retention.forget(date(2026, 1, 1))
+    return retention.delete_stale_labs(date(2026, 1, 1))
 
 
 def seconds_to_connect() -> float:
@@ -420,8 +420,8 @@ def seconds_to_answer() -> float:
 def ms_of_a_turn_with_room() -> float:
     """Let the only host be slower and slower, and return how slow it was when labs were refused."""
     for turn_ms in range(0, 5_000, 100):
-        ownership.renew([], "a", turn_ms)
-        if not ownership.has_room():
+        ownership.renew_leases([], "a", turn_ms)
+        if not ownership.has_capacity():
             return turn_ms
     raise AssertionError("there is always room")
 
@@ -548,17 +548,19 @@ def test_every_bound_of_the_runtime_is_exceeded_by_a_test() -> None:
 @pytest.mark.parametrize("message", [{"pace": {"speed": 2}}, {"do": "power-off", "node": "n"}])
 def test_who_only_looks_sets_no_pace_and_gives_no_command(message: dict[str, Any]) -> None:
     with pytest.raises(Refused) as refused:
-        protocol.message_of({**message, "id": "a"}, "viewer", "somebody", "socket")
+        protocol.build_host_message({**message, "id": "a"}, "viewer", "somebody", "socket")
 
     assert refused.value.reason.key == "only-looking"
-    assert protocol.message_of({**message, "id": "a"}, "operator", "somebody", "socket")
+    assert protocol.build_host_message({**message, "id": "a"}, "operator", "somebody", "socket")
 
 
 def test_a_checkpoint_that_is_ahead_of_the_journal_is_not_believed() -> None:
     host, hosted = hosting()
-    keeping.checkpoint(host.storage, hosted)
+    persistence.write_checkpoint(host.storage, hosted)
     row = Lab.objects.get(id=hosted.id)
-    ahead = archive.Cached(row.head + 1, hosted.universe.now + MINUTE, b"never", STATE, ENGINE)
+    ahead = archive.CachedCheckpoint(
+        row.head + 1, hosted.universe.now + MINUTE, b"never", STATE, ENGINE
+    )
     raw = msgspec.msgpack.encode(ahead)
     keys.connection().hset(keys.checkpoint(hosted.id), "content", raw)
 
@@ -579,9 +581,9 @@ def test_a_delta_that_no_socket_takes_becomes_a_gap(monkeypatch: pytest.MonkeyPa
     }
     monkeypatch.setattr(limits, "FRAME_BYTES_MAX", 400)
 
-    _, raw = publishing.encoded("lab", delta)
+    _, raw = publisher.encode_message("lab", delta)
 
-    message = publishing._layer().deserialize(raw)
+    message = publisher._layer().deserialize(raw)
     told = [message[name] for name in ("t", "epoch", "base", "seq")]
     assert told == ["gap", 3, 6, 7]
 
@@ -626,10 +628,10 @@ def test_only_a_command_with_manifests_may_be_large(
     text = msgspec.json.encode(message).decode()
 
     if is_taken:
-        assert protocol.read(text, None) == message
+        assert protocol.parse_frame(text, None) == message
         return
     with pytest.raises(Refused) as refused:
-        protocol.read(text, None)
+        protocol.parse_frame(text, None)
     assert refused.value.reason.key == "message-too-large"
     assert refused.value.reason.params["limit_bytes"] in (
         web_limits.QUESTION_BYTES_MAX,
@@ -645,7 +647,7 @@ def test_a_checkpoint_waits_until_replaying_costs_more_than_it_does(
     step_s = 1.1 * limits.REPLAY_S
     monkeypatch.setattr(hosted.universe, "freeze", lambda: clock.work(2.5 * step_s) or freeze())
     monkeypatch.setattr(hosted.universe, "advance", lambda *a: clock.work(step_s) or advance(*a))
-    keeping.checkpoint(host.storage, hosted)
+    persistence.write_checkpoint(host.storage, hosted)
 
     stored = []
     for _ in range(3):
@@ -667,7 +669,7 @@ def test_no_lab_is_admitted_while_turns_are_slow_but_one_slow_turn_is_not_enough
         for _ in range(turns):
             host._turn()
         host._renew()
-        return ownership.has_room()
+        return ownership.has_capacity()
 
     slow_s = 2 * limits.TURN_MS_MAX / 1000
     assert has_room_after(1, slow_s)

@@ -4,7 +4,7 @@ import pytest
 import redis
 
 from clusterlab.runtime import keys, limits, mailbox
-from clusterlab.runtime.mailbox import Message, Overfull, post
+from clusterlab.runtime.mailbox import InboxFull, Message, post
 
 LAB = "a-lab-of-messages"
 
@@ -21,7 +21,7 @@ def test_a_letter_for_which_there_is_no_room_is_refused_and_costs_no_other(
     post(LAB, Message("command", "first"))
     post(LAB, Message("command", "second"))
 
-    with pytest.raises(Overfull):
+    with pytest.raises(InboxFull):
         post(LAB, Message("command", "third"))
 
     assert waiting() == ["first", "second"]
@@ -44,7 +44,7 @@ def test_whoever_posts_between_a_refusal_and_the_next_look_keeps_their_letter(
         return answers
 
     monkeypatch.setattr(redis.client.Pipeline, "execute", meanwhile)
-    with pytest.raises(Overfull):
+    with pytest.raises(InboxFull):
         post(LAB, Message("command", "too much"))
 
     assert waiting() == ["somebody else's"]

@@ -12,10 +12,10 @@ from django.db import OperationalError
 
 from clusterlab.runtime import archive, keys
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.hosted_lab import HostedLab
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import Lab
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
 from tests.laws.test_memory_laws import ACTS, LINES
 
@@ -115,7 +115,7 @@ def test_nothing_stays_of_a_lab_that_could_not_be_taken(
         raise type(problem)(*problem.args)
 
     monkeypatch.setattr(archive, "restore", restored)
-    monkeypatch.setattr(Hosted, "snapshot", fail)
+    monkeypatch.setattr(HostedLab, "snapshot", fail)
     with suppress(OperationalError):
         Host("a")._look()
 

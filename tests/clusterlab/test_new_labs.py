@@ -10,11 +10,11 @@ import yaml
 from django.conf import settings
 from django.core.management import call_command
 
-from clusterlab.runtime import copies, keys, limits
-from clusterlab.runtime import new_labs as copying
+from clusterlab.runtime import disk_cache, keys, limits
+from clusterlab.runtime import lab_cache as copying
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.new_labs import new_lab
-from clusterlab.runtime.opening import open_lab
+from clusterlab.runtime.lab_cache import new_lab
+from clusterlab.runtime.lifecycle import open_lab
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
@@ -107,8 +107,8 @@ def test_a_host_waits_while_another_creates_the_first_lab(
 ) -> None:
     genesis = Genesis(7, "x", small(), MONDAY)
     content = Lab.create(genesis).freeze()
-    name = copying.name_of(genesis)
-    keys.connection().set(keys.creating(name), b"1")
+    name = copying.cache_key(genesis)
+    keys.connection().set(keys.new_lab_lock(name), b"1")
 
     def other_host_finishes(_: float) -> None:
         keys.connection().set(keys.new_lab(name), content)
@@ -124,7 +124,7 @@ def test_a_host_does_not_wait_for_ever_for_one_that_died(
 ) -> None:
     monkeypatch.setattr(limits, "CREATING_S", 0.1)
     genesis = Genesis(7, "x", small(), MONDAY)
-    keys.connection().set(keys.creating(copying.name_of(genesis)), b"1")
+    keys.connection().set(keys.new_lab_lock(copying.cache_key(genesis)), b"1")
 
     assert new_lab(genesis).universe.now > 0
     assert len(births) == 1
@@ -159,7 +159,7 @@ def test_a_large_lab_is_not_created_again_after_a_restart(
     restart()
 
     again = new_lab(genesis)
-    shared = keys.connection().get(keys.new_lab(copying.name_of(genesis)))
+    shared = keys.connection().get(keys.new_lab(copying.cache_key(genesis)))
 
     assert (len(births), again.has_copy, bool(shared)) == (1, True, True)
     assert again.universe.freeze() == first.universe.freeze()
@@ -174,7 +174,7 @@ def test_a_file_that_is_damaged_or_of_another_engine_counts_as_none(
     new_lab(genesis)
     restart()
     if damage is None:
-        monkeypatch.setattr(copies, "engine_digest", lambda: "another")
+        monkeypatch.setattr(disk_cache, "engine_digest", lambda: "another")
     else:
         for file in (Path(settings.STATE_DIR) / "new-labs").iterdir():
             file.write_bytes(damage)
@@ -189,7 +189,7 @@ def test_a_full_disk_keeps_no_part_of_a_copy(monkeypatch: pytest.MonkeyPatch) ->
     # Beyond this the system refuses to write, as it does when the disk is full.
     resource.setrlimit(resource.RLIMIT_FSIZE, (4_000, before[1]))
     try:
-        copies.write("a", b"x" * 100_000)
+        disk_cache.write_entry("a", b"x" * 100_000)
     finally:
         resource.setrlimit(resource.RLIMIT_FSIZE, before)
 

@@ -13,7 +13,7 @@ from http.cookiejar import CookieJar
 import pytest
 from websockets.exceptions import ConnectionClosed
 
-from clusterlab.labs.closing import OUT_OF_REACH
+from clusterlab.labs.close_codes import BACKEND_UNAVAILABLE
 from tests import bootstrap
 from tests.clusterlab.faults import database, full, locked, restarted, without_web
 from tests.clusterlab.running import House, Viewer, wait_until
@@ -112,7 +112,7 @@ def test_a_page_that_opens_while_valkey_is_away_sees_its_lab_soon_after(house: H
             bootstrap.kill_valkey()
             try:
                 seen.append(Viewer(house, lab.lab, lab.secret))
-                assert close_code(seen[-1]) == OUT_OF_REACH
+                assert close_code(seen[-1]) == BACKEND_UNAVAILABLE
             finally:
                 bootstrap.start_valkey()
             for viewer in seen:

@@ -10,16 +10,16 @@ from django.db.models import QuerySet
 from clusterlab.runtime import (
     archive,
     keys,
+    lifecycle,
     limits,
     mailbox,
     models,
-    opening,
     ownership,
-    publishing,
+    publisher,
 )
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Lab
-from clusterlab.runtime.opening import open_lab
 from simulation.lab.genesis import ENGINE
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S, wait_until
@@ -83,8 +83,10 @@ def test_a_claim_knows_what_the_host_before_wrote_until_the_epoch_moved(
     lab = open_lab().lab_id
     ownership.claim(lab, "first")
     lose_lease(lab)
-    late = archive.Row(lab, 1, 1000, "late", "owner", {"do": "power-off", "node": "worker-3"})
-    interrupt_update(monkeypatch, lambda: archive.append([late]), before=True)
+    late = archive.PendingEntry(
+        lab, 1, 1000, "late", "owner", {"do": "power-off", "node": "worker-3"}
+    )
+    interrupt_update(monkeypatch, lambda: archive.append_entries([late]), before=True)
 
     second = ownership.claim(lab, "second")
 
@@ -152,7 +154,7 @@ def test_a_lost_lease_is_not_taken_back_after_another_host_had_the_lab() -> None
     lose_lease(lab)
     second._take(lab)
     second._let_go(second.labs[lab])
-    keys.connection().zrem(keys.WANTED, lab)
+    keys.connection().zrem(keys.WANTED_LABS, lab)
 
     first._look()
 
@@ -188,13 +190,13 @@ def test_a_lease_is_renewed_and_released_by_its_holder_only() -> None:
     client = keys.connection()
     client.set(keys.lease(lab), "first", px=limits.LEASE_MS // 2)
 
-    ownership.renew([lab], "second")
+    ownership.renew_leases([lab], "second")
     after_other = client.pttl(keys.lease(lab))
-    ownership.release(lab, "second")
+    ownership.release_lease(lab, "second")
     survived = holder(lab)
-    ownership.renew([lab], "first")
+    ownership.renew_leases([lab], "first")
     after_own = client.pttl(keys.lease(lab))
-    ownership.release(lab, "first")
+    ownership.release_lease(lab, "first")
 
     assert 0 < after_other <= limits.LEASE_MS // 2
     assert survived == b"first"
@@ -208,7 +210,7 @@ def test_letting_go_leaves_what_a_newer_host_has() -> None:
     lose_lease(lab)
     ownership.claim(lab, "second")
 
-    ownership.let_go(lab, "first", epoch=1)
+    ownership.release_lab(lab, "first", epoch=1)
 
     assert Lab.objects.get(id=lab).host == "second"
     assert holder(lab) == b"second"
@@ -280,7 +282,7 @@ def test_a_host_that_wakes_up_puts_no_blame_on_what_it_does_next(
     monkeypatch.setattr(host.announcer, "say", said.append)
 
     clock.advance(limits.LEASE_MS / 1000 + 1)
-    mailbox.watch(lab, limits.FORGET_S)
+    mailbox.mark_watched(lab, limits.FORGET_S)
     host._begin_work(lab)
     host._begin_work(lab)
     host._look()
@@ -296,12 +298,12 @@ def test_viewers_of_a_quarantined_lab_are_told_and_its_owner_lets_it_go_on() -> 
     ears.get_message(timeout=PATIENCE_S)
     for name in ("first", "second", "third"):
         ownership.claim(lab, name)
-        keys.connection().set(keys.serving(name), lab)
+        keys.connection().set(keys.current_work(name), lab)
         lose_lease(lab)
-    stopped = publishing._layer().deserialize(ears.get_message(timeout=PATIENCE_S)["data"])
+    stopped = publisher._layer().deserialize(ears.get_message(timeout=PATIENCE_S)["data"])
 
-    opening.restart(lab)
-    goes_on = publishing._layer().deserialize(ears.get_message(timeout=PATIENCE_S)["data"])
+    lifecycle.restart(lab)
+    goes_on = publisher._layer().deserialize(ears.get_message(timeout=PATIENCE_S)["data"])
     host = Host("fourth")
     host._look()
 
@@ -318,7 +320,7 @@ def test_a_fenced_host_that_was_slow_does_not_replace_the_cached_checkpoint() ->
     for epoch in (2, 1):
         # The slow one looked at the database before the epoch moved, and at Redis after it.
         Lab.objects.filter(id=lab).update(epoch=epoch)
-        archive.keep(lab, epoch, 0, 1_000, f"of epoch {epoch}".encode())
+        archive.save_checkpoint(lab, epoch, 0, 1_000, f"of epoch {epoch}".encode())
 
     assert keys.connection().hget(keys.checkpoint(lab), "epoch") == b"2"
     assert b"of epoch 2" in (keys.connection().hget(keys.checkpoint(lab), "content") or b"")

@@ -26,7 +26,7 @@ def test_from_a_kill_to_calm_a_learner_waits_25_to_40_seconds(seed: int, kill_af
 
     while clock < 120:
         clock += TURN_S
-        speed = pacer.speed_now(pace, lab.now, lab.anticipate(), clock)
+        speed = pacer.current_speed(pace, lab.now, lab.anticipate(), clock)
         owed += speed * TURN_S * SECOND
         progress = lab.advance(lab.now + int(owed), stop_at="notable" if speed > 1.5 else "")
         owed -= int(owed)
@@ -53,7 +53,7 @@ def test_from_a_kill_to_calm_a_learner_waits_25_to_40_seconds(seed: int, kill_af
     ],
 )
 def test_a_pace_is_taken_or_refused_by_name(wish: dict, wrong: str) -> None:
-    assert pacer.asked(pacer.Pace(), wish) == wrong
+    assert pacer.apply_request(pacer.Pace(), wish) == wrong
 
 
 def test_auto_hurries_towards_what_is_awaited_and_lands_softly() -> None:
@@ -63,7 +63,7 @@ def test_auto_hurries_towards_what_is_awaited_and_lands_softly() -> None:
     now, clock, fastest = 0, 100.0, 0.0
 
     while now < due:
-        speed = pacer.speed_now(pace, now, awaited, clock)
+        speed = pacer.current_speed(pace, now, awaited, clock)
         fastest = max(fastest, speed)
         now += int(speed * 100)
         clock += 0.1
@@ -75,14 +75,14 @@ def test_auto_hurries_towards_what_is_awaited_and_lands_softly() -> None:
 
 def test_touching_the_speed_leaves_auto() -> None:
     pace = pacer.Pace()
-    pacer.asked(pace, {"speed": 4})
+    pacer.apply_request(pace, {"speed": 4})
 
     assert pace.mode == "manual"
-    assert pacer.speed_now(pace, 0, None, 0.0) == 4
+    assert pacer.current_speed(pace, 0, None, 0.0) == 4
 
 
 def test_auto_does_not_hurry_towards_what_only_repeats() -> None:
     pace = pacer.Pace()
     again = Countdown(300 * SECOND, 0, Reason("waiting-for-restart", {"node": "n"}), True)
 
-    assert {pacer.speed_now(pace, 0, again, 100 + turn / 10) for turn in range(100)} == {1.0}
+    assert {pacer.current_speed(pace, 0, again, 100 + turn / 10) for turn in range(100)} == {1.0}

@@ -37,10 +37,10 @@ from tests.clusterlab.running import (
     wait_until,
 )
 from tests.clusterlab.update_guide import commands
-from tools.machine import postgres
+from tools.machine import find_postgres
 
 EVERY_PROCESS_DIES = "test_end_to_end.py::test_a_lab_survives_the_death_of_every_process"
-BINARIES = postgres()
+BINARIES = find_postgres()
 pytestmark = [
     pytest.mark.slow,
     pytest.mark.skipif(BINARIES is None, reason="there is no Postgres on this machine"),
@@ -150,7 +150,7 @@ def test_a_database_is_backed_up_and_restored_as_the_documentation_says(
 
     run("createuser -U postgres --superuser clusterlab && createdb -U clusterlab clusterlab")
     run(f"{sys.executable} manage.py migrate -v 0", ROOT)
-    opened = "import django; django.setup(); from clusterlab.runtime.opening import open_lab; "
+    opened = "import django; django.setup(); from clusterlab.runtime.lifecycle import open_lab; "
     run(f"{sys.executable} -c '{opened} open_lab(id=\"before\")'", ROOT)
 
     type_("Back up")

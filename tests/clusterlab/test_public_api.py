@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 from django.test import Client, RequestFactory
 
-from clusterlab.labs import closing, protocol
+from clusterlab.labs import close_codes, protocol
 from clusterlab.labs.health import healthz
 from clusterlab.runtime import pacer
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Link
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.reasons import Refused
 from simulation.lab import commands, queries
 from simulation.lab.genesis import Genesis
@@ -111,7 +111,7 @@ def lab() -> Lab:
 @pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command["do"])
 def test_a_command_is_still_understood(command: dict[str, Any]) -> None:
     assert commands.parse(command)
-    assert protocol.message_of({**command, "id": "a"}, Link.OWNER, "", "").kind == "command"
+    assert protocol.build_host_message({**command, "id": "a"}, Link.OWNER, "", "").kind == "command"
 
 
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda question: question["ask"])
@@ -134,10 +134,10 @@ def test_a_question_about_what_is_not_there_is_known_too(
 def test_the_pace_is_set_as_ever() -> None:
     pace = pacer.Pace()
 
-    assert not pacer.asked(pace, {"speed": 100, "paused": True})
+    assert not pacer.apply_request(pace, {"speed": 100, "paused": True})
     assert (pace.mode, pace.speed, pace.paused) == ("manual", 100, True)
-    assert not pacer.asked(pace, {"speed": 0.1})
-    assert not pacer.asked(pace, {"mode": "auto", "paused": False})
+    assert not pacer.apply_request(pace, {"speed": 0.1})
+    assert not pacer.apply_request(pace, {"mode": "auto", "paused": False})
     assert (pace.mode, pace.speed, pace.paused) == ("auto", 0.1, False)
 
 
@@ -167,11 +167,11 @@ def test_a_line_of_a_script_is_still_understood(line: str) -> None:
 
 def test_sockets_are_closed_with_the_codes_that_they_had() -> None:
     codes = (
-        closing.NOT_HERE,
-        closing.TOO_SILENT,
-        closing.MOVED,
-        closing.TOO_MANY_REFUSALS,
-        closing.CANNOT_BE_TOLD,
+        close_codes.NOT_FOUND,
+        close_codes.ACK_TIMEOUT,
+        close_codes.MOVED,
+        close_codes.TOO_MANY_REFUSALS,
+        close_codes.SEND_FAILED,
     )
 
     assert codes == (4404, 4408, 4410, 4429, 4500)

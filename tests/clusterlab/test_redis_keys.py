@@ -8,20 +8,20 @@ from django.test import RequestFactory
 
 from clusterlab import clock
 from clusterlab.classroom import presence
-from clusterlab.labs import persons, views
+from clusterlab.labs import identity, views
 from clusterlab.runtime import (
-    ageing,
     crashes,
-    keeping,
     keys,
+    lab_cache,
+    lifecycle,
     limits,
     lookback,
     mailbox,
-    new_labs,
-    opening,
     ownership,
-    reporting,
-    sharing,
+    persistence,
+    recycler,
+    site_lock,
+    status_reports,
     watchdog_process,
 )
 from clusterlab.runtime.host import Host
@@ -44,30 +44,30 @@ def a_short_life() -> None:
     host = Host("short-lived")
     host._look()
     hosted = host.labs[lab]
-    mailbox.watch(lab, limits.FORGET_S)
+    mailbox.mark_watched(lab, limits.FORGET_S)
     mailbox.post(lab, Message("command", "c", "", "", {"do": "power-off", "node": "worker-3"}))
     host._serve([hosted])
-    keeping.checkpoint(host.storage, hosted)
+    persistence.write_checkpoint(host.storage, hosted)
     mailbox.wake("")
     mailbox.post(lab, Message("snapshot"))
-    lookback.ask(lab, hosted.universe.now, "q", "socket")
-    lookback._stop(lab, hosted.universe, hosted.seq)
-    opening.restart(lab)
+    lookback.request_frame(lab, hosted.universe.now, "q", "socket")
+    lookback._save_progress(lab, hosted.universe, hosted.seq)
+    lifecycle.restart(lab)
     crashes.ban(lab, crashes.Suspect(crashes.QUERY, "q"), is_certain=False)
     watchdog_process._record(keys.connection(), keys.verdict(host.name), b"ended", limits.FORGET_S)
-    persons.code_for("token")
-    ageing.may_go("short-lived")
-    sharing.is_ours(sharing.name_of_this_site())
+    identity.create_transfer_code("token")
+    recycler.acquire_recycle_lock("short-lived")
+    site_lock.try_acquire(site_lock.get_site_id())
     # A class looks on.
-    presence.say("class", {1})
-    reporting.listen("class", [lab], limits.FORGET_S)
+    presence.mark_present("class", {1})
+    status_reports.subscribe("class", [lab], limits.FORGET_S)
     hosted.reporter.audience = "class"
-    reporting.keep([hosted.reporter])
+    status_reports.save_reports([hosted.reporter])
 
 
 def test_every_key_has_a_time_to_live_and_every_family_was_looked_at() -> None:
     client = keys.connection()
-    new_labs._copies.clear()
+    lab_cache._copies.clear()
 
     a_short_life()
 
@@ -98,7 +98,7 @@ def test_hosts_that_died_are_forgotten() -> None:
     client = keys.connection()
     client.zadd(keys.HOSTS, {"long dead": clock.time() - limits.HOST_FORGOTTEN_S - 1})
 
-    ownership.renew([], "alive")
+    ownership.renew_leases([], "alive")
 
     assert client.zscore(keys.HOSTS, "long dead") is None
     assert client.zscore(keys.HOSTS, "alive") is not None
@@ -109,21 +109,23 @@ def test_labs_that_were_asked_for_longest_ago_make_room(monkeypatch: pytest.Monk
     monkeypatch.setattr(limits, "WANTED_MAX", 2)
 
     for lab in ("first", "second", "third"):
-        mailbox.watch(lab, 1)
+        mailbox.mark_watched(lab, 1)
 
-    assert client.zrange(keys.WANTED, 0, -1) == [b"second", b"third"]
+    assert client.zrange(keys.WANTED_LABS, 0, -1) == [b"second", b"third"]
 
 
 def test_a_lab_that_nobody_asked_for_in_a_while_is_not_taken_over() -> None:
     client = keys.connection()
     now = clock.time()
-    client.zadd(keys.WANTED, {"old": now - limits.ACTIVE_S - 1, "new": now - limits.ACTIVE_S + 60})
+    client.zadd(
+        keys.WANTED_LABS, {"old": now - limits.ACTIVE_S - 1, "new": now - limits.ACTIVE_S + 60}
+    )
 
-    assert ownership.orphans() == ["new"]
-    assert client.zscore(keys.WANTED, "old") is None
+    assert ownership.find_orphans() == ["new"]
+    assert client.zscore(keys.WANTED_LABS, "old") is None
 
 
 def test_a_redis_that_another_installation_uses_is_noticed() -> None:
-    assert sharing.is_ours("one")
-    assert sharing.is_ours("one")
-    assert not sharing.is_ours("another")
+    assert site_lock.try_acquire("one")
+    assert site_lock.try_acquire("one")
+    assert not site_lock.try_acquire("another")

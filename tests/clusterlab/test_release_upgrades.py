@@ -7,17 +7,17 @@ from django.utils import timezone
 
 from clusterlab.runtime import (
     archive,
-    forking,
-    keeping,
+    forks,
     keys,
+    lab_cache,
+    lifecycle,
     limits,
     lookback,
-    new_labs,
-    opening,
     ownership,
+    persistence,
 )
 from clusterlab.runtime.host import Host
-from clusterlab.runtime.hosted import Hosted
+from clusterlab.runtime.hosted_lab import HostedLab
 from clusterlab.runtime.models import Checkpoint, JournalEntry, Lab, Pin
 from simulation.kernel.dice import Dice
 from simulation.kernel.reasons import Refused
@@ -68,8 +68,8 @@ def update(monkeypatch: pytest.MonkeyPatch, engine: int = 1, state: int = 1) -> 
         migrations,
         archive,
         lookback,
-        new_labs,
-        opening,
+        lab_cache,
+        lifecycle,
         ownership,
     ):
         for name, number in now.items():
@@ -84,17 +84,17 @@ def update(monkeypatch: pytest.MonkeyPatch, engine: int = 1, state: int = 1) -> 
         steps = {**migrations.MIGRATIONS, now["STATE"] - 1: step}
         monkeypatch.setattr(migrations, "MIGRATIONS", steps)
     lookback._trails.clear()
-    lookback.leads_to.cache_clear()
+    lookback.is_reproducible.cache_clear()
 
 
-def taken(host: Host, lab: str) -> Hosted:
+def taken(host: Host, lab: str) -> HostedLab:
     """Let a host take a lab, as it does when it looks for labs that are wanted."""
     host._take(lab)
     host._keep_if_due(lab)
     return host.labs[lab]
 
 
-def notices(hosted: Hosted) -> list[int]:
+def notices(hosted: HostedLab) -> list[int]:
     """Return when the lab said that it goes by new rules."""
     rows = hosted.told.folder.snapshot()["story"].values()
     return [row["at"] for row in rows if row["reason"]["key"] == "lab-updated"]
@@ -146,8 +146,8 @@ def other_dice(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
         Dice, "series", lambda dice, count, purpose, *key: series(dice, count, purpose, "new", *key)
     )
-    name_of = new_labs.name_of
-    monkeypatch.setattr(new_labs, "name_of", lambda genesis: f"other dice {name_of(genesis)}")
+    name_of = lab_cache.cache_key
+    monkeypatch.setattr(lab_cache, "cache_key", lambda genesis: f"other dice {name_of(genesis)}")
 
 
 @pytest.mark.parametrize(("sample", "name"), LABS)
@@ -157,11 +157,11 @@ def test_the_past_is_what_the_earlier_release_showed_of_it(
     lab, stored = restore(sample, name)
     first, *_, last = stored.checkpoints
     instants = [first.at, first.at + 9 * SECOND, last.at - SECOND, last.at]
-    shown = [lookback.moment(lab, at) for at in instants]
+    shown = [lookback.frame_at(lab, at) for at in instants]
     update(monkeypatch)
     taken(Host("a"), lab)
 
-    told = [lookback.moment(lab, at) for at in instants]
+    told = [lookback.frame_at(lab, at) for at in instants]
 
     assert told[:3] == shown[:3]
     assert told[3] and told[3]["at"] == last.at, "from here on the rules are new"
@@ -172,15 +172,15 @@ def test_a_past_that_today_s_rules_do_not_lead_to_is_shown_where_it_was_stored(
 ) -> None:
     lab, stored = restore(SAMPLES[0], "killed")
     instants = [each.at for each in stored.checkpoints]
-    shown = [lookback.moment(lab, at) for at in instants]
+    shown = [lookback.frame_at(lab, at) for at in instants]
     update(monkeypatch)
     other_dice(monkeypatch)
     hosted = taken(Host("a"), lab)
     hosted.universe.advance(stored.reached + MINUTE)
 
-    told = [lookback.moment(lab, later - 1) for later in instants[1:]]
-    before = lookback.moment(lab, instants[0] - SECOND)
-    after = lookback.moment(lab, stored.reached + 30 * SECOND)
+    told = [lookback.frame_at(lab, later - 1) for later in instants[1:]]
+    before = lookback.frame_at(lab, instants[0] - SECOND)
+    after = lookback.frame_at(lab, stored.reached + 30 * SECOND)
 
     assert [seen(each) for each in told] == [seen(each) for each in shown[:-1]]
     assert seen(before) == seen(shown[0]), "there is none so early"
@@ -195,14 +195,14 @@ def test_a_past_before_the_first_checkpoint_is_played_if_it_leads_there(
     lab, stored = restore(SAMPLES[0], "killed")
     first, second, _ = stored.checkpoints
     Checkpoint.objects.get(lab_id=lab, at=first.at).delete()
-    shown = lookback.moment(lab, 3 * MINUTE)
+    shown = lookback.frame_at(lab, 3 * MINUTE)
     update(monkeypatch)
     taken(Host("a"), lab)
 
-    same = lookback.moment(lab, 3 * MINUTE)
-    lookback.leads_to.cache_clear()
+    same = lookback.frame_at(lab, 3 * MINUTE)
+    lookback.is_reproducible.cache_clear()
     other_dice(monkeypatch)
-    other = lookback.moment(lab, 3 * MINUTE)
+    other = lookback.frame_at(lab, 3 * MINUTE)
 
     assert same == shown
     assert other and other["at"] == second.at, "the first that is known"
@@ -217,10 +217,10 @@ def test_a_long_past_is_not_played_to_see_whether_it_can_be(
     first, second, _ = stored.checkpoints
     monkeypatch.setattr(limits, "PROOF_EVENTS_MAX", 100)
 
-    told = lookback.moment(lab, second.at - 1)
+    told = lookback.frame_at(lab, second.at - 1)
 
     assert told and told["at"] == first.at
-    assert lookback.leads_to.cache_info().maxsize == limits.PROOFS_KEPT
+    assert lookback.is_reproducible.cache_info().maxsize == limits.PROOFS_KEPT
 
 
 def test_a_new_schema_alone_changes_no_rules(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -231,7 +231,7 @@ def test_a_new_schema_alone_changes_no_rules(monkeypatch: pytest.MonkeyPatch) ->
     hosted = taken(Host("a"), lab)
     at = stored.checkpoints[-2].at + 20 * SECOND
 
-    told = lookback.moment(lab, at)
+    told = lookback.frame_at(lab, at)
 
     assert notices(hosted) == []
     assert told and told["at"] == at, "its past is played as before"
@@ -245,7 +245,7 @@ def test_a_lab_that_was_never_stored_is_born_by_new_rules_and_says_so(
     update(monkeypatch)
 
     hosted = taken(Host("a"), lab)
-    told = lookback.moment(lab, 5 * MINUTE)
+    told = lookback.frame_at(lab, 5 * MINUTE)
 
     assert notices(hosted) == [OPENS_AT]
     assert told and told["at"] == 5 * MINUTE
@@ -262,7 +262,7 @@ def test_what_is_left_of_the_time_before_an_update_stays_however_long_the_lab_go
 
     for _ in range(12):
         hosted.universe.advance(hosted.universe.now + 10 * SECOND)
-        keeping.checkpoint(host.storage, hosted)
+        persistence.write_checkpoint(host.storage, hosted)
 
     kept = Checkpoint.objects.filter(lab_id=lab)
     earlier, later = kept.exclude(engine=genesis.ENGINE), kept.filter(engine=genesis.ENGINE)
@@ -271,17 +271,17 @@ def test_what_is_left_of_the_time_before_an_update_stays_however_long_the_lab_go
 
 
 def test_a_lab_of_a_newer_release_says_so_and_is_not_told_to_go_on() -> None:
-    lab = opening.open_lab().lab
+    lab = lifecycle.open_lab().lab
     Lab.objects.filter(id=lab.id).update(state=genesis.STATE + 1)
     lab.refresh_from_db()
 
-    reason = ownership.standstill(lab)
+    reason = ownership.stop_reason(lab)
 
     assert reason and reason.key == "needs-newer-release"
     assert reason.params == {"engine": genesis.ENGINE, "state": genesis.STATE + 1}
     assert ownership.claim(lab.id, "old") is None
     with pytest.raises(Refused, match="needs-newer-release"):
-        opening.restart(lab.id)
+        lifecycle.restart(lab.id)
 
 
 def test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_too(
@@ -296,6 +296,6 @@ def test_a_lab_that_goes_off_from_a_moment_before_an_update_goes_by_new_rules_to
     )  # fmt: skip
     update(monkeypatch)
 
-    made = forking.fork(Lab.objects.get(id=lab), "step").lab_id
+    made = forks.fork_lab(Lab.objects.get(id=lab), "step").lab_id
 
     assert notices(taken(Host("a"), made)) == [kept.at]

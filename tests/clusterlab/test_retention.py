@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 
 from clusterlab.runtime import retention
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Lab, Link
-from clusterlab.runtime.opening import open_lab
 
 pytestmark = pytest.mark.django_db
 
@@ -32,7 +32,7 @@ def test_what_nobody_visited_for_two_terms_goes_with_its_links() -> None:
 def test_a_visit_keeps_a_lab() -> None:
     old = lab_of(201)
 
-    retention.visited(old)
+    retention.record_visit(old)
     retention.forget_labs()
 
     assert Lab.objects.filter(id=old).exists()
@@ -42,5 +42,5 @@ def test_a_school_may_keep_its_labs_for_ever(settings: object) -> None:
     settings.LABS_KEPT_DAYS = 0  # type: ignore[attr-defined]
     old = lab_of(4000)
 
-    assert retention.forget(date.today()) == 0
+    assert retention.delete_stale_labs(date.today()) == 0
     assert Lab.objects.filter(id=old).exists()

@@ -6,9 +6,9 @@ from django.test.utils import CaptureQueriesContext
 
 from clusterlab.runtime import archive, keys, limits, ownership
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
-from clusterlab.runtime.opening import open_lab
 from simulation.kernel.units import SECOND
 from tests.clusterlab.fake_clock import FakeClock
 from tests.simulation.kube.api.test_custom_resources import CRD, applied, cron_tab
@@ -18,16 +18,18 @@ POWER_OFF = {"do": "power-off", "node": "worker-3"}
 NIGHTLY = {"do": "delete", "kind": "CronTab", "key": "default/nightly"}
 
 
-def a_row(lab: Lab, id: str, epoch: int | None = None) -> archive.Row:
+def a_row(lab: Lab, id: str, epoch: int | None = None) -> archive.PendingEntry:
     """A command on its way into a journal."""
-    return archive.Row(lab.id, lab.epoch if epoch is None else epoch, 1000, id, "owner", POWER_OFF)
+    return archive.PendingEntry(
+        lab.id, lab.epoch if epoch is None else epoch, 1000, id, "owner", POWER_OFF
+    )
 
 
 def test_a_journal_takes_each_command_once() -> None:
     lab = open_lab().lab
 
-    first = archive.append([a_row(lab, "a"), a_row(lab, "b")])
-    again = archive.append([a_row(lab, "b"), a_row(lab, "c")])
+    first = archive.append_entries([a_row(lab, "a"), a_row(lab, "b")])
+    again = archive.append_entries([a_row(lab, "b"), a_row(lab, "c")])
 
     assert first == {f"{lab.id} a": 1, f"{lab.id} b": 2}
     assert again == {f"{lab.id} b": -2, f"{lab.id} c": 3}
@@ -38,9 +40,9 @@ def test_commands_to_thirty_labs_take_as_many_statements_as_one() -> None:
     labs = [open_lab().lab for _ in range(30)]
 
     with CaptureQueriesContext(connection) as one:
-        archive.append([a_row(labs[0], "a")])
+        archive.append_entries([a_row(labs[0], "a")])
     with CaptureQueriesContext(connection) as many:
-        numbers = archive.append([a_row(lab, "b") for lab in labs])
+        numbers = archive.append_entries([a_row(lab, "b") for lab in labs])
 
     assert numbers == {f"{lab.id} b": 2 if lab is labs[0] else 1 for lab in labs}
     assert len(many) == len(one)
@@ -57,8 +59,8 @@ def test_a_host_of_an_earlier_epoch_is_fenced() -> None:
     newer = ownership.claim(lab.id, "second")
     assert newer is not None
 
-    late = archive.append([a_row(claimed, "late")])
-    good = archive.append([a_row(newer, "good")])
+    late = archive.append_entries([a_row(claimed, "late")])
+    good = archive.append_entries([a_row(newer, "good")])
 
     assert late == {}
     assert good == {f"{lab.id} good": 1}
@@ -76,7 +78,7 @@ def test_a_lab_that_took_two_hosts_down_within_a_minute_is_quarantined() -> None
 
     for host in ("first", "second", "third"):
         ownership.claim(lab.id, host)
-        keys.connection().set(keys.serving(host), lab.id)
+        keys.connection().set(keys.current_work(host), lab.id)
         keys.connection().delete(keys.lease(lab.id))
 
     lab.refresh_from_db()

@@ -114,19 +114,19 @@ def test_addresses_that_lead_beyond_this_machine_are_told_from_those_of_its_cont
         "docker0\t000011AC\t00000000\t0001\n"
     )
 
-    assert addresses.leading_out(routes) == {"wlan0"}
-    assert addresses.leading_out("") == set()
+    assert addresses.default_route_interfaces(routes) == {"wlan0"}
+    assert addresses.default_route_interfaces("") == set()
 
 
 def test_a_machine_that_gets_another_address_answers_to_that_one(
     monkeypatch: pytest.MonkeyPatch, clock: FakeClock
 ) -> None:
-    monkeypatch.setattr(addresses, "of_this_machine", lambda: ["192.168.0.7"])
-    names = addresses.OwnNames()
+    monkeypatch.setattr(addresses, "local_ipv4_addresses", lambda: ["192.168.0.7"])
+    names = addresses.LocalHostnames()
 
-    monkeypatch.setattr(addresses, "of_this_machine", lambda: ["10.0.0.9"])
+    monkeypatch.setattr(addresses, "local_ipv4_addresses", lambda: ["10.0.0.9"])
     assert validate_host("192.168.0.7", names)
-    clock.advance(addresses.KNOWN_S)
+    clock.advance(addresses.CACHE_TTL_S)
 
     assert validate_host("10.0.0.9", names)
     assert not validate_host("192.168.0.7", names)

@@ -11,7 +11,7 @@ from django.conf import settings
 from django.core.management import call_command
 from django.test import override_settings
 
-from clusterlab.labs.files import Files
+from clusterlab.labs.static_files import StaticFilesMiddleware
 from tests.clusterlab.running import PATIENCE_S
 
 STATIC = Path(settings.BASE_DIR, "static")
@@ -24,7 +24,9 @@ async def django(scope: Any, receive: Any, send: Any) -> None:
     await send({"type": "http.response.body", "body": b"a page"})
 
 
-async def asked(files: Files, path: str, **headers: str) -> tuple[int, dict[str, str], bytes]:
+async def asked(
+    files: StaticFilesMiddleware, path: str, **headers: str
+) -> tuple[int, dict[str, str], bytes]:
     """Return status, headers and body of an answer."""
     named = [(name.replace("_", "-").encode(), value.encode()) for name, value in headers.items()]
     scope = {"type": "http", "method": "GET", "path": path, "headers": named}
@@ -47,7 +49,7 @@ async def test_a_file_arrives_whole(collected: bool, encoding: str, tmp_path: Pa
     ):
         if collected:
             call_command("collectstatic", interactive=False, verbosity=0)
-        files = Files(django)
+        files = StaticFilesMiddleware(django)
 
     status, headers, content = await asked(
         files, f"/static/{LARGEST.name}", accept_encoding=encoding
@@ -64,7 +66,7 @@ async def test_a_file_arrives_whole(collected: bool, encoding: str, tmp_path: Pa
 
 
 async def test_a_browser_that_has_a_file_is_not_sent_it_again() -> None:
-    files, path = Files(django), f"/static/{LARGEST.relative_to(STATIC)}"
+    files, path = StaticFilesMiddleware(django), f"/static/{LARGEST.relative_to(STATIC)}"
     _, headers, _ = await asked(files, path)
 
     status, _, content = await asked(files, path, if_none_match=headers["etag"])
@@ -73,7 +75,7 @@ async def test_a_browser_that_has_a_file_is_not_sent_it_again() -> None:
 
 
 async def test_what_is_named_by_its_content_is_kept_for_good() -> None:
-    files = Files(django)
+    files = StaticFilesMiddleware(django)
 
     kept = [
         (await asked(files, f"/static/{path.relative_to(STATIC)}"))[1]["cache-control"]
@@ -85,7 +87,7 @@ async def test_what_is_named_by_its_content_is_kept_for_good() -> None:
 
 async def test_everything_else_is_django_s() -> None:
     for path in ("/", "/lab/x", "/static/", "/static/../manage.py", "/static/no-such-file.js"):
-        assert await asked(Files(django), path) == (204, {}, b"a page")
+        assert await asked(StaticFilesMiddleware(django), path) == (204, {}, b"a page")
 
 
 def _first_member(content: bytes) -> tuple[bytes, bytes]:

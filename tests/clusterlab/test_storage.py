@@ -7,7 +7,7 @@ import pytest
 from django.db import OperationalError
 
 from clusterlab.runtime import limits, storage
-from clusterlab.runtime.storage import Away, Storage
+from clusterlab.runtime.storage import DatabaseUnavailable, Storage
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
 
@@ -43,9 +43,9 @@ def test_what_takes_too_long_goes_on_without_the_host(
     database._patience_s = 0.01
     is_let_go, done = threading.Event(), []
 
-    with pytest.raises(Away):
+    with pytest.raises(DatabaseUnavailable):
         database.do(lambda: done.append(is_let_go.wait(PATIENCE_S)))
-    with pytest.raises(Away):
+    with pytest.raises(DatabaseUnavailable):
         database.do(lambda: done.append("asked meanwhile"))
     assert not database.answers
     is_let_go.set()
@@ -61,7 +61,7 @@ def test_a_database_that_is_only_slow_is_not_said_to_be_away(
     database._patience_s = 0.01
     is_let_go = threading.Event()
 
-    with pytest.raises(Away):
+    with pytest.raises(DatabaseUnavailable):
         database.do(lambda: is_let_go.wait(PATIENCE_S))
     assert not database.answers
     clock.advance(limits.AWAY_S - 1)
@@ -86,7 +86,7 @@ def test_after_a_failure_it_is_only_asked_now_and_then_whether_it_takes_writes(
 ) -> None:
     with pytest.raises(OperationalError, match="disk full"):
         database.do(fail)
-    with pytest.raises(Away):
+    with pytest.raises(DatabaseUnavailable):
         database.do(lambda: None)
     asked: list[str] = []
     monkeypatch.setattr(storage, "probe", lambda: asked.append("?"))

@@ -18,7 +18,7 @@ from django.core.management import CommandError
 from django.test import override_settings
 
 from clusterlab.runtime import state_folder, supervisor
-from clusterlab.runtime.management.commands.up import _host_workers, _why_not
+from clusterlab.runtime.management.commands.up import _explain_bind_error, _host_workers
 from clusterlab.runtime.web import direct_url, public_url
 from tests.clusterlab.running import (
     PATIENCE_S,
@@ -210,7 +210,7 @@ def test_how_many_processes_run_labs_is_a_number(
     ],
 )
 def test_a_port_that_cannot_be_used_is_said_with_what_to_do(number: int, said: str) -> None:
-    assert said in _why_not("here", 80, OSError(number, os.strerror(number)))
+    assert said in _explain_bind_error("here", 80, OSError(number, os.strerror(number)))
 
 
 @pytest.mark.parametrize(
@@ -280,12 +280,12 @@ def test_what_a_server_serves_never_changes(tmp_path: Path) -> None:
     state.mkdir()
     with override_settings(STATICFILES_DIRS=[page]):
         (page / "a.js").write_text("one")
-        first = state_folder.collect_files(state, False)
-        again = state_folder.collect_files(state, False)
+        first = state_folder.collect_static_files(state, False)
+        again = state_folder.collect_static_files(state, False)
         (page / "a.js").write_text("another")
-        second = state_folder.collect_files(state, False)
+        second = state_folder.collect_static_files(state, False)
         told = [(each / "a.js").read_text() for each in (first, second)]
-        last = state_folder.collect_files(state, True)
+        last = state_folder.collect_static_files(state, True)
 
     assert first == again
     assert told == ["one", "another"]

@@ -6,9 +6,9 @@ import pytest
 from django.http import HttpResponse
 from django.test import Client, override_settings
 
-from clusterlab.runtime import keys, ownership, publishing
+from clusterlab.runtime import keys, ownership, publisher
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.models import Lab, Link
-from clusterlab.runtime.opening import open_lab
 from tests.clusterlab.running import PATIENCE_S
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -69,9 +69,9 @@ def test_who_starts_a_lab_over_takes_everybody_along_with_the_same_links() -> No
     viewer.refresh_from_db()
     assert owner.lab_id == viewer.lab_id != old
     assert answer.url == f"/lab/{owner.lab_id}?k={owner.secret}"
-    heard = publishing._layer().deserialize(ears.get_message(timeout=PATIENCE_S)["data"])
+    heard = publisher._layer().deserialize(ears.get_message(timeout=PATIENCE_S)["data"])
     assert json.loads(heard["text"]) == {"t": "moved", "to": owner.lab_id}
-    assert keys.connection().zscore(keys.WANTED, old) is None, "nobody wants the old one"
+    assert keys.connection().zscore(keys.WANTED_LABS, old) is None, "nobody wants the old one"
     begun = Lab.objects.get(id=owner.lab_id)
     assert (begun.head, begun.content) == (0, Lab.objects.get(id=old).content)
     late = Client().get(f"/lab/{old}?k={viewer.secret}&view=stage", headers={"host": "localhost"})
@@ -116,7 +116,7 @@ def test_head_is_answered_like_get_for_those_who_only_look_whether_there_is_a_pa
 
 
 def test_no_lab_is_opened_where_no_host_has_time_for_it(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(ownership, "has_room", lambda: False)
+    monkeypatch.setattr(ownership, "has_capacity", lambda: False)
 
     answer = Client().post("/")
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from django.test import RequestFactory
 
-from clusterlab.labs import views, visitors
+from clusterlab.labs import rate_limits, views
 
 ONE, TWO = "203.0.113.7", "203.0.113.8"
 
@@ -20,7 +20,7 @@ ONE, TWO = "203.0.113.7", "203.0.113.8"
         (f"1.1.1.1, {ONE}, {TWO}", 2, ONE),
         (ONE, 2, "10.0.0.1"),
         ("", 1, "10.0.0.1"),
-        ("no address at all", 1, visitors.UNKNOWN),
+        ("no address at all", 1, rate_limits.UNKNOWN_ADDRESS),
         ("2001:db8:1:2:3:4:5:6", 1, "2001:db8:1:2::/64"),
         ("[2001:db8:1:2::9]", 1, "2001:db8:1:2::/64"),
         (f"::ffff:{ONE}", 1, ONE),
@@ -29,7 +29,7 @@ ONE, TWO = "203.0.113.7", "203.0.113.8"
 def test_only_what_trusted_proxies_say_is_believed(
     forwarded: str, proxies: int, counted: str
 ) -> None:
-    assert visitors.network_of("10.0.0.1", forwarded, proxies) == counted
+    assert rate_limits.resolve_client_address("10.0.0.1", forwarded, proxies) == counted
 
 
 @pytest.mark.django_db

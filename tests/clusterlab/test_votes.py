@@ -11,10 +11,10 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from clusterlab.asgi import application
-from clusterlab.classroom import answering, voting
-from clusterlab.classroom.answering import Answer
+from clusterlab.classroom import polls, vote_batches
 from clusterlab.classroom.models import Classroom, Question, Vote
-from clusterlab.classroom.rights import Visitor
+from clusterlab.classroom.permissions import Visitor
+from clusterlab.classroom.vote_batches import Answer
 from simulation.kernel.reasons import Refused
 from tests.clusterlab.classroom import DEMO, a_browser, an_instructor, heard
 from tests.clusterlab.sockets import Socket
@@ -47,7 +47,7 @@ class Asked:
 
     def take(self, *answers: Answer) -> list[str]:
         """Count answers that came together; return why each was refused."""
-        problems = answering.take(self.room.id, list(answers))
+        problems = vote_batches.record_votes(self.room.id, list(answers))
         return [each.reason.key if isinstance(each, Refused) else "" for each in problems]
 
     def votes(self) -> list[str]:
@@ -100,7 +100,7 @@ def test_an_answer_that_counts_is_not_called_late_when_its_page_says_it_again() 
     tern, hare = asked.learners
     first = asked.answer(tern, "a")
     asked.take(first)
-    voting.close(asked.question)
+    polls.close_question(asked.question)
 
     assert asked.take(first, asked.answer(hare, "b")) == ["", "question-closed"]
     assert asked.votes() == ["a"]
@@ -111,16 +111,16 @@ def test_who_is_deleted_meanwhile_takes_no_other_answer_along(
 ) -> None:
     asked = Asked(3)
     gone = asked.room.members.get(name="learner 1").pk
-    keep = voting.keep
+    keep = polls.save_votes
 
     def without(votes: list[Vote]) -> None:
         if any(each.member_id == gone for each in votes):
             raise IntegrityError("no such member")
         keep(votes)
 
-    monkeypatch.setattr(voting, "keep", without)
+    monkeypatch.setattr(polls, "save_votes", without)
     answers = [asked.answer(each, "a") for each in asked.learners]
-    problems = answering.take(asked.room.id, answers)
+    problems = vote_batches.record_votes(asked.room.id, answers)
 
     assert [type(each) for each in problems] == [type(None), IntegrityError, type(None)]
     assert asked.votes() == ["a", "a"]
@@ -138,8 +138,10 @@ def test_a_lesson_that_cannot_be_read_keeps_no_other_from_answering(
             raise problem
         return {}
 
-    monkeypatch.setattr(voting, "answer_lesson", answer_lesson)
-    problems = answering.take(asked.room.id, [asked.answer(each, "a") for each in asked.learners])
+    monkeypatch.setattr(polls, "answer_lesson", answer_lesson)
+    problems = vote_batches.record_votes(
+        asked.room.id, [asked.answer(each, "a") for each in asked.learners]
+    )
 
     assert problems == [None, problem, None]
     assert asked.votes() == ["a", "a"]

@@ -2,11 +2,19 @@
 
 import pytest
 
-from clusterlab.runtime import archive, crashes, keeping, keys, limits, ownership, watchdog_process
+from clusterlab.runtime import (
+    archive,
+    crashes,
+    keys,
+    limits,
+    ownership,
+    persistence,
+    watchdog_process,
+)
 from clusterlab.runtime.host import Host
+from clusterlab.runtime.lifecycle import open_lab
 from clusterlab.runtime.mailbox import Message, post
 from clusterlab.runtime.models import JournalEntry, Lab
-from clusterlab.runtime.opening import open_lab
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -17,11 +25,14 @@ def crashed_in(kind: str, verdict: bytes) -> str:
     host._take(lab)
     post(lab, Message("command", "c", "", "", {"do": "power-off", "node": "worker-3"}))
     host._serve([host.labs[lab]])
-    keeping.checkpoint(host.storage, host.labs[lab])
+    persistence.write_checkpoint(host.storage, host.labs[lab])
     name = f"host-of-{lab}"
     Lab.objects.filter(id=lab).update(host=name)
     client = keys.connection()
-    client.set(keys.serving(name), crashes.announcement(lab, crashes.Suspect(kind, "c", "digest")))
+    client.set(
+        keys.current_work(name),
+        crashes.format_announcement(lab, crashes.Suspect(kind, "c", "digest")),
+    )
     client.set(keys.verdict(name), verdict)
     client.delete(keys.lease(lab))
     return lab

@@ -12,8 +12,8 @@ from twisted.internet.tcp import Connection
 from twisted.internet.testing import MemoryReactor
 
 from clusterlab.labs.consumer import LabConsumer
-from clusterlab.labs.hub import Hub, Watched
-from clusterlab.labs.wire import Send, Wire, text_message
+from clusterlab.labs.hub import Hub, LabFeed
+from clusterlab.labs.wire import DirectWriter, OutgoingMessage, text_message
 
 HELLO = text_message({"t": "hello"})
 FRAME = bytes([0x81, len(HELLO.raw)]) + HELLO.raw
@@ -31,7 +31,7 @@ class Line:
         self.protocol.transport = Connection(left, self.protocol, MemoryReactor())
         self.protocol.transport.connected = 1
         self.send = self._given()
-        self.wire = Wire(self.send)
+        self.wire = DirectWriter(self.send)
 
     def _given(self) -> Any:
         """Return what an application sends with, as Daphne gives it."""
@@ -64,7 +64,7 @@ async def test_a_frame_is_on_its_way_at_once(line: Line) -> None:
 async def test_who_reads_slowly_gets_all_of_a_frame_and_the_next_one_waits_behind_it(
     line: Line,
 ) -> None:
-    large = Send(type="websocket.send", bytes=b"x" * 5_000_000)
+    large = OutgoingMessage(type="websocket.send", bytes=b"x" * 5_000_000)
 
     assert line.wire.write(large)
     assert not line.wire.write(HELLO)
@@ -84,15 +84,15 @@ async def test_what_is_no_open_connection_of_daphne_goes_the_usual_way(line: Lin
     line.protocol.state = WebSocketProtocol.STATE_CLOSING
 
     assert not line.wire.write(HELLO)
-    assert not Wire(partial(print, "no connection")).write(HELLO)
-    assert not Wire(print).write(HELLO)
+    assert not DirectWriter(partial(print, "no connection")).write(HELLO)
+    assert not DirectWriter(print).write(HELLO)
 
 
 async def test_a_tab_that_was_just_closed_is_dropped_without_an_error(
     line: Line, caplog: pytest.LogCaptureFixture
 ) -> None:
     line.protocol.state, line.protocol.client_addr = WebSocketProtocol.STATE_CLOSING, None
-    viewer, hub, watched = LabConsumer(), Hub(), Watched()
+    viewer, hub, watched = LabConsumer(), Hub(), LabFeed()
     viewer.base_send, viewer.wire = line.send, line.wire
     viewer._begin_counting()
     watched.sockets.add(viewer)

@@ -23,7 +23,7 @@ from simulation.lab import commands
 from simulation.lab.commands.usage import arguments_of, flags_of
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Applied, Lab
-from simulation.machines.cables import Links
+from simulation.machines.links import Links
 from simulation.scenarios.catalogue import content_of
 from tests.fuzz import custom_kinds
 from tests.fuzz.judge import Judge
@@ -196,7 +196,7 @@ class Adventure:
     def calm(self) -> None:
         """End all faults; soon everything is as it should be."""
         world = self.lab.world
-        mend(self.lab)
+        repair(self.lab)
         self.acted = self.lab.now
         self.advance(self.lab.now + CALM)
         self.cluster_holds()
@@ -227,7 +227,7 @@ class Adventure:
         assert again.digest() == self.lab.digest(), f"the thawed lab differs after: {line}"
 
 
-def mend(lab: Lab) -> None:
+def repair(lab: Lab) -> None:
     """Undo every fault that can be undone."""
     names = sorted(lab.world.machines)
     acts = [{"do": "heal", "a": a, "b": b} for a in names for b in ["", *names] if a != b]
@@ -295,7 +295,7 @@ TARGETED = {
 }  # fmt: skip
 """Fields for the commands that random arguments would rarely make sense for."""
 LASTING = {"add-control-plane", "fill-disk", "leak", "remove-control-plane", "remove-worker"}
-"""Faults that `mend` can't undo. Only `sittings` tries them."""
+"""Faults that `repair` can't undo. Only `sittings` tries them."""
 VERBS = sorted(
     {verb for verb, each in commands.FAULTS.items() if "kubernetes" in each.labs and verb not in each.aliases}
     - LASTING

@@ -20,14 +20,14 @@ def today(monkeypatch: pytest.MonkeyPatch) -> date:
 
 def breaks_down() -> Iterator[bench.Row]:
     """Measure one thing, and fail at the next."""
-    yield bench.row("first", 1.0, "s", 2.0)
+    yield bench.make_row("first", 1.0, "s", 2.0)
     raise AssertionError("not all labs were born")
 
 
 def test_a_measurement_that_fails_takes_no_other_row_along(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    measures = {"broken": breaks_down, "sound": lambda: [bench.row("last", 3.0, "s", 2.0)]}
+    measures = {"broken": breaks_down, "sound": lambda: [bench.make_row("last", 3.0, "s", 2.0)]}
     monkeypatch.setattr(bench, "BENCHES", measures)
     monkeypatch.setattr("sys.argv", ["bench"])
 
@@ -46,7 +46,7 @@ def test_a_measurement_that_fails_takes_no_other_row_along(
 def test_a_report_without_failures_is_good_even_if_a_budget_is_exceeded(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(bench, "BENCHES", {"slow": lambda: [bench.row("slow", 3.0, "s", 2.0)]})
+    monkeypatch.setattr(bench, "BENCHES", {"slow": lambda: [bench.make_row("slow", 3.0, "s", 2.0)]})
     monkeypatch.setattr("sys.argv", ["bench"])
 
     assert bench.main() == 0
@@ -55,13 +55,18 @@ def test_a_report_without_failures_is_good_even_if_a_budget_is_exceeded(
 def test_figures_can_be_written_down_and_renewed_one_by_one(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, today: date
 ) -> None:
-    measures = {"broken": breaks_down, "large": lambda: [bench.row("last", 1234.5, "ms", None)]}
+    measures = {
+        "broken": breaks_down,
+        "large": lambda: [bench.make_row("last", 1234.5, "ms", None)],
+    }
     monkeypatch.setattr(bench, "BENCHES", measures)
     monkeypatch.setattr(bench, "PAGE", tmp_path / "figures.md")
     monkeypatch.setattr("sys.argv", ["bench", "--page"])
 
     bench.main()
-    monkeypatch.setattr(bench, "BENCHES", {"again": lambda: [bench.row("first", 1.5, "s", 2.0)]})
+    monkeypatch.setattr(
+        bench, "BENCHES", {"again": lambda: [bench.make_row("first", 1.5, "s", 2.0)]}
+    )
     bench.main()
 
     lines = (tmp_path / "figures.md").read_text().splitlines()
@@ -71,7 +76,9 @@ def test_figures_can_be_written_down_and_renewed_one_by_one(
         f"| last | 1,234 ms |  | {today} |",
     ]
 
-    monkeypatch.setattr(bench, "BENCHES", {"broken": lambda: [bench.row("second", 1.0, "s", 2.0)]})
+    monkeypatch.setattr(
+        bench, "BENCHES", {"broken": lambda: [bench.make_row("second", 1.0, "s", 2.0)]}
+    )
     bench.main()
 
     names = [line.split(" | ")[0] for line in (tmp_path / "figures.md").read_text().splitlines()]
@@ -81,6 +88,6 @@ def test_figures_can_be_written_down_and_renewed_one_by_one(
 def test_a_row_is_updated_in_its_section_and_marked_if_over_budget(today: date) -> None:
     page = "## A\n\n| first | 1 s | 2 | 2026-01-01 |\n\n## B\n"
 
-    updated = bench.written([bench.row("first", 3.0, "s", 2.0)], page)
+    updated = bench.update_page([bench.make_row("first", 3.0, "s", 2.0)], page)
 
     assert updated == f"## A\n\n| first | 3 s **over budget** | 2 | {today} |\n\n## B\n"

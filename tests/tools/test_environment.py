@@ -11,7 +11,7 @@ from types import ModuleType, SimpleNamespace
 import pytest
 
 from tools import environment, vendor
-from tools.environment import CannotMake
+from tools.environment import SetupError
 
 ROOT = Path(environment.ROOT)
 
@@ -61,13 +61,13 @@ def test_an_environment_is_used_where_it_was_made(
 
     made = an_environment(here, script.format(here=here), version, python)
 
-    assert environment.is_whole(made) is whole
+    assert environment.is_usable(made) is whole
 
 
 def test_a_half_made_environment_is_made_anew(tmp_path: Path) -> None:
     (tmp_path / "bin").mkdir()
 
-    assert not environment.is_whole(str(tmp_path))
+    assert not environment.is_usable(str(tmp_path))
 
 
 def test_an_old_python_finds_a_newer_one_or_says_what_is_needed() -> None:
@@ -75,7 +75,7 @@ def test_an_old_python_finds_a_newer_one_or_says_what_is_needed() -> None:
         return "/usr/bin/python3.12" if name == "python3.12" else None
 
     assert environment.python_to_use((3, 10, 2), only) == "/usr/bin/python3.12"
-    with pytest.raises(CannotMake, match=r"needs Python 3\.11 or later, but this is Python 3\.10"):
+    with pytest.raises(SetupError, match=r"needs Python 3\.11 or later, but this is Python 3\.10"):
         environment.python_to_use((3, 10, 2), lambda name: None)
 
 
@@ -100,8 +100,8 @@ def test_what_is_missing_is_said_and_nothing_is_left(tmp_path: Path, said: str, 
     python, folder = tmp_path / "python", tmp_path / "venv"
     a_program(python, f'mkdir "$3"\necho "{said}"\nexit 1')
 
-    with pytest.raises(CannotMake, match=told):
-        environment.make(str(python), str(folder))
+    with pytest.raises(SetupError, match=told):
+        environment.create_environment(str(python), str(folder))
 
     assert not folder.exists()
 
@@ -150,11 +150,11 @@ def test_pip_installs_the_packages_when_uv_fails(
     monkeypatch.setattr(environment, "ROOT", str(tmp_path))
     folder = str(tmp_path / "venv")
 
-    environment.make(sys.executable, folder)
+    environment.create_environment(sys.executable, folder)
     environment.install(folder, "requirements.txt")
 
     assert (tmp_path / "uv-ran").exists()
-    assert environment.is_whole(folder)
+    assert environment.is_usable(folder)
     subprocess.run([f"{folder}/bin/python", "-c", "import tiny"], check=True)
 
 
@@ -169,7 +169,7 @@ def test_a_failed_install_names_the_likely_cause(tmp_path: Path, output: str, ad
     (tmp_path / "bin").mkdir()
     a_program(tmp_path / "bin" / "python", f"echo {output}; exit 1")
 
-    with pytest.raises(CannotMake, match=f"(?s){output}.*{advice}"):
+    with pytest.raises(SetupError, match=f"(?s){output}.*{advice}"):
         environment.install_with_pip(str(tmp_path), "requirements.txt")
 
 

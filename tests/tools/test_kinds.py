@@ -11,7 +11,7 @@ metadata: {name: a}
 
 
 def test_the_kinds_page_is_up_to_date() -> None:
-    assert kinds.PAGE.read_text(encoding="utf-8") == kinds.page()
+    assert kinds.PAGE.read_text(encoding="utf-8") == kinds.render_page()
 
 
 def test_a_stored_only_kind_gets_a_note_and_an_unknown_kind_is_rejected() -> None:

@@ -7,15 +7,15 @@ from tools import limits
 
 
 def test_the_limits_page_is_up_to_date() -> None:
-    assert limits.PAGE.read_text() == limits.render(limits.pages())
+    assert limits.PAGE.read_text() == limits.render(limits.collect_limits())
 
 
 def test_every_limit_is_used_and_has_a_reason() -> None:
-    assert limits.complaints(limits.pages()) == []
+    assert limits.find_problems(limits.collect_limits()) == []
 
 
 def test_a_limit_without_a_docstring_shares_the_next_one() -> None:
-    found = limits.limits_of('A_MAX = 2_000\nB_MAX = 0.5\n"""Because."""\n')
+    found = limits.parse_limits('A_MAX = 2_000\nB_MAX = 0.5\n"""Because."""\n')
 
     assert [(each.name, each.value, each.reason) for each in found] == [
         ("A_MAX", "2,000", "Because."),
@@ -33,4 +33,4 @@ def test_common_limits_take_their_values_from_the_code(monkeypatch: pytest.Monke
 
 @pytest.mark.slow
 def test_limits_are_only_defined_in_limits_files() -> None:
-    assert limits.strays() == []
+    assert limits.find_stray_limits() == []

@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 def test_a_browser_that_is_named_but_not_there_is_none(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("CHROMIUM", "/nowhere/chromium")
 
-    assert machine.chromium() is None
+    assert machine.find_chromium() is None
 
 
 def test_nothing_is_installed_when_it_is_forbidden(monkeypatch: pytest.MonkeyPatch) -> None:

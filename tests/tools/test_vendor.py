@@ -38,7 +38,7 @@ def test_a_changed_lock_is_built_again(tmp_path: Path, monkeypatch: pytest.Monke
 def test_a_step_that_fails_is_named_with_what_it_said() -> None:
     argv = [sys.executable, "-c", "print('no route to the packages'); raise SystemExit(3)"]
 
-    with pytest.raises(vendor.CannotBuild) as told:
+    with pytest.raises(vendor.BuildError) as told:
         vendor.run("fetching the browser's packages with npm", argv, "/usr/bin")
 
     assert "fetching the browser's packages with npm failed" in str(told.value)

@@ -11,8 +11,8 @@ from simulation.kube.reasons import (
     USERS,
 )
 from simulation.lab.commands import STORIES
-from tools.catalogues import unbroken
-from tools.words import korean
+from tools.catalogs import prevent_line_breaks
+from tools.words import load_korean_translations
 
 ORDINARY = {
     "A", "All", "Every", "Evicting", "It", "Messages", "No", "Nothing", "Other", "Requests", "Someone",
@@ -29,7 +29,7 @@ ORDINARY = {
     ],
 )
 def test_a_word_and_the_term_in_brackets_behind_it_stay_together(text: str, kept: str) -> None:
-    assert unbroken(text) == kept
+    assert prevent_line_breaks(text) == kept
 
 
 def test_no_sentence_of_the_story_begins_with_a_name_that_would_lose_its_capital() -> None:
@@ -42,4 +42,4 @@ def test_no_sentence_of_the_story_begins_with_a_name_that_would_lose_its_capital
 
 
 def test_korean_speaks_in_one_voice() -> None:
-    assert [text for text in korean().values() if "니다" in text] == []
+    assert [text for text in load_korean_translations().values() if "니다" in text] == []

@@ -1,4 +1,4 @@
-"""What a page brings its modules: the built packages by name, their words; and the built fonts."""
+"""Template tags for a page's import map, translated strings and bundled fonts."""
 
 import json
 from typing import Any
@@ -10,7 +10,7 @@ from django.templatetags.static import static
 from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
-from clusterlab.labs.words import words_script
+from clusterlab.labs.translations import render_translations_script
 
 register = template.Library()
 BUILT = settings.BASE_DIR / "static" / "vendor" / "built.json"
@@ -41,4 +41,4 @@ def import_map(context: RequestContext) -> SafeString:
 @register.simple_tag
 def words(*scripts: str) -> SafeString:
     """Return the texts of the scripts that a page loads, in its reader's language."""
-    return words_script(*scripts)
+    return render_translations_script(*scripts)

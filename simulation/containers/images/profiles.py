@@ -13,8 +13,8 @@ import msgspec
 
 from simulation.containers import script_analysis, wait_loops
 from simulation.containers.images import programs
-from simulation.containers.script_analysis import Asking, File, Said
-from simulation.containers.wait_loops import Waiting
+from simulation.containers.script_analysis import File, PollingRequest, ScheduledLogLine
+from simulation.containers.wait_loops import WaitLoop
 from simulation.kernel.budget import allow_slice
 from simulation.kernel.dice import Dice
 from simulation.kernel.records import Record
@@ -101,7 +101,7 @@ class Behavior(Record):
     """Where it listens; None if that is not known, and then it listens wherever asked."""
     files: tuple[File, ...] | None = None
     """What it makes; None if that is not known."""
-    says: tuple[Said, ...] = ()
+    says: tuple[ScheduledLogLine, ...] = ()
     tells_all: bool = False
     """Whether that is all that it prints."""
     memory: Bytes = 0
@@ -109,11 +109,11 @@ class Behavior(Record):
     cpu: MilliCpu = 0
     fails_after: Duration | None = None
     """From when on it answers HTTP with 500."""
-    asks: Asking | None = None
+    asks: PollingRequest | None = None
     """What it asks for again and again."""
     looks_up: tuple[str, ...] = ()
     """The words of a program that asks the network once, prints the answer and ends."""
-    waits: Waiting | None = None
+    waits: WaitLoop | None = None
     """The loop in which a script waits before it does anything else."""
     is_shell: bool = False
     """Whether it is a shell that waits for lines to run."""
@@ -347,7 +347,7 @@ def _as_built(profile: Profile) -> Behavior:
         profile.exits_after,
         profile.exit_code,
         profile.ports,
-        says=(Said(0, profile.log),) if profile.log else (),
+        says=(ScheduledLogLine(0, profile.log),) if profile.log else (),
         tells_all=bool(profile.log),
     )
 
@@ -370,7 +370,7 @@ def _script_of(words: tuple[str, ...]) -> str | None:
         return words[-1] if len(words) > 1 else ""
     program = words[0].rsplit("/", 1)[-1]
     if (
-        script_analysis.follows(words)
+        script_analysis.is_tail_follow(words)
         or script_analysis.served_by(words)
         or script_analysis.goes_on(words)
     ):

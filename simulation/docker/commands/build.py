@@ -13,16 +13,15 @@ from simulation.containers.docker_invocation import Step
 from simulation.containers.dockerfile import DockerfileError, Instruction
 from simulation.containers.images.profiles import Reference
 from simulation.containers.registry import familiar_name
-from simulation.docker.commands.pull_push import LOOKUP_TIME, pull_error_message
-from simulation.docker.commands.pull_push import transfer_time as pull_takes
+from simulation.docker.commands.pull_push import LOOKUP_TIME, pull_error_message, transfer_time
 from simulation.docker.invocation import PROGRESS, Task
 from simulation.docker.lookup import require_reference
 from simulation.docker.parser import DockerError, not_simulated_error
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import disk
-from simulation.machines.cables import INTERNET
 from simulation.machines.engine_state import Image, ImageOperation, LayerProgress, digest
+from simulation.machines.links import INTERNET
 
 EXPORT_TIME: Duration = 100 * MILLISECOND
 DOCKERFILE = "Dockerfile"
@@ -145,7 +144,7 @@ def pull_base_layers(task: Task) -> Duration:
         _plain(task, f"#2 ERROR: {text}")
         raise _fail(task, why)
     layers = disk.plan_pull(task.engine, found)
-    lasts = sum(pull_takes(each.layer) for each in layers if each.state == "waiting")
+    lasts = sum(transfer_time(each.layer) for each in layers if each.state == "waiting")
     _plain(task, f"#2 DONE {LOOKUP_TIME / SECOND:.1f}s", "", "#3 [internal] load .dockerignore",
            "#3 transferring context: 2B done", "#3 DONE 0.0s", "")  # fmt: skip
     task.invocation.stage = (

@@ -18,8 +18,8 @@ from simulation.docker.lookup import (
 from simulation.docker.parser import DockerError
 from simulation.kernel.units import MILLISECOND, SECOND, Duration
 from simulation.machines import disk
-from simulation.machines.cables import INTERNET
 from simulation.machines.engine_state import Image, ImageOperation, Layer, LayerProgress
+from simulation.machines.links import INTERNET
 from simulation.shell.streams import STDOUT
 
 BANDWIDTH = 25 * 1024 * 1024

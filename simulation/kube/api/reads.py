@@ -21,7 +21,7 @@ from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import EndpointPort, EndpointSlice, ObjectReference, Service
 from simulation.kube.store.events import EventRow
 from simulation.kube.store.indexes import SERVICE_NAME_LABEL
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 
 if TYPE_CHECKING:
     from simulation.kube.api.cluster import ApiCluster

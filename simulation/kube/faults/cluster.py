@@ -8,14 +8,14 @@ from simulation.kube.api.health import HealthCluster, ServerHealth
 from simulation.kube.api.server import ServersCluster
 from simulation.kube.api.watches import WatchesCluster
 from simulation.kube.etcd.group import RaftGroup
-from simulation.kube.faults.impact import AftermathCluster
+from simulation.kube.faults.impact import ImpactCluster
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.machines.machine import Machine
 
 
 class FaultsCluster(
-    AftermathCluster,
+    ImpactCluster,
     HealthCluster,
     KubeletCluster,
     NetworkCluster,

@@ -79,7 +79,7 @@ class FaultImpact(State):
     over_at: Instant | None = None
 
 
-class AftermathCluster(CoreCluster, Protocol):
+class ImpactCluster(CoreCluster, Protocol):
     """What impact tracking uses."""
 
     heartbeats: Heartbeats
@@ -90,7 +90,7 @@ class AftermathCluster(CoreCluster, Protocol):
     """By verb. The lab provides them."""
 
 
-def stops_heartbeats(cluster: AftermathCluster, reason: Reason) -> bool:
+def stops_heartbeats(cluster: ImpactCluster, reason: Reason) -> bool:
     """Return whether a fault stops a node's heartbeats. If it names a process, they must depend on it."""
     if "process" in reason.params and reason.params["process"] not in HEARTBEATS:
         return False
@@ -98,7 +98,7 @@ def stops_heartbeats(cluster: AftermathCluster, reason: Reason) -> bool:
     return any(story is not None and story.silences for story in stories)
 
 
-def capture_baseline(cluster: AftermathCluster, number: int) -> FaultImpact:
+def capture_baseline(cluster: ImpactCluster, number: int) -> FaultImpact:
     """Return an impact record for a fault's ledger entry, with the state from before the fault."""
     node = str(cluster.ledger.entries[number].reason.params["node"])
     usual = fares(cluster)
@@ -118,7 +118,7 @@ def capture_baseline(cluster: AftermathCluster, number: int) -> FaultImpact:
     return FaultImpact(number, cluster.now, node, heard, usual, had, wanted, counted_at=cluster.now)
 
 
-def update_impact(cluster: AftermathCluster) -> None:
+def update_impact(cluster: ImpactCluster) -> None:
     """Reassess the fault's impact after a change, and check whether the fault has ended."""
     mark = cluster.aftermath
     if mark is None:
@@ -145,7 +145,7 @@ def count_affected_requests(mark: FaultImpact, now: Instant) -> tuple[int, int]:
     return mark.slow + slow * elapsed, mark.failed + mark.hurt.failing * elapsed
 
 
-def fares(cluster: AftermathCluster) -> dict[str, Hurt]:
+def fares(cluster: ImpactCluster) -> dict[str, Hurt]:
     """Return how the requests of each route fare at present."""
     found = {}
     for name, route in _routes(cluster).items():
@@ -154,7 +154,7 @@ def fares(cluster: AftermathCluster) -> dict[str, Hurt]:
     return found
 
 
-def _feel(cluster: AftermathCluster, mark: FaultImpact) -> None:
+def _feel(cluster: ImpactCluster, mark: FaultImpact) -> None:
     """Note what users suffer from now on, and which services have no endpoint left."""
     present, routes = fares(cluster), _routes(cluster)
     mark.usual = _least(present, mark.usual)
@@ -185,7 +185,7 @@ def _least(present: dict[str, Hurt], usual: dict[str, Hurt]) -> dict[str, Hurt]:
     return found
 
 
-def _is_given_up(cluster: AftermathCluster, mark: FaultImpact, key: str) -> bool:
+def _is_given_up(cluster: ImpactCluster, mark: FaultImpact, key: str) -> bool:
     """Tell whether the workload behind a service's pods on the node was scaled to zero."""
     service = cluster.store.get(Service, key)
     if service is None or not service.spec.selector:
@@ -204,24 +204,24 @@ def _is_given_up(cluster: AftermathCluster, mark: FaultImpact, key: str) -> bool
     return bool(left) and not any(each.spec.replicas for each in left)
 
 
-def _routes(cluster: AftermathCluster) -> dict[str, Route]:
+def _routes(cluster: ImpactCluster) -> dict[str, Route]:
     return dict(sorted(cluster.traffic.state.routes.items()))
 
 
-def _endpoints(cluster: AftermathCluster, service: str) -> int:
+def _endpoints(cluster: ImpactCluster, service: str) -> int:
     """Return how many ready endpoints a service lists."""
     slices = cluster.store.by(SLICES_BY_SERVICE, service) if service else []
     return sum(bool(each.conditions.ready) for _, one in slices for each in one.endpoints)
 
 
-def clear_impact(cluster: AftermathCluster, name: str) -> None:
+def clear_impact(cluster: ImpactCluster, name: str) -> None:
     """Stop tracking the fault of a machine that was removed on purpose and won't return."""
     mark = cluster.aftermath
     if mark is not None and mark.node == name:
         cluster.aftermath = None
 
 
-def can_send_heartbeats(cluster: AftermathCluster, name: str) -> bool:
+def can_send_heartbeats(cluster: ImpactCluster, name: str) -> bool:
     """Return whether a machine is on, is reachable and runs the processes that heartbeats need."""
     machine = cluster.machines.get(name)
     if machine is None or not machine.is_on or cluster.links.is_cut(name, "*"):
@@ -229,7 +229,7 @@ def can_send_heartbeats(cluster: AftermathCluster, name: str) -> bool:
     return not any(process in machine.stopped for process in HEARTBEATS)
 
 
-def _is_settled(cluster: AftermathCluster, mark: FaultImpact) -> bool:
+def _is_settled(cluster: ImpactCluster, mark: FaultImpact) -> bool:
     """Tell whether the node is ready again, or is believed lost and nothing is missing for it."""
     node = cluster.store.get(Node, mark.node)
     ready = get_condition(node, "Ready") if node is not None else None
@@ -245,7 +245,7 @@ def _is_settled(cluster: AftermathCluster, mark: FaultImpact) -> bool:
     return True
 
 
-def _pods_on(cluster: AftermathCluster, node: str) -> list[Pod]:
+def _pods_on(cluster: ImpactCluster, node: str) -> list[Pod]:
     """Return the pods that are assigned to a node and neither ended nor to be removed."""
     return [
         pod
@@ -254,7 +254,7 @@ def _pods_on(cluster: AftermathCluster, node: str) -> list[Pod]:
     ]
 
 
-def _deployment_of(cluster: AftermathCluster, pod: Pod) -> Deployment | None:
+def _deployment_of(cluster: ImpactCluster, pod: Pod) -> Deployment | None:
     namespace = pod.metadata.namespace
     for owner in pod.metadata.owner_references:
         replicas = cluster.store.get(ReplicaSet, f"{namespace}/{owner.name}")

@@ -12,7 +12,7 @@ from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Duration
 from simulation.kube.faults import disks
 from simulation.kube.limits import DELAY_MAX
-from simulation.machines.cables import EVERYTHING, INTERNET, LinkDirection
+from simulation.machines.links import EVERYTHING, INTERNET, LinkDirection
 
 if TYPE_CHECKING:
     from simulation.kube.faults.cluster import FaultsCluster

@@ -2,7 +2,7 @@
 
 from typing import Protocol
 
-from simulation.containers.script_analysis import Asking
+from simulation.containers.script_analysis import PollingRequest
 from simulation.kernel.units import Instant
 from simulation.kube.api.server import Api
 from simulation.kube.api.watches import Watches
@@ -39,7 +39,7 @@ class KubeletCluster(CoreCluster, Protocol):
     def on_container_exited(self, node: str, container: str) -> None:
         """Called when a container exits while its machine keeps running."""
 
-    def on_client_started(self, pod: Pod, container: str, asks: Asking) -> None:
+    def on_client_started(self, pod: Pod, container: str, asks: PollingRequest) -> None:
         """Called when a container starts sending requests in a loop."""
 
     def on_listening_changed(self, pod: str) -> None:

@@ -19,7 +19,7 @@ from simulation.kube.network.policy_rules import (
 from simulation.kube.objects.config import Namespace, Unsimulated
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Change
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 from simulation.machines.machine import process_pod_ip
 
 KIND = "NetworkPolicy"

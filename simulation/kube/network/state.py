@@ -2,7 +2,7 @@
 
 import msgspec
 
-from simulation.containers.script_analysis import Asking
+from simulation.containers.script_analysis import PollingRequest
 from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant, MilliCpu
 from simulation.kube.network.cpu_counters import CpuCounter
@@ -42,7 +42,7 @@ class Client(State):
     pod: str
     node: str
     process: str
-    asks: Asking
+    asks: PollingRequest
     service: str = ""
     rates: Rates = Rates()
     sent: int = 0

@@ -39,7 +39,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN, pod_hostname
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 from simulation.machines.machine import (
     Machine,
     find_listener,

@@ -15,7 +15,7 @@ from simulation.containers.images.profiles import (
     parse_reference,
 )
 from simulation.containers.images.well_known import has_shell, missing_env_failure
-from simulation.containers.script_analysis import Said
+from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kernel.dice import Dice
 from simulation.kernel.memoize import memoize_by_identity
 from simulation.kube.objects.pod import Container
@@ -96,7 +96,7 @@ def _without_what_it_needs(container: Container) -> Behavior | None:
     need = missing_env_failure(reference.path, given)
     if need is None:
         return None
-    says = tuple(Said(0, line) for line in need.text.splitlines())
+    says = tuple(ScheduledLogLine(0, line) for line in need.text.splitlines())
     return Behavior(0, QUICK_STOP, EXIT_SOON, need.exit_code, ports=(), says=says, tells_all=True)
 
 

@@ -30,7 +30,7 @@ flag were not there (pflag's readAsCSV)."""
 TRUTHS = ("1", "0", "t", "f", "T", "F", "true", "false", "TRUE", "FALSE", "True", "False")
 
 
-class Call(Record):
+class ParsedCommand(Record):
     """A parsed kubectl command line."""
 
     verb: str
@@ -91,7 +91,7 @@ class Call(Record):
         return text.partition(":")[0]
 
 
-def parse(argv: tuple[str, ...]) -> Call:
+def parse(argv: tuple[str, ...]) -> ParsedCommand:
     """Return what a line such as ("kubectl", "get", "pods") means; raise CommandError if nothing."""
     words = list(argv[1:] if argv and argv[0] in ("kubectl", "k") else argv)
     flags: dict[str, tuple[str, ...]] = {}
@@ -100,7 +100,7 @@ def parse(argv: tuple[str, ...]) -> Call:
         _flag(words, _known(GLOBAL_FLAGS), flags, "")
     if not words:
         if "help" in flags:
-            return Call("help")
+            return ParsedCommand("help")
         raise CommandError(kubectl_help().rstrip("\n"), 0)
     verb = _verb(words)
     known = _known(f"{VERBS[verb]} {GLOBAL_FLAGS}")
@@ -123,7 +123,7 @@ def parse(argv: tuple[str, ...]) -> Call:
     problem = find_unsupported_flag(verb, flags) if "help" not in flags else None
     if problem is not None:
         raise not_simulated_error(f"kubectl {verb} {problem[0]}", problem[1])
-    return Call(verb, tuple(args), flags, after)
+    return ParsedCommand(verb, tuple(args), flags, after)
 
 
 NO_TIMEOUT = (
@@ -242,7 +242,7 @@ def _without_flags(verb: str, words: list[str]) -> list[str]:
     return plain
 
 
-def parse_subtype(call: Call, sorts: tuple[str, ...]) -> str:
+def parse_subtype(call: ParsedCommand, sorts: tuple[str, ...]) -> str:
     """Return the type of Secret or Service that the command creates. Raise CommandError if it names none."""
     sort = call.args[0] if call.args else ""
     if sort and sort not in sorts:

@@ -5,7 +5,7 @@ import msgspec
 from simulation.kernel.records import Record
 from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, is_served
 from simulation.kube.objects.kinds import KINDS, KindInfo
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.shell.errors import CommandError
 
 replace = msgspec.structs.replace
@@ -70,7 +70,7 @@ class Target(Record):
     name: str = ""
 
 
-def parse_targets(call: Call, names_needed: bool = False) -> list[Target]:
+def parse_targets(call: ParsedCommand, names_needed: bool = False) -> list[Target]:
     """Parse a call's TYPE NAME…, TYPE/NAME… or TYPE,TYPE arguments into targets."""
     words = list(call.args)
     if not words:

@@ -3,7 +3,7 @@
 from simulation.kube.api.rest import selectors
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import LabelSelector
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.errors import refusal_text
 from simulation.shell.errors import CommandError
 
@@ -16,7 +16,9 @@ def parse_label_selector(text: str) -> LabelSelector:
         raise CommandError(refusal_text(bad.refused)) from None
 
 
-def filter_by_selectors(call: Call, kind: str, objects: list[AnyObject]) -> list[AnyObject]:
+def filter_by_selectors(
+    call: ParsedCommand, kind: str, objects: list[AnyObject]
+) -> list[AnyObject]:
     """Return the objects that match the call's -l and --field-selector."""
     try:
         return selectors.select_objects(

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Any
 
 from simulation.kernel.records import Record
 from simulation.kube.objects.kind_info import KindInfo
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.errors import usage_error
 from simulation.kubectl.printers.output import format_value
@@ -83,7 +83,7 @@ def _rows() -> list[Row]:
     return sorted(rows, key=lambda each: (each.group != "", each.group, each.name))
 
 
-def _is_wanted(each: Row, call: Call) -> bool:
+def _is_wanted(each: Row, call: ParsedCommand) -> bool:
     return not (
         (call.given("namespaced") and call.on("namespaced") != each.namespaced)
         or (call.given("api-group") and call.flag("api-group") != each.group)
@@ -92,7 +92,7 @@ def _is_wanted(each: Row, call: Call) -> bool:
     )
 
 
-def api_resources(world: "World", call: Call) -> Output:
+def api_resources(world: "World", call: ParsedCommand) -> Output:
     """Print the kinds that the API server offers."""
     form, order = call.flag("output"), call.flag("sort-by")
     if call.args:
@@ -139,7 +139,7 @@ def _content(each: Row) -> dict[str, Any]:
     return {name: value for name, value in content.items() if value not in ("", [])}
 
 
-def api_versions(world: "World", call: Call) -> Output:
+def api_versions(world: "World", call: ParsedCommand) -> Output:
     """Print the groups and versions."""
     if call.args:
         raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)

@@ -14,7 +14,7 @@ from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.create_raw import post_raw
 from simulation.kubectl.cmd.edit import edit_last_applied
 from simulation.kubectl.cmd.last_applied import (
@@ -54,7 +54,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def require_files(call: Call) -> None:
+def require_files(call: ParsedCommand) -> None:
     """Raise CommandError if -f is missing, or followed by more than one name."""
     if call.args and call.verb == "apply":
         raise usage_error(f"Unexpected args: [{' '.join(call.args)}]", call.verb)
@@ -62,7 +62,7 @@ def require_files(call: Call) -> None:
         raise CommandError("error: must specify one of -f and -k")
 
 
-def apply(world: "World", session: Session, call: Call) -> None:
+def apply(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan a write for each manifest that differs from what is there."""
     if call.args[:1] == ("view-last-applied",):
         view_last_applied(world, session, msgspec.structs.replace(call, args=call.args[1:]))
@@ -91,7 +91,7 @@ def apply(world: "World", session: Session, call: Call) -> None:
         )
 
 
-def create(world: "World", session: Session, call: Call) -> None:
+def create(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the creation of each manifest."""
     if call.given("raw") and not call.has_files:
         raise CommandError("error: must specify one of -f and -k")
@@ -103,7 +103,7 @@ def create(world: "World", session: Session, call: Call) -> None:
         _each(world, session, call, given, _create_one)
 
 
-def replace(world: "World", session: Session, call: Call) -> None:
+def replace(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the replacement of what is there by each manifest."""
     require_files(call)
     if call.given("raw"):
@@ -119,7 +119,9 @@ def replace(world: "World", session: Session, call: Call) -> None:
         _each(world, session, call, given, _replace_one)
 
 
-def _each(world: "World", session: Session, call: Call, given: Manifest, plan: Any) -> None:
+def _each(
+    world: "World", session: Session, call: ParsedCommand, given: Manifest, plan: Any
+) -> None:
     try:
         plan(world, session, call, apply_validate_flag(world, session, call, given))
     except RejectedError as rejected:
@@ -130,14 +132,14 @@ def _each(world: "World", session: Session, call: Call, given: Manifest, plan: A
         session.complain_at_end(len(session.acts), problem.text)
 
 
-def _create_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
+def _create_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
     file = given.document.file
     context = f'error when creating "{file}"'
     obj = admit_manifest(world, given.resource, _saved(call, given.document), context)
     plan_write(world, session, call, "create", given.resource, obj, "created", context)
 
 
-def _saved(call: Call, document: Document) -> Document:
+def _saved(call: ParsedCommand, document: Document) -> Document:
     """Return a manifest with the note for apply, if --save-config asks for it or there is one."""
     noted = (document.content.get("metadata") or {}).get("annotations") or {}
     if not call.on("save-config") and LAST_APPLIED not in noted:
@@ -147,7 +149,7 @@ def _saved(call: Call, document: Document) -> Document:
     )
 
 
-def _replace_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
+def _replace_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
     context = f'error when replacing "{given.document.file}"'
     live = lookup_by_key(world, given.resource.kind, given.key)
     if parse_subresource(call):
@@ -163,7 +165,7 @@ def _replace_one(world: "World", session: Session, call: Call, given: Manifest) 
     plan_write(world, session, call, "update", given.resource, obj, "replaced", context)
 
 
-def _delete_first(world: "World", session: Session, call: Call) -> None:
+def _delete_first(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the deletion of what the manifests name; `recreate` follows when they are gone."""
     grace = parse_int(call.flag("grace-period", "-1"), "--grace-period")
     orphans = call.flag("cascade", "background") in ("orphan", "false")
@@ -188,19 +190,19 @@ def _delete_first(world: "World", session: Session, call: Call) -> None:
         session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
-def recreate(world: "World", session: Session, call: Call) -> None:
+def recreate(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the creation of the manifests of `replace --force`, once what they replace is gone."""
     for given in load_manifests(session, call):
         _each(world, session, call, given, _recreate_one)
 
 
-def _recreate_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
+def _recreate_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
     context = f'error when creating "{given.document.file}"'
     obj = admit_manifest(world, given.resource, _saved(call, given.document), context)
     plan_write(world, session, call, "create", given.resource, obj, "replaced", context)
 
 
-def _apply_one(world: "World", session: Session, call: Call, given: Manifest) -> None:
+def _apply_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
     content = given.document.content
     refuse_nameless(given)
     live = _there(world, call, given)
@@ -254,7 +256,12 @@ def _planned(
 
 
 def _apply_again(
-    world: "World", session: Session, call: Call, given: Manifest, planned: AnyObject, patch: Patch
+    world: "World",
+    session: Session,
+    call: ParsedCommand,
+    given: Manifest,
+    planned: AnyObject,
+    patch: Patch,
 ) -> None:
     """Plan what a second manifest of the same object changes."""
     word = "configured" if patch.body else "unchanged"
@@ -262,7 +269,7 @@ def _apply_again(
     session.act("patch", planned, said, word=word, patch=patch)
 
 
-def _there(world: "World", call: Call, given: Manifest) -> AnyObject | None:
+def _there(world: "World", call: ParsedCommand, given: Manifest) -> AnyObject | None:
     """Return what a manifest is about, if it is there; raise Denied."""
     resource = given.resource
     authorize(
@@ -304,7 +311,9 @@ def refuse_nameless(given: Manifest) -> None:
     )
 
 
-def _apply_on_the_server(world: "World", session: Session, call: Call, given: Manifest) -> None:
+def _apply_on_the_server(
+    world: "World", session: Session, call: ParsedCommand, given: Manifest
+) -> None:
     """Plan a merge by the API server, which knows who has set what."""
     refuse_nameless(given)
     live = lookup_by_key(world, given.resource.kind, given.key)

@@ -20,7 +20,7 @@ from simulation.kube.objects.pod import Container, Pod
 from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import ForbiddenError, authorize
@@ -52,12 +52,12 @@ PARTS = 1_000_000
 """Totals of requests are counted in so many parts."""
 
 
-def should_attach(call: Call) -> bool:
+def should_attach(call: ParsedCommand) -> bool:
     """Return whether `kubectl run` stays attached to its container."""
     return call.on("stdin") or call.on("tty") or call.on("attach")
 
 
-def check_run_interactive(session: Session, call: Call) -> None:
+def check_run_interactive(session: Session, call: ParsedCommand) -> None:
     """Raise CommandError if `run` needs interactive input where none is available."""
     if call.on("rm") and not (call.on("attach") or call.on("stdin")):
         raise usage_error("--rm should only be used for attached containers", "run")
@@ -71,7 +71,9 @@ def check_run_interactive(session: Session, call: Call) -> None:
     _refuse_within(session, call, Container("", call.flag("image"), args=call.after))
 
 
-def check_debug_interactive(session: Session, call: Call, container: dict[str, Any]) -> None:
+def check_debug_interactive(
+    session: Session, call: ParsedCommand, container: dict[str, Any]
+) -> None:
     """Raise CommandError if `debug` adds a shell container where no interactive input is available."""
     if call.on("attach", default=call.on("stdin")) and container.get("stdin"):
         words = (*container.get("command", ()), *container.get("args", ()))
@@ -79,7 +81,7 @@ def check_debug_interactive(session: Session, call: Call, container: dict[str, A
         _refuse_within(session, call, Container("", image, command=tuple(map(str, words))))
 
 
-def _refuse_within(session: Session, call: Call, container: Container) -> None:
+def _refuse_within(session: Session, call: ParsedCommand, container: Container) -> None:
     program = infer_process(replace(container, rest={"stdin": True}), Dice(0))
     if session.parent and program.is_shell:
         raise not_simulated_error(
@@ -92,7 +94,7 @@ def _refuse_within(session: Session, call: Call, container: Container) -> None:
         )
 
 
-def attach_to(session: Session, call: Call, container: str = "") -> None:
+def attach_to(session: Session, call: ParsedCommand, container: str = "") -> None:
     """Attach to the pod that is about to be written, showing its output instead of a confirmation.
 
     container: the container to attach to. The default is the one with stdin open.
@@ -106,7 +108,7 @@ def attach_to(session: Session, call: Call, container: str = "") -> None:
     session.last_said = NO_PROMPT if call.on("quiet") else ""
 
 
-def poll_attached(world: KubectlWorld, session: Session, call: Call) -> bool:
+def poll_attached(world: KubectlWorld, session: Session, call: ParsedCommand) -> bool:
     """Print new output. Return whether the program has exited, and plan what follows if so."""
     pod = world.store.get(Pod, session.aims[0].key)
     container = _attached(pod, session.shell_in) if pod is not None else None
@@ -160,7 +162,12 @@ def _goes_on_alone(session: Session, pod: Pod, machine: Machine | None, process:
 
 
 def _begin(
-    world: KubectlWorld, session: Session, call: Call, pod: Pod, container: Container, runs: bool
+    world: KubectlWorld,
+    session: Session,
+    call: ParsedCommand,
+    pod: Pod,
+    container: Container,
+    runs: bool,
 ) -> bool:
     """Say that one is attached, and print what has been printed until now; tell whether one may."""
     session.shown_at = world.now
@@ -292,7 +299,7 @@ def _print_answers(world: KubectlWorld, session: Session, process: str) -> None:
         session.say(world.now, BODIES.get(image, ".") * min(new, BODIES_MAX))
 
 
-def _conclude(session: Session, call: Call, pod: Pod) -> None:
+def _conclude(session: Session, call: ParsedCommand, pod: Pod) -> None:
     """Say how a program ended, and delete its pod if that was asked for."""
     session.goal, meta = "", pod.metadata
     if call.on("rm"):

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.api.rbac.authorizer import authorize, request_attributes, rules_for
 from simulation.kube.rules.rbac import RequestAttributes
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.describe.rbac import policy_rule_rows
 from simulation.kubectl.impersonation import LEARNER, impersonated_user
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 HEAD = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]
 
 
-def can_i(world: "World", call: Call) -> Output:
+def can_i(world: "World", call: ParsedCommand) -> Output:
     """Answer whether one may do something, or list all that one may do."""
     if call.on("list"):
         return _listed(world, call)
@@ -43,7 +43,7 @@ VERBS = (
 """Verbs that `auth can-i` knows; about any other it asks all the same."""
 
 
-def _asked(call: Call, verb: str, what: str) -> tuple[str, RequestAttributes]:
+def _asked(call: ParsedCommand, verb: str, what: str) -> tuple[str, RequestAttributes]:
     """Return what is to be warned of, and the question that is meant."""
     if what.startswith("/"):
         if call.given("subresource"):
@@ -80,7 +80,7 @@ def _warning(text: str) -> str:
     return f"Warning: {text}\n\n"
 
 
-def _listed(world: "World", call: Call) -> Output:
+def _listed(world: "World", call: ParsedCommand) -> Output:
     if call.args:
         raise CommandError("error: list option must be specified with no arguments")
     if call.on("quiet") or call.on("all-namespaces") or call.given("subresource"):
@@ -96,7 +96,7 @@ def _listed(world: "World", call: Call) -> Output:
     )
 
 
-def who_am_i(world: "World", call: Call) -> Output:
+def who_am_i(world: "World", call: ParsedCommand) -> Output:
     """Print who one is to the API server."""
     who = impersonated_user(call) or LEARNER
     if call.given("output"):

@@ -9,7 +9,7 @@ from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.objects.config import Namespace
 from simulation.kube.rules.rbac import break_down_rules, rule_allows
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.manifests import Manifest, admit_manifest, load_manifests
 from simulation.kubectl.cmd.util.writes import compute_patch, plan_patch, plan_write
 from simulation.kubectl.session import Session
@@ -28,7 +28,7 @@ RULE = ("verbs", "apiGroups", "resources", "resourceNames", "nonResourceURLs")
 SUBJECT = ("kind", "apiGroup", "name", "namespace")
 
 
-def reconcile(world: "World", session: Session, call: Call) -> None:
+def reconcile(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan what the roles and bindings of the manifests lack; all else in them is passed over."""
     if call.args or not call.has_files:
         raise CommandError("error: must specify one of -f and -k")
@@ -39,7 +39,7 @@ def reconcile(world: "World", session: Session, call: Call) -> None:
             _one(world, session, call, given)
 
 
-def _one(world: "World", session: Session, call: Call, given: Manifest) -> None:
+def _one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
     resource = given.resource
     wanted = admit_manifest(world, resource, given.document, "")
     live = lookup_by_key(world, resource.kind, given.key)
@@ -75,7 +75,7 @@ def _one(world: "World", session: Session, call: Call, given: Manifest) -> None:
         _tell(world, session, "update", caveat, told)
 
 
-def _ensure_namespace(world: "World", session: Session, call: Call, name: str) -> None:
+def _ensure_namespace(world: "World", session: Session, call: ParsedCommand, name: str) -> None:
     """Plan a namespace that is missing."""
     made = {
         each.write.object.metadata.name
@@ -93,7 +93,7 @@ def _ensure_namespace(world: "World", session: Session, call: Call, name: str) -
 
 
 def _merged(
-    call: Call, field: str, before: Json, expected: Json
+    call: ParsedCommand, field: str, before: Json, expected: Json
 ) -> tuple[Json, list[Json], list[Json]]:
     """Return a role or a binding with what it lacks, that, and what it loses."""
     held, wanted = before.get(field) or [], expected.get(field) or []

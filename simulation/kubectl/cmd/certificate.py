@@ -12,7 +12,7 @@ from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules import signing
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cmd.util.manifests import resolve_objects
 from simulation.kubectl.cmd.util.writes import try_plan_patch
@@ -34,7 +34,7 @@ SHORT: Duration = 8 * HOUR
 NOTHING = "error: one or more CSRs must be specified as <name> or -f <filename>"
 
 
-def approve_or_deny(world: "World", session: Session, call: Call) -> None:
+def approve_or_deny(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan to approve or deny each CertificateSigningRequest that the command names."""
     approves = call.verb == "certificate approve"
     if not call.args and not call.has_files:

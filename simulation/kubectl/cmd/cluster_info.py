@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.errors import API_ENDPOINT
 from simulation.shell.output import Output
 
@@ -13,7 +13,7 @@ DUMP_HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl clus
 """The last words of cluster-info, with or without an answer."""
 
 
-def cluster_info(world: "World", call: Call) -> Output:
+def cluster_info(world: "World", call: ParsedCommand) -> Output:
     """Print where the API servers are reached."""
     return Output(
         f"Kubernetes control plane is running at https://{API_ENDPOINT}\n"

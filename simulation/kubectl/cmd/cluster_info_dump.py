@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from simulation.kube.api.reads import list_kind
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cmd import logs
 from simulation.kubectl.impersonation import authorize
@@ -29,7 +29,7 @@ KINDS = {
 """What is dumped of a namespace, in this order, and the file that it goes to."""
 
 
-def dumped(world: "World", call: Call) -> dict[str, str]:
+def dumped(world: "World", call: ParsedCommand) -> dict[str, str]:
     """Return texts by the names of their files."""
     chosen = call.every("namespaces") or (
         [each.metadata.name for each in list_kind(world, "Namespace")]
@@ -46,7 +46,7 @@ def dumped(world: "World", call: Call) -> dict[str, str]:
     return found
 
 
-def _listed(world: "World", call: Call, kind: str, namespace: str) -> str:
+def _listed(world: "World", call: ParsedCommand, kind: str, namespace: str) -> str:
     authorize(world, call, "list", RESOURCES[kind], namespace)
     items = [
         to_json(each, world.calendar)
@@ -73,7 +73,7 @@ def _log(world: "World", pod: Pod) -> str:
     return text
 
 
-def dump(world: "World", call: Call) -> Output:
+def dump(world: "World", call: ParsedCommand) -> Output:
     """Print all of it, or write it into files: that takes a session."""
     folder = call.flag("output-directory")
     if folder in ("", "-"):

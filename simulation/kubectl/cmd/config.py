@@ -14,7 +14,7 @@ import msgspec
 from simulation.kernel.messages import phrase
 from simulation.kube.rules import signing
 from simulation.kubectl.cli.help_pages import command_help
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.errors import API_ENDPOINT, connection_refused_text, usage_error
 from simulation.kubectl.paths import HOME_DIR, absolute_path, home_relative
 from simulation.kubectl.printers.output import format_value
@@ -88,7 +88,7 @@ def _put(config: Json, part: str, name: str, content: Json | None) -> None:
     config[part] = sorted([*kept, *made], key=lambda each: str(each["name"]))
 
 
-def context_of(world: KubectlWorld, call: Call) -> Json:
+def context_of(world: KubectlWorld, call: ParsedCommand) -> Json:
     """Return the context that a line means; raise CommandError if it leads nowhere."""
     config = config_of(world)
     name = call.flag("context") or config.get("current-context", "")
@@ -115,7 +115,7 @@ def context_of(world: KubectlWorld, call: Call) -> Json:
     return context
 
 
-def apply_context(world: KubectlWorld, call: Call) -> Call:
+def apply_context(world: KubectlWorld, call: ParsedCommand) -> ParsedCommand:
     """Return the call with its context's namespace and user. Raise CommandError if it points to another cluster."""
     if call.verb.startswith("config") or call.on("help"):
         return call
@@ -165,7 +165,9 @@ def _identity(world: KubectlWorld, user: Json) -> dict[str, tuple[str, ...]]:
     return {"as": (who[0],), **({"as-group": who[1]} if who[1] else {})}
 
 
-def argv_with_context_user(argv: tuple[str, ...], before: Call, after: Call) -> tuple[str, ...]:
+def argv_with_context_user(
+    argv: tuple[str, ...], before: ParsedCommand, after: ParsedCommand
+) -> tuple[str, ...]:
     """Return the command line with `--as` flags added for the user that its context selects."""
     if before.given("as") or not after.given("as"):
         return argv
@@ -176,7 +178,7 @@ def argv_with_context_user(argv: tuple[str, ...], before: Call, after: Call) -> 
 # --- looking
 
 
-def view(world: KubectlWorld, call: Call) -> Output:
+def view(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Print what the file holds."""
     if call.args:
         raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)
@@ -196,7 +198,7 @@ def view(world: KubectlWorld, call: Call) -> Output:
     return Output(format_value(world, call.flag("output") or "yaml", config))
 
 
-def get_contexts(world: KubectlWorld, call: Call) -> Output:
+def get_contexts(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Print the contexts."""
     config = config_of(world)
     names = [each["name"] for each in config["contexts"]]
@@ -217,7 +219,7 @@ def get_contexts(world: KubectlWorld, call: Call) -> Output:
     return Output("".join(f"{line}\n" for line in render_table(rows)), said, int(bool(missing)))
 
 
-def print_names(world: KubectlWorld, call: Call) -> Output:
+def print_names(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Print the current context, or the names of clusters or users."""
     config = config_of(world)
     if call.verb == "config current-context":
@@ -231,7 +233,7 @@ def print_names(world: KubectlWorld, call: Call) -> Output:
 # --- changing
 
 
-def modify_config(world: KubectlWorld, session: Session, call: Call) -> None:
+def modify_config(world: KubectlWorld, session: Session, call: ParsedCommand) -> None:
     """Modify the kubeconfig and report the change."""
     config = deepcopy(config_of(world))
     if call.verb in ("config set-cluster", "config set-credentials"):
@@ -249,7 +251,7 @@ def modify_config(world: KubectlWorld, session: Session, call: Call) -> None:
         session.say(world.now, text, STDERR)
 
 
-def _with_files(call: Call, files: Mapping[str, str]) -> dict[str, tuple[str, ...]]:
+def _with_files(call: ParsedCommand, files: Mapping[str, str]) -> dict[str, tuple[str, ...]]:
     """Return the flags of a call with the whole paths of files, or what is in them (--embed-certs)."""
     flags = dict(call.flags)
     if call.on("embed-certs") and not any(call.flag(flag) for flag in OF_FILES):
@@ -273,14 +275,14 @@ def _with_files(call: Call, files: Mapping[str, str]) -> dict[str, tuple[str, ..
     return flags
 
 
-def _only(call: Call, count: int = 1) -> tuple[str, ...]:
+def _only(call: ParsedCommand, count: int = 1) -> tuple[str, ...]:
     """Return the words of a line; raise CommandError if there are more or fewer."""
     if len(call.args) != count:
         raise UsageError(f"error: Unexpected args: [{' '.join(call.args)}]")
     return call.args
 
 
-def _set_context(config: Json, call: Call) -> str:
+def _set_context(config: Json, call: ParsedCommand) -> str:
     if not call.args and not call.on("current"):
         raise CommandError("error: you must specify a non-empty context name or --current")
     name = config.get("current-context", "") if call.on("current") else _only(call)[0]
@@ -298,7 +300,7 @@ def _set_context(config: Json, call: Call) -> str:
     return f'Context "{name}" {"created" if before is None else "modified"}.'
 
 
-def _use(config: Json, call: Call) -> str:
+def _use(config: Json, call: ParsedCommand) -> str:
     (name,) = _only(call)
     if entry(config, "contexts", name) is None:
         raise CommandError(f'error: no context exists with the name: "{name}"')
@@ -306,7 +308,7 @@ def _use(config: Json, call: Call) -> str:
     return f'Switched to context "{name}".'
 
 
-def _rename(config: Json, call: Call) -> str:
+def _rename(config: Json, call: ParsedCommand) -> str:
     old, new = _only(call, 2)
     held = entry(config, "contexts", old)
     if held is None:
@@ -322,7 +324,7 @@ def _rename(config: Json, call: Call) -> str:
     return f'Context "{old}" renamed to "{new}".'
 
 
-def _delete(config: Json, call: Call) -> str:
+def _delete(config: Json, call: ParsedCommand) -> str:
     (name,), sort = _only(call), call.verb.rpartition("-")[2]
     if entry(config, f"{sort}s", name) is None:
         raise CommandError(f"error: cannot delete {sort} {name}, not in {FILE}")
@@ -330,7 +332,7 @@ def _delete(config: Json, call: Call) -> str:
     return f"deleted {sort} {name} from {FILE}"
 
 
-def _set_entry(config: Json, call: Call) -> str:
+def _set_entry(config: Json, call: ParsedCommand) -> str:
     (name,), part = _only(call), "clusters" if call.verb == "config set-cluster" else "users"
     if any(flag.startswith(("auth-provider", "exec-")) for flag in call.flags):
         raise not_simulated_error(
@@ -346,7 +348,7 @@ def _set_entry(config: Json, call: Call) -> str:
     return f'{"Cluster" if part == "clusters" else "User"} "{name}" set.'
 
 
-def _property(config: Json, call: Call) -> str:
+def _property(config: Json, call: ParsedCommand) -> str:
     """Set or unset what a dotted name means: contexts.dev.namespace."""
     is_set = call.verb == "config set"
     path, *values = _only(call, 2 if is_set else 1)

@@ -3,7 +3,7 @@
 from simulation.kube.objects.node import Node
 from simulation.kube.store.writes import Patch
 from simulation.kube.world import World
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Target
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd.util.writes import try_plan_patch
@@ -11,7 +11,7 @@ from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 
 
-def resolve_nodes(world: World, session: Session, call: Call) -> list[Node]:
+def resolve_nodes(world: World, session: Session, call: ParsedCommand) -> list[Node]:
     """Return the nodes that a command names or selects."""
     names = [word.removeprefix("nodes/").removeprefix("node/") for word in call.args]
     if not names and not call.given("selector"):
@@ -27,7 +27,7 @@ def resolve_nodes(world: World, session: Session, call: Call) -> list[Node]:
     return [each for _, each in found if isinstance(each, Node)]
 
 
-def cordon(world: World, session: Session, call: Call) -> None:
+def cordon(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to keep new pods away from nodes, or to let them come again."""
     for node in resolve_nodes(world, session, call):
         if session.failed:
@@ -37,7 +37,7 @@ def cordon(world: World, session: Session, call: Call) -> None:
 
 
 def set_schedulable(
-    world: World, session: Session, call: Call, node: Node, schedulable: bool
+    world: World, session: Session, call: ParsedCommand, node: Node, schedulable: bool
 ) -> None:
     """Plan a node's mark, unless it has it already."""
     word = "uncordoned" if schedulable else "cordoned"

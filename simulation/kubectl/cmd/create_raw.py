@@ -8,7 +8,7 @@ import msgspec
 from simulation.formats.yaml_loader import LoadError
 from simulation.kube.api.rest.handler import RequestInfo, parse_request_path
 from simulation.kube.api.serialization.loader import Document, load_documents
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
 from simulation.kubectl.cmd.util.manifests import admit_manifest, read_files
@@ -30,7 +30,7 @@ NOT_ALLOWED = (
 )
 
 
-def post_raw(world: "World", session: Session, call: Call) -> None:
+def post_raw(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan to post a file's object to an API path, and print the response unchanged."""
     url = call.flag("raw")
     if call.given("output"):
@@ -56,7 +56,7 @@ def post_raw(world: "World", session: Session, call: Call) -> None:
     session.act("create", admit_manifest(world, resource, document, ""), "")
 
 
-def _sent(session: Session, call: Call, place: RequestInfo) -> Document:
+def _sent(session: Session, call: ParsedCommand, place: RequestInfo) -> Document:
     """Return the object of the file, in the namespace of the path; raise CommandError."""
     name = call.flag("filename")
     if name != "-" and home_relative(name) not in session.files:

@@ -11,7 +11,7 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import generate_uid
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.errors import usage_error
 from simulation.kubectl.impersonation import authorize
@@ -27,7 +27,7 @@ LASTS_S, SHORTEST_S = 3_600, 600
 BOUND_TO = ("Node", "Pod", "Secret")
 
 
-def create_token(world: "World", call: Call) -> Output:
+def create_token(world: "World", call: ParsedCommand) -> Output:
     """Print a token of a ServiceAccount."""
     if len(call.args) != 1:
         raise usage_error(f"exactly one NAME is required, got {len(call.args)}", "create token")

@@ -16,7 +16,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import generate_suffix
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, resolve_resource
 from simulation.kubectl.cmd.attach import attach_to, check_debug_interactive
 from simulation.kubectl.cmd.debug_profiles import (
@@ -47,7 +47,7 @@ FIXED = ("name", "command", "image", "lifecycle", "volumeDevices")
 """What --custom may not say of a container."""
 
 
-def plan_debug(world: "World", session: Session, call: Call) -> None:
+def plan_debug(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the writes that create the debugging container."""
     custom = _custom(session, call)
     _check(call)
@@ -77,7 +77,7 @@ def plan_debug(world: "World", session: Session, call: Call) -> None:
             attach_to(session, call, entered)
 
 
-def _meant(session: Session, call: Call) -> list[tuple[Resource, str]]:
+def _meant(session: Session, call: ParsedCommand) -> list[tuple[Resource, str]]:
     """Return the objects that a line names, by files or by names; pods need no type."""
     found = (
         [(each.resource, each.name) for each in load_manifests(session, call)]
@@ -90,7 +90,7 @@ def _meant(session: Session, call: Call) -> list[tuple[Resource, str]]:
     return found
 
 
-def _custom(session: Session, call: Call) -> Content:
+def _custom(session: Session, call: ParsedCommand) -> Content:
     """Return the part of a container that a file describes (--custom)."""
     path = call.flag("custom")
     if not path:
@@ -109,7 +109,7 @@ def _custom(session: Session, call: Call) -> Content:
     return content
 
 
-def _check(call: Call) -> None:
+def _check(call: ParsedCommand) -> None:
     """Raise CommandError about flags that do not go together."""
     parse_profile(call)
     wrong = next((text for is_wrong, text in _mistakes(call) if is_wrong), "")
@@ -117,7 +117,7 @@ def _check(call: Call) -> None:
         raise CommandError(f"error: {wrong}")
 
 
-def _mistakes(call: Call) -> Iterator[tuple[bool, str]]:
+def _mistakes(call: ParsedCommand) -> Iterator[tuple[bool, str]]:
     """Return what could be wrong with a line, in the order in which kubectl looks."""
     image, copy, images = call.flag("image"), call.given("copy-to"), call.every("set-image")
     named, policy = call.given("container"), call.flag("image-pull-policy")
@@ -151,7 +151,7 @@ def _mistakes(call: Call) -> Iterator[tuple[bool, str]]:
     )
 
 
-def _asked(call: Call) -> Content:
+def _asked(call: ParsedCommand) -> Content:
     """Return what the flags say of the container."""
     asked: Content = {name: True for name in ("stdin", "tty") if call.on(name)}
     if call.after:
@@ -165,7 +165,7 @@ def _asked(call: Call) -> Content:
     return asked
 
 
-def _named(world: "World", session: Session, call: Call, pod: Pod) -> str:
+def _named(world: "World", session: Session, call: ParsedCommand, pod: Pod) -> str:
     """Return the name of a new container: the one that was asked for, or a generated one."""
     taken = [each.name for each in pod.spec.every_container]
     if call.given("container"):
@@ -178,7 +178,9 @@ def _named(world: "World", session: Session, call: Call, pod: Pod) -> str:
     return name
 
 
-def _within(world: "World", session: Session, call: Call, pod: Pod, custom: Content) -> str:
+def _within(
+    world: "World", session: Session, call: ParsedCommand, pod: Pod, custom: Content
+) -> str:
     """Add an ephemeral container to a pod; return its name."""
     name = _named(world, session, call, pod)
     container: Content = {"name": name, **_asked(call)}
@@ -196,7 +198,9 @@ def _within(world: "World", session: Session, call: Call, pod: Pod, custom: Cont
     return name
 
 
-def _beside(world: "World", session: Session, call: Call, node: Node, custom: Content) -> str:
+def _beside(
+    world: "World", session: Session, call: ParsedCommand, node: Node, custom: Content
+) -> str:
     """Create a pod that sees a node's processes, its network and its files; return its container."""
     node_name = node.metadata.name
     name = f"node-debugger-{node_name}-{generate_suffix(world.dice, node_name, world.now)}"
@@ -217,7 +221,7 @@ def _beside(world: "World", session: Session, call: Call, node: Node, custom: Co
     return inside
 
 
-def _copy(world: "World", session: Session, call: Call, pod: Pod, custom: Content) -> str:
+def _copy(world: "World", session: Session, call: ParsedCommand, pod: Pod, custom: Content) -> str:
     """Create a pod like another one, with what the flags change; return the container they are about."""
     content = to_json(pod, world.calendar)
     spec, known = content["spec"], content["metadata"]

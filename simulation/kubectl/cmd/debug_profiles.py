@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.shell.errors import CommandError
 
 Content = dict[str, Any]
@@ -29,7 +29,7 @@ WITH_FILES = (DEFAULT, LEGACY, "sysadmin")
 PROBES = {"liveness": "livenessProbe", "readiness": "readinessProbe", "startup": "startupProbe"}
 
 
-def parse_profile(call: Call) -> str:
+def parse_profile(call: ParsedCommand) -> str:
     """Return the requested profile. Raise CommandError if it is unknown."""
     name = call.flag("profile") or DEFAULT
     if name not in CONTEXTS:
@@ -37,14 +37,14 @@ def parse_profile(call: Call) -> str:
     return name
 
 
-def apply_to_container(call: Call, container: Content) -> None:
+def apply_to_container(call: ParsedCommand, container: Content) -> None:
     """Let a container do what the profile says."""
     context = CONTEXTS[parse_profile(call)]
     if context:
         container["securityContext"] = {**(container.get("securityContext") or {}), **context}
 
 
-def apply_to_node_pod(call: Call, spec: Content) -> None:
+def apply_to_node_pod(call: ParsedCommand, spec: Content) -> None:
     """Let a pod beside a node see of that node what the profile says."""
     profile, container = parse_profile(call), spec["containers"][0]
     if profile != DEFAULT:
@@ -56,7 +56,7 @@ def apply_to_node_pod(call: Call, spec: Content) -> None:
         container["volumeMounts"] = [{"mountPath": "/host", "name": "host-root"}]
 
 
-def apply_to_copy(call: Call, meta: Content, spec: Content, container: Content) -> None:
+def apply_to_copy(call: ParsedCommand, meta: Content, spec: Content, container: Content) -> None:
     """Take from a copy of a pod what would make others take it for the pod itself."""
     for field in ("labels", "annotations"):
         if not call.on(f"keep-{field}") and (field, parse_profile(call)) != ("annotations", LEGACY):

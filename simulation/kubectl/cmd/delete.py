@@ -8,7 +8,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.client import deletion_note, fetch_targets
 from simulation.kubectl.cmd.util.manifests import Manifest, load_manifests
@@ -29,7 +29,7 @@ FORCED = (
 )
 
 
-def _aims(world: "World", session: Session, call: Call) -> ResourceInfos:
+def _aims(world: "World", session: Session, call: ParsedCommand) -> ResourceInfos:
     if call.has_files:
         given = load_manifests(session, call)
         return _given(world, session, call, given)
@@ -58,7 +58,9 @@ def _aims(world: "World", session: Session, call: Call) -> ResourceInfos:
     return found
 
 
-def _given(world: "World", session: Session, call: Call, given: list[Manifest]) -> ResourceInfos:
+def _given(
+    world: "World", session: Session, call: ParsedCommand, given: list[Manifest]
+) -> ResourceInfos:
     found: ResourceInfos = []
     for each in given:
         live = lookup_by_key(world, each.resource.kind, each.key)
@@ -101,7 +103,7 @@ CASCADES = {
 }
 
 
-def _check(call: Call, grace: int) -> None:
+def _check(call: ParsedCommand, grace: int) -> None:
     """Raise CommandError about flags of `delete` that do not go together."""
     form, cascade = call.flag("output"), call.flag("cascade", "background")
     if form not in ("", "name"):
@@ -118,7 +120,7 @@ def _check(call: Call, grace: int) -> None:
         )
 
 
-def _grace(call: Call) -> int:
+def _grace(call: ParsedCommand) -> int:
     """Return the seconds that `delete` asks for; below 0 each pod has its own."""
     grace = parse_int(call.flag("grace-period", "-1"), "--grace-period")
     _check(call, grace)
@@ -130,7 +132,7 @@ def _grace(call: Call) -> int:
     return 1 if grace == 0 else grace
 
 
-def delete(world: "World", session: Session, call: Call) -> None:
+def delete(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the deletion of objects, and wait for their end unless --wait=false."""
     grace, forced = _grace(call), call.on("force")
     if forced:

@@ -10,7 +10,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.conversion import convert_to_version
 from simulation.kube.store.writes import Refused
 from simulation.kube.world import World
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.apply import compute_apply_patch, require_files
 from simulation.kubectl.cmd.util.manifests import (
     Manifest,
@@ -27,7 +27,7 @@ FAILED = 2
 """The status of `diff` when it could not compare."""
 
 
-def diff(world: World, session: Session, call: Call) -> None:
+def diff(world: World, session: Session, call: ParsedCommand) -> None:
     """Show what `apply` of the same files would change; the status is 1 if it is anything."""
     try:
         require_files(call)

@@ -11,7 +11,7 @@ from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.writes import Committed, Refused, Result, Write
 from simulation.kube.world import World
 from simulation.kubectl.cli.durations import format_go_duration, parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.selectors import parse_label_selector
 from simulation.kubectl.client import format_connection_error
 from simulation.kubectl.cmd.cordon import resolve_nodes, set_schedulable
@@ -27,7 +27,7 @@ EVICTION_RETRY = 5 * SECOND
 MIRROR = "kubernetes.io/config.mirror"
 
 
-def drain(world: World, session: Session, call: Call) -> None:
+def drain(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to cordon nodes and evict their pods, or say why that is refused."""
     nodes = resolve_nodes(world, session, call)
     if session.failed:
@@ -43,7 +43,9 @@ def drain(world: World, session: Session, call: Call) -> None:
     session.goal = "drained"
 
 
-def _sorted_out(world: World, call: Call, node: str) -> tuple[list[Pod], list[str], list[str]]:
+def _sorted_out(
+    world: World, call: ParsedCommand, node: str
+) -> tuple[list[Pod], list[str], list[str]]:
     """Return the pods to evict, why the node cannot be drained, and what to warn of.
 
     A pod is named for the first of drain's filters that holds it back (kubectl's drain/filters.go).
@@ -101,7 +103,7 @@ def _sorted_out(world: World, call: Call, node: str) -> tuple[list[Pod], list[st
     return evicted, problems, warnings
 
 
-def _is_not_waited_for(world: World, call: Call, pod: Pod) -> bool:
+def _is_not_waited_for(world: World, call: ParsedCommand, pod: Pod) -> bool:
     """Tell whether a pod has been terminating for longer than --skip-wait-for-delete-timeout."""
     patience = parse_int(
         call.flag("skip-wait-for-delete-timeout", "0"), "--skip-wait-for-delete-timeout"
@@ -110,7 +112,7 @@ def _is_not_waited_for(world: World, call: Call, pod: Pod) -> bool:
     return patience > 0 and since is not None and world.now - since > patience * SECOND
 
 
-def _rehearse(world: World, session: Session, call: Call, node: str) -> None:
+def _rehearse(world: World, session: Session, call: ParsedCommand, node: str) -> None:
     """Say what a drain would do, and do nothing."""
     _start_node_drain(world, session, call, node)
     if f"node {node}" not in session.tried:
@@ -121,7 +123,7 @@ def _rehearse(world: World, session: Session, call: Call, node: str) -> None:
     session.aims = []
 
 
-def _start_node_drain(world: World, session: Session, call: Call, node: str) -> None:
+def _start_node_drain(world: World, session: Session, call: ParsedCommand, node: str) -> None:
     """Select the pods to evict from a cordoned node when the drain reaches it."""
     evicted, problems, warnings = _sorted_out(world, call, node)
     if problems:
@@ -167,7 +169,7 @@ UNSORTED = -3
 """The node has yet to be looked at."""
 
 
-def poll_drain(world: World, session: Session, call: Call) -> bool:
+def poll_drain(world: World, session: Session, call: ParsedCommand) -> bool:
     """Evict the pods that are due, one node at a time. Return whether the drain has finished."""
     _poll_evictions(world, session, call)
     if session.aims and session.deadline is not None and world.now >= session.deadline:
@@ -186,7 +188,7 @@ def poll_drain(world: World, session: Session, call: Call) -> bool:
     return False
 
 
-def _poll_evictions(world: World, session: Session, call: Call) -> None:
+def _poll_evictions(world: World, session: Session, call: ParsedCommand) -> None:
     """Report the pods that are gone, and retry the evictions that are due."""
     done = "deleted" if call.on("disable-eviction") else "evicted"
     waiting: list[WaitTarget] = []
@@ -203,7 +205,7 @@ def _poll_evictions(world: World, session: Session, call: Call) -> None:
     session.aims = waiting
 
 
-def _give_node_up(world: World, session: Session, call: Call) -> None:
+def _give_node_up(world: World, session: Session, call: ParsedCommand) -> None:
     """Say which pods are left when the time of a node is over."""
     limit = f"global timeout reached: {format_go_duration(parse_duration(call.flag('timeout')))}"
     node, errors = session.aims[0].resource, []
@@ -231,7 +233,7 @@ EVICTED = -2
 """The eviction was granted: what remains is to wait for the pod's end."""
 
 
-def _evict(world: World, session: Session, call: Call, pod: Pod) -> None:
+def _evict(world: World, session: Session, call: ParsedCommand, pod: Pod) -> None:
     key = key_of(pod)
     # kubectl announces what it evicts, and not what it deletes.
     if not call.on("disable-eviction"):

@@ -9,7 +9,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.loader import Document, load_documents
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, parse_targets
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd.last_applied import get_by_name
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 UNCHANGED = "Edit cancelled, no changes made."
 
 
-def edit(world: "World", session: Session, call: Call) -> None:
+def edit(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the change of an object to the text that the editor gave back."""
     plan = part_edited if parse_subresource(call) else _edited
     wanted = parse_targets(call, names_needed=True)
@@ -60,7 +60,7 @@ def written(session: Session) -> list[Document]:
         raise CommandError(f"error: {unreadable.problem.text}") from None
 
 
-def edit_last_applied(world: "World", session: Session, call: Call) -> None:
+def edit_last_applied(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan the change of what apply remembers of an object to the text that the editor gave back."""
     wanted = [each for each in parse_targets(call, names_needed=True) if each.name]
     if not wanted:
@@ -82,7 +82,7 @@ def edit_last_applied(world: "World", session: Session, call: Call) -> None:
 def _edited(
     world: "World",
     session: Session,
-    call: Call,
+    call: ParsedCommand,
     resource: Resource,
     live: AnyObject,
     document: Document,
@@ -115,7 +115,7 @@ def _edited(
 def part_edited(
     world: "World",
     session: Session,
-    call: Call,
+    call: ParsedCommand,
     resource: Resource,
     live: AnyObject,
     document: Document,

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Event
 from simulation.kube.rules.ages import format_age_since
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.printers.output import format_objects
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def list_events(world: "World", call: Call) -> list[Event]:
+def list_events(world: "World", call: ParsedCommand) -> list[Event]:
     """Return the events that match the namespace, --for and --types."""
     namespace = "" if call.on("all-namespaces") else call.namespace
     authorize(world, call, "list", RESOURCES["Event"], namespace)
@@ -42,7 +42,7 @@ def list_events(world: "World", call: Call) -> list[Event]:
     return sorted(found, key=lambda each: each.last_timestamp or 0)
 
 
-def events(world: "World", call: Call) -> Output:
+def events(world: "World", call: ParsedCommand) -> Output:
     """Print the events."""
     found = list_events(world, call)
     if not found:

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, Target, parse_targets
 from simulation.kubectl.client import deprecation_warnings, fetch_targets
 from simulation.kubectl.cmd.util.subresource import get_subresources, reject_bulk_subresource
@@ -25,7 +25,7 @@ NO_RESOURCE = (
 )
 
 
-def get(world: "World", call: Call) -> Output:
+def get(world: "World", call: ParsedCommand) -> Output:
     """Print the objects that a call asks for."""
     wanted = parse_targets(call)
     if not wanted:
@@ -61,14 +61,16 @@ def get(world: "World", call: Call) -> Output:
     return Output(tables_text(world, call, wanted, found), stderr + notes, exit_code)
 
 
-def nothing_found(call: Call, wanted: list[Target]) -> str:
+def nothing_found(call: ParsedCommand, wanted: list[Target]) -> str:
     """Return the words about an empty answer."""
     if call.on("all-namespaces") or not all(each.resource.namespaced for each in wanted):
         return "No resources found\n"
     return f"No resources found in {call.namespace} namespace.\n"
 
 
-def tables_text(world: "World", call: Call, wanted: list[Target], found: ResourceInfos) -> str:
+def tables_text(
+    world: "World", call: ParsedCommand, wanted: list[Target], found: ResourceInfos
+) -> str:
     """Return a table for each kind, an empty line between them."""
     groups: list[tuple[Resource, list[AnyObject]]] = []
     for resource, obj in found:

@@ -5,14 +5,16 @@ from msgspec.structs import replace
 from simulation.kube.objects.field_errors import format_value, validate_label_value
 from simulation.kube.store.writes import Patch
 from simulation.kube.world import World
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.manifests import resolve_objects
 from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, NAMES_REQUIRED_ERROR, try_plan_patch
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 
 
-def _split_changes(call: Call, what: str) -> tuple[Call, dict[str, str], list[str]]:
+def _split_changes(
+    call: ParsedCommand, what: str
+) -> tuple[ParsedCommand, dict[str, str], list[str]]:
     """Return the call without its KEY=VALUE arguments, what to set and what to remove."""
     words, new, removed = [], {}, []
     for word in call.args:
@@ -37,12 +39,12 @@ def _split_changes(call: Call, what: str) -> tuple[Call, dict[str, str], list[st
     return replace(call, args=tuple(words)), new, removed
 
 
-def label(world: World, session: Session, call: Call) -> None:
+def label(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan new labels."""
     _mark(world, session, call, "labels", "label", "labeled")
 
 
-def annotate(world: World, session: Session, call: Call) -> None:
+def annotate(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan new annotations."""
     _mark(world, session, call, "annotations", "annotation", "annotated")
 
@@ -63,7 +65,9 @@ def _clash(what: str, clash: list[str], old: dict[str, str]) -> str:
     return f"error: {declared}: {'; '.join(had)}"
 
 
-def _mark(world: World, session: Session, call: Call, field: str, what: str, word: str) -> None:
+def _mark(
+    world: World, session: Session, call: ParsedCommand, field: str, what: str, word: str
+) -> None:
     if not call.args and not call.has_files:
         raise CommandError(NAMES_REQUIRED_ERROR)
     call, new, removed = _split_changes(call, what)

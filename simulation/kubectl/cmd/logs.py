@@ -10,7 +10,7 @@ from simulation.kube.objects.service import Service
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.client import get_object, list_objects, lookup_error
 from simulation.kubectl.errors import usage_error
@@ -35,7 +35,7 @@ USAGE = (
 )
 
 
-def logs(world: "World", call: Call) -> Output:
+def logs(world: "World", call: ParsedCommand) -> Output:
     """Print the logs of a pod, or of the pods that a selector or a workload means."""
     _check(call)
     pods = select_pods(world, call)
@@ -70,7 +70,7 @@ def logs(world: "World", call: Call) -> Output:
     )
 
 
-def _check(call: Call) -> None:
+def _check(call: ParsedCommand) -> None:
     """Raise CommandError about a line that kubectl would not send."""
     if call.given("selector") and call.args:
         raise usage_error("only a selector (-l) or a POD name is allowed", "logs")
@@ -86,7 +86,7 @@ def _check(call: Call) -> None:
         raise CommandError("error: --limit-bytes must be greater than 0")
 
 
-def _shown(world: "World", call: Call, pod: Pod, name: str) -> list[str]:
+def _shown(world: "World", call: ParsedCommand, pod: Pod, name: str) -> list[str]:
     """Return the lines of one container that a call asks for, as it wants to see them."""
     said = _read(world, pod, name, call.on("previous"))
     since = _since(world, call)
@@ -117,11 +117,11 @@ def _read(world: "World", pod: Pod, name: str, previous: bool) -> list[LogLine]:
     return found
 
 
-def _tail(call: Call, default: int) -> int:
+def _tail(call: ParsedCommand, default: int) -> int:
     return parse_int(call.flag("tail", str(default)), "--tail")
 
 
-def _since(world: "World", call: Call) -> Instant:
+def _since(world: "World", call: ParsedCommand) -> Instant:
     """Return from when on lines are shown; raise CommandError about what is no time."""
     if call.given("since-time"):
         text = call.flag("since-time")
@@ -138,7 +138,7 @@ def _since(world: "World", call: Call) -> Instant:
 # --- which pods, and which containers
 
 
-def select_pods(world: "World", call: Call) -> list[Pod]:
+def select_pods(world: "World", call: ParsedCommand) -> list[Pod]:
     """Return the pods that a call names, by name, workload or selector."""
     if call.given("selector"):
         return [
@@ -148,7 +148,7 @@ def select_pods(world: "World", call: Call) -> list[Pod]:
     return found if call.on("all-pods") else found[:1]
 
 
-def _behind(world: "World", call: Call) -> list[Pod]:
+def _behind(world: "World", call: ParsedCommand) -> list[Pod]:
     """Return all pods behind the name of a pod, a workload or a Service; the first is chosen."""
     kind, slash, name = call.args[0].rpartition("/")
     resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
@@ -221,11 +221,11 @@ def invalid_container_error(pod: Pod, name: str) -> CommandError:
     )
 
 
-def _named(call: Call) -> str:
+def _named(call: ParsedCommand) -> str:
     return call.flag("container") or (call.args[1] if len(call.args) > 1 else "")
 
 
-def _containers(call: Call, pod: Pod) -> list[str]:
+def _containers(call: ParsedCommand, pod: Pod) -> list[str]:
     wanted = _named(call)
     if wanted and wanted not in container_names(pod):
         raise invalid_container_error(pod, wanted)

@@ -7,7 +7,7 @@ from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.patches.patcher import apply_patch
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.store.writes import Patch, Refused
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.manifests import drop_unknown_fields, resolve_objects
 from simulation.kubectl.cmd.util.subresource import parse_subresource
 from simulation.kubectl.cmd.util.writes import try_plan_patch
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def patch(world: "World", session: Session, call: Call) -> None:
+def patch(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan a patch of each object that a call names."""
     name = call.flag("patch-file")
     if name and home_relative(name) not in session.files:

@@ -13,7 +13,7 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.pods import is_finished
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.cmd.remote_command import resolve_pod
 from simulation.kubectl.errors import usage_error
@@ -29,7 +29,7 @@ RANDOM_FIRST, RANDOM_LAST = 32_768, 60_999
 LAST_PORT = 65_535
 
 
-def start_port_forward(world: KubectlWorld, session: Session, call: Call) -> None:
+def start_port_forward(world: KubectlWorld, session: Session, call: ParsedCommand) -> None:
     """Open the ports that a call specifies."""
     if len(call.args) < 2:
         raise usage_error(
@@ -72,7 +72,7 @@ def _in_use(port: int) -> str:
     )
 
 
-def _addresses(call: Call) -> list[str]:
+def _addresses(call: ParsedCommand) -> list[str]:
     """Return where the computer listens; localhost is two addresses."""
     asked = call.every("address") or ("localhost",)
     known = {"localhost": ("127.0.0.1", "[::1]")}
@@ -81,7 +81,7 @@ def _addresses(call: Call) -> list[str]:
     ]
 
 
-def _pair(world: KubectlWorld, call: Call, pod: Pod, text: str) -> tuple[int, int]:
+def _pair(world: KubectlWorld, call: ParsedCommand, pod: Pod, text: str) -> tuple[int, int]:
     """Return (local port, port of the pod) of 8080:80, 80, :80 or 8080:http."""
     local, colon, remote = text.partition(":")
     remote = remote if colon else local
@@ -99,7 +99,7 @@ def _pair(world: KubectlWorld, call: Call, pod: Pod, text: str) -> tuple[int, in
     return int(local), number
 
 
-def _remote(world: KubectlWorld, call: Call, pod: Pod, text: str) -> int:
+def _remote(world: KubectlWorld, call: ParsedCommand, pod: Pod, text: str) -> int:
     """Return the port of a pod that a port of a Service, a name or a number means."""
     kind, slash, name = call.args[0].rpartition("/")
     service = (
@@ -130,7 +130,7 @@ def _range(text: str) -> str:
     )
 
 
-def poll_port_forward(world: KubectlWorld, session: Session, call: Call) -> bool:
+def poll_port_forward(world: KubectlWorld, session: Session, call: ParsedCommand) -> bool:
     """Return whether the connection to the pod is lost."""
     aim = session.aims[0]
     pod = world.store.get(Pod, aim.key)

@@ -6,7 +6,7 @@ Clients need no token, because kubectl adds its credentials. Follows staging/src
 from collections.abc import Iterable
 
 from simulation.kube.store.writes import Requester
-from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cmd.port_forward import LAST_PORT, RANDOM_FIRST, RANDOM_LAST
 from simulation.kubectl.errors import flag_error
 from simulation.kubectl.impersonation import LEARNER, impersonated_user
@@ -20,7 +20,7 @@ USUAL_PORT = "8001"
 SIMULATED = ("as", "as-group", "address", "context", "disable-filter", "keepalive", "port")
 
 
-def start_proxy(world: KubectlWorld, session: Session, call: Call) -> None:
+def start_proxy(world: KubectlWorld, session: Session, call: ParsedCommand) -> None:
     """Open the port that a call specifies, 8001 by default."""
     other = next((name for name in call.flags if name not in SIMULATED), None)
     if other is not None:
@@ -39,7 +39,7 @@ def start_proxy(world: KubectlWorld, session: Session, call: Call) -> None:
     session.goal = GOAL
 
 
-def poll_proxy(world: KubectlWorld, session: Session, call: Call) -> bool:
+def poll_proxy(world: KubectlWorld, session: Session, call: ParsedCommand) -> bool:
     """Return whether the proxy has stopped. It serves until it is interrupted."""
     return False
 

@@ -12,7 +12,7 @@ from simulation.kube.api.rest.handler import handle_get, parse_request_path
 from simulation.kube.network.hops import Request
 from simulation.kube.store.writes import Refused
 from simulation.kubectl.api_http import PROXY_PATH, response_body, trace_proxy_request
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import not_found_error
 from simulation.kubectl.errors import refusal_text
@@ -31,7 +31,7 @@ FILTERS = ("all-namespaces", "field-selector", "filename", "selector", "watch", 
 """Flags that say what to get, which a path says already."""
 
 
-def _check_line(call: Call) -> None:
+def _check_line(call: ParsedCommand) -> None:
     """Raise CommandError if a line says more than the path (get.go: Validate)."""
     if call.args:
         raise CommandError("error: arguments may not be passed when --raw is specified")
@@ -46,7 +46,7 @@ def _check_line(call: Call) -> None:
         raise CommandError(f"error: --raw must be a valid URL path: {problem}")
 
 
-def _beyond(world: "World", call: Call, url: str) -> Output:
+def _beyond(world: "World", call: ParsedCommand, url: str) -> Output:
     """Answer a path behind which a pod or a Service answers."""
     path, mark, query = url.partition("?")
     done = trace_proxy_request(
@@ -65,7 +65,7 @@ def _beyond(world: "World", call: Call, url: str) -> Output:
     raise CommandError(f"Error from server (InternalError): {text}")
 
 
-def get_raw(world: "World", call: Call, server: str) -> Output | None:
+def get_raw(world: "World", call: ParsedCommand, server: str) -> Output | None:
     """Request a path from an API server. Return None if that needs a quorum and there is none.
 
     Raise CommandError if the path doesn't exist or the API server rejects the request.

@@ -10,7 +10,7 @@ import msgspec
 
 from simulation.kubectl.cli.flags import DEPRECATED_FLAGS, KUBECTL_PID
 from simulation.kubectl.cli.help_pages import command_help
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.client import format_connection_error, resolve_server
 from simulation.kubectl.cmd import (
     api_resources,
@@ -34,7 +34,7 @@ from simulation.kubectl.describe import describe
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.output import Output
 
-READ_HANDLERS: dict[str, Callable[[KubectlWorld, Call], Output]] = {
+READ_HANDLERS: dict[str, Callable[[KubectlWorld, ParsedCommand], Output]] = {
     "api-resources": api_resources.api_resources,
     "api-versions": api_resources.api_versions,
     "cluster-info": cluster_info.cluster_info,
@@ -88,7 +88,7 @@ BY_FILE = ("describe", "get")
 """Reads that may be told what to look at by manifests."""
 
 
-def needs_session(call: Call) -> bool:
+def needs_session(call: ParsedCommand) -> bool:
     """Return whether a call must run as a session."""
     if call.on("help") or call.verb == "help":
         return False
@@ -104,14 +104,14 @@ def needs_session(call: Call) -> bool:
     return True
 
 
-def run_read(world: KubectlWorld, call: Call, server: str = "") -> Output:
+def run_read(world: KubectlWorld, call: ParsedCommand, server: str = "") -> Output:
     """Run a read-only call, printing any warnings about its flags first."""
     output = dispatch_read(world, call, server)
     said = "" if output.waits else "".join(f"{each}\n" for each in flag_warnings(world, call))
     return msgspec.structs.replace(output, stderr=said + output.stderr)
 
 
-def flag_warnings(world: KubectlWorld, call: Call) -> list[str]:
+def flag_warnings(world: KubectlWorld, call: ParsedCommand) -> list[str]:
     """Return the warnings that kubectl prints about deprecated flags before it runs a command."""
     said = [text for name, text in DEPRECATED_FLAGS.items() if call.given(name)]
     if call.flag("dry-run") == "unchanged":
@@ -123,7 +123,7 @@ def flag_warnings(world: KubectlWorld, call: Call) -> list[str]:
     return said
 
 
-def dispatch_read(world: KubectlWorld, call: Call, server: str = "") -> Output:
+def dispatch_read(world: KubectlWorld, call: ParsedCommand, server: str = "") -> Output:
     """Run a read-only call without the flag warnings."""
     if call.on("help") or call.verb == "help":
         return Output(command_help(call.verb, call.args))
@@ -147,7 +147,7 @@ def dispatch_read(world: KubectlWorld, call: Call, server: str = "") -> Output:
     return READ_HANDLERS[call.verb](world, call)
 
 
-def _known_alone(world: KubectlWorld, call: Call) -> str:
+def _known_alone(world: KubectlWorld, call: ParsedCommand) -> str:
     """Return what some verbs print all the same when no API server answers."""
     if call.verb == "version":
         alone = msgspec.structs.replace(call, flags={**call.flags, "client": ("true",)})

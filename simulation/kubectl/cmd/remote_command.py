@@ -13,7 +13,7 @@ from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished
 from simulation.kubectl.cli import flag_help
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.cli.verbs import GLOBAL_FLAGS
 from simulation.kubectl.client import get_object, lookup_error
@@ -41,7 +41,7 @@ from simulation.shell.streams import STDERR
 SHELLS = ("bash", "fish", "powershell", "zsh")
 
 
-def run_exec(world: KubectlWorld, call: Call, may_write: bool = False) -> Output:
+def run_exec(world: KubectlWorld, call: ParsedCommand, may_write: bool = False) -> Output:
     """Run `kubectl exec`. `may_write` says whether the program can change files, which needs a session."""
     if not call.args and not call.has_files:
         raise CommandError("error: pod, type/name or --filename must be specified")
@@ -67,7 +67,7 @@ def run_exec(world: KubectlWorld, call: Call, may_write: bool = False) -> Output
     return Output(output.stdout, output.stderr + ended, output.exit_code)
 
 
-def _entered(world: KubectlWorld, call: Call) -> Pod:
+def _entered(world: KubectlWorld, call: ParsedCommand) -> Pod:
     """Return the pod whose container a call enters; raise CommandError if none can be."""
     pod = _reached(world, call) if call.args else select_pods(world, call)[0]
     if is_finished(pod):
@@ -79,7 +79,7 @@ def _entered(world: KubectlWorld, call: Call) -> Pod:
     return pod
 
 
-def _running(world: KubectlWorld, call: Call, pod: Pod) -> str:
+def _running(world: KubectlWorld, call: ParsedCommand, pod: Pod) -> str:
     """Return the container that a call means; raise CommandError if it does not run."""
     name = call.flag("container") or default_container(pod)
     machine = world.machines.get(pod.spec.node_name)
@@ -91,7 +91,7 @@ def _running(world: KubectlWorld, call: Call, pod: Pod) -> str:
     return name
 
 
-def plan_attach(world: KubectlWorld, session: Session, call: Call) -> None:
+def plan_attach(world: KubectlWorld, session: Session, call: ParsedCommand) -> None:
     """Plan `kubectl attach`: follow a program's output from now on, or open its shell for input."""
     if not call.args:
         raise CommandError("error: at least 1 argument is required for attach")
@@ -109,7 +109,7 @@ def plan_attach(world: KubectlWorld, session: Session, call: Call) -> None:
         session.goal = "followed"
 
 
-def _remote(call: Call) -> str:
+def _remote(call: ParsedCommand) -> str:
     """Return the argument of `kubectl cp` that is in a container; raise CommandError unless exactly one is."""
     if len(call.args) != 2:
         raise CommandError("error: source and destination are required")
@@ -123,7 +123,7 @@ def _remote(call: Call) -> str:
     return remote[0]
 
 
-def run_cp(world: KubectlWorld, call: Call, may_write: bool = False) -> Output:
+def run_cp(world: KubectlWorld, call: ParsedCommand, may_write: bool = False) -> Output:
     """Run `kubectl cp`. `may_write` says whether the container's files can change, which needs a session."""
     remote = _remote(call)
     here = world.sessions.workstation(world)
@@ -174,7 +174,7 @@ def _copied(files: Mapping[str, str], source: str, target: str) -> dict[str, str
     }
 
 
-def resolve_pod(world: KubectlWorld, call: Call) -> Pod:
+def resolve_pod(world: KubectlWorld, call: ParsedCommand) -> Pod:
     """Return the pod that a call names, or the first pod of its workload or Service; raise CommandError."""
     kind, slash, name = call.args[0].rpartition("/")
     resource = resolve_resource(kind) if slash else RESOURCES["Pod"]
@@ -184,7 +184,7 @@ def resolve_pod(world: KubectlWorld, call: Call) -> Pod:
     return found if isinstance(found, Pod) else select_pods(world, call)[0]
 
 
-def _reached(world: KubectlWorld, call: Call) -> Pod:
+def _reached(world: KubectlWorld, call: ParsedCommand) -> Pod:
     """Return the pod that a call names; raise CommandError if it or its kubelet cannot be reached."""
     found = resolve_pod(world, call)
     meta = found.metadata
@@ -199,12 +199,12 @@ def _reached(world: KubectlWorld, call: Call) -> Pod:
     return found
 
 
-def run_kustomize(world: KubectlWorld, call: Call) -> Output:
+def run_kustomize(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Run `kubectl kustomize`."""
     return Output(*build_kustomization(world.outside.files, call.args[0] if call.args else "."))
 
 
-def run_completion(world: KubectlWorld, call: Call) -> Output:
+def run_completion(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Run `kubectl completion`."""
     if not call.args:
         raise usage_error("Shell not specified.", "completion")
@@ -215,12 +215,12 @@ def run_completion(world: KubectlWorld, call: Call) -> Output:
     return Output(message("completion-built-in", shell=call.args[0]) + "\n")
 
 
-def run_plugin_list(world: KubectlWorld, call: Call) -> Output:
+def run_plugin_list(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Run `kubectl plugin list`."""
     raise CommandError("error: unable to find any kubectl plugins in your PATH")
 
 
-def run_options(world: KubectlWorld, call: Call) -> Output:
+def run_options(world: KubectlWorld, call: ParsedCommand) -> Output:
     """Print the global flags."""
     told = "\n".join(
         flag_help.format_flag_help("options", word) for word in sorted(GLOBAL_FLAGS.split())

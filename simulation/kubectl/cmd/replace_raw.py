@@ -16,7 +16,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.objects.config import Namespace
 from simulation.kube.store.writes import Write
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
 from simulation.kubectl.client import get_object, lookup_error
@@ -31,7 +31,7 @@ replace = msgspec.structs.replace
 PATH = re.compile(r"/?api/v1/namespaces/([^/?]+)/finalize/?")
 
 
-def finalize_namespace(world: "World", session: Session, call: Call) -> None:
+def finalize_namespace(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan to replace a namespace's finalizers with those in a file."""
     path = PATH.fullmatch(call.flag("raw"))
     if path is None:

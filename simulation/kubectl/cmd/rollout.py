@@ -25,7 +25,7 @@ from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, 
 from simulation.kube.store.indexes import REPLICA_SETS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, parse_targets
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd import rollout_revisions
@@ -52,7 +52,7 @@ RESTARTED = "kubectl.kubernetes.io/restartedAt"
 Restartable = Deployment | DaemonSet | StatefulSet
 
 
-def restart(world: "World", session: Session, call: Call) -> None:
+def restart(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan a rollout of the same template: an annotation makes it a new one."""
     for resource, obj in resolve_objects(world, session, call, names_needed=False):
         if not isinstance(obj, Restartable):
@@ -78,7 +78,7 @@ def restart(world: "World", session: Session, call: Call) -> None:
         try_plan_patch(world, session, call, obj, compute_patch(world, obj, new), "restarted")
 
 
-def pause_or_resume(world: "World", session: Session, call: Call) -> None:
+def pause_or_resume(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan to pause or resume a Deployment's rollout."""
     wanted = call.verb == "rollout pause"
     for resource, obj in resolve_objects(world, session, call, names_needed=False):
@@ -102,7 +102,7 @@ def _revisions(world: "World", obj: Deployment) -> list[ReplicaSet]:
     return sorted(owned, key=revision_of)
 
 
-def undo(world: "World", session: Session, call: Call) -> None:
+def undo(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan to go back to the template of an earlier revision."""
     wanted = parse_int(call.flag("to-revision", "0"), "--to-revision")
     found = resolve_objects(world, session, call, names_needed=False)
@@ -172,7 +172,7 @@ def _back_to(world: "World", obj: Deployment, to: ReplicaSet) -> Patch:
     )
 
 
-def history(world: "World", call: Call) -> Output:
+def history(world: "World", call: ParsedCommand) -> Output:
     """Print the revisions of Deployments, DaemonSets and StatefulSets."""
     found, problems = fetch_targets(world, call, parse_targets(call))
     if not found and not problems:
@@ -205,7 +205,7 @@ def history(world: "World", call: Call) -> Output:
     return Output("".join(text), stderr, 1 if problems else 0)
 
 
-def _printed(world: "World", call: Call, obj: AnyObject, number: int) -> str:
+def _printed(world: "World", call: ParsedCommand, obj: AnyObject, number: int) -> str:
     """Return the ReplicaSet or ControllerRevision of a revision in a form of -o."""
     known: dict[int, AnyObject] = {}
     if isinstance(obj, RevisionOwner):
@@ -218,7 +218,7 @@ def _printed(world: "World", call: Call, obj: AnyObject, number: int) -> str:
     return format_objects(world, call.flag("output"), found, False, is_declared=True)
 
 
-def _revision(world: "World", call: Call, obj: Deployment, known: list[ReplicaSet]) -> str:
+def _revision(world: "World", call: ParsedCommand, obj: Deployment, known: list[ReplicaSet]) -> str:
     wanted = parse_int(call.flag("revision"), "--revision")
     for each in known:
         if revision_of(each) == wanted:

@@ -14,7 +14,7 @@ from simulation.kube.controllers.framework.history import (
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, try_plan_patch
 from simulation.kubectl.describe.pods import describe_pod_template
 from simulation.kubectl.session import Session
@@ -43,7 +43,7 @@ def _template_of(revision: Unsimulated) -> dict[str, Any]:
     return {name: value for name, value in held.items() if name != "$patch"}
 
 
-def format_history(world: "World", call: Call, obj: RevisionOwner) -> str:
+def format_history(world: "World", call: ParsedCommand, obj: RevisionOwner) -> str:
     """Return the output of `rollout history` for one workload."""
     known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     if call.flag("revision", "0") == "0":
@@ -59,7 +59,7 @@ def format_history(world: "World", call: Call, obj: RevisionOwner) -> str:
 
 
 def roll_back(
-    world: "World", session: Session, call: Call, obj: RevisionOwner, wanted: int
+    world: "World", session: Session, call: ParsedCommand, obj: RevisionOwner, wanted: int
 ) -> None:
     """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
     known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"

@@ -9,7 +9,7 @@ from simulation.kube.objects.workload import DaemonSet, Deployment, StatefulSet
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd.util.manifests import resolve_targets
 from simulation.kubectl.session import Session, WaitTarget
@@ -18,7 +18,7 @@ from simulation.shell.integers import parse_int
 from simulation.shell.streams import STDERR
 
 
-def rollout_status(world: World, session: Session, call: Call) -> None:
+def rollout_status(world: World, session: Session, call: ParsedCommand) -> None:
     """Begin to follow a rollout."""
     wanted = resolve_targets(session, call, names_needed=False)
     if not wanted:
@@ -44,7 +44,7 @@ def rollout_status(world: World, session: Session, call: Call) -> None:
         session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
-def look_rolled_out(world: World, session: Session, call: Call) -> bool:
+def look_rolled_out(world: World, session: Session, call: ParsedCommand) -> bool:
     """Print a rollout's state at each event of its watch, as kubectl does; tell whether it is over."""
     follows = call.on("watch", True)
     while session.aims:

@@ -3,7 +3,7 @@
 from simulation.kube.api.registry.scale import replicas_patch, scale_of
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.world import World
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.client import fetch_targets
 from simulation.kubectl.cmd.util.manifests import resolve_targets
 from simulation.kubectl.cmd.util.writes import try_plan_patch
@@ -14,7 +14,7 @@ from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
 
 
-def scale(world: World, session: Session, call: Call) -> None:
+def scale(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan a new number of replicas."""
     text = call.flag("replicas")
     if not text:
@@ -41,7 +41,7 @@ def scale(world: World, session: Session, call: Call) -> None:
         try_plan_patch(world, session, call, obj, replicas_patch(replicas), "scaled")
 
 
-def _to_scale(world: World, session: Session, call: Call) -> ResourceInfos:
+def _to_scale(world: World, session: Session, call: ParsedCommand) -> ResourceInfos:
     """Return what a call names; raise CommandError if nothing of it is there."""
     wanted = resolve_targets(session, call)
     if not wanted:

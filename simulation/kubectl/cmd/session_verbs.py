@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from simulation.kube.objects.kinds import key_of
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd import (
     apply,
     attach,
@@ -35,10 +35,10 @@ from simulation.kubectl.session import Session, WaitTarget
 from simulation.kubectl.terminal import KubectlWorld
 from simulation.shell.streams import STDERR
 
-Plan = Callable[[KubectlWorld, Session, Call], None]
+Plan = Callable[[KubectlWorld, Session, ParsedCommand], None]
 
 
-def _follow(world: KubectlWorld, session: Session, call: Call) -> None:
+def _follow(world: KubectlWorld, session: Session, call: ParsedCommand) -> None:
     output = logs.logs(world, call)
     if output.stderr:
         session.say(world.now, output.stderr, STDERR)
@@ -50,7 +50,7 @@ def _follow(world: KubectlWorld, session: Session, call: Call) -> None:
     session.goal = "followed"
 
 
-def _look_recreated(world: KubectlWorld, session: Session, call: Call) -> bool:
+def _look_recreated(world: KubectlWorld, session: Session, call: ParsedCommand) -> bool:
     """Tell whether what `replace --force` deleted is gone; then plan what comes in its place."""
     if not wait.poll_deleted(world, session, call):
         return False

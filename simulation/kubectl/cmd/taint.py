@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from simulation.kube.objects.field_errors import format_value, validate_label_key
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.world import World
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import resolve_resource
 from simulation.kubectl.cmd.cordon import resolve_nodes
 from simulation.kubectl.cmd.util.writes import compute_patch, plan_patch
@@ -19,7 +19,7 @@ EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 TAINT = re.compile(r"^(?P<key>[^=:]+?)(=(?P<value>[^:]*))?(:(?P<effect>[A-Za-z]+))?(?P<minus>-)?$")
 
 
-def taint(world: World, session: Session, call: Call) -> None:
+def taint(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan new taints of nodes."""
     if not call.args:
         raise CommandError("error: one or more resources must be specified as <resource> <name>")
@@ -72,7 +72,11 @@ def _taint(word: str) -> tuple[Taint, bool]:
 
 
 def _taint_node(
-    world: World, session: Session, call: Call, node: Node, changes: list[tuple[Taint, bool]]
+    world: World,
+    session: Session,
+    call: ParsedCommand,
+    node: Node,
+    changes: list[tuple[Taint, bool]],
 ) -> None:
     taints = list(node.spec.taints)
     name = node.metadata.name

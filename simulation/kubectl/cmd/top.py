@@ -11,7 +11,7 @@ from simulation.kernel.units import MIB, MINUTE, SECOND, Bytes, Duration, MilliC
 from simulation.kube.network.metrics.server import PodMetrics, get_node_metrics, get_pod_metrics
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import list_objects, lookup_error
 from simulation.kubectl.printers.tables import render_table
@@ -35,12 +35,12 @@ class Measured(Record):
     cells: list[str]
 
 
-def _check(call: Call) -> None:
+def _check(call: ParsedCommand) -> None:
     if call.flag("sort-by", "cpu") not in ("cpu", "memory"):
         raise CommandError("error: --sort-by accepts only cpu or memory")
 
 
-def top_node(world: "World", call: Call) -> Output:
+def top_node(world: "World", call: ParsedCommand) -> Output:
     """Print what each node used; one that cannot be asked shows <unknown>."""
     _check(call)
     nodes = [
@@ -67,7 +67,7 @@ def _node(world: "World", node: Node) -> Measured:
     return Measured(used.cpu, used.memory, cells)
 
 
-def top_pod(world: "World", call: Call) -> Output:
+def top_pod(world: "World", call: ParsedCommand) -> Output:
     """Print what each pod used; a new one has no figures yet."""
     _check(call)
     pods = [each for each in list_objects(world, call, RESOURCES["Pod"]) if isinstance(each, Pod)]
@@ -90,7 +90,7 @@ def top_pod(world: "World", call: Call) -> Output:
     return _print(call, head, measured, _total(head, measured) if call.on("sum") else [])
 
 
-def _explain(world: "World", call: Call, pods: Sequence[Pod]) -> None:
+def _explain(world: "World", call: ParsedCommand, pods: Sequence[Pod]) -> None:
     """Raise CommandError if there are pods without any figures."""
     if call.args:
         name = f"{call.namespace}/{call.args[0]}"
@@ -135,7 +135,7 @@ def _total(head: list[str], measured: list[Measured]) -> list[list[str]]:
 
 
 def _print(
-    call: Call, head: list[str], measured: list[Measured], below: list[list[str]] = []
+    call: ParsedCommand, head: list[str], measured: list[Measured], below: list[list[str]] = []
 ) -> Output:
     if call.flag("sort-by") == "cpu":
         measured.sort(key=lambda each: -each.cpu)

@@ -5,7 +5,7 @@ from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.world import World
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
@@ -14,7 +14,7 @@ KUSTOMIZE = "v5.8.1"
 CLIENT_VERSION = f"Client Version: {VERSION}\nKustomize Version: {KUSTOMIZE}\n"
 
 
-def version(world: World, call: Call) -> Output:
+def version(world: World, call: ParsedCommand) -> Output:
     """Print the versions of client and server."""
     if call.args:
         raise CommandError(f"error: extra arguments: [{' '.join(call.args)}]")

@@ -15,7 +15,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Target
 from simulation.kubectl.client import deletion_note, fetch_targets, namespace_of
 from simulation.kubectl.cmd.util.manifests import resolve_targets
@@ -33,7 +33,7 @@ FOREVER = 7 * 24 * HOUR
 """kubectl wait takes a negative timeout as a week."""
 
 
-def poll_deleted(world: "World", session: Session, call: Call) -> bool:
+def poll_deleted(world: "World", session: Session, call: ParsedCommand) -> bool:
     """Return whether all deleted objects are gone."""
     session.aims = [
         aim
@@ -44,7 +44,7 @@ def poll_deleted(world: "World", session: Session, call: Call) -> bool:
     return not session.aims
 
 
-def wait(world: "World", session: Session, call: Call) -> None:
+def wait(world: "World", session: Session, call: ParsedCommand) -> None:
     """Begin to wait for a condition."""
     wanted = call.flag("for")
     if not wanted:
@@ -69,7 +69,7 @@ def wait(world: "World", session: Session, call: Call) -> None:
     session.deadline = world.now + (FOREVER if timeout < 0 else timeout)
 
 
-def _aim_at_name(each: Target, call: Call) -> WaitTarget:
+def _aim_at_name(each: Target, call: ParsedCommand) -> WaitTarget:
     """Return what to wait for of an object that need not be there yet."""
     namespace = namespace_of(each.resource, call)
     key = f"{namespace}/{each.name}" if namespace else each.name
@@ -77,7 +77,7 @@ def _aim_at_name(each: Target, call: Call) -> WaitTarget:
 
 
 def _aim_at_found(
-    world: "World", session: Session, call: Call, meant: list[Target], is_deletion: bool
+    world: "World", session: Session, call: ParsedCommand, meant: list[Target], is_deletion: bool
 ) -> None:
     """Aim at the objects that are there; whose deletion is awaited may be gone already."""
     found, problems = fetch_targets(world, call, meant)
@@ -108,7 +108,7 @@ def _jsonpath(wanted: str) -> tuple[str, str | None]:
     return found[1].strip("{}"), found[2]
 
 
-def look_waited(world: "World", session: Session, call: Call) -> bool:
+def look_waited(world: "World", session: Session, call: ParsedCommand) -> bool:
     """Print the objects whose condition is met; return whether all are."""
     waiting = []
     for aim in session.aims:
@@ -162,7 +162,7 @@ def _conditions_of(obj: AnyObject) -> list[tuple[str, str]]:
     return [(each.type, each.status) for each in held]
 
 
-GOALS: dict[str, Callable[["World", Session, Call], bool]] = {
+GOALS: dict[str, Callable[["World", Session, ParsedCommand], bool]] = {
     "deleted": poll_deleted,
     "waited": look_waited,
 }

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.kinds import AnyObject
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cli.selectors import filter_by_selectors
 from simulation.kubectl.client import fetch_targets, namespace_of
@@ -14,7 +14,7 @@ from simulation.kubectl.cmd.wait import poll_deleted
 from simulation.kubectl.printers.output import format_objects
 from simulation.kubectl.printers.tables import column_headers, render_table, row_cells
 from simulation.kubectl.session import Session
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 from simulation.shell.errors import CommandError
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ PING_UNANSWERED = 45 * SECOND
 """A connection is pinged after 30 s of silence and given up 15 s later (apimachinery, util/net)."""
 
 
-def watch(world: "World", session: Session, call: Call) -> None:
+def watch(world: "World", session: Session, call: ParsedCommand) -> None:
     """Print what is there, and begin to follow it."""
     wanted = parse_targets(call)
     if len({each.resource.kind for each in wanted}) != 1:
@@ -47,7 +47,11 @@ def watch(world: "World", session: Session, call: Call) -> None:
 
 
 def _print(
-    world: "World", session: Session, call: Call, objects: list[AnyObject], head: bool = False
+    world: "World",
+    session: Session,
+    call: ParsedCommand,
+    objects: list[AnyObject],
+    head: bool = False,
 ) -> None:
     form = call.flag("output")
     resource = parse_targets(call)[0].resource
@@ -67,7 +71,7 @@ def _print(
         session.say(world.now, line)
 
 
-def look_watched(world: "World", session: Session, call: Call) -> bool:
+def look_watched(world: "World", session: Session, call: ParsedCommand) -> bool:
     """Print every change that its API server has sent since the last look.
 
     Tell whether the watch has ended: with its connection, or closed by a server without its etcd.
@@ -115,7 +119,7 @@ def _is_connected(world: "World", session: Session) -> bool:
     return world.now < session.silent_since + PING_UNANSWERED
 
 
-def watch_events(world: "World", session: Session, call: Call) -> None:
+def watch_events(world: "World", session: Session, call: ParsedCommand) -> None:
     """Print the events there are, and begin to follow them."""
     session.goal = "events"
     session.last_said = ""
@@ -126,7 +130,7 @@ def watch_events(world: "World", session: Session, call: Call) -> None:
     session.seen = world.now
 
 
-def look_events(world: "World", session: Session, call: Call) -> bool:
+def look_events(world: "World", session: Session, call: ParsedCommand) -> bool:
     """Print the events since the last look."""
     new = [each for each in list_events(world, call) if (each.last_timestamp or 0) > session.seen]
     session.seen = world.now
@@ -135,12 +139,12 @@ def look_events(world: "World", session: Session, call: Call) -> bool:
     return False
 
 
-def look_log(world: "World", session: Session, call: Call) -> bool:
+def look_log(world: "World", session: Session, call: ParsedCommand) -> bool:
     """Follow logs until their pods are gone."""
     return poll_deleted(world, session, call)
 
 
-GOALS: dict[str, Callable[["World", Session, Call], bool]] = {
+GOALS: dict[str, Callable[["World", Session, ParsedCommand], bool]] = {
     "events": look_events,
     "followed": look_log,
     "watched": look_watched,

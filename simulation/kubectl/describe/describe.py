@@ -13,7 +13,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import Event
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.rules.ages import format_age_since
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Target, parse_targets
 from simulation.kubectl.client import deprecation_warnings, fetch_targets, namespace_of
 from simulation.kubectl.describe import (
@@ -43,7 +43,7 @@ WITHOUT_EVENTS = (
 """Kinds of which kubectl tells no Events."""
 
 
-def describe(world: "World", call: Call) -> Output:
+def describe(world: "World", call: ParsedCommand) -> Output:
     """Print the objects that a call means, two empty lines between them."""
     wanted = parse_targets(call)
     if not wanted:
@@ -77,7 +77,7 @@ def _remarks(found: ResourceInfos) -> list[str]:
     return [note for note in dict.fromkeys(notes) if note]
 
 
-def _meant(world: "World", call: Call, target: Target) -> list[Target]:
+def _meant(world: "World", call: ParsedCommand, target: Target) -> list[Target]:
     """Return a target, or those whose names begin with its name if none has exactly that."""
     resource, namespace = target.resource, namespace_of(target.resource, call)
     if not target.name or lookup_object(world, resource.kind, namespace, target.name) is not None:

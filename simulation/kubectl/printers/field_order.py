@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 
 from simulation.kube.api.schema.known_fields import element_type, struct_fields
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 
 MORE = """
 APIResourceList: kind apiVersion groupVersion resources=*APIResource
@@ -64,7 +64,7 @@ EMPTY_STRUCT_FIELDS: dict[str, dict[str, Any]] = {
 """What Go prints of the fields that were not set, in `--dry-run=client -o yaml`."""
 
 
-def prints_typed_objects(call: Call) -> bool:
+def prints_typed_objects(call: ParsedCommand) -> bool:
     """Return whether the verb prints fields in declaration order."""
     group, space, _ = call.verb.partition(" ")
     return call.verb in MAKING or (bool(space) and group in GROUPS)

@@ -11,7 +11,7 @@ from simulation.kube.faults import links
 from simulation.kube.faults.declaration import BAD, GOOD, Declaration, Story
 from simulation.lab.commands.base import CommandRecord, Fault
 from simulation.lab.commands.machines import SlowDisk
-from simulation.machines.cables import EVERYTHING, INTERNET
+from simulation.machines.links import EVERYTHING, INTERNET
 
 if TYPE_CHECKING:
     from simulation.kube.world import World

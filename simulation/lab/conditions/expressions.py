@@ -17,7 +17,7 @@ from simulation.kube.api.cel.parser import MACRO_NAMES, tokenize
 from simulation.kube.api.cel.programs import BUILTINS, CALLBACKS, Meter, Program, Runner
 from simulation.lab.conditions import facts, server_facts
 from simulation.lab.conditions.fields import Facts
-from simulation.lab.conditions.totals import Mark
+from simulation.lab.conditions.totals import TotalsSnapshot
 from simulation.lab.limits import EXPRESSIONS_COMPILED_MAX
 from simulation.terminal.world import TerminalWorld
 
@@ -135,7 +135,7 @@ class _Calls:
 class Evaluator:
     """Evaluates expressions on one lab."""
 
-    def __init__(self, world: TerminalWorld, marks: dict[str, Mark]) -> None:
+    def __init__(self, world: TerminalWorld, marks: dict[str, TotalsSnapshot]) -> None:
         self.facts = Facts(world, marks)
         self._calls = calls = _Calls(self.facts)
         self._runner = Runner({name: partial(calls.call, name) for name in FUNCTIONS}, calls.meter)

@@ -28,7 +28,7 @@ from simulation.kube.store.indexes import PODS_BY_NAMESPACE, PODS_BY_NODE, SLICE
 from simulation.lab.conditions import totals
 from simulation.lab.conditions.fields import Fact, Facts, Field
 from simulation.lab.conditions.scaling_facts import AUTOSCALER
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 from simulation.machines.machine import BOOTING, Machine, processes_of
 from simulation.terminal.programs import curl as client
 from simulation.terminal.programs.curl_options import parse_curl_options

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from simulation.kernel.units import Instant
-from simulation.lab.conditions.totals import Mark
+from simulation.lab.conditions.totals import TotalsSnapshot
 from simulation.terminal.world import TerminalWorld
 
 Fact = dict[str, Any]
@@ -20,7 +20,7 @@ class Facts:
 
     __slots__ = ("at", "marks", "wanted", "world")
 
-    def __init__(self, world: TerminalWorld, marks: dict[str, Mark]) -> None:
+    def __init__(self, world: TerminalWorld, marks: dict[str, TotalsSnapshot]) -> None:
         self.world = world
         self.marks = marks
         self.at: Instant = world.now

@@ -24,7 +24,7 @@ from simulation.lab.conditions.expressions import (
     ExpressionError,
     compile_expression,
 )
-from simulation.lab.conditions.totals import Mark, create_mark
+from simulation.lab.conditions.totals import TotalsSnapshot, create_mark
 from simulation.terminal.world import TerminalWorld
 
 EVERYTHING = frozenset({BELIEF, REALITY, TIME, TRAFFIC})
@@ -63,7 +63,7 @@ class Watch(State):
     reads: dict[str, str] = {}
     """Expressions whose values are told with stops and with near misses."""
     begun: Instant = -1
-    marks: dict[str, Mark] = {}
+    marks: dict[str, TotalsSnapshot] = {}
     """Instants to count from; the one without a name is the watch's beginning."""
     came: dict[str, Came] = {}
     """What came true stays true."""

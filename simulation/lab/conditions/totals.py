@@ -30,8 +30,8 @@ class Count(Record):
     """Where the route led. A mark remembers it: while no ingress controller answers it is not known."""
 
 
-class Mark(Record):
-    """An instant, and how things stood."""
+class TotalsSnapshot(Record):
+    """The traffic totals at one instant."""
 
     at: Instant
     counts: dict[str, Count] = {}
@@ -40,15 +40,15 @@ class Mark(Record):
     """Ready pods by "namespace/name" of what they belong to."""
 
 
-def create_mark(world: "World", at: Instant) -> Mark:
+def create_mark(world: "World", at: Instant) -> TotalsSnapshot:
     """Return a mark for an instant, which may be anywhere before the next event."""
     routes = sorted(world.traffic.state.routes.items())
     counts = {name: _count(world, each, at) for name, each in routes}
-    return Mark(at, counts, ready_pods(world))
+    return TotalsSnapshot(at, counts, ready_pods(world))
 
 
 def requests_since(
-    world: "World", marks: dict[str, Mark], what: str, name: str, at: Instant
+    world: "World", marks: dict[str, TotalsSnapshot], what: str, name: str, at: Instant
 ) -> Count:
     """Return the requests to a route or Service between a mark and an instant. Count nothing if the mark is
     missing.
@@ -66,12 +66,12 @@ def requests_since(
     return Count(answered // PARTS, slow // PARTS, failed // PARTS)
 
 
-def matching_routes(world: "World", marks: dict[str, Mark], what: str) -> list[Route]:
+def matching_routes(world: "World", marks: dict[str, TotalsSnapshot], what: str) -> list[Route]:
     """Return the routes that match a name, either their own or their Service's."""
     return [world.traffic.state.routes[name] for name in _names(world, marks, what)]
 
 
-def _names(world: "World", marks: dict[str, Mark], what: str) -> list[str]:
+def _names(world: "World", marks: dict[str, TotalsSnapshot], what: str) -> list[str]:
     found = world.traffic.state.routes
     if what in found:
         return [what]
@@ -79,7 +79,7 @@ def _names(world: "World", marks: dict[str, Mark], what: str) -> list[str]:
     return [name for name in found if _service(found[name], name, marks) == key]
 
 
-def _service(route: Route, name: str, marks: dict[str, Mark]) -> str:
+def _service(route: Route, name: str, marks: dict[str, TotalsSnapshot]) -> str:
     if route.service:
         return route.service
     known = [each.counts[name].service for each in marks.values() if name in each.counts]

@@ -36,7 +36,7 @@ class Zeros(str):
         return made
 
 
-class Filling(Record):
+class FileFill(Record):
     """A file that a command fills."""
 
     path: str
@@ -57,7 +57,7 @@ def stored(text: str) -> str:
     return f"{MARK}{text.size}" if isinstance(text, Zeros) else text
 
 
-def seen(files: Mapping[str, str]) -> dict[str, str]:
+def expand_sparse_files(files: Mapping[str, str]) -> dict[str, str]:
     """Return files as programs see them, by what is kept of them."""
     return {
         path: Zeros(size_of(text)) if text.startswith(MARK) else text
@@ -65,7 +65,7 @@ def seen(files: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def filled_by(words: list[str]) -> Filling | None:
+def filled_by(words: list[str]) -> FileFill | None:
     """Return which file a command fills, None if it is no such command or fills none."""
     program, arguments = (words[0].rpartition("/")[2], words[1:]) if words else ("", [])
     if program == "dd":
@@ -75,7 +75,7 @@ def filled_by(words: list[str]) -> Filling | None:
         size = named.get("-l") or named.get("--length") or ""
         size = next((word[2:] for word in arguments if re.match(r"-l\d", word)), size)
         path = arguments[-1] if arguments and arguments[-1] != size else ""
-        return Filling(path, _amount(size)) if path and _amount(size) else None
+        return FileFill(path, _amount(size)) if path and _amount(size) else None
     if program in ("cat", "head", "yes") and ">" in words[:-1]:
         # Except for head, these write until the disk is full.
         source = set(SOURCES) & set(words)
@@ -83,7 +83,7 @@ def filled_by(words: list[str]) -> Filling | None:
         size_ = _amount(most.removeprefix("-c")) if program == "head" else ENDLESS
         is_endless = program == "yes" or bool(source)
         path = words[words.index(">") + 1]
-        return Filling(path, size_) if is_endless and size_ else None
+        return FileFill(path, size_) if is_endless and size_ else None
     return None
 
 
@@ -95,13 +95,13 @@ def read(step: str) -> list[str]:
         return []
 
 
-def _by_dd(given: dict[str, str]) -> Filling | None:
+def _by_dd(given: dict[str, str]) -> FileFill | None:
     if given.get("if") not in SOURCES or not given.get("of"):
         return None
     block = _amount(given.get("bs") or given.get("obs") or "") or BLOCK
     count = _amount(given["count"]) if "count" in given else ENDLESS // block
     size = min(block * count, ENDLESS)
-    return Filling(given["of"], size, block)
+    return FileFill(given["of"], size, block)
 
 
 def _amount(text: str) -> Bytes:
@@ -109,7 +109,7 @@ def _amount(text: str) -> Bytes:
     return int(found[1]) * UNITS[found[2]] if found is not None and found[2] in UNITS else 0
 
 
-def said_of(filling: Filling, room: Bytes | None, is_busybox: bool) -> str:
+def format_dd_summary(filling: FileFill, room: Bytes | None, is_busybox: bool) -> str:
     """Return what dd says when it has filled a file, or all the room that there was."""
     size = filling.size if room is None else min(filling.size, room)
     whole, rest = divmod(size, filling.block)

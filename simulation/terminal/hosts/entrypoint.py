@@ -17,7 +17,7 @@ from msgspec import UNSET
 from simulation.containers.exec_commands import NOT_FOUND
 from simulation.containers.images.busybox import SHELL_BUILTINS, is_program_missing
 from simulation.containers.images.profiles import parse_reference
-from simulation.containers.script_analysis import FOREVER, follows
+from simulation.containers.script_analysis import FOREVER, is_tail_follow
 from simulation.kernel.budget import Budget, BudgetExceeded, charge, charge_text, use_budget
 from simulation.kernel.limits import SCRIPT_WORK_MAX
 from simulation.kernel.messages import message
@@ -143,7 +143,7 @@ class Process(ContainerHost):
             return Output()
         if name == "date":
             return Output(date(self.world.calendar, self.clock, list(words[1:])))
-        if follows(words):
+        if is_tail_follow(words):
             self.follows = True
             return Output("".join(f"{line.text}\n" for line in self.added_to(words[-1])))
         if name in network.NETWORK_PROGRAMS:
@@ -171,7 +171,7 @@ class Process(ContainerHost):
         """Run a program; a tail that waits for more shows each line when it came."""
         if words[0].rpartition("/")[2] in INTERPRETERS:
             return self.interpreted(words, env, is_direct)
-        if not (is_direct and follows(words)):
+        if not (is_direct and is_tail_follow(words)):
             return super().run(words, stdin, env, is_direct)
         for line in self.added_to(words[-1]):
             self.lines.append(line)

@@ -30,7 +30,7 @@ def is_docker_lab_command(world: "World", words: tuple[str, ...] | list[str]) ->
 def writes_file(words: list[str]) -> bool:
     """Return whether a line changes a file; raise CommandError if it is invalid."""
     try:
-        line = workdir.understood(words)
+        line = workdir.parse_file_command(words)
     except DockerError as problem:
         raise _error(problem) from None
     return line is not None and workdir.writes(line)
@@ -49,7 +49,7 @@ def run_read_only(world: "World", words: list[str]) -> Output:
     if words[0] == "curl":
         return curl(world, words)
     try:
-        line = workdir.understood(words)
+        line = workdir.parse_file_command(words)
         if line is not None:
             said = workdir.run(world, line)
             return Output(said.stdout, said.stderr, said.exit_code)

@@ -3,7 +3,7 @@
 from simulation.kernel.messages import not_simulated, phrase
 from simulation.kernel.units import SECOND, Duration
 from simulation.kubectl.cli.durations import parse_duration
-from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cmd.read_verbs import READ_HANDLERS
 from simulation.shell import filters
 from simulation.shell.errors import CommandError, not_simulated_error
@@ -18,7 +18,7 @@ Words = tuple[str, ...]
 
 def parse_session_argv(
     argv: tuple[str, ...],
-) -> tuple[tuple[str, ...], list[Words], list[Words], Call | CommandError]:
+) -> tuple[tuple[str, ...], list[Words], list[Words], ParsedCommand | CommandError]:
     """Return a line's kubectl words, its upstream commands, its filters, and the parsed call or error."""
     try:
         parts = split_pipeline(list(argv))
@@ -55,14 +55,14 @@ def _watched(words: list[str]) -> list[str]:
     return words if {"-w", "--watch"} & set(words) else [*words, "-w"]
 
 
-def is_long_running(call: Call) -> bool:
+def is_long_running(call: ParsedCommand) -> bool:
     """Return whether a verb that can also be a plain read needs a session for this call."""
     if call.verb not in READ_HANDLERS:
         return True
     return call.on("watch") or call.on("watch-only") or call.on("follow")
 
 
-def read_timeout(call: Call) -> Duration:
+def read_timeout(call: ParsedCommand) -> Duration:
     """Return how long a call's initial read can block. --request-timeout=0 sets no client-side limit."""
     text = call.flag("request-timeout")
     wanted = parse_duration(f"{text}s" if is_unsigned_int(text) else text) if text else 0

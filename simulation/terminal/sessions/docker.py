@@ -21,7 +21,7 @@ def start(world: "World", session: Session) -> Duration | None:
     """Start the session. Return the delay until its next poll, or None if it has finished."""
     words = list(session.argv)
     try:
-        line = workdir.understood(words)
+        line = workdir.parse_file_command(words)
         if line is not None:
             said = workdir.run(world, line, session.files.get("-", ""))
             _say(world, session, "stdout", said.stdout)

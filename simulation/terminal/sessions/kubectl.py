@@ -11,7 +11,7 @@ from simulation.kube.api.rest.handler import to_json_line
 from simulation.kube.api.server import Reply
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Committed, Refused, Result
-from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import format_connection_error, resolve_server
 from simulation.kubectl.cmd import config, port_forward, proxy, remote_command
@@ -78,7 +78,7 @@ def resume(world: TerminalWorld, session: Session) -> None:
         _look(world, session, call)
 
 
-def _read_upstream(world: TerminalWorld, session: Session, call: Call) -> None:
+def _read_upstream(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     """Take in what comes through a pipe, or wait for an API server that can answer it."""
     if session.upstream:
         output = stdin.run_upstream(world, session)
@@ -93,7 +93,7 @@ def _read_upstream(world: TerminalWorld, session: Session, call: Call) -> None:
     _read(world, session, call)
 
 
-def _read(world: TerminalWorld, session: Session, call: Call) -> None:
+def _read(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     """Do the first read, or wait for an API server that can answer it."""
     if call.verb in config.CONFIG_MODIFIERS:
         _plan(world, session, call)
@@ -115,7 +115,7 @@ def _read(world: TerminalWorld, session: Session, call: Call) -> None:
         world.sessions.look_in(world, session, SECOND)
 
 
-def _plan(world: TerminalWorld, session: Session, call: Call) -> None:
+def _plan(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     session.stage = WRITING
     try:
         plan = PLANNERS.get(call.verb)
@@ -134,7 +134,7 @@ def _plan(world: TerminalWorld, session: Session, call: Call) -> None:
     _next(world, session, call)
 
 
-def _print(world: TerminalWorld, session: Session, call: Call) -> None:
+def _print(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     """Answer a read that had to wait for a quorum."""
     named = replace_files_with_names(session, call)
     output = dispatch_read(world, named, session.server)
@@ -149,7 +149,7 @@ def _print(world: TerminalWorld, session: Session, call: Call) -> None:
     world.sessions.end(world, session, output.exit_code)
 
 
-def _next(world: TerminalWorld, session: Session, call: Call) -> None:
+def _next(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     """Send the next write, or turn to the goal, or end."""
     if session.acted < len(session.acts):
         act = session.acts[session.acted]
@@ -200,7 +200,7 @@ def handle_response(
 
 
 def _tell(
-    world: TerminalWorld, session: Session, call: Call, act: PlannedWrite, obj: AnyObject
+    world: TerminalWorld, session: Session, call: ParsedCommand, act: PlannedWrite, obj: AnyObject
 ) -> None:
     """Print what was done; names and the rest of an object are those the API server gave it."""
     resource, said = RESOURCES[kind_of(obj)], act.said
@@ -216,7 +216,7 @@ def _tell(
         session.say(world.now, quota_note(world, resource, obj), STDERR)
 
 
-def _look(world: TerminalWorld, session: Session, call: Call) -> None:
+def _look(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     session.without_quorum = not can_read(world, session.server)
     try:
         reached = GOALS[session.goal](world, session, call)
@@ -234,7 +234,7 @@ def _look(world: TerminalWorld, session: Session, call: Call) -> None:
         world.sessions.look_in(world, session, SLOW.get(session.goal, LOOK))
 
 
-def _give_up(world: TerminalWorld, session: Session, call: Call) -> None:
+def _give_up(world: TerminalWorld, session: Session, call: ParsedCommand) -> None:
     if session.goal == "rolled-out":
         session.complain(world.now, "error: timed out waiting for the condition")
     for aim in session.aims if session.goal in ("waited", "deleted", "recreated") else ():
@@ -248,7 +248,7 @@ def _give_up(world: TerminalWorld, session: Session, call: Call) -> None:
     world.sessions.end(world, session, 1)
 
 
-def call_of(session: Session) -> Call:
+def call_of(session: Session) -> ParsedCommand:
     """Return what a session's line means."""
     call = parse(session.argv)
     if not session.namespace:

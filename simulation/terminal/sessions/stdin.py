@@ -7,7 +7,7 @@ needs the line. Nothing here changes the world: `check_upstream` has already rej
 from simulation.formats.limits import MANIFEST_BYTES_MAX
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Instant
-from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cmd import config
 from simulation.kubectl.cmd.read_verbs import dispatch_read
 from simulation.kubectl.cmd.session_verbs import PLANNERS
@@ -76,7 +76,7 @@ def _contents(names: list[str], files: dict[str, str]) -> Output:
 
 
 def _tried(
-    world: TerminalWorld, session: Session, call: Call, words: list[str], text: str
+    world: TerminalWorld, session: Session, call: ParsedCommand, words: list[str], text: str
 ) -> Output:
     """Return what a dry run prints."""
     heard = Overheard("", tuple(words), {**session.files, "-": text}, world.now)

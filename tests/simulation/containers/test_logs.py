@@ -1,7 +1,7 @@
 """What a program has printed, worked out from its start."""
 
 from simulation.containers.logs import generate_log
-from simulation.containers.script_analysis import Said
+from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kernel.units import SECOND
 from simulation.machines.engine_state import LogLine
 from simulation.machines.limits import LOG_LINES_MAX
@@ -10,7 +10,11 @@ START = 100 * SECOND
 
 
 def test_a_log_has_the_lines_of_a_program_in_the_order_of_their_instants() -> None:
-    says = (Said(3 * SECOND, "ready"), Said(0, "tick", every=2 * SECOND), Said(9 * SECOND, "late"))
+    says = (
+        ScheduledLogLine(3 * SECOND, "ready"),
+        ScheduledLogLine(0, "tick", every=2 * SECOND),
+        ScheduledLogLine(9 * SECOND, "late"),
+    )
 
     lines = generate_log(says, START, START + 4 * SECOND)
 
@@ -25,7 +29,7 @@ def test_a_log_has_the_lines_of_a_program_in_the_order_of_their_instants() -> No
 def test_of_a_program_that_never_falls_silent_the_latest_lines_are_left() -> None:
     until = START + 24 * 3_600 * SECOND
 
-    lines = generate_log((Said(0, "tick", every=SECOND),), START, until)
+    lines = generate_log((ScheduledLogLine(0, "tick", every=SECOND),), START, until)
 
     assert len(lines) == LOG_LINES_MAX
     assert (lines[0].at, lines[-1].at) == (until - (LOG_LINES_MAX - 1) * SECOND, until)

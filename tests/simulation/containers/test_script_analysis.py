@@ -3,34 +3,34 @@
 import pytest
 
 from simulation.containers.images.profiles import START_ERROR_EXIT_CODE, behavior_of
-from simulation.containers.script_analysis import File, Said, read
+from simulation.containers.script_analysis import File, ScheduledLogLine, read
 from simulation.kernel.dice import Dice
 
 
 @pytest.mark.parametrize(
     ("script", "says", "tells_all"),
     [
-        ("echo hello", [Said(0, "hello")], True),
+        ("echo hello", [ScheduledLogLine(0, "hello")], True),
         (
             "echo 'one $x'; sleep 5; echo two && exit 3",
-            [Said(0, "one $x"), Said(5_000, "two")],
+            [ScheduledLogLine(0, "one $x"), ScheduledLogLine(5_000, "two")],
             True,
         ),
-        ("echo -n done; exit 0; echo never", [Said(0, "done")], True),
+        ("echo -n done; exit 0; echo never", [ScheduledLogLine(0, "done")], True),
         ("sleep 10", [], True),
         ("echo secret > /tmp/file 2>&1", [], True),
         (
             "echo on; while true; do echo tick; sleep 2; done",
-            [Said(0, "on"), Said(0, "tick", 2_000)],
+            [ScheduledLogLine(0, "on"), ScheduledLogLine(0, "tick", 2_000)],
             True,
         ),
         ("while true; do date; sleep 1; done", [], False),
         ('echo "Hello $NAME"', [], False),
-        ("echo begins; ./serve", [Said(0, "begins")], False),
-        ("wget -q shop.local || echo failed", [Said(0, "failed")], False),
+        ("echo begins; ./serve", [ScheduledLogLine(0, "begins")], False),
+        ("wget -q shop.local || echo failed", [ScheduledLogLine(0, "failed")], False),
     ],
 )
-def test_a_script_prints_what_it_echoes(script: str, says: list[Said], tells_all: bool):
+def test_a_script_prints_what_it_echoes(script: str, says: list[ScheduledLogLine], tells_all: bool):
     found = read(script)
 
     assert (list(found.says), found.tells_all) == (says, tells_all)

@@ -1,4 +1,4 @@
-"""`clusterlab lesson new|try|prove FOLDER`, or `manage.py lesson …`: for those who write lessons."""
+"""`clusterlab lesson new|try|prove FOLDER`, or `manage.py lesson …`: tools for lesson authors."""
 
 import argparse
 import contextlib
@@ -12,12 +12,12 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from clusterlab import addresses
-from clusterlab.lessons import content, reading
-from clusterlab.lessons.problems import Mistakes
+from clusterlab.lessons import loader, registry
+from clusterlab.lessons.problems import InvalidLesson
 from clusterlab.lessons.prove import report
 from simulation.scenarios.encodings import escape_unencodable_output
 
-STARTER = Path(reading.__file__).parent / "starter"
+STARTER = Path(loader.__file__).parent / "starter"
 PORTS = range(8001, 8100)
 """For who tries a lesson while the site itself runs at 8000."""
 OF_THE_SITE = (
@@ -47,7 +47,7 @@ class Command(BaseCommand):
         new = acts.add_parser("new", help="create a small working lesson to start from")
         new.add_argument("folder", help="the folder to create; its name becomes the lesson's URL")
         new.add_argument(
-            "--language", choices=reading.LANGUAGES, help="create the text in this language only"
+            "--language", choices=loader.LANGUAGES, help="create the text in this language only"
         )
         trial = acts.add_parser(
             "try", help="preview a lesson in the browser, reloading when you save"
@@ -66,7 +66,7 @@ class Command(BaseCommand):
         folder = Path(options["folder"]).expanduser().absolute()
         try:
             (self._new if options["act"] == "new" else self._try)(folder, options)
-        except Mistakes as mistakes:
+        except InvalidLesson as mistakes:
             raise CommandError(str(mistakes)) from None
         except OSError as problem:
             raise CommandError(f"{folder}: {problem.strerror}") from None
@@ -76,8 +76,8 @@ class Command(BaseCommand):
         self.stdout.flush()
 
     def _new(self, folder: Path, options: dict[str, Any]) -> None:
-        name = reading.named(folder, reading.SCHOOL)[1]
-        if name in content.course():
+        name = loader.parse_folder_name(folder, loader.SCHOOL)[1]
+        if name in registry.course_lessons():
             raise CommandError(
                 f'The course already has a lesson named "{name}". Choose another name.'
             )
@@ -97,14 +97,14 @@ class Command(BaseCommand):
         )
 
     def _try(self, folder: Path, options: dict[str, Any]) -> None:
-        """Start a site of its own with these lessons only, and open the lesson there."""
-        found = content.folders_in(folder)
+        """Start a separate preview site that only has these lessons, and open it."""
+        found = registry.find_lesson_folders(folder)
         if not found:
             raise CommandError(
                 f"{folder} is empty. Create a lesson with: lesson new {options['folder']}"
             )
         is_one = found == [folder]
-        page = f"/lesson/{reading.named(folder, reading.SCHOOL)[1]}" if is_one else "/"
+        page = f"/lesson/{loader.parse_folder_name(folder, loader.SCHOOL)[1]}" if is_one else "/"
         environ = {
             "PORT": str(_free_port()),
             "HOST_WORKERS": "1",
@@ -124,6 +124,6 @@ class Command(BaseCommand):
 def _free_port() -> int:
     for port in PORTS:
         with contextlib.suppress(OSError):
-            addresses.check_free("127.0.0.1", port)
+            addresses.check_port_free("127.0.0.1", port)
             return port
     raise CommandError(f"Ports {PORTS[0]} to {PORTS[-1]} are in use. Set another with PORT=9000.")

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from clusterlab.runtime import copies, new_labs, sizes
+from clusterlab.runtime import disk_cache, lab_cache, sizes
 from simulation.lab.lab import Lab
 from simulation.scenarios import catalogue
 
@@ -26,7 +26,7 @@ class Command(BaseCommand):
         gc.disable()
         try:
             # A hundred workers take a second, and may be waited for; the largest have to be, and take a minute.
-            larger = sizes.offered().keys() - set(catalogue.SIZES)
+            larger = sizes.available_sizes().keys() - set(catalogue.SIZES)
             for workers in (*reversed(catalogue.SIZES), *larger):
                 _prepare(workers)
         finally:
@@ -34,7 +34,7 @@ class Command(BaseCommand):
 
 
 def _prepare(workers: int) -> None:
-    genesis = sizes.genesis_of(workers)
-    name = new_labs.name_of(genesis)
-    if copies.read(name) is None:
-        copies.write(name, new_labs.copy_of(Lab.create(genesis)))
+    genesis = sizes.genesis_for_size(workers)
+    name = lab_cache.cache_key(genesis)
+    if disk_cache.read_entry(name) is None:
+        disk_cache.write_entry(name, lab_cache.serialize_for_cache(Lab.create(genesis)))

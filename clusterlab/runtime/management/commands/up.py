@@ -1,4 +1,4 @@
-"""`manage.py up`: everything on one machine with one command."""
+"""`manage.py up`: runs all of ClusterLab on one machine."""
 
 import errno
 import hashlib
@@ -20,7 +20,7 @@ from django.db import OperationalError
 from redis.exceptions import RedisError
 
 from clusterlab import addresses
-from clusterlab.runtime import limits, sharing, state_folder
+from clusterlab.runtime import limits, site_lock, state_folder
 from clusterlab.runtime.supervisor import (
     VALKEY_LOG,
     Supervisor,
@@ -28,10 +28,10 @@ from clusterlab.runtime.supervisor import (
     valkey_binary,
     wait_for,
 )
-from clusterlab.runtime.web import daphne, direct_url, public_url
+from clusterlab.runtime.web import daphne_argv, direct_url, public_url
 
 READY_S = 180.0
-"""An old machine that does much else takes two minutes; a part that ends is noticed at once."""
+"""A busy old machine can take two minutes to start. A child process that exits is noticed immediately."""
 WATCH_PERIOD_S = 0.25
 PREPARED_AFTER_S = 3.0
 """By then the second host is on its way. Who wants a large cluster first has a page to read before, and what is
@@ -151,7 +151,7 @@ class Command(BaseCommand):
                 supervisor.add("prepare", [sys.executable, "-m", "django", "prepare"], has_end=True)
             if time.monotonic() - said_at > limits.HOST_FORGOTTEN_S / 3:
                 said_at = time.monotonic()
-                sharing.go_on(site)
+                site_lock.renew(site)
 
     def _start(self, supervisor: Supervisor, folder: Path, host: str, port: int) -> str:
         """Start what the first lab needs, and return the name of this site."""
@@ -163,8 +163,8 @@ class Command(BaseCommand):
         _use_redis(url)
         try:
             call_command("migrate", verbosity=0, interactive=False)
-            site = sharing.name_of_this_site()
-            is_ours = sharing.is_ours(site)
+            site = site_lock.get_site_id()
+            is_ours = site_lock.try_acquire(site)
         except OperationalError as problem:
             raise CommandError(f"Can't connect to the database. {_in_one_line(problem)}") from None
         except RedisError as problem:
@@ -174,12 +174,12 @@ class Command(BaseCommand):
                 "Another ClusterLab site with a different database is using the Redis at REDIS_URL. "
                 f"To share it, give this site a prefix: REDIS_PREFIX=second {settings.START_COMMAND}"
             )
-        files = state_folder.collect_files(settings.STATE_DIR, has_own_redis)
+        files = state_folder.collect_static_files(settings.STATE_DIR, has_own_redis)
         os.environ["CLUSTERLAB_STATIC"] = str(files)
         # This process has already run Django's system checks, which import every view.
         os.environ["CELERY_SKIP_CHECKS"] = "1"
         self._add_host(supervisor, 1)
-        supervisor.add("web", daphne(host, port))
+        supervisor.add("web", daphne_argv(host, port))
         return site
 
     def _add_background_workers(self, supervisor: Supervisor, folder: Path) -> None:
@@ -242,9 +242,9 @@ def _port() -> int:
 
 
 def _host_workers() -> int:
-    """Return how many hosts there are to be; by default a second one, which takes over at once.
+    """Return the number of host workers. The default is two, so that one can take over immediately.
 
-    One that starts again after its death needs as long as Celery does.
+    Restarting a dead host takes as long as starting Celery.
     """
     text = os.environ.get("HOST_WORKERS", "2")
     if not (text.isascii() and text.isdigit()) or not 0 < int(text) <= limits.HOSTS_MAX:
@@ -255,9 +255,9 @@ def _host_workers() -> int:
 
 
 def _own_name() -> str:
-    """Return what tells this start's queues from those of others that use the same Redis.
+    """Return an ID that separates this server's queues from those of other servers on the same Redis.
 
-    It is the same at each start: Celery keeps the name of every queue for ever.
+    The ID is stable across restarts, because Celery keeps every queue name forever.
     """
     where = f"{socket.gethostname()} {settings.STATE_DIR.resolve()} {os.environ.get('PORT', '')}"
     return hashlib.sha256(where.encode()).hexdigest()[:8]
@@ -265,8 +265,8 @@ def _own_name() -> str:
 
 def _occupy(address: str) -> IO[str]:
     try:
-        return state_folder.occupy(settings.STATE_DIR, address)
-    except state_folder.Occupied as problem:
+        return state_folder.lock_folder(settings.STATE_DIR, address)
+    except state_folder.FolderInUse as problem:
         raise CommandError(
             f"Another ClusterLab is already using this state folder: {problem}\n"
             "Stop it first, or give this one its own folder and port: "
@@ -276,12 +276,12 @@ def _occupy(address: str) -> IO[str]:
 
 def _check_port(host: str, port: int) -> None:
     try:
-        addresses.check_free(host, port)
+        addresses.check_port_free(host, port)
     except OSError as problem:
-        raise CommandError(_why_not(host, port, problem)) from None
+        raise CommandError(_explain_bind_error(host, port, problem)) from None
 
 
-def _why_not(host: str, port: int, problem: OSError) -> str:
+def _explain_bind_error(host: str, port: int, problem: OSError) -> str:
     if problem.errno == errno.EADDRINUSE:
         return (
             f"Port {port} on {host} is already in use ({problem.strerror}). "
@@ -294,7 +294,7 @@ def _why_not(host: str, port: int, problem: OSError) -> str:
 
 def _is_up(host: str, port: int) -> bool:
     """Tell whether the web server takes connections."""
-    with socket.socket(addresses.family(host)) as probe:
+    with socket.socket(addresses.address_family(host)) as probe:
         probe.settimeout(0.2)
         return probe.connect_ex((host, port)) == 0
 
@@ -307,14 +307,14 @@ def _use_redis(url: str) -> None:
 def _a_lab_ticks(supervisor: Supervisor) -> bool:
     """Wake the lab that is kept for this test and wait for two frames of it."""
     from clusterlab.runtime import keys, mailbox
+    from clusterlab.runtime.lifecycle import open_lab
     from clusterlab.runtime.models import Lab
-    from clusterlab.runtime.opening import open_lab
 
     frames = keys.connection().pubsub(ignore_subscribe_messages=True)
     frames.subscribe(keys.group_channel(SELF_TEST))
     if Lab.objects.filter(id=SELF_TEST).exists():
         Lab.objects.filter(id=SELF_TEST).update(trouble="", host="", falls=[])
-        mailbox.watch(SELF_TEST, 30)
+        mailbox.mark_watched(SELF_TEST, 30)
         mailbox.wake("")
     else:
         open_lab(id=SELF_TEST)
@@ -329,6 +329,6 @@ def _a_lab_ticks(supervisor: Supervisor) -> bool:
     ticks = wait_for(two_frames, READY_S, supervisor.watch)
     frames.close()
     client = keys.connection()
-    client.zrem(keys.WANTED, SELF_TEST)
+    client.zrem(keys.WANTED_LABS, SELF_TEST)
     client.delete(keys.watched(SELF_TEST))
     return ticks

@@ -9,7 +9,7 @@ import shlex
 
 from simulation.containers import script_analysis, source_analysis
 from simulation.containers.images.profiles import EXIT_SOON, SHELLS, parse_reference
-from simulation.containers.script_analysis import Said
+from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, ProgramResult
 from simulation.kube.kubelet.volumes import filesystem
@@ -74,7 +74,7 @@ def analyze_source_program(
     missing = f"{name}: can't open file '{there}': [Errno 2] No such file or directory"
     missing = f"Error: Cannot find module '{there}'" if name == "node" else missing
     return source_analysis.AppModel(
-        says=(Said(0, missing),), exit_code=1 if name == "node" else NO_FILE
+        says=(ScheduledLogLine(0, missing),), exit_code=1 if name == "node" else NO_FILE
     )
 
 
@@ -89,7 +89,7 @@ def _without_archive(container: Container) -> source_analysis.AppModel | None:
     if any(path.startswith(str(each.get("mountPath"))) for each in mounts):
         return None
     return source_analysis.AppModel(
-        says=(Said(0, f"Error: Unable to access jarfile {path}"),), exit_code=1
+        says=(ScheduledLogLine(0, f"Error: Unable to access jarfile {path}"),), exit_code=1
     )
 
 

@@ -8,7 +8,7 @@ import re
 from simulation.containers import runtime
 from simulation.containers.images.profiles import EXIT_SOON
 from simulation.containers.substitution import substitute
-from simulation.containers.wait_loops import FILES, Waiting, Words, checks_of
+from simulation.containers.wait_loops import FILES, WaitLoop, Words, checks_of
 from simulation.kernel.timeline import Phase
 from simulation.kube.kubelet import environment
 from simulation.kube.kubelet.cluster import KubeletCluster
@@ -34,7 +34,7 @@ def start_wait_loop(
     kubelet: KubeletState,
     run: PodRun,
     each: ContainerRun,
-    waiting: Waiting,
+    waiting: WaitLoop,
     left: str = "",
 ) -> None:
     """Make the first attempt when a script reaches its loop. `left` is the script from the loop onward."""
@@ -57,7 +57,7 @@ def poll_once(
     kubelet: KubeletState,
     run: PodRun,
     each: ContainerRun,
-    waiting: Waiting,
+    waiting: WaitLoop,
 ) -> None:
     """Make one attempt, then continue the script or schedule another attempt after the pause."""
     wait = each.wait

@@ -33,7 +33,7 @@ from simulation.kube.rules.hostnames import pod_fqdn, pod_hostname
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.machines.machine import Machine
-from simulation.shell.coreutils.dd import seen, size_of, stored
+from simulation.shell.coreutils.dd import expand_sparse_files, size_of, stored
 from simulation.shell.coreutils.exec_context import ExecContext, ExecResult, MountPoint
 
 Files = dict[str, str]
@@ -285,7 +285,7 @@ def make_exec_context(
         hostname=pod_hostname(run.pod),
         domain=pod_fqdn(run.pod).partition(".")[2],
         system=_system_of(container.image),
-        files=seen(files),
+        files=expand_sparse_files(files),
         env=tuple(f"{name}={text}" for name, text in known.items()),
         workdir=str(container.rest.get("workingDir") or "/"),
         processes=visible_processes(machine, kubelet, run, each),

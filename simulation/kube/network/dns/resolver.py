@@ -32,7 +32,7 @@ from simulation.kube.rules.corefile import (
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.unstructured import get_map, get_strings
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 from simulation.machines.machine import processes_of
 
 DNS_SERVICE = "kube-system/kube-dns"

@@ -27,7 +27,7 @@ from simulation.kube.network.nginx.rate_limits import check_rate_limit
 from simulation.kube.network.nginx.upstreams import IngressRequest, RequestKey, serve_request
 from simulation.kube.network.proxy_cache import get_ingress_tables
 from simulation.kube.objects.pod import Pod
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 
 replace = msgspec.structs.replace
 

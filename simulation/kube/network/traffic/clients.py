@@ -5,7 +5,7 @@ responses lower its rate. Requests go through the kube-proxy on the client's nod
 each new connection and doesn't retry.
 """
 
-from simulation.containers.script_analysis import Asking
+from simulation.containers.script_analysis import PollingRequest
 from simulation.kernel.records import Record
 from simulation.kernel.units import SECOND, Duration
 from simulation.kube.network.cluster import NetworkCluster
@@ -25,7 +25,7 @@ ROUND_TRIP: Duration = 2
 MILLI = 1_000
 
 
-def add_client(cluster: NetworkCluster, pod: Pod, container: str, asks: Asking) -> None:
+def add_client(cluster: NetworkCluster, pod: Pod, container: str, asks: PollingRequest) -> None:
     """Register a program that has started sending requests."""
     key = process_key(pod.metadata.uid, container)
     name = f"{pod.metadata.namespace}/{pod.metadata.name}"
@@ -91,7 +91,7 @@ def _answer_time(cluster: NetworkCluster, target: Target) -> Duration:
 
 
 def _reached(
-    cluster: NetworkCluster, pod: Pod, asks: Asking
+    cluster: NetworkCluster, pod: Pod, asks: PollingRequest
 ) -> tuple[str, tuple[Target, ...], str]:
     """Return (Service, endpoints, why there are none) of what a pod asks for."""
     address, node = asks.host, pod.spec.node_name

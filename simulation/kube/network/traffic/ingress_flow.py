@@ -30,7 +30,7 @@ from simulation.kube.network.traffic.browser import (
     split_canary_traffic,
 )
 from simulation.kube.objects.pod import Pod
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 
 replace = msgspec.structs.replace
 

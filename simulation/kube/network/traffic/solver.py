@@ -18,7 +18,7 @@ from simulation.kube.network.state import FrozenProxyCache
 from simulation.kube.network.traffic import clients, failures, load_balancer
 from simulation.kube.network.traffic.ingress_flow import IngressController, solve_ingress_flow
 from simulation.kube.objects.pod import Pod
-from simulation.machines.cables import INTERNET
+from simulation.machines.links import INTERNET
 
 LOOK_PERIOD: Duration = SECOND
 """Proxies act on news within a second, too."""

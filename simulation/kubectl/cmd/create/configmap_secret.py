@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from simulation.kube.network.ingress.certificates import KeyPairError, load_key_pair
 from simulation.kube.objects.field_errors import CONFIG_KEY_MESSAGE
-from simulation.kubectl.cli.parser import Call, parse_subtype
+from simulation.kubectl.cli.parser import ParsedCommand, parse_subtype
 from simulation.kubectl.cmd.create.generators import (
     Content,
     build_registry_secret,
@@ -51,7 +51,7 @@ ENV_KEY_TEXT = (
 CONFIG_KEY = re.compile(r"[-._a-zA-Z0-9]+")
 
 
-def _literals(session: Session, call: Call) -> dict[str, str]:
+def _literals(session: Session, call: ParsedCommand) -> dict[str, str]:
     found = _Data("Secret" if call.verb == "create secret" else "ConfigMap", call.args[-1])
     if call.given("from-env-file"):
         return _from_env_files(session, call, found)
@@ -76,7 +76,7 @@ def _literals(session: Session, call: Call) -> dict[str, str]:
     return found.values
 
 
-def _listed(call: Call, flag: str) -> list[str]:
+def _listed(call: ParsedCommand, flag: str) -> list[str]:
     """Return the files that a flag names, with commas or one by one."""
     return [path for value in call.values(flag) for path in value.split(",")]
 
@@ -93,7 +93,7 @@ def _source(text: str) -> tuple[str, str, str]:
     return key, equals, path
 
 
-def _from_env_files(session: Session, call: Call, found: _Data) -> dict[str, str]:
+def _from_env_files(session: Session, call: ParsedCommand, found: _Data) -> dict[str, str]:
     if call.given("from-file") or call.given("from-literal"):
         text = "from-env-file cannot be combined with from-file or from-literal"
         raise CommandError(f"error: {text}")
@@ -117,14 +117,14 @@ def _variables(text: str) -> Iterator[tuple[str, str]]:
         yield key, value
 
 
-def build_configmap(world: "World", session: Session, call: Call) -> Content:
+def build_configmap(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the ConfigMap of `create configmap`."""
     content = new_manifest("v1", "ConfigMap", name_from_args(call))
     data = _literals(session, call)
     return {**content, "data": data} if data else content
 
 
-def build_secret(world: "World", session: Session, call: Call) -> Content:
+def build_secret(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the Secret of `create secret generic`, `tls` or `docker-registry`."""
     sort = parse_subtype(call, ("generic", "tls", "docker-registry"))
     if not sort:
@@ -150,7 +150,7 @@ def build_secret(world: "World", session: Session, call: Call) -> Content:
     }
 
 
-def _tls_secret(session: Session, call: Call) -> Content:
+def _tls_secret(session: Session, call: ParsedCommand) -> Content:
     """Return the Secret of `create secret tls`: a certificate and the key that belongs to it."""
     name = name_from_args(call, 1)
     if not call.flag("key") or not call.flag("cert"):

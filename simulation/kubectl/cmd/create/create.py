@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING
 
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.api.serialization.codec import to_json
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, parse_targets, resolve_resource
 from simulation.kubectl.cmd.attach import attach_to, should_attach
 from simulation.kubectl.cmd.create.configmap_secret import build_configmap, build_secret
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def client_dry_run(world: "World", call: Call) -> Output:
+def client_dry_run(world: "World", call: ParsedCommand) -> Output:
     """Print what the command would create, without sending a request (`--dry-run=client`)."""
     session = Session("", (), {}, world.now)
     plan_create(world, session, call)
@@ -55,7 +55,7 @@ TEMPLATED = ("go-template", "jsonpath", "jsonpath-as-json", "template")
 """Forms that show a part of what would be sent."""
 
 
-def plan_create(world: "World", session: Session, call: Call) -> None:
+def plan_create(world: "World", session: Session, call: ParsedCommand) -> None:
     """Plan to create the object that the command generates."""
     content = GENERATORS[call.verb](world, session, call)
     if call.given("overrides"):
@@ -94,7 +94,12 @@ def plan_create(world: "World", session: Session, call: Call) -> None:
 
 
 def _send(
-    world: "World", session: Session, call: Call, resource: Resource, content: Content, word: str
+    world: "World",
+    session: Session,
+    call: ParsedCommand,
+    resource: Resource,
+    content: Content,
+    word: str,
 ) -> None:
     """Plan the write; what is refused before it is sent is printed as if the server had answered."""
     try:
@@ -109,7 +114,12 @@ def _send(
 
 
 def _say_dry(
-    world: "World", session: Session, call: Call, resource: Resource, content: Content, word: str
+    world: "World",
+    session: Session,
+    call: ParsedCommand,
+    resource: Resource,
+    content: Content,
+    word: str,
 ) -> None:
     """Say what `--dry-run=client` would make."""
     names = [f"{resource.typed}/{content['metadata']['name']}"]
@@ -137,13 +147,13 @@ def _as(form: str, content: Content) -> str:
     return printer(content, is_declared=True) if printer else ""
 
 
-def _dry_service(call: Call, pod: Content, form: str) -> str:
+def _dry_service(call: ParsedCommand, pod: Content, form: str) -> str:
     """Return the Service of `run --expose` in a form of -o, with what kubectl puts between two."""
     text = _as(form, {**build_run_service(call, pod), **EMPTY_STRUCT_FIELDS["Service"]})
     return f"{text}---\n---\n" if form == "yaml" else text or f"service/{pod['metadata']['name']}"
 
 
-def _expose_run(world: "World", session: Session, call: Call, pod: Content) -> None:
+def _expose_run(world: "World", session: Session, call: ParsedCommand, pod: Content) -> None:
     """Plan the Service of `run --expose`."""
     content = build_run_service(call, pod)
     content["metadata"]["namespace"] = call.namespace
@@ -159,11 +169,11 @@ def _expose_run(world: "World", session: Session, call: Call, pod: Content) -> N
     )
 
 
-def _namespace(world: "World", session: Session, call: Call) -> Content:
+def _namespace(world: "World", session: Session, call: ParsedCommand) -> Content:
     return new_manifest("v1", "Namespace", name_from_args(call))
 
 
-def _autoscale(world: "World", session: Session, call: Call) -> Content:
+def _autoscale(world: "World", session: Session, call: ParsedCommand) -> Content:
     if not call.given("max"):
         raise required_flags_error("max")
     wanted = parse_targets(call, names_needed=True)
@@ -181,21 +191,21 @@ def _autoscale(world: "World", session: Session, call: Call) -> Content:
     return build_autoscaler(call, target, wanted[0].name)
 
 
-def _ingress(world: "World", session: Session, call: Call) -> Content:
+def _ingress(world: "World", session: Session, call: ParsedCommand) -> Content:
     return build_ingress(call)
 
 
-def _made(world: "World", session: Session, call: Call) -> Content:
+def _made(world: "World", session: Session, call: ParsedCommand) -> Content:
     return SIMPLE_GENERATORS[call.verb](call)
 
 
-def _role(world: "World", session: Session, call: Call) -> Content:
+def _role(world: "World", session: Session, call: ParsedCommand) -> Content:
     for verb in nonstandard_verbs(call):
         session.say(world.now, f"Warning: '{verb}' is not a standard resource verb", STDERR)
     return RBAC_GENERATORS[call.verb](call)
 
 
-def _job(world: "World", session: Session, call: Call) -> Content:
+def _job(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the Job of `create job`, from an image or from a CronJob."""
     name = name_from_args(call)
     if call.given("from") == call.given("image"):

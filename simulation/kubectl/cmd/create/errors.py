@@ -5,7 +5,7 @@ the server. Those for namespaces, roles and cluster roles pass it on unchanged, 
 `autoscale`. Follows staging/src/k8s.io/kubectl/pkg/cmd/create/create_*.go.
 """
 
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource
 from simulation.kubectl.cmd.create.generators import SERVICE_TYPES
 
@@ -29,7 +29,7 @@ WRAPPED = {
 FROM_SERVER = "Error from server"
 
 
-def wrap_create_error(call: Call, resource: Resource, text: str) -> str:
+def wrap_create_error(call: ParsedCommand, resource: Resource, text: str) -> str:
     """Return the error message that a command prints, given kubectl's usual message for the rejection."""
     what = WRAPPED.get(call.verb)
     is_invalid = text.startswith(f"The {resource.kind} ")

@@ -10,7 +10,7 @@ from typing import Any
 
 from simulation.formats import quantities
 from simulation.formats.quantities import parse_quantity
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.errors import required_flags_error, usage_error
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import is_unsigned_int, parse_int
@@ -18,7 +18,7 @@ from simulation.shell.integers import is_unsigned_int, parse_int
 Content = dict[str, Any]
 
 
-def name_from_args(call: Call, skip: int = 0) -> str:
+def name_from_args(call: ParsedCommand, skip: int = 0) -> str:
     """Return the NAME argument that follows `skip` words. Raise CommandError unless there is exactly one."""
     names = call.args[skip:]
     if len(names) != 1:
@@ -37,7 +37,7 @@ def backend_port(port: str) -> Content:
     return {"number": int(port)} if is_unsigned_int(port) else {"name": port}
 
 
-def parse_key_values(call: Call, flag: str) -> dict[str, str]:
+def parse_key_values(call: ParsedCommand, flag: str) -> dict[str, str]:
     """Return a flag's KEY=VALUE pairs. Raise CommandError if one is malformed."""
     found: dict[str, str] = {}
     for each in call.every(flag):
@@ -48,7 +48,7 @@ def parse_key_values(call: Call, flag: str) -> dict[str, str]:
     return found
 
 
-def _job_spec(call: Call, name: str) -> Content:
+def _job_spec(call: ParsedCommand, name: str) -> Content:
     container: Content = {"image": call.flag("image"), "name": name, "resources": {}}
     if call.after:
         container["command"] = list(call.after)
@@ -58,13 +58,13 @@ def _job_spec(call: Call, name: str) -> Content:
     }
 
 
-def build_job(call: Call) -> Content:
+def build_job(call: ParsedCommand) -> Content:
     """Return the Job that `create job` makes from an image."""
     name = name_from_args(call)
     return new_manifest("batch/v1", "Job", name, spec=_job_spec(call, name))
 
 
-def cronjob(call: Call) -> Content:
+def cronjob(call: ParsedCommand) -> Content:
     """Return the CronJob of `create cronjob`."""
     missing = [each for each in ("image", "schedule") if not call.given(each)]
     if missing:
@@ -75,7 +75,7 @@ def cronjob(call: Call) -> Content:
     return new_manifest("batch/v1", "CronJob", name, spec=spec)
 
 
-def quota(call: Call) -> Content:
+def quota(call: ParsedCommand) -> Content:
     """Return the ResourceQuota of `create quota`."""
     name = name_from_args(call)
     hard: dict[str, str] = {}
@@ -98,12 +98,12 @@ def quota(call: Call) -> Content:
     return new_manifest("v1", "ResourceQuota", name, spec=spec)
 
 
-def service_account(call: Call) -> Content:
+def service_account(call: ParsedCommand) -> Content:
     """Return the ServiceAccount of `create serviceaccount`."""
     return new_manifest("v1", "ServiceAccount", name_from_args(call))
 
 
-def build_registry_secret(call: Call) -> Content:
+def build_registry_secret(call: ParsedCommand) -> Content:
     """Return the Secret of `create secret docker-registry`: a ~/.docker/config.json."""
     name = name_from_args(call, 1)
     user, password = call.flag("docker-username"), call.flag("docker-password")
@@ -122,7 +122,7 @@ def build_registry_secret(call: Call) -> Content:
     return new_manifest("v1", "Secret", name, data=data, type="kubernetes.io/dockerconfigjson")
 
 
-def disruption_budget(call: Call) -> Content:
+def disruption_budget(call: ParsedCommand) -> Content:
     """Return the PodDisruptionBudget of `create poddisruptionbudget`."""
     name = name_from_args(call)
     if not call.given("selector"):
@@ -145,7 +145,7 @@ def disruption_budget(call: Call) -> Content:
     return new_manifest("policy/v1", "PodDisruptionBudget", name, spec=spec)
 
 
-def priority_class(call: Call) -> Content:
+def priority_class(call: ParsedCommand) -> Content:
     """Return the PriorityClass of `create priorityclass`."""
     name = name_from_args(call)
     content = new_manifest(
@@ -185,7 +185,7 @@ def _amount(name: str, text: str) -> str:
         raise CommandError(f"error: invalid resource {name} value: {text}") from None
 
 
-def build_autoscaler(call: Call, target: Content, name: str) -> Content:
+def build_autoscaler(call: ParsedCommand, target: Content, name: str) -> Content:
     """Return the HorizontalPodAutoscaler of `autoscale` for a workload."""
     highest = parse_int(call.flag("max"), "--max")
     lowest = parse_int(call.flag("min", "-1"), "--min")

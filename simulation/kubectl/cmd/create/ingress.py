@@ -1,6 +1,6 @@
 """`kubectl create ingress`: builds an Ingress from rules."""
 
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.create.generators import (
     Content,
     backend_port,
@@ -11,7 +11,7 @@ from simulation.kubectl.cmd.create.generators import (
 from simulation.shell.errors import CommandError
 
 
-def build_ingress(call: Call) -> Content:
+def build_ingress(call: ParsedCommand) -> Content:
     """Return the Ingress of `create ingress`."""
     name = name_from_args(call)
     rules: dict[str, list[Content]] = {}
@@ -64,7 +64,7 @@ def build_ingress(call: Call) -> Content:
     return content
 
 
-def _annotations(call: Call) -> dict[str, str]:
+def _annotations(call: ParsedCommand) -> dict[str, str]:
     for each in call.every("annotation"):
         if "=" not in each:
             text = f"annotation {each} is invalid and should be in format key=[value]"

@@ -5,13 +5,13 @@ from typing import Any
 
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.patches.strategic_merge import apply_strategic_patch
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.shell.errors import CommandError
 
 WAYS = ("json", "merge", "strategic")
 
 
-def apply_overrides(call: Call, content: dict[str, Any]) -> dict[str, Any]:
+def apply_overrides(call: ParsedCommand, content: dict[str, Any]) -> dict[str, Any]:
     """Return the manifest with --overrides applied. Raise CommandError if the value can't be parsed."""
     way = call.flag("override-type", "merge")
     if way not in WAYS:

@@ -6,7 +6,7 @@ import msgspec
 
 from simulation.containers.images.profiles import parse_reference
 from simulation.kube.rules.names import generate_suffix
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.attach import check_run_interactive
 from simulation.kubectl.cmd.create.generators import Content, name_from_args, parse_key_values
 from simulation.kubectl.errors import required_flags_error, usage_error
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def labels_from_flag(call: Call, default: dict[str, str]) -> dict[str, str]:
+def labels_from_flag(call: ParsedCommand, default: dict[str, str]) -> dict[str, str]:
     """Return the labels from --labels, or the default without that flag."""
     given = call.every("labels")
     for each in given:
@@ -27,7 +27,7 @@ def labels_from_flag(call: Call, default: dict[str, str]) -> dict[str, str]:
     return dict(each.split("=", 1) for each in given) if given else default
 
 
-def _containers(call: Call, name: str) -> list[Content]:
+def _containers(call: ParsedCommand, name: str) -> list[Content]:
     images = call.every("image")
     if not images:
         raise CommandError("error: --image is required")
@@ -67,7 +67,7 @@ def _named_well(world: "World", containers: list[Content]) -> list[Content]:
     return containers
 
 
-def build_deployment(world: "World", session: Session, call: Call) -> Content:
+def build_deployment(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `create deployment`."""
     if not call.every("image"):
         raise required_flags_error("image")
@@ -89,7 +89,7 @@ def build_deployment(world: "World", session: Session, call: Call) -> Content:
     }
 
 
-def build_pod(world: "World", session: Session, call: Call) -> Content:
+def build_pod(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `kubectl run`."""
     if not call.values("image"):
         raise required_flags_error("image")

@@ -6,7 +6,7 @@ create_rolebinding.go.
 
 from typing import Any
 
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import resolve_resource
 from simulation.kubectl.cmd.create.generators import Content, name_from_args, new_manifest
 from simulation.kubectl.errors import required_flags_error
@@ -21,7 +21,7 @@ STANDARD_VERBS = (
 )
 
 
-def role(call: Call) -> Content:
+def role(call: ParsedCommand) -> Content:
     """Return the Role of `create role`, one rule for each group of the API."""
     name = name_from_args(call)
     verbs = _verbs(call)
@@ -32,7 +32,7 @@ def role(call: Call) -> Content:
     return new_manifest(API_VERSION, "Role", name, rules=_rules(call, verbs))
 
 
-def cluster_role(call: Call) -> Content:
+def cluster_role(call: ParsedCommand) -> Content:
     """Return the ClusterRole of `create clusterrole`: rules, or whose rules it gathers."""
     name = name_from_args(call)
     verbs, places = _verbs(call), list(dict.fromkeys(call.every("non-resource-url")))
@@ -55,18 +55,18 @@ def cluster_role(call: Call) -> Content:
     return new_manifest(API_VERSION, "ClusterRole", name, rules=rules)
 
 
-def nonstandard_verbs(call: Call) -> list[str]:
+def nonstandard_verbs(call: ParsedCommand) -> list[str]:
     """Return the command's RBAC verbs that no built-in resource supports."""
     asked = _verbs(call) if call.every("resource") else []
     return [each for each in asked if each not in STANDARD_VERBS]
 
 
-def _verbs(call: Call) -> list[str]:
+def _verbs(call: ParsedCommand) -> list[str]:
     verbs = list(dict.fromkeys(call.every("verb")))
     return [ANY] if ANY in verbs else verbs
 
 
-def _rules(call: Call, verbs: list[str]) -> list[Content]:
+def _rules(call: ParsedCommand, verbs: list[str]) -> list[Content]:
     """Return the rules for the resources of a line, by the names of their groups."""
     by_group: dict[str, list[str]] = {}
     for each in call.every("resource"):
@@ -104,7 +104,7 @@ def _meant(word: str) -> tuple[str, str]:
     return found.group, found.plural
 
 
-def binding(call: Call) -> Content:
+def binding(call: ParsedCommand) -> Content:
     """Return the RoleBinding or ClusterRoleBinding of a line: the role and its subjects."""
     name = name_from_args(call)
     if call.verb == "create clusterrolebinding":

@@ -7,7 +7,7 @@ import msgspec
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.service import Service
-from simulation.kubectl.cli.parser import Call, parse_subtype
+from simulation.kubectl.cli.parser import ParsedCommand, parse_subtype
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cmd.create.generators import (
     SERVICE_TYPES,
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from simulation.kube.world import World
 
 
-def build_service(world: "World", session: Session, call: Call) -> Content:
+def build_service(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `create service`."""
     sort = SERVICE_TYPES.get(parse_subtype(call, tuple(SERVICE_TYPES)))
     if sort is None:
@@ -78,7 +78,7 @@ NOT_EXPOSED = ("DaemonSet", "Job", "StatefulSet")
 """Kinds with a template that `kubectl expose` does not take (polymorphichelpers/canbeexposed.go)."""
 
 
-def build_expose_service(world: "World", session: Session, call: Call) -> Content:
+def build_expose_service(world: "World", session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `kubectl expose`."""
     chosen = _exact_labels(call.flag("selector")) if call.given("selector") else {}
     # Here the flag says what the Service chooses, not what is exposed.
@@ -151,7 +151,7 @@ def _exact_labels(text: str) -> dict[str, str]:
     return dict(each.split("=") for each in text.split(","))
 
 
-def _exposing(call: Call, made: list[Content], selector: dict[str, str]) -> Content:
+def _exposing(call: ParsedCommand, made: list[Content], selector: dict[str, str]) -> Content:
     """Return the specification of the Service that `build_expose_service` creates."""
     service: Content = {"ports": made, "selector": selector}
     if call.given("type"):
@@ -167,7 +167,7 @@ def _exposing(call: Call, made: list[Content], selector: dict[str, str]) -> Cont
     return service
 
 
-def build_run_service(call: Call, pod: Content) -> Content:
+def build_run_service(call: ParsedCommand, pod: Content) -> Content:
     """Return the manifest of the Service that `run --expose` adds."""
     if not call.given("port"):
         raise usage_error("--port must be set when exposing a service", "run")

@@ -7,7 +7,7 @@ import textwrap
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.cmd.explain.custom_resources import explain_custom_resource
 from simulation.kubectl.cmd.explain.descriptions import KIND_DESCRIPTIONS, field_description
@@ -23,7 +23,7 @@ VALUES_SHOWN = 4
 """Values that are listed beside a field; the page of the field has them all."""
 
 
-def explain(world: "World", call: Call) -> Output:
+def explain(world: "World", call: ParsedCommand) -> Output:
     """Print what a kind or a field is."""
     if not call.args:
         raise CommandError(

@@ -28,7 +28,7 @@ from simulation.kube.api.serialization.loader import (
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import (
     RESOURCES,
     Resource,
@@ -74,7 +74,7 @@ class Manifest(Record):
         return f"{self.namespace}/{self.name}" if self.resource.namespaced else self.name
 
 
-def read_files(call: Call, files: dict[str, str]) -> list[tuple[str, str]]:
+def read_files(call: ParsedCommand, files: dict[str, str]) -> list[tuple[str, str]]:
     """Return (name, text) for each file that -f selects. Raise CommandError if one is missing."""
     found: list[tuple[str, str]] = []
     missing: list[CommandError] = []
@@ -117,7 +117,7 @@ def _missing(name: str) -> CommandError:
     return CommandError(f'error: the path "{name}" does not exist')
 
 
-def load_manifests(session: Session, call: Call) -> list[Manifest]:
+def load_manifests(session: Session, call: ParsedCommand) -> list[Manifest]:
     """Return all of a call's manifests. Raise CommandError for the first that can't be parsed."""
     found: list[Manifest] = []
     troubles: list[str] = []
@@ -144,7 +144,7 @@ def load_manifests(session: Session, call: Call) -> list[Manifest]:
 
 
 def _understood(
-    session: Session, call: Call, name: str, text: str, troubles: list[str]
+    session: Session, call: ParsedCommand, name: str, text: str, troubles: list[str]
 ) -> list[Manifest]:
     """Return the manifests of a file up to the first that is wrong, and note the troubles."""
     found: list[Manifest] = []
@@ -217,7 +217,7 @@ GOING_ON = (*VALIDATING, "delete")
 """Verbs that do what they understood of a file, whatever else is in it."""
 
 
-def _is_chosen(call: Call, document: Document) -> bool:
+def _is_chosen(call: ParsedCommand, document: Document) -> bool:
     """Tell whether -l means a manifest, by the labels that it gives."""
     if not call.given("selector"):
         return True
@@ -228,7 +228,7 @@ def _is_chosen(call: Call, document: Document) -> bool:
     )
 
 
-def _given(session: Session, call: Call, document: Document) -> Manifest:
+def _given(session: Session, call: ParsedCommand, document: Document) -> Manifest:
     content, file = document.content, document.file
     kind, version = content.get("kind"), content.get("apiVersion")
     given = {"apiVersion": version, "kind": kind}
@@ -272,7 +272,7 @@ def _in_small_letters(kind: str, version: str) -> Resource | None:
 
 
 def _with_namespace(
-    call: Call, resource: Resource, document: Document, meta: dict[str, Any]
+    call: ParsedCommand, resource: Resource, document: Document, meta: dict[str, Any]
 ) -> Document:
     content = document.content
     if not resource.namespaced:
@@ -288,7 +288,7 @@ def _with_namespace(
     return msgspec.structs.replace(document, content={**content, "metadata": meta})
 
 
-def replace_files_with_names(session: Session, call: Call) -> Call:
+def replace_files_with_names(session: Session, call: ParsedCommand) -> ParsedCommand:
     """Return the call with its manifests replaced by TYPE/NAME arguments for their objects."""
     if not call.given("filename") and not call.given("kustomize"):
         return call
@@ -312,7 +312,7 @@ def _versioned(resource: Resource) -> str:
 
 
 def resource_in_manifest_version(
-    session: Session, call: Call, resource: Resource, name: str
+    session: Session, call: ParsedCommand, resource: Resource, name: str
 ) -> Resource:
     """Return the resource in the API version that the object's manifest uses."""
     if resource.kind not in READABLE_VERSIONS or not call.has_files:
@@ -323,7 +323,9 @@ def resource_in_manifest_version(
     )
 
 
-def resolve_targets(session: Session, call: Call, names_needed: bool = True) -> list[Target]:
+def resolve_targets(
+    session: Session, call: ParsedCommand, names_needed: bool = True
+) -> list[Target]:
     """Return the targets that the arguments or -f name."""
     if call.given("filename") or call.given("kustomize"):
         return [Target(each.resource, each.name) for each in load_manifests(session, call)]
@@ -333,7 +335,7 @@ def resolve_targets(session: Session, call: Call, names_needed: bool = True) -> 
 def resolve_objects(
     world: "World",
     session: Session,
-    call: Call,
+    call: ParsedCommand,
     nothing: str = "error: required resource not specified",
     names_needed: bool = True,
 ) -> ResourceInfos:
@@ -417,7 +419,9 @@ def drop_unknown_fields(
 STRICTNESS = {"true": "", "strict": "", "warn": "warn", "false": "drop", "ignore": "drop"}
 
 
-def apply_validate_flag(world: "World", session: Session, call: Call, given: Manifest) -> Manifest:
+def apply_validate_flag(
+    world: "World", session: Session, call: ParsedCommand, given: Manifest
+) -> Manifest:
     """Return the manifest unchanged or without its unknown fields, depending on --validate."""
     mode = call.flag("validate", "strict")
     if mode not in STRICTNESS:

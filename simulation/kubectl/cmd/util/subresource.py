@@ -7,7 +7,7 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.store.writes import Patch, Refused
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, Target
 from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.printers.output import ResourceInfos
@@ -23,7 +23,7 @@ NOT_SIMULATED: dict[str, Text] = {
 """Subresources that a real API server has besides, and what comes near."""
 
 
-def parse_subresource(call: Call) -> str:
+def parse_subresource(call: ParsedCommand) -> str:
     """Return the requested subresource, or "" for the whole object. Raise CommandError if it isn't simulated."""
     name = call.flag("subresource")
     if name in NOT_SIMULATED:
@@ -31,13 +31,15 @@ def parse_subresource(call: Call) -> str:
     return name
 
 
-def reject_bulk_subresource(call: Call, wanted: list[Target]) -> None:
+def reject_bulk_subresource(call: ParsedCommand, wanted: list[Target]) -> None:
     """Raise CommandError if --subresource is used without naming each object."""
     if parse_subresource(call) and any(not each.name for each in wanted):
         raise CommandError("error: subresource cannot be used when bulk resources are specified")
 
 
-def get_subresource(call: Call, resource: Resource, obj: AnyObject) -> tuple[Resource, AnyObject]:
+def get_subresource(
+    call: ParsedCommand, resource: Resource, obj: AnyObject
+) -> tuple[Resource, AnyObject]:
     """Return the requested subresource of an object. Raise CommandError if the object doesn't have it."""
     name = parse_subresource(call)
     if not name:
@@ -48,12 +50,12 @@ def get_subresource(call: Call, resource: Resource, obj: AnyObject) -> tuple[Res
     return (OF_SCALES if name == SCALE else resource), found
 
 
-def get_subresources(call: Call, found: ResourceInfos) -> ResourceInfos:
+def get_subresources(call: ParsedCommand, found: ResourceInfos) -> ResourceInfos:
     """Return the requested subresource of each object."""
     return [get_subresource(call, *each) for each in found]
 
 
-def subresource_replace_patch(call: Call, document: Document) -> Patch:
+def subresource_replace_patch(call: ParsedCommand, document: Document) -> Patch:
     """Return the patch that replaces a subresource with the contents of a document."""
     name = parse_subresource(call)
     field = "status" if name == STATUS else "spec"

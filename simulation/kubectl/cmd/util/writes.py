@@ -21,7 +21,7 @@ from simulation.kube.api.serialization.loader import Document
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import PodTemplateSpec
 from simulation.kube.store.writes import Patch, Refused, Write
-from simulation.kubectl.cli.parser import Call, parse
+from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cli.resources import RESOURCES, Resource
 from simulation.kubectl.cmd.util.manifests import (
     RejectedError,
@@ -53,20 +53,25 @@ SAY_NOTHING_OF_DRY_RUNS = ("patch", "taint")
 replace = msgspec.structs.replace
 
 
-def with_managed_fields(world: "World", call: Call, obj: AnyObject) -> AnyObject:
+def with_managed_fields(world: "World", call: ParsedCommand, obj: AnyObject) -> AnyObject:
     """Return the object with its managedFields, unless the output format hides them."""
     is_asked_for = call.on("show-managed-fields")
     is_hidden = call.flag("output") in ("yaml", "json", "kyaml") and not is_asked_for
     return obj if is_hidden else expose_managed_fields(obj, world.calendar)
 
 
-def dry_run_suffix(call: Call) -> str:
+def dry_run_suffix(call: ParsedCommand) -> str:
     """Return the suffix for each line of output in a dry run."""
     return {"": "", "client": " (dry run)", "server": " (server dry run)"}[call.dry_run]
 
 
 def format_write_result(
-    world: "World", session: Session, call: Call, resource: Resource, obj: AnyObject, word: str
+    world: "World",
+    session: Session,
+    call: ParsedCommand,
+    resource: Resource,
+    obj: AnyObject,
+    word: str,
 ) -> str:
     """Return the output for a completed write, in the format that -o selects."""
     form = call.flag("output")
@@ -89,7 +94,7 @@ def format_write_result(
 def plan_write(
     world: "World",
     session: Session,
-    call: Call,
+    call: ParsedCommand,
     verb: str,
     resource: Resource,
     obj: AnyObject,
@@ -118,7 +123,7 @@ def plan_write(
 def plan_patch(
     world: "World",
     session: Session,
-    call: Call,
+    call: ParsedCommand,
     live: AnyObject,
     patch: Patch,
     word: str,
@@ -164,7 +169,7 @@ def plan_patch(
         session.act("patch", live, said, context, word=word, note=call.verb == "scale", patch=patch)
 
 
-def _as_written(session: Session, call: Call, live: AnyObject) -> dict[str, Any]:
+def _as_written(session: Session, call: ParsedCommand, live: AnyObject) -> dict[str, Any]:
     """Return the manifest of --local of which an object was made: nobody has filled in what it lacks."""
     kind = kind_of(live)
     content = next(
@@ -193,7 +198,7 @@ def _warn(
 def try_plan_patch(
     world: "World",
     session: Session,
-    call: Call,
+    call: ParsedCommand,
     live: AnyObject,
     patch: Patch,
     word: str,

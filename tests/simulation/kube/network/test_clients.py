@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.containers.images.profiles import behavior_of
-from simulation.containers.script_analysis import Asking
+from simulation.containers.script_analysis import PollingRequest
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
 from simulation.lab.lab import Lab
@@ -26,10 +26,10 @@ def clients(lab: Lab) -> dict[str, dict]:
 @pytest.mark.parametrize(
     ("script", "asks"),
     [
-        ("while sleep 0.01; do wget -q -O- http://php-apache; done", Asking("php-apache", pause=10)),
+        ("while sleep 0.01; do wget -q -O- http://php-apache; done", PollingRequest("php-apache", pause=10)),
         ("while true; do curl -s web:8080/a?b=c > /dev/null; sleep 1; done",
-         Asking("web", 8080, "/a?b=c", SECOND)),
-        ("while true; do wget -q -O- 'http://cart.shop/'; done", Asking("cart.shop")),
+         PollingRequest("web", 8080, "/a?b=c", SECOND)),
+        ("while true; do wget -q -O- 'http://cart.shop/'; done", PollingRequest("cart.shop")),
         ("wget -q -O- http://php-apache", None),
         ("while true; do date; sleep 1; done", None),
         ("while true; do curl; done", None),

@@ -3,7 +3,7 @@
 import pytest
 
 from simulation.kubectl.cli import flags
-from simulation.kubectl.cli.parser import Call
+from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.verbs import GLOBAL_FLAGS, VERBS
 from tests.simulation.kubectl.lines_files import FILES
 from tests.simulation.kubectl.terminals import a_lab, typed
@@ -93,19 +93,19 @@ def flags_of(specification: str) -> list[str]:
 def asked() -> set[tuple[str, str]]:
     """Return (verb, flag) of all flags that were asked for while many lines were typed."""
     seen: set[tuple[str, str]] = set()
-    values, given = Call.values, Call.given
+    values, given = ParsedCommand.values, ParsedCommand.given
 
-    def noted_values(call: Call, name: str) -> tuple[str, ...]:
+    def noted_values(call: ParsedCommand, name: str) -> tuple[str, ...]:
         seen.add((call.verb, name))
         return values(call, name)
 
-    def noted_given(call: Call, name: str) -> bool:
+    def noted_given(call: ParsedCommand, name: str) -> bool:
         seen.add((call.verb, name))
         return given(call, name)
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Call, "values", noted_values)
-        patch.setattr(Call, "given", noted_given)
+        patch.setattr(ParsedCommand, "values", noted_values)
+        patch.setattr(ParsedCommand, "given", noted_given)
         for line in (*READ_BY, *(line for _, line, _ in LINES)):
             lab = a_lab()
             for each in line.split(" ; "):

@@ -1,0 +1,190 @@
+"""Cue sheet navigation: the blue button, going back, and switching between together and self-paced modes."""
+
+from collections.abc import Callable
+
+from django.utils import timezone
+
+from clusterlab.classroom import bookmark, lab_control, polls
+from clusterlab.classroom.commands import Command
+from clusterlab.classroom.cues import Sheet
+from clusterlab.classroom.models import Classroom, Question
+from clusterlab.lessons import class_control
+from clusterlab.lessons.registry import all_lessons
+from simulation.kernel.reasons import Refused
+
+
+def next_action(room: Classroom, sheet: Sheet, question: Question | None) -> str:
+    """Return what the blue button does: start, resume from a stop, advance a question, or go to the next cue.
+
+    While the lab is running, there is nothing to press and the result is `wait`.
+    """
+    if room.started_at is None:
+        return "start"
+    if room.stop:
+        return "go-on"
+    if question is not None and question.stage == Question.ASKING:
+        return "close"
+    if question is not None and question.stage == Question.CLOSED:
+        return "talk" if polls.should_discuss(question) else "show"
+    if question is not None and question.stage == Question.TALKING:
+        return "ask-again"
+    if room.scene >= 0:
+        return "wait"
+    return "go" if room.cue + 1 < len(sheet.cues) else "end"
+
+
+def _next(command: Command) -> None:
+    room = command.room
+    _check_number(command)
+    question = polls.current_question(room)
+    room.poster, room.recalled = False, ""
+    match next_action(room, command.sheet, question):
+        case "start":
+            room.started_at = timezone.now()
+            lab_control.send_scene(room.link, {"pace": {"paused": False}})
+            lab_control.start_cue(room, command.sheet)
+            arrive(room, command.sheet)
+        case "wait" | "end":
+            # On a remote nobody sees that there is nothing to press, and it ends no class.
+            return
+        case "go-on":
+            room.read, room.stop = [*room.read, room.stop], ""
+            part = command.sheet.cues[room.cue].parts[room.scene]
+            lab_control.send_scene(room.link, {"pace": part.scene.pace})
+        case "close":
+            polls.close_question(question)
+        case "talk":
+            polls.start_discussion(question)
+        case "show":
+            polls.reveal_votes(question, command.sheet)
+        case "ask-again":
+            polls.ask_again(question)
+        case _:
+            _enter(command, room.cue + 1)
+
+
+def _check_number(command: Command) -> None:
+    """Refuse a stale press, which was meant for an earlier step of the class."""
+    if command.fields.get("n") != command.room.number:
+        raise Refused("class-went-on")
+
+
+def _go(command: Command) -> None:
+    _check_number(command)
+    cue = command.fields.get("cue")
+    if type(cue) is not int or not 0 <= cue < len(command.sheet.cues):
+        raise Refused("cue-unknown")
+    _enter(command, cue)
+
+
+def _enter(command: Command, number: int) -> None:
+    """Come to a cue: to the next one, or back to one that was there before."""
+    room, sheet = command.room, command.sheet
+    if str(number) in room.pins:
+        bookmark.save_position(room)
+        room.cue, room.asked = number, _asked_before(sheet, number)
+        lab_control.rewind_to_cue(room, sheet)
+    elif number == room.cue + 1:
+        room.cue = number
+        lab_control.start_cue(room, sheet)
+        bookmark.clear_if_passed(room)
+    else:
+        raise Refused("cue-unknown")
+    arrive(room, sheet)
+
+
+def _return(command: Command) -> None:
+    """Resume from the place that the class was at before it went back."""
+    room = command.room
+    _check_number(command)
+    bookmark.restore_position(room)
+    if room.mode == Classroom.OWN:
+        _lead(room, command.sheet, room.until)
+
+
+def _asked_before(sheet: Sheet, number: int) -> str:
+    """Return the key of the question that stood there when a cue began, empty if none did."""
+    has_shown = False
+    for cue in reversed(sheet.cues[:number]):
+        asked = cue.question
+        if asked is not None:
+            # A question that the lab hasn't decided yet reappears after any cues that show text.
+            return asked.key if asked.is_of_run or asked.outcomes or not has_shown else ""
+        if cue.kind in ("say", "own", "recall") or cue.anew is not None:
+            break
+        has_shown = has_shown or bool(cue.show)
+    return ""
+
+
+def arrive(room: Classroom, sheet: Sheet) -> None:
+    """Show a cue's question, and send learners where it wants them."""
+    cue = sheet.cues[room.cue]
+    if cue.question is not None:
+        room.asked = polls.open_question(room, cue.question).key
+    elif cue.kind in ("say", "own", "recall") or (
+        (cue.show or cue.anew is not None) and not polls.is_pending(polls.current_question(room))
+    ):
+        room.asked = ""
+    room.recalled = (
+        cue.recall if polls.revealed_questions(room).filter(key=cue.recall).exists() else ""
+    )
+    if cue.together:
+        room.mode = Classroom.TOGETHER
+    if cue.own is not None:
+        _be_on_their_own(room, sheet, cue.own.until)
+
+
+def _mode(command: Command) -> None:
+    if command.fields.get("mode") == Classroom.TOGETHER:
+        command.room.mode = Classroom.TOGETHER
+    elif command.fields.get("mode") == Classroom.OWN:
+        question = polls.current_question(command.room)
+        if question is not None and question.stage not in Question.OPEN:
+            command.room.asked = ""
+        command.room.recalled = ""
+        _be_on_their_own(command.room, command.sheet, "")
+    else:
+        raise Refused("message-malformed")
+
+
+def _be_on_their_own(room: Classroom, sheet: Sheet, until: str) -> None:
+    lab_control.pin_shared_lab(room, lab_control.SELF_PACED_PIN)
+    room.mode = Classroom.OWN
+    _lead(room, sheet, until)
+
+
+def _until(command: Command) -> None:
+    place = command.fields.get("place")
+    lesson = all_lessons().get(command.sheet.lesson)
+    if (
+        not isinstance(place, str)
+        or lesson is None
+        or not class_control.is_valid_position(lesson, place)
+    ):
+        raise Refused("message-malformed")
+    _lead(command.room, command.sheet, place)
+
+
+def _lead(room: Classroom, sheet: Sheet, until: str) -> None:
+    room.until = until
+    persons = room.members.filter(removed=False).values_list("person", flat=True)
+    class_control.limit_progress(sheet.lesson, persons, until)
+
+
+def _poster(command: Command) -> None:
+    command.room.poster = command.is_on
+
+
+def _run(command: Command) -> None:
+    lab_control.send_scene(command.room.link, {"pace": {"paused": not command.is_on}})
+
+
+ACTIONS: dict[str, Callable[[Command], None]] = {
+    "next": _next,
+    "go": _go,
+    "return": _return,
+    "mode": _mode,
+    "until": _until,
+    "run": _run,
+    "poster": _poster,
+}

@@ -1,0 +1,154 @@
+"""Instructor actions on learners and their labs, such as freeze, inject a fault, send a hint and take over.
+
+Learners can always see what the instructor does to their lab.
+"""
+
+from collections.abc import Callable
+
+from django.utils import timezone
+
+from clusterlab.classroom import lab_control, limits
+from clusterlab.classroom.commands import Command
+from clusterlab.classroom.models import Member
+from clusterlab.lessons import class_control
+from clusterlab.runtime.models import Link
+from simulation.kernel.reasons import Refused
+from simulation.scenarios import script
+
+
+def _freeze(command: Command) -> None:
+    room = command.room
+    room.frozen = command.is_on
+    lab_control.update_shared_access(room)
+    members = list(command.members())
+    class_control.set_frozen(
+        command.sheet.lesson, [each.person_id for each in members], room.frozen
+    )
+    labs = lab_control.learner_labs(command.sheet.lesson, members)
+    for each in members:
+        lab_control.update_learner_access(room, labs.get(each.pk), each)
+
+
+def _fault(command: Command) -> None:
+    line = command.text("line", limits.QUESTION_LETTERS_MAX)
+    try:
+        statements = script.parse_script(line).statements
+    except script.ScriptError as mistake:
+        raise Refused("command-malformed", detail=mistake.text) from None
+    if len(statements) != 1 or statements[0].verb in ("wait", "settle", "request"):
+        raise Refused("command-malformed", detail=line)
+    if command.fields.get("to") == "shared":
+        lab_control.send_scene(command.room.link, {"lines": [line]})
+        return
+    members = command.targets()
+    for link in lab_control.learner_labs(command.sheet.lesson, members).values():
+        lab_control.send_scene(link, {"lines": [line]})
+
+
+def _hint(command: Command) -> None:
+    text = command.text("text", limits.HINT_LETTERS_MAX)
+    for each in command.targets():
+        each.hint, each.hints = text, each.hints + 1
+        each.save(update_fields=["hint", "hints"])
+
+
+def _hand_over(command: Command) -> None:
+    is_back = command.fields.get("member") is None
+    lab_control.hand_over(command.room, None if is_back else command.target())
+
+
+def _take(command: Command) -> None:
+    _help(command, command.target(), Member.TAKEN)
+
+
+def _give_back(command: Command) -> None:
+    _help(command, command.target(), "")
+
+
+def _help(command: Command, member: Member, how: str) -> None:
+    link = lab_control.learner_labs(command.sheet.lesson, [member]).get(member.pk)
+    if how and link is None:
+        raise Refused("no-own-lab")
+    member.help = how
+    member.save(update_fields=["help"])
+    class_control.take_over(member.person_id, link if how == Member.TAKEN else None)
+    lab_control.update_learner_access(command.room, link, member)
+    if not how:
+        lab_control.demote_instructor_link(link)
+
+
+def visit_learner_lab(command: Command, takes: bool) -> str:
+    """Let the instructor view or take over a learner's lab, and return its URL."""
+    member = command.target()
+    if takes:
+        _help(command, member, Member.TAKEN)
+    link = lab_control.learner_labs(command.sheet.lesson, [member]).get(member.pk)
+    if link is None:
+        raise Refused("no-own-lab")
+    if not member.help:
+        member.help = Member.LOOKING
+        member.save(update_fields=["help"])
+    way_in = lab_control.instructor_link(
+        link, Link.OPERATOR if member.help == Member.TAKEN else Link.VIEWER
+    )
+    return f"/lab/{link.lab_id}?k={way_in.secret}&class={command.room.id}&learner={member.pk}"
+
+
+def _lower(command: Command) -> None:
+    member = command.target()
+    member.hand_at, member.asks = None, ""
+    member.save(update_fields=["hand_at", "asks"])
+
+
+def _remove(command: Command) -> None:
+    """Let somebody be in the class no more; their lab stays theirs."""
+    member = command.target()
+    if command.room.lead_id == member.pk:
+        lab_control.hand_over(command.room, None)
+    _let_go(command, [member])
+    member.removed = True
+    member.save()
+
+
+def _let_go(command: Command, members: list[Member]) -> None:
+    """Give learners back what a class may have taken: their labs, and how far they may come."""
+    lesson, room = command.sheet.lesson, command.room
+    labs = lab_control.learner_labs(lesson, members)
+    persons = [each.person_id for each in members]
+    class_control.limit_progress(lesson, persons, "")
+    class_control.set_frozen(lesson, persons, False)
+    class_control.end_takeover(persons)
+    for each in members:
+        each.help = ""
+        lab_control.release_lab(labs.get(each.pk))
+    room.members.filter(pk__in=[each.pk for each in members]).update(help="")
+
+
+def _lock(command: Command) -> None:
+    command.room.locked = command.is_on
+
+
+def _end(command: Command) -> None:
+    room = command.room
+    members = list(command.members())
+    _let_go(command, members)
+    persons = [each.person_id for each in members]
+    class_control.mark_left_open(command.sheet.lesson, persons, room.started_at or timezone.now())
+    lab_control.hand_over(room, None)
+    room.ended_at, room.frozen = timezone.now(), False
+    room.ended_code, room.code = room.code, None
+    lab_control.update_shared_access(room)
+
+
+ACTIONS: dict[str, Callable[[Command], None]] = {
+    "freeze": _freeze,
+    "fault": _fault,
+    "hint": _hint,
+    "lead": _hand_over,
+    "take": _take,
+    "give-back": _give_back,
+    "lower": _lower,
+    "remove": _remove,
+    "lock": _lock,
+    "end": _end,
+}

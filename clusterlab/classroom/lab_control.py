@@ -1,0 +1,227 @@
+"""Control of a class's labs: the shared lab that follows the cues, and learners' labs during the class.
+
+Each cue starts at a pin. Going back to a cue forks the lab at that pin and points the class's links at the
+fork, so every screen follows automatically.
+"""
+
+import logging
+import secrets
+from typing import Any
+
+import redis
+from django.db import transaction
+
+from clusterlab.classroom.cues import CuePart, Sheet
+from clusterlab.classroom.models import Classroom, Member
+from clusterlab.lessons import class_control, run_labs
+from clusterlab.lessons.loader import lesson_scenario
+from clusterlab.lessons.registry import all_lessons
+from clusterlab.lessons.scenes import REAL_TIME_PACE
+from clusterlab.lessons.structure import LabSetup
+from clusterlab.runtime import actors, forks, keys, lifecycle, mailbox, publisher
+from clusterlab.runtime.models import Lab, Link
+from simulation.kernel.reasons import Refused
+
+log = logging.getLogger(__name__)
+SELF_PACED_PIN = "own"
+"""The pin at which self-paced work starts."""
+
+
+def send_scene(link: Link | None, body: dict[str, Any]) -> None:
+    """Send a scene to a lab's host on behalf of the class, after the transaction commits."""
+    if link is None:
+        return
+    lab_id = link.lab_id
+    message = mailbox.Message(
+        "scene", f"class-{secrets.token_hex(8)}", actors.CLASS_ACTOR, "", body
+    )
+
+    def send() -> None:
+        try:
+            mailbox.post(lab_id, message)
+        except (mailbox.InboxFull, redis.RedisError, OSError) as problem:
+            log.warning("Could not send a message to a class lab: %s", problem)
+
+    transaction.on_commit(send)
+
+
+# --- the shared lab
+
+
+def open_lab(sheet: Sheet, step: str = "") -> Link:
+    """Open the lab that a class, or a step of its lesson, begins with."""
+    lesson = all_lessons().get(sheet.lesson)
+    if lesson is None:
+        return lifecycle.open_lab(sheet.scenario)
+    found = lesson.structure.step(step)
+    setup: LabSetup = (found.lab if found else None) or lesson.structure.lab
+    return lifecycle.open_lab(setup.scenario, content=lesson_scenario(lesson, setup))
+
+
+def create_shared_lab(room: Classroom, sheet: Sheet) -> None:
+    """Create the shared lab, which exists before the class starts."""
+    room.link = open_lab(sheet, sheet.cues[0].anew or "")
+    room.view = Link.objects.create(lab=room.link.lab, role=Link.VIEWER)
+    # Its clock is on the wall while they come in.
+    send_scene(room.link, {"pace": {"paused": True}})
+
+
+def start_cue(room: Classroom, sheet: Sheet) -> None:
+    """Pin the shared lab and play the current cue in it."""
+    cue = sheet.cues[room.cue]
+    if cue.anew is not None:
+        switch_shared_lab(room, open_lab(sheet, cue.anew).lab)
+    pin_shared_lab(room, str(room.cue))
+    play_cue(room, sheet, 0)
+
+
+def pin_shared_lab(room: Classroom, name: str) -> None:
+    """Pin the shared lab's current state."""
+    assert room.link is not None
+    pin = f"{name}-{secrets.token_hex(4)}"
+    send_scene(room.link, {"pin": pin})
+    room.pins = {**room.pins, name: [room.link.lab_id, pin]}
+
+
+def rewind_to_cue(room: Classroom, sheet: Sheet) -> None:
+    """Restore the shared lab to the start of the current cue, and play the cue again.
+
+    Raise Refused if the pin hasn't been saved yet.
+    """
+    name = str(room.cue)
+    id, pin = room.pins[name]
+    lab = Lab.objects.filter(id=id).first()
+    if lab is None:
+        raise Refused("moment-unknown")
+    switch_shared_lab(room, forks.fork_lab(lab, pin).lab)
+    later = {each for each in room.pins if each != SELF_PACED_PIN and int(each) > room.cue}
+    room.pins = {each: kept for each, kept in room.pins.items() if each not in later}
+    play_cue(room, sheet, 0)
+
+
+def switch_shared_lab(room: Classroom, lab: Lab) -> None:
+    """Point every link to the shared lab at another lab, and redirect its viewers."""
+    assert room.link is not None
+    old = room.link.lab_id
+    Link.objects.filter(lab_id=old).update(lab=lab)
+    room.link.lab = lab
+    update_shared_access(room)
+    transaction.on_commit(lambda: _moved(old, lab.id))
+
+
+def _moved(old: str, new: str) -> None:
+    keys.connection().zrem(keys.WANTED_LABS, old)
+    publisher.publish([publisher.encode_moved(old, new)])
+
+
+def play_cue(room: Classroom, sheet: Sheet, place: int) -> None:
+    """Play the current cue's parts, starting at an index and ending with the first part that has to wait."""
+    cue = sheet.cues[room.cue]
+    room.scene, room.stop, room.read = -1, "", []
+    if not cue.parts and cue.question is not None and room.mode == Classroom.TOGETHER:
+        # Pause the lab while the class answers the question.
+        send_scene(room.link, {"pace": {"paused": True}, "watch": None})
+    for number, part in enumerate(cue.parts[place:], place):
+        send_scene(room.link, _body(room, sheet.lesson, part, number))
+        if part.scene.watch is not None:
+            room.scene = number
+            return
+
+
+def _body(room: Classroom, lesson_name: str, part: CuePart, number: int) -> dict[str, Any]:
+    scene = part.scene
+    body: dict[str, Any] = {"pace": scene.pace, "watch": None}
+    if scene.watch is not None:
+        body["watch"] = {"id": watch_id(room, number), **scene.watch}
+    lesson = all_lessons().get(lesson_name) if part.step else None
+    if lesson is not None:
+        return body | run_labs.build_lines_payload(lesson, scene.lines)
+    return body | {"lines": scene.lines}
+
+
+def watch_id(room: Classroom, number: int) -> str:
+    """Return the ID of the shared lab's watch for one part of the current cue."""
+    return f"class/{room.pins[str(room.cue)][1]}/{number}"
+
+
+# --- who may act
+
+
+def update_shared_access(room: Classroom) -> None:
+    """Tell the host who may act in the shared lab: the instructor, and the learner who has control."""
+    links = [link for link in (room.link, room.lead_link) if link is not None]
+    send_scene(room.link, _held([link.actor for link in links], room.frozen))
+
+
+def hand_over(room: Classroom, member: Member | None) -> None:
+    """Give a learner control of the shared lab. With None, only the instructor may act."""
+    assert room.link is not None
+    old, room.lead, room.lead_link = room.lead_link, member, None
+    if member is not None:
+        room.lead_link = Link.objects.create(lab=room.link.lab, role=Link.OPERATOR, is_private=True)
+        # The learner is about to act, and a paused lab would hide the effect.
+        send_scene(room.link, {"pace": REAL_TIME_PACE})
+    update_shared_access(room)
+    if old is not None:
+        # Pages that still use the old link become read-only.
+        old.role = Link.VIEWER
+        old.save(update_fields=["role"])
+
+
+def update_learner_access(room: Classroom, link: Link | None, member: Member) -> None:
+    """Tell the host who may act in a learner's lab: the learner, unless the instructor has taken over."""
+    if link is not None:
+        taken = member.help == Member.TAKEN
+        send_scene(link, _held([instructor_link(link).actor] if taken else [], room.frozen))
+
+
+def freeze_lab(link: Link | None) -> None:
+    """Freeze a lab that the class may return to. If its clock was running, it resumes when the class returns."""
+    send_scene(link, _held([], True))
+
+
+def release_lab(link: Link | None) -> None:
+    """Give a learner full control of their lab again."""
+    send_scene(link, _held([], False))
+
+
+def _held(holders: list[str], is_frozen: bool) -> dict[str, Any]:
+    return {"hold": {"holders": holders, "frozen": is_frozen}}
+
+
+def instructor_link(link: Link, role: str = Link.OPERATOR) -> Link:
+    """Return the instructor's private link to a learner's lab."""
+    known = Link.objects.filter(lab=link.lab, role=role, is_private=True).first()
+    return known or Link.objects.create(lab=link.lab, role=role, is_private=True)
+
+
+def demote_instructor_link(link: Link | None) -> None:
+    """Make the instructor's link to a learner's lab read-only."""
+    if link is not None:
+        mine = Link.objects.filter(lab=link.lab, role=Link.OPERATOR, is_private=True)
+        mine.update(role=Link.VIEWER)
+
+
+def learner_labs(lesson: str, members: list[Member]) -> dict[int, Link]:
+    """Return the link to each learner's current individual lab, by member.
+
+    A learner who finished early also has an incident. The lab that they used most recently counts.
+    """
+    if not lesson:
+        return {each.pk: each.link for each in members if each.link is not None}
+    by_person = {each.person_id: each.pk for each in members}
+    runs = (
+        class_control.class_runs(lesson, by_person)
+        .select_related("link__lab")
+        .order_by("changed_at")
+    )
+    return {by_person[run.person_id]: run.link for run in runs if run.link is not None}
+
+
+def learner_lab_ids(lesson: str, members: list[Member]) -> list[str]:
+    """Return only the IDs of the learners' labs, which avoids loading two hundred full rows."""
+    if not lesson:
+        return [each.link.lab_id for each in members if each.link is not None]
+    runs = class_control.class_runs(lesson, [each.person_id for each in members]).exclude(link=None)
+    labs = dict(runs.order_by("changed_at").values_list("person", "link__lab"))
+    return list(labs.values())

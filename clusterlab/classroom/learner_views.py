@@ -1,0 +1,146 @@
+"""Views for learners: enter a join code and a name, follow the class, and open an individual lab."""
+
+import unicodedata
+from typing import Any
+
+from django.db import IntegrityError, transaction
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import get_language
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from clusterlab import clock
+from clusterlab.classroom import codes, limits, pages, permissions, self_paced
+from clusterlab.classroom.models import Classroom, Member
+from clusterlab.classroom.permissions import LEARNER, Visitor
+from clusterlab.classroom.sheet_loader import load_sheet
+from clusterlab.labs import identity
+from clusterlab.labs.rate_limits import TooManyAttempts, attempt
+from simulation.kernel.reasons import Refused
+
+INVISIBLE = ("Cc", "Cf", "Co", "Cs", "Zl", "Zp")
+"""Characters that a name would hide, or turn the text around it with."""
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def enter_code(request: HttpRequest) -> HttpResponse:
+    """Ask for a class's join code."""
+    if request.method != "POST":
+        return _ask(request, "")
+    room = _find_class(request, request.POST.get("code", "")[:40])
+    return redirect("join-class", room.code) if isinstance(room, Classroom) else room
+
+
+def _find_class(request: HttpRequest, code: str) -> Classroom | HttpResponse:
+    """Return the open class with this code, or the page that asks for the code again."""
+    try:
+        room = attempt(request, "join", limits.CODES_PER_HOUR, lambda: codes.find_open_class(code))
+    except TooManyAttempts as limit:
+        # Clients rely on 404 for every code that is rejected.
+        return _ask(request, code, 404, retry_minutes=limit.minutes)
+    if room is not None:
+        return room
+    is_over = codes.has_ended(code)
+    return _ask(request, code, 404, is_over=is_over, is_unknown=not is_over)
+
+
+def _ask(request: HttpRequest, code: str, status: int = 200, **more: Any) -> HttpResponse:
+    context = {"code": code, **more}
+    return pages.disable_caching(render(request, "classroom/join.html", context, status=status))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def enter_name(request: HttpRequest, code: str) -> HttpResponse:
+    """Ask for a name and add the learner to the class. Redirect a learner who has already joined."""
+    room = _find_class(request, code)
+    if not isinstance(room, Classroom):
+        return room
+    person = identity.get_person(request)
+    known = Member.objects.filter(room=room, person=person).first() if person else None
+    if known is not None and not known.removed:
+        return redirect("class", room.id)
+    if room.locked or known is not None:
+        return _name(request, room, 403, is_locked=True)
+    if request.method != "POST":
+        return _name(request, room)
+    wanted = sanitize_name(request.POST.get("name", ""))[: limits.NAME_LETTERS_MAX]
+    seat = sanitize_name(request.POST.get("seat", ""))[: limits.SEAT_LETTERS_MAX]
+    if not wanted:
+        return _name(request, room, 400, is_missing=True)
+    if room.members.count() >= limits.MEMBERS_MAX:
+        return _name(request, room, 403, is_full=True)
+    try:
+        with transaction.atomic():
+            person, token = identity.get_or_create_person(request)
+            Member.objects.create(room=room, person=person, name=wanted, seat=seat)
+    except IntegrityError:
+        return _name(request, room, 409, is_taken=True)
+    return identity.set_person_cookie(redirect("class", room.id), token)
+
+
+def _name(request: HttpRequest, room: Classroom, status: int = 200, **more: Any) -> HttpResponse:
+    language = get_language()
+    is_made_up = room.names == Classroom.MADE_UP
+    context = {
+        "code": room.code,
+        "title": pages.summarize_class(room, language)["title"],
+        "name": request.POST.get("name", codes.new_nickname(room, language) if is_made_up else ""),
+        "seat": request.POST.get("seat", ""),
+        "names": room.names,
+        **more,
+    }
+    return pages.disable_caching(render(request, "classroom/name.html", context, status=status))
+
+
+def sanitize_name(text: str) -> str:
+    """Reduce a name to one line of visible characters."""
+    seen = "".join(
+        " " if each.isspace() else each
+        for each in unicodedata.normalize("NFC", text)
+        if each.isspace() or unicodedata.category(each) not in INVISIBLE
+    )
+    return " ".join(seen.split())
+
+
+# --- in the class
+
+
+def _in(request: HttpRequest, id: str, act: str) -> tuple[Classroom, Member]:
+    rooms = Classroom.objects.select_related("link__lab", "view", "lead_link", "lead")
+    room, visitor = rooms.filter(id=id).first(), Visitor.behind(request)
+    try:
+        if room is None:
+            raise Http404
+        member = permissions.authorize(room, visitor, LEARNER, act)
+    except Refused:
+        member = None
+    if room is None or member is None:
+        raise Http404
+    return room, member
+
+
+@require_safe
+def show_class(request: HttpRequest, id: str) -> HttpResponse:
+    """Show the class to a learner."""
+    room, member = _in(request, id, "class")
+    return pages.render_screen(request, room, LEARNER, member)
+
+
+@require_POST
+def open_own_lab(request: HttpRequest, id: str) -> HttpResponse:
+    """Set up a learner's self-paced lesson or lab, and redirect to it."""
+    room, member = _in(request, id, "own")
+    if room.mode != Classroom.OWN or room.ended_at is not None:
+        return redirect("class", id)
+    ends = clock.monotonic() + limits.PIN_WAIT_S
+    while True:
+        try:
+            with transaction.atomic():
+                return redirect(self_paced.enter_own_lab(room, load_sheet(room), member))
+        except Refused as refused:
+            if refused.reason.key != "moment-unknown":
+                raise Http404 from None
+            if clock.monotonic() > ends:
+                # Its host is busy. The class's page says that the lab is being opened, and asks again.
+                return redirect("class", id)
+        clock.sleep(limits.PIN_LOOK_S)

@@ -1,0 +1,75 @@
+"""ASGI middleware that rejects large request bodies before Django reads them.
+
+It checks Content-Length if there is one, and otherwise counts the bytes as they arrive. Daphne only passes on
+a request after receiving all of it, and spools large bodies to disk until then. A proxy can reject them
+earlier (docs/running.md).
+"""
+
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from clusterlab.labs import limits
+
+Receive = Callable[[], Awaitable[dict[str, Any]]]
+Send = Callable[[dict[str, Any]], Awaitable[None]]
+Application = Callable[[Any, Receive, Send], Awaitable[None]]
+
+
+class TooLarge(Exception):
+    """More came in than any form of this site holds."""
+
+
+def limit_body_size(application: Application) -> Application:
+    """Wrap an application so that it never receives a body over the limit."""
+
+    async def bounds(scope: dict[str, Any], receive: Receive, send: Send) -> None:
+        is_sheet = scope["path"] == "/teach"
+        limit = limits.CUE_SHEET_BODY_BYTES_MAX if is_sheet else limits.BODY_BYTES_MAX
+        if _is_too_large(dict(scope["headers"]).get(b"content-length", b"0"), limit):
+            await _refuse(send)
+            return
+        # A form is small: it is here before Django begins, and Django's own handling of a body that
+        # breaks off does not have to be right.
+        try:
+            body = await _body(receive, limit)
+        except TooLarge:
+            await _refuse(send)
+            return
+        if body is not None:
+            await application(scope, _again(body, receive), send)
+
+    return bounds
+
+
+def _is_too_large(length: bytes, limit: int) -> bool:
+    return not length.isdigit() or len(length) > 9 or int(length) > limit
+
+
+async def _body(receive: Receive, limit: int) -> bytes | None:
+    """Return the whole body, or None if the client went away."""
+    body = b""
+    while True:
+        message = await receive()
+        if message["type"] != "http.request":
+            return None
+        body += message.get("body", b"")
+        if len(body) > limit:
+            raise TooLarge
+        if not message.get("more_body"):
+            return body
+
+
+def _again(body: bytes, receive: Receive) -> Receive:
+    """Return what hands a body over that was received, and then whatever comes."""
+    left = [{"type": "http.request", "body": body, "more_body": False}]
+
+    async def receive_again() -> dict[str, Any]:
+        return left.pop() if left else await receive()
+
+    return receive_again
+
+
+async def _refuse(send: Send) -> None:
+    headers = [(b"content-type", b"text/plain"), (b"connection", b"close")]
+    await send({"type": "http.response.start", "status": 413, "headers": headers})
+    await send({"type": "http.response.body", "body": b"too large\n"})

@@ -1,0 +1,98 @@
+"""A class's control over lesson runs: how far learners may advance, and where they start."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from typing import Any
+
+import msgspec
+from django.db.models import Q, QuerySet
+
+from clusterlab.labs.models import OwnedLab, Person
+from clusterlab.lessons import progress, run_labs
+from clusterlab.lessons.loader import INCIDENT_PREFIX
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.registry import Lesson
+from clusterlab.lessons.structure import FIRST, NEW
+from clusterlab.runtime import forks
+from clusterlab.runtime.models import Lab, Link
+
+
+class ClassPosition(msgspec.Struct):
+    """Where a class is in a lesson: the step, the pinned lab, and the answers and outcomes so far."""
+
+    step: str
+    lab: Lab | None = None
+    pin: str = ""
+    outcomes: dict[str, str] = {}
+    answers: dict[str, Any] = {}
+    """The learner's own."""
+
+
+def limit_progress(lesson: str, persons: Iterable[int], until: str) -> None:
+    """Stop these learners' runs at a step/phase position. An empty position removes the limit."""
+    Run.objects.filter(lesson=lesson, person__in=persons).update(until=until)
+
+
+def class_runs(lesson: str, persons: Iterable[int]) -> QuerySet[Run]:
+    """Return the runs of a class's learners: its lesson, and incidents for learners who finished early."""
+    in_class = Q(lesson=lesson) | Q(lesson__startswith=INCIDENT_PREFIX)
+    return Run.objects.filter(in_class, person__in=persons)
+
+
+def mark_left_open(lesson: str, persons: Iterable[int], since: datetime) -> None:
+    """Flag the unfinished runs that changed since the class started, because the class is ending."""
+    class_runs(lesson, persons).filter(changed_at__gte=since).exclude(step="").update(
+        left_open=True
+    )
+
+
+def is_valid_position(lesson: Lesson, place: str) -> bool:
+    """Return whether a lesson has this position. An empty position means the end of the lesson."""
+    return not place or place in progress.lesson_positions(lesson)
+
+
+def set_frozen(lesson: str, persons: Iterable[int], is_frozen: bool) -> None:
+    """Freeze or unfreeze these learners' lessons and incidents."""
+    class_runs(lesson, persons).update(frozen=is_frozen)
+
+
+def take_over(person: int, link: Link | None) -> None:
+    """Keep a learner in the lab that their instructor has taken over. With None, release the learner."""
+    end_takeover([person])
+    if link is not None:
+        Run.objects.filter(person=person, link=link).update(taken=True)
+
+
+def end_takeover(persons: Iterable[int]) -> None:
+    """Release learners whose labs an instructor has taken over."""
+    Run.objects.filter(person__in=persons, taken=True).update(taken=False)
+
+
+def join_lesson(person: Person, lesson: Lesson, moment: ClassPosition, until: str) -> Run:
+    """Move a learner to the class's position, unless they're already past it.
+
+    A step that starts with a fresh lab gets one. Any other step starts in a fork of the class's lab. Raise
+    Refused if that pin hasn't been saved yet.
+    """
+    run = Run.objects.select_for_update().filter(person=person, lesson=lesson.name).first()
+    run = run or Run(person=person, lesson=lesson.name)
+    run.until = until
+    step = lesson.structure.step(moment.step) or lesson.structure.steps[0]
+    if _is_before(lesson, run, step.id):
+        run.answers = {**run.answers, **moment.answers}
+        run.outcomes = {**run.outcomes, **moment.outcomes}
+        if step.start in (FIRST, NEW) or moment.lab is None:
+            run.link, run.pins = None, {}
+            run_labs.prepare_lab(run, lesson, step)
+        else:
+            run.link = forks.fork_lab(moment.lab, moment.pin)
+            OwnedLab.objects.create(person=person, link=run.link, lesson=lesson.name)
+        progress.start_step(run, lesson, step)
+    run.save()
+    return run
+
+
+def _is_before(lesson: Lesson, run: Run, step: str) -> bool:
+    """Tell whether a run has not come to a step yet, or was over before the class began."""
+    ids = [each.id for each in lesson.structure.steps]
+    return run.step not in ids or ids.index(run.step) < ids.index(step)

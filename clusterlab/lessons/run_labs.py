@@ -1,0 +1,158 @@
+"""The lab behind a lesson run: creating it, rewinding it, and sending scenes to its host.
+
+Messages are sent after the transaction that caused them commits.
+"""
+
+import logging
+import secrets
+from typing import Any
+
+import redis
+from django.db import transaction
+
+from clusterlab.labs.models import OwnedLab, hash_token
+from clusterlab.lessons.loader import Lesson, lesson_scenario
+from clusterlab.lessons.models import Run
+from clusterlab.lessons.scenes import Scene
+from clusterlab.lessons.structure import FIRST, NEW, LabSetup, Step
+from clusterlab.runtime import forks, lifecycle, mailbox
+from clusterlab.runtime.models import Lab, Link
+from simulation.kernel.reasons import Refused
+
+log = logging.getLogger(__name__)
+
+
+def prepare_lab(run: Run, lesson: Lesson, step: Step) -> None:
+    """Give a run the lab that a step starts with. Most steps keep the current lab."""
+    if step.start == NEW or run.link is None:
+        _open(run, lesson, step.lab or lesson.structure.lab)
+    elif step.start == FIRST:
+        first = lesson.structure.steps[0].id
+        if first in run.pins:
+            _fork(run, first)
+        else:
+            # Labs of one scenario begin alike.
+            _open(run, lesson, lesson.structure.lab)
+    elif step.start:
+        _fork(run, step.start)
+
+
+def rewind_to_step(run: Run, lesson: Lesson, step: Step) -> None:
+    """Give a run a fork of its lab from the start of a step."""
+    _fork(run, step.id)
+
+
+def _open(run: Run, lesson: Lesson, setup: LabSetup) -> None:
+    content = lesson_scenario(lesson, setup)
+    _take(run, lifecycle.open_lab(setup.scenario, content=content))
+
+
+def _fork(run: Run, id: str) -> None:
+    """Go off from the beginning of a step; raise Refused while it is not kept yet."""
+    lab = Lab.objects.filter(id=run.pins.get(id, "")).first()
+    if lab is None:
+        raise Refused("moment-unknown")
+    _take(run, forks.fork_lab(lab, id))
+
+
+def _take(run: Run, link: Link) -> None:
+    OwnedLab.objects.create(person=run.person, link=link, lesson=run.lesson)
+    run.link = link
+
+
+def fork_free_lab(run: Run, pin: str) -> Link:
+    """Fork a run's lab at a pin for free play, and return the link to the fork."""
+    assert run.link is not None
+    link = forks.fork_lab(run.link.lab, pin)
+    OwnedLab.objects.create(person=run.person, link=link, lesson=run.lesson)
+    return link
+
+
+# --- messages to the host
+
+
+def send_scene(run: Run, lesson: Lesson, scene: Scene, pin: str = "") -> None:
+    """Send a phase's scene to the lab's host."""
+    body: dict[str, Any] = {"pace": scene.pace, "watch": scene.watch}
+    if scene.watch is not None:
+        body["watch"] = {"id": watch_id(run), **scene.watch}
+    if pin:
+        assert run.link is not None
+        body["pin"] = pin
+        run.pins = {**run.pins, pin: run.link.lab_id}
+    # Under one name however often it is posted, so that what happens at its beginning happens once.
+    name = hash_token(f"{run.person_id}/{run.link_id}/{watch_id(run)}")[:20]
+    _send(run, body | build_lines_payload(lesson, scene.lines), name)
+
+
+def resume_lab(run: Run, scene: Scene) -> None:
+    """Unpause the lab without changing its watch."""
+    _send(run, {"pace": scene.pace})
+
+
+def run_lines(run: Run, lesson: Lesson, lines: list[str]) -> None:
+    """Run commands for the learner, as if they had typed them."""
+    _send(run, build_lines_payload(lesson, lines))
+
+
+def build_lines_payload(lesson: Lesson, lines: list[str]) -> dict[str, Any]:
+    """Return the part of a scene that holds commands and the lesson files that they refer to."""
+    words = {word for line in lines for word in line.split()}
+    files = {name: text for name, text in lesson.files.items() if name in words}
+    return {"lines": lines, "files": files} if lines else {}
+
+
+def pin_now(run: Run) -> str:
+    """Pin the lab's current state under a new name, and return the name."""
+    name = f"free-{secrets.token_hex(4)}"
+    _send(run, {"pin": name})
+    return name
+
+
+def _send(run: Run, body: dict[str, Any], name: str = "") -> None:
+    link = run.link
+    if link is None:
+        return
+    message = mailbox.Message(
+        "scene", f"scene-{name or secrets.token_hex(8)}", link.actor, "", body
+    )
+
+    def post() -> None:
+        try:
+            mailbox.post(link.lab_id, message)
+        except (mailbox.InboxFull, redis.RedisError, OSError) as problem:
+            # The learner is where they are all the same; a scene that was lost is posted again.
+            log.warning("a scene of %s is late: %s", link.lab_id, problem)
+
+    transaction.on_commit(post)
+
+
+# --- what the lab said
+
+
+def watch_id(run: Run) -> str:
+    """Return the name of what a run waits for at its place."""
+    return f"{run.lesson}/{run.step}/{run.phase}"
+
+
+def has_current_watch(run: Run) -> bool:
+    """Return whether the lab has the watch for the run's current phase."""
+    watch = run.link.lab.watch if run.link else {}
+    return bool(watch.get("id") == watch_id(run))
+
+
+def reached_stops(run: Run) -> dict[str, Any]:
+    """Return the stops that the lab has reached in the run's current phase."""
+    watch = run.link.lab.watch if run.link else {}
+    return dict(watch.get("came", {})) if watch.get("id") == watch_id(run) else {}
+
+
+def phase_started_at(run: Run) -> int | None:
+    """Return the lab time at which the current phase started, or None if it hasn't started."""
+    return int(run.link.lab.watch["begun"]) if run.link and has_current_watch(run) else None
+
+
+def lab_marks(run: Run) -> dict[str, int]:
+    """Return the lab time of each mark, by name."""
+    watch = run.link.lab.watch if run.link else {}
+    return {name: mark["at"] for name, mark in watch.get("marks", {}).items() if name}

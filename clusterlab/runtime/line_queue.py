@@ -1,0 +1,69 @@
+"""Queue of command lines that the server types for a learner. They run one at a time, as in a shell.
+
+An action on a machine takes effect immediately, and the next line follows. A kubectl command that takes lab time
+has to finish first. The lines become ordinary commands, and are journaled under the learner's name.
+"""
+
+import logging
+from collections import deque
+from typing import Any
+
+from clusterlab.runtime.mailbox import Message
+from simulation.kernel.reasons import Refused
+from simulation.kubectl.session import DONE
+from simulation.lab.lab import Lab
+from simulation.lab.terminal_input import handle_line
+
+log = logging.getLogger(__name__)
+
+
+class LineQueue:
+    """The lines that are waiting to be typed into one lab."""
+
+    def __init__(self) -> None:
+        self._left: deque[Message] = deque()
+        self._running = ""
+        """The session that has to end before the next line."""
+
+    def take(self, message: Message) -> None:
+        """Take the lines of a message, and the files that they name."""
+        files = message.body.get("files", {})
+        for number, line in enumerate(message.body.get("lines", ())):
+            body = {"line": str(line), "files": files}
+            self._left.append(Message("line", f"{message.id}-{number}", message.actor, "", body))
+
+    def next_commands(self, universe: Lab, waiting: list[Message]) -> list[Message]:
+        """Return what the next lines mean, as messages with commands.
+
+        waiting: messages that were not journaled yet.
+        """
+        found: list[Message] = []
+        while self._left and not self._is_busy(universe, [*waiting, *found]):
+            line = self._left.popleft()
+            for number, body in enumerate(_commands(universe, line)):
+                id = f"{line.id}.{number}" if number else line.id
+                found.append(Message("command", id, line.actor, "", body))
+                self._running = id if body["do"] == "kubectl" else ""
+        return found
+
+    def _is_busy(self, universe: Lab, waiting: list[Message]) -> bool:
+        if any(message.id == self._running for message in waiting):
+            return True
+        session = universe.sessions.state.sessions.get(self._running)
+        return session is not None and session.stage != DONE
+
+
+def _commands(universe: Lab, line: Message) -> list[dict[str, Any]]:
+    try:
+        said = handle_line(universe, line.body["line"])
+    except Refused as refused:
+        log.warning(
+            "The lab refused the scripted line %r: %s", line.body["line"], refused.reason.key
+        )
+        return []
+    if said["waits"]:
+        files = {name: text for name, text in line.body["files"].items() if name in said["argv"]}
+        return [{"do": "kubectl", "argv": said["argv"], "files": files}]
+    if said["status"]:
+        log.warning("The scripted line %r failed: %s", line.body["line"], said["stderr"])
+    return list(said.get("orders", []))
