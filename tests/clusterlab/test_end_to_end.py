@@ -13,7 +13,7 @@ from clusterlab.runtime import keys, publisher
 from clusterlab.runtime.mailbox import Message, post
 from tests import bootstrap
 from tests.clusterlab.faults import frozen, until_it_takes_labs
-from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer
+from tests.clusterlab.running import PATIENCE_S, ROOT, House, Viewer, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -48,6 +48,17 @@ def ask_once(viewer: Viewer, message: dict[str, Any]) -> dict[str, Any]:
     return viewer.until(
         lambda reply: reply.get("id") == message["id"] and reply["t"] in ("applied", "refused")
     )
+
+
+def kill_host_of(house: House, lab: str) -> bool:
+    """Kill the worker that holds a lab's lease. Return False if none does at the moment."""
+    holder = keys.connection().get(keys.lease(lab)) or b""
+    for worker in house.workers:
+        if f"-{worker.pid}-".encode() in holder:
+            worker.kill()
+            worker.wait()
+            return True
+    return False
 
 
 def wait_for_frame(ears: Any, number: int) -> None:
@@ -97,7 +108,6 @@ def test_bad_messages_are_refused_with_a_reason_and_the_connection_stays(house: 
 def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
     viewer = house.open_lab()
     viewer.until(lambda message: message["t"] == "snapshot")
-    # Started second, so that the worker that gets killed is the one with the lab.
     house.start_worker()
     acknowledged = []
 
@@ -109,8 +119,7 @@ def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
     act({"do": "power-off", "node": "worker-3"})
     until_it_takes_labs(house.workers[1])
     epoch = viewer.epoch
-    house.workers[0].kill()
-    house.workers[0].wait()
+    wait_until(lambda: kill_host_of(house, viewer.lab))
     viewer.until(lambda _: viewer.epoch > epoch)
     viewer.advances_within()
     act({"do": "power-on", "node": "worker-3"})

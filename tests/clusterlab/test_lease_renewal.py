@@ -143,8 +143,8 @@ def test_the_pulse_beats_while_a_running_host_is_busy(monkeypatch: pytest.Monkey
     host = Host("first")
 
     def busy_turn() -> None:
-        seen.append(has_beaten.wait(PATIENCE_S))
         host.stopping = True
+        seen.append(has_beaten.wait(PATIENCE_S))
 
     monkeypatch.setattr(host, "_turn", busy_turn)
     host.run()
