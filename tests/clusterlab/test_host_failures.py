@@ -79,7 +79,7 @@ def test_a_commit_whose_answer_is_lost_is_found_in_the_journal(
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
-    fails_once(monkeypatch, archive, "append", OperationalError("gone"), after=True)
+    fails_once(monkeypatch, archive, "append_entries", OperationalError("gone"), after=True)
     clock.advance(2)
     taken._serve([lab])
     assert is_on(lab)
@@ -101,7 +101,7 @@ def test_commands_wait_while_the_database_is_away_and_the_lab_goes_on(
 ) -> None:
     taken, lab = hosting
     post(lab.id, command("c1"))
-    fails_once(monkeypatch, archive, "append", OperationalError("gone"))
+    fails_once(monkeypatch, archive, "append_entries", OperationalError("gone"))
     before = lab.universe.now
     clock.advance(2)
     taken._serve([lab])
@@ -194,7 +194,7 @@ def test_an_outage_while_storing_stops_no_lab(
     lab.replay_s = 1.0
     clock.advance(1)
     post(lab.id, Message("pace", "p", "owner", "", {"speed": 4}))
-    fails_once(monkeypatch, archive, "keep", problem)
+    fails_once(monkeypatch, archive, "save_checkpoint", problem)
 
     taken._serve([lab])
     clock.advance(host.STORE_RETRY_S)
