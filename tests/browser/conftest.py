@@ -19,6 +19,8 @@ from tools.machine import find_chromium, headless_shell
 CHROMIUM_FLAGS = [
     "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync",
     "--disable-background-networking", "--disable-component-update", "--disable-dev-shm-usage",
+    # Otherwise the headless shell rounds each character's width, and text is wider than in Chromium.
+    "--font-render-hinting=none",
 ]  # fmt: skip
 expect.set_options(timeout=PATIENCE_S * 1000)
 
