@@ -135,7 +135,9 @@ def test_a_lab_survives_the_death_of_every_process(house: House) -> None:
     bootstrap.start_valkey()
     viewer.advances_within()
     act({"do": "heal", "a": "worker-1"})
-    # A checkpoint is due when replaying would take a while: it does sooner at full speed.
+    # A checkpoint is due after enough work, which can take a calm lab minutes. Give it some.
+    act({"do": "power-off", "node": "worker-2"})
+    act({"do": "scale", "kind": "Deployment", "key": "default/web", "replicas": 100})
     assert viewer.ask({"pace": {"speed": 100}})["t"] == "applied"
 
     told = subprocess.run(
