@@ -2,11 +2,11 @@
 //
 // Requests go through the page's own WebSocket, so the lab handles them after everything that the page sent earlier.
 
-window.labControl = (() => {
+globalThis.labControl = (() => {
   const RESEND_MS = 3_000;
   const STEP_MAX_MS = 60_000;
   // Saved before a test can replace them with a fake clock.
-  const { setTimeout, clearTimeout, requestAnimationFrame } = window;
+  const { setTimeout, clearTimeout, requestAnimationFrame } = globalThis;
   const realNow = performance.now.bind(performance);
 
   const lab = { socket: null, connections: 0, epoch: -1, at: -1, isPaused: false };
@@ -16,7 +16,7 @@ window.labControl = (() => {
   let onMessage = () => {};
   let deadline = 0;
 
-  window.WebSocket = class extends WebSocket {
+  globalThis.WebSocket = class extends WebSocket {
     constructor(url) {
       super(url);
       if (!url.includes("/ws/lab/")) return;
