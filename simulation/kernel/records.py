@@ -5,9 +5,12 @@ saved in checkpoints. Both hold only plain data (numbers, strings, tuples, lists
 States) and have no reference cycles, so the garbage collector can skip them and they can always be encoded.
 """
 
-from typing import dataclass_transform
+from typing import Any, dataclass_transform
 
 import msgspec
+
+Json = dict[str, Any]
+"""A JSON object."""
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(msgspec.field,))

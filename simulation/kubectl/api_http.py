@@ -3,7 +3,7 @@
 import base64
 import json
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -18,13 +18,11 @@ from simulation.kube.network.trace import trace_from_machine
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Refused, Requester, not_found
+from simulation.kube.world import World
 from simulation.kubectl.client import format_connection_error
 from simulation.kubectl.errors import API_ENDPOINT
 from simulation.kubectl.impersonation import service_account_user
 from simulation.shell.integers import is_unsigned_int
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 ANONYMOUS = Requester("system:anonymous", ("system:unauthenticated",))
 SERVER = "kube-system/kube-apiserver-"
@@ -35,7 +33,7 @@ PROXY_PATH = re.compile(
 UNKNOWN = Refused(401, "Unauthorized", "Unauthorized")
 
 
-def add_api_response(world: "World", request: Request, done: Trace) -> Trace:
+def add_api_response(world: World, request: Request, done: Trace) -> Trace:
     """Fill in the response if the request reached an API server."""
     if not done.pod.startswith(SERVER):
         return done
@@ -43,7 +41,7 @@ def add_api_response(world: "World", request: Request, done: Trace) -> Trace:
     return _told(world, request, done, who)
 
 
-def trace_api_endpoint(world: "World", request: Request) -> Trace | None:
+def trace_api_endpoint(world: World, request: Request) -> Trace | None:
     """Trace a request to the kubeconfig's server address. Return None if it goes elsewhere."""
     if f"{request.host}:{request.port}" != API_ENDPOINT:
         return None
@@ -57,7 +55,7 @@ def trace_api_endpoint(world: "World", request: Request) -> Trace | None:
     )
 
 
-def trace_proxy_request(world: "World", request: Request, who: Requester) -> Trace:
+def trace_proxy_request(world: World, request: Request, who: Requester) -> Trace:
     """Trace a request that `kubectl proxy` sends to an API server, or through it to a pod."""
     first = Hop(0, f"localhost:{request.port}", phrase("hop-proxy", user=who.name))
     server = world.api.pick(world, "internet")
@@ -109,7 +107,7 @@ def _indented(body: str) -> str:
     return f"{json.dumps(json.loads(body), indent=2, ensure_ascii=False)}\n"
 
 
-def _told(world: "World", request: Request, done: Trace, who: Requester | None) -> Trace:
+def _told(world: World, request: Request, done: Trace, who: Requester | None) -> Trace:
     """Return an answer with what an API server says to somebody; nobody is one without a valid token."""
     place, path = parse_request_path(request.path), request.path or "/"
     verb = "get" if place is None or place.name else "list"
@@ -133,7 +131,7 @@ def _told(world: "World", request: Request, done: Trace, who: Requester | None) 
     return msgspec.structs.replace(done, code=200, body=body, headers=headers)
 
 
-def _sender(world: "World", header: str) -> Requester | None:
+def _sender(world: World, header: str) -> Requester | None:
     """Return whom a token stands for, None if it is none of a ServiceAccount that is there."""
     if not header:
         return ANONYMOUS

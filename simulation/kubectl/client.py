@@ -1,7 +1,6 @@
 """API reads for kubectl: gets and lists the objects that a command names, and formats the errors."""
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message
@@ -10,6 +9,7 @@ from simulation.kube.api.reads import list_kind, lookup_object
 from simulation.kube.api.registry.warnings import DEPRECATION_WARNINGS
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.ages import human_duration
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, Target
 from simulation.kubectl.cli.selectors import filter_by_selectors
@@ -18,13 +18,10 @@ from simulation.kubectl.impersonation import ForbiddenError, authorize
 from simulation.machines.links import INTERNET
 from simulation.shell.errors import CommandError
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 PORT = 6443
 
 
-def resolve_server(world: "World", call: ParsedCommand) -> str:
+def resolve_server(world: World, call: ParsedCommand) -> str:
     """Return the control plane node that --server selects by name or address. "" means any of them."""
     given = call.server
     if given == API_ENDPOINT.partition(":")[0]:
@@ -33,7 +30,7 @@ def resolve_server(world: "World", call: ParsedCommand) -> str:
     return named[0] if named else given
 
 
-def format_connection_error(world: "World", server: str) -> str:
+def format_connection_error(world: World, server: str) -> str:
     """Return kubectl's error message for an API server that it can't reach."""
     machine = world.machines.get(server)
     if not server:
@@ -59,7 +56,7 @@ def namespace_of(resource: Resource, call: ParsedCommand) -> str:
     return call.namespace if resource.namespaced else ""
 
 
-def deletion_note(world: "World", kind: str, key: str, typed: str) -> str:
+def deletion_note(world: World, kind: str, key: str, typed: str) -> str:
     """Return a note on how long ago an object was deleted, or "" if the store has no record of it."""
     since = world.store.deleted_at(kind, key)
     if since is None:
@@ -67,7 +64,7 @@ def deletion_note(world: "World", kind: str, key: str, typed: str) -> str:
     return message("note-deleted", what=typed, age=human_duration((world.now - since) // SECOND))
 
 
-def lookup_error(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
+def lookup_error(world: World, resource: Resource, namespace: str, name: str) -> CommandError:
     """Return kubectl's NotFound error for an object, with a note if it was deleted.
 
     If the namespace doesn't exist, kubectl reports that instead (Info.Get in cli-runtime's visitor.go).
@@ -77,7 +74,7 @@ def lookup_error(world: "World", resource: Resource, namespace: str, name: str) 
     return not_found_error(world, resource, namespace, name)
 
 
-def not_found_error(world: "World", resource: Resource, namespace: str, name: str) -> CommandError:
+def not_found_error(world: World, resource: Resource, namespace: str, name: str) -> CommandError:
     """Return the API server's NotFound error for an object, with a note if it was deleted."""
     said = server_not_found(resource.full, name)
     key = f"{namespace}/{name}" if resource.namespaced else name
@@ -93,7 +90,7 @@ def deprecation_warnings(asked_for: Iterable[Resource]) -> str:
     )
 
 
-def require_object(world: "World", call: ParsedCommand, target: Target) -> AnyObject:
+def require_object(world: World, call: ParsedCommand, target: Target) -> AnyObject:
     """Return the object that a target names. Raise CommandError if it doesn't exist."""
     found = get_object(world, call, target.resource, target.name)
     if found is None:
@@ -104,7 +101,7 @@ def require_object(world: "World", call: ParsedCommand, target: Target) -> AnyOb
 
 
 def get_object(
-    world: "World", call: ParsedCommand, resource: Resource, name: str
+    world: World, call: ParsedCommand, resource: Resource, name: str
 ) -> AnyObject | None:
     """Return an object by name, or None. Raise ForbiddenError if the user may not get it."""
     charge(20)
@@ -114,7 +111,7 @@ def get_object(
     return lookup_object(world, resource.kind, namespace, name)
 
 
-def list_objects(world: "World", call: ParsedCommand, resource: Resource) -> list[AnyObject]:
+def list_objects(world: World, call: ParsedCommand, resource: Resource) -> list[AnyObject]:
     """Return the objects of a resource that match the call's namespace and selectors."""
     namespace = "" if call.on("all-namespaces") else namespace_of(resource, call)
     authorize(world, call, "list", resource, namespace)
@@ -126,7 +123,7 @@ def list_objects(world: "World", call: ParsedCommand, resource: Resource) -> lis
 
 
 def fetch_targets(
-    world: "World", call: ParsedCommand, wanted: list[Target]
+    world: World, call: ParsedCommand, wanted: list[Target]
 ) -> tuple[list[tuple[Resource, AnyObject]], list[str]]:
     """Return (resource, object) for all targets, and an error message for each that can't be read."""
     found: list[tuple[Resource, AnyObject]] = []

@@ -1,7 +1,5 @@
 """Impersonation (`--as`) and the authorization checks for the impersonated user."""
 
-from typing import TYPE_CHECKING
-
 import msgspec
 
 from simulation.kube.api.rbac.authorizer import (
@@ -11,13 +9,11 @@ from simulation.kube.api.rbac.authorizer import (
 )
 from simulation.kube.rules.rbac import RequestAttributes
 from simulation.kube.store.writes import Requester, Write
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource
 from simulation.kubectl.errors import refusal_text
 from simulation.shell.errors import CommandError
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 LEARNER = Requester("learner", ("system:masters", "system:authenticated"))
 """The learner's identity at the API server: a cluster administrator."""
@@ -52,7 +48,7 @@ def service_account_user(namespace: str, name: str) -> Requester:
 
 
 def authorize(
-    world: "World",
+    world: World,
     call: ParsedCommand,
     verb: str,
     resource: Resource,
@@ -70,14 +66,14 @@ def authorize(
         _raise(world, who, request_attributes(verb, resource.kind, namespace, name, part), context)
 
 
-def authorize_url(world: "World", call: ParsedCommand, url: str) -> None:
+def authorize_url(world: World, call: ParsedCommand, url: str) -> None:
     """Raise ForbiddenError if the impersonated user may not read a non-resource URL."""
     who = impersonated_user(call)
     if who is not None:
         _raise(world, who, RequestAttributes("get", url=url), "")
 
 
-def _raise(world: "World", who: Requester, asked: RequestAttributes, context: str) -> None:
+def _raise(world: World, who: Requester, asked: RequestAttributes, context: str) -> None:
     refused = check_access(world, who, asked)
     if refused is not None:
         raise ForbiddenError(refusal_text(refused, context))

@@ -4,7 +4,7 @@ It is plain data, so a checkpoint can be taken in the middle of a drain. The ter
 and each verb's module defines what the verb does.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -17,6 +17,7 @@ from simulation.kernel.records import Record, State
 from simulation.kernel.units import Instant
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.store.writes import Patch, Write
+from simulation.kube.world import World
 from simulation.kubectl.limits import (
     LINE_BYTES_MAX,
     OUTPUT_LINES_MAX,
@@ -29,9 +30,6 @@ from simulation.shell.command_line import BASH_C, without_status
 from simulation.shell.interpreter import Env
 from simulation.shell.stepper import ScriptState
 from simulation.shell.streams import STDERR, STDOUT
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 READING = "reading"
 """It waits for an API server that can answer its first read."""
@@ -193,7 +191,7 @@ class Session(State):
         self.failed = True
         self.trouble = self.trouble or truncate_command(" ".join(text.split()))
 
-    def asks(self, world: "World") -> int:
+    def asks(self, world: World) -> int:
         """Return the ledger's number of what was asked for: the story has it when the first write is sent."""
         if not self.cause:
             command = truncate_command(self.typed)

@@ -4,8 +4,6 @@ The cluster decides every 15 s, from metrics that are older still. A learner who
 see the effect immediately, so this module runs the same calculation on the pods' current usage.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.units import Instant
 from simulation.kube.controllers.podautoscaler import (
     HorizontalPodAutoscalerController,
@@ -18,25 +16,23 @@ from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.rules.autoscaling.decision import Decision, ScalingHistory, decide
 from simulation.kube.store.view import View
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.kube.world import World
 
 
-def latest_decision(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
+def latest_decision(world: World, autoscaler: HorizontalPodAutoscaler) -> Decision | None:
     """Return the decision of the controller's latest sync, or None before the first."""
     queue = world.manager.state.queues.get(HorizontalPodAutoscalerController.name)
     return queue.decisions.get(key_of(autoscaler)) if queue is not None else None
 
 
-def next_sync_at(world: "World", autoscaler: HorizontalPodAutoscaler) -> Instant | None:
+def next_sync_at(world: World, autoscaler: HorizontalPodAutoscaler) -> Instant | None:
     """Return when the controller syncs next, or None if no controller manager is the leader."""
     queue = world.manager.state.queues.get(HorizontalPodAutoscalerController.name)
     noted = queue.notes.get(key_of(autoscaler)) if queue is not None else None
     return noted[0] + world.settings.autoscaler_period if noted is not None else None
 
 
-def preview_decision(world: "World", autoscaler: HorizontalPodAutoscaler) -> Decision | None:
+def preview_decision(world: World, autoscaler: HorizontalPodAutoscaler) -> Decision | None:
     """Return what an autoscaler would decide right now, or None if it has nothing to scale."""
     view, namespace = View(world.store), autoscaler.metadata.namespace
     try:

@@ -8,8 +8,6 @@ A long back-off counts as a repeat, because the learner has already seen its out
 still shown, but the lab doesn't fast-forward or step to it.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kernel.timeline import Event
@@ -24,11 +22,8 @@ from simulation.kube.rules.autoscaling.behavior import DOWNSCALE_WINDOW
 from simulation.kube.rules.pods import get_condition
 from simulation.kube.rules.taints import NO_EXECUTE
 from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.kube.world import World
 from simulation.lab import autoscaler_preview
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 
 POD_WAITS = {
     "kubelet/pull-again": "waiting-for-pull-again",
@@ -65,7 +60,7 @@ class Countdown(Record):
     """It ends in what has been seen several times."""
 
 
-def next_countdown(world: "World") -> Countdown | None:
+def next_countdown(world: World) -> Countdown | None:
     """Return the countdown that ends first, or None. Return a repeat only if there is no other countdown."""
     waits = [
         *_silent_nodes(world),
@@ -81,7 +76,7 @@ def next_countdown(world: "World") -> Countdown | None:
     return min(ahead, key=lambda wait: (wait.is_repeat, wait.due, wait.reason.key), default=None)
 
 
-def not_ready_at(world: "World", node: str) -> Instant | None:
+def not_ready_at(world: World, node: str) -> Instant | None:
     """Return when a silent node will be marked NotReady, or None if no controller is monitoring nodes.
 
     Without a quorum no lease can be renewed, so there is nothing to wait for.
@@ -92,12 +87,12 @@ def not_ready_at(world: "World", node: str) -> Instant | None:
     return _judged_at(world, node)
 
 
-def is_monitoring_nodes(world: "World") -> bool:
+def is_monitoring_nodes(world: World) -> bool:
     """Return whether a controller is timing silent nodes, which requires that it runs and can write."""
     return bool(world.manager.state.holder) and world.has_quorum()
 
 
-def _judged_at(world: "World", node: str) -> Instant | None:
+def _judged_at(world: World, node: str) -> Instant | None:
     found = world.store.get(Node, node)
     ready = get_condition(found, "Ready") if found is not None else None
     if ready is None or ready.status == "Unknown":
@@ -105,7 +100,7 @@ def _judged_at(world: "World", node: str) -> Instant | None:
     return world.heartbeats.judged_at(world, node)
 
 
-def next_eviction_at(world: "World", node: str) -> Instant | None:
+def next_eviction_at(world: World, node: str) -> Instant | None:
     """Return when pods will next be evicted from a node, or None if no eviction timer is running.
 
     This reads the controller's per-pod timers, not the time of its next sync. Between the taint and the first
@@ -123,7 +118,7 @@ def next_eviction_at(world: "World", node: str) -> Instant | None:
     return min((due for due in dues if due > world.now), default=None)
 
 
-def _silent_nodes(world: "World") -> list[Countdown]:
+def _silent_nodes(world: World) -> list[Countdown]:
     waits: list[Countdown] = []
     leases = world.heartbeats.state.leases
     silent = [node for node, lease in leases.items() if not lease.renewing]
@@ -139,7 +134,7 @@ def _silent_nodes(world: "World") -> list[Countdown]:
     return waits
 
 
-def _tolerations(world: "World") -> list[Countdown]:
+def _tolerations(world: World) -> list[Countdown]:
     queue = world.manager.state.queues.get("taint-eviction")
     waits = []
     for node in sorted(queue.queued) if queue is not None else ():
@@ -154,7 +149,7 @@ def _tolerations(world: "World") -> list[Countdown]:
     return waits
 
 
-def _boots(world: "World") -> list[Countdown]:
+def _boots(world: World) -> list[Countdown]:
     return [
         Countdown(
             machine.ready_at, machine.since, Reason("waiting-for-boot", {"node": machine.name})
@@ -164,7 +159,7 @@ def _boots(world: "World") -> list[Countdown]:
     ]
 
 
-def _pods(world: "World") -> list[Countdown]:
+def _pods(world: World) -> list[Countdown]:
     """Return waits for containers: until one is ready, restarted or its image is there."""
     return [
         Countdown(
@@ -180,7 +175,7 @@ def _pods(world: "World") -> list[Countdown]:
     ]
 
 
-def _autoscalers(world: "World") -> list[Countdown]:
+def _autoscalers(world: World) -> list[Countdown]:
     """Return waits for pods that are needed no more: until the high recommendations are outdated."""
     waits = []
     for autoscaler in world.store.list(HorizontalPodAutoscaler):
@@ -199,7 +194,7 @@ def _autoscalers(world: "World") -> list[Countdown]:
     return waits
 
 
-def _jobs(world: "World") -> list[Countdown]:
+def _jobs(world: World) -> list[Countdown]:
     """Return waits of Jobs whose pods failed, until the next pod may try."""
     queue = world.manager.state.queues.get("job")
     waits: list[Countdown] = []
@@ -218,7 +213,7 @@ def _jobs(world: "World") -> list[Countdown]:
     return waits
 
 
-def _schedules(world: "World") -> list[Countdown]:
+def _schedules(world: World) -> list[Countdown]:
     """Return when CronJobs are due; after the first time it is a repeat."""
     queue = world.manager.state.queues.get("cronjob")
     waits: list[Countdown] = []
@@ -233,7 +228,7 @@ def _schedules(world: "World") -> list[Countdown]:
     return waits
 
 
-def is_stale(world: "World", event: Event) -> bool:
+def is_stale(world: World, event: Event) -> bool:
     """Tell whether a container's timer has been overtaken: its pod is gone, or it has gone on."""
     if event.purpose not in TIMERS:
         return False
@@ -241,7 +236,7 @@ def is_stale(world: "World", event: Event) -> bool:
     return each is None or each.attempt != event.data[2]
 
 
-def is_repeat(world: "World", event: Event) -> bool:
+def is_repeat(world: World, event: Event) -> bool:
     """Tell whether an event ends a back-off that has become long."""
     each = _container_of(world, event) if event.purpose in TIMERS else None
     if each is None:
@@ -254,14 +249,14 @@ def is_repeat(world: "World", event: Event) -> bool:
     return ended is not None and crash_delay(each, ended.finished) >= REPEAT_FROM
 
 
-def _container_of(world: "World", event: Event) -> ContainerRun | None:
+def _container_of(world: World, event: Event) -> ContainerRun | None:
     """Return the container that a timer was set for."""
     kubelet = world.kubelets.state.kubelets.get(event.subject)
     run = kubelet.pods.get(str(event.data[0])) if kubelet is not None else None
     return run.container(str(event.data[1])) if run is not None else None
 
 
-def _leases(world: "World") -> list[Countdown]:
+def _leases(world: World) -> list[Countdown]:
     waits = []
     for name, lease in sorted(world.leader_election.state.leases.items()):
         if lease.renewing or not world.has_quorum():

@@ -7,7 +7,6 @@ restoring along the way, never changes the outcome.
 
 import lzma
 import zlib
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -24,6 +23,7 @@ from simulation.kubectl.session import SessionsState
 from simulation.lab import migrations
 from simulation.lab.commands import FAULTS
 from simulation.lab.commands.base import CommandRecord
+from simulation.lab.conditions.observer import Observer
 from simulation.lab.countdowns import Countdown, next_countdown
 from simulation.lab.genesis import ENGINE, STATE, Genesis
 from simulation.lab.limits import ACTORS_KEPT_MAX, REFUSALS_KEPT_MAX
@@ -33,9 +33,6 @@ from simulation.lab.step_limit import step_end
 from simulation.lab.upgrade import upgrade_world
 from simulation.terminal.sessions.manager import attach_terminal
 from simulation.terminal.world import TerminalWorld
-
-if TYPE_CHECKING:
-    from simulation.lab.conditions.observer import Observer
 
 CHECKPOINT_FILTERS = [
     {
@@ -212,7 +209,7 @@ class Lab:
         until: Instant,
         budget: int | None = None,
         stop_at: str = "",
-        watch: "Observer | None" = None,
+        watch: Observer | None = None,
     ) -> Progress:
         """Advance time until an instant, until the event budget runs out, or until a stop.
 
@@ -273,7 +270,7 @@ class Lab:
 class Look:
     """What there is to stop at while time passes."""
 
-    def __init__(self, world: TerminalWorld, stop_at: str, watch: "Observer | None") -> None:
+    def __init__(self, world: TerminalWorld, stop_at: str, watch: Observer | None) -> None:
         self._world, self._ledger = world, world.ledger
         self._stop_at, self._watch = stop_at, watch
         self._seen = world.ledger.next_id - 1

@@ -5,14 +5,10 @@ in progress. If nothing is due, it must not advance, because a class that jumps 
 Long back-offs, heartbeats and the controllers' deadline checks lead to nothing new, so they don't count.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.timeline import Event
 from simulation.kernel.units import SECOND, Duration, Instant
+from simulation.kube.world import World
 from simulation.lab.countdowns import Countdown, is_stale
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 SIGHT: Duration = 180 * SECOND
 """A step to what is not awaited goes at most that far: graces and probes end within minutes."""
@@ -54,7 +50,7 @@ IN_A_BURST = (
 """Events by which components react to a change before going idle. They have no effect without a quorum."""
 
 
-def step_end(world: "World", awaited: Countdown | None) -> Instant | None:
+def step_end(world: World, awaited: Countdown | None) -> Instant | None:
     """Return the latest instant that a step may advance to, or None if nothing is due.
 
     awaited: the current countdown (see `next_countdown`).
@@ -66,7 +62,7 @@ def step_end(world: "World", awaited: Countdown | None) -> Instant | None:
     return due + LANDING if due is not None else None
 
 
-def _is_promising(world: "World", event: Event) -> bool:
+def _is_promising(world: World, event: Event) -> bool:
     left = event.due - world.now
     if event.purpose in IN_A_BURST:
         return left <= BURST and world.has_quorum()

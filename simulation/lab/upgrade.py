@@ -1,6 +1,6 @@
 """Upgrade of a lab from an earlier release, so that it keeps working under the current rules."""
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.dispatch import commit
@@ -10,8 +10,6 @@ from simulation.kube.rules import volumes
 from simulation.kube.store.writes import Write
 from simulation.kube.world import World
 from simulation.lab.setup.bootstrap import storage_classes
-
-replace = msgspec.structs.replace
 
 BECAUSE = Reason("lab-born")
 """As what is there from the first in a new lab: the story tells of the update once."""

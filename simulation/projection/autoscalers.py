@@ -1,16 +1,14 @@
 """Autoscaler rows: the latest decision with its calculation, and a preview based on current usage."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
 from simulation.kube.rules.autoscaling import behavior
 from simulation.kube.rules.autoscaling.decision import Decision, MetricResult
 from simulation.kube.rules.autoscaling.explanation import is_utilization_metric, metric_name
+from simulation.kube.world import World
 from simulation.lab import autoscaler_preview
 from simulation.lab.limits import PRESENT_SUMS_MAX
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 Row = dict[str, Any]
 
@@ -28,7 +26,7 @@ UNDECIDED: Row = {
 }
 
 
-def autoscaler_rows(world: "World") -> dict[str, Row]:
+def autoscaler_rows(world: World) -> dict[str, Row]:
     """Return the autoscalers."""
     rows = {}
     for number, each in enumerate(world.store.list(HorizontalPodAutoscaler)):

@@ -4,14 +4,12 @@ API objects have versions and machines have a change tracker, so the cost of a r
 happened, not on the size of the lab. Dirty rows are rebuilt, and only then compared with the old ones.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.indexes import PODS_BY_NODE, PODS_BY_OWNER
 from simulation.kube.store.store import Change
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.kube.world import World
 
 Names = dict[str, None]
 """Names in the order in which they were found, each once."""
@@ -51,7 +49,7 @@ class DirtyTracker:
         """Who counts the silence of nodes, and since when."""
         self._links: dict[str, Any] = {}
 
-    def look(self, world: "World", links: dict[str, Any], is_whole: bool = True) -> DirtySet:
+    def look(self, world: World, links: dict[str, Any], is_whole: bool = True) -> DirtySet:
         """Return the news since the last look.
 
         links: the rows of the cables, as they are now. is_whole: what really happens in each pod is told;
@@ -90,29 +88,29 @@ class DirtyTracker:
         return news
 
 
-def _is_heard(world: "World", name: str) -> bool:
+def _is_heard(world: World, name: str) -> bool:
     machine = world.machines.get(name)
     return machine is not None and machine.is_on and world.watches.connected(name)
 
 
-def _silent(world: "World") -> Names:
+def _silent(world: World) -> Names:
     """Return the nodes of which nothing is heard."""
     leases = world.heartbeats.state.leases
     return dict.fromkeys(name for name, lease in leases.items() if not lease.renewing)
 
 
-def _evicting(world: "World") -> Names:
+def _evicting(world: World) -> Names:
     """Return the nodes whose pods are to go."""
     queue = world.manager.state.queues.get("taint-eviction")
     return dict.fromkeys(queue.queued if queue is not None else ())
 
 
-def _counting(world: "World") -> tuple[Any, ...]:
+def _counting(world: World) -> tuple[Any, ...]:
     manager, heartbeats = world.manager.state, world.heartbeats.state
     return manager.term, manager.holder, heartbeats.looks_from, world.has_quorum()
 
 
-def _follow(world: "World", news: DirtySet, change: Change) -> None:
+def _follow(world: World, news: DirtySet, change: Change) -> None:
     news.kinds[change.kind] = None
     if change.kind == "Node":
         news.nodes[change.key] = None
@@ -131,7 +129,7 @@ def _follow(world: "World", news: DirtySet, change: Change) -> None:
             news.pods |= dict.fromkeys(key for key, _ in owned)
 
 
-def _follow_load(world: "World", news: DirtySet, before: dict[str, int]) -> None:
+def _follow_load(world: World, news: DirtySet, before: dict[str, int]) -> None:
     """Name the pods whose requests take another share of a CPU than before, and their machines."""
     now = world.traffic.state.load
     for key in {**before, **now}:

@@ -4,17 +4,15 @@ They describe the latest fault that silenced a node. They record when each chang
 viewer sees the same values, whenever and wherever they connect.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.units import SECOND
 from simulation.kube.faults.impact import FaultImpact, can_send_heartbeats, count_affected_requests
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.pods import get_condition
+from simulation.kube.world import World
 from simulation.lab.countdowns import next_eviction_at, not_ready_at
 from simulation.machines.machine import OFF
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 MOMENTS = {
     "node-not-ready": "not_ready_at",
@@ -25,7 +23,7 @@ MOMENTS = {
 """Consequences of a fault to the field that says when the first of their kind came."""
 
 
-def clocks_row(world: "World") -> dict[str, Any] | None:
+def clocks_row(world: World) -> dict[str, Any] | None:
     """Return the row of the three clocks, or None if no fault is remembered."""
     mark = world.aftermath
     fault = world.ledger.entries.get(mark.fault) if mark is not None else None
@@ -64,7 +62,7 @@ def clocks_row(world: "World") -> dict[str, Any] | None:
     }
 
 
-def _moments(world: "World", mark: FaultImpact) -> dict[str, int | None]:
+def _moments(world: World, mark: FaultImpact) -> dict[str, int | None]:
     """Follow what the fault caused, and what that caused, and note what came first of each kind."""
     found: dict[str, int | None] = dict.fromkeys(MOMENTS.values())
     missing = len(found)
@@ -82,7 +80,7 @@ def _moments(world: "World", mark: FaultImpact) -> dict[str, int | None]:
     return found
 
 
-def _users(world: "World", mark: FaultImpact) -> dict[str, Any]:
+def _users(world: World, mark: FaultImpact) -> dict[str, Any]:
     """Return the fault's impact on users so far, and its current rate per second.
 
     Both values freeze when the fault ends, because later failures have another cause.

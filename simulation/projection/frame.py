@@ -6,12 +6,13 @@ covers only what changed since the previous one, and gives the same result as a 
 """
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.reasons import Refused
 from simulation.kube.objects.node import Node
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.kube.world import World
 from simulation.lab.lab import Lab
 from simulation.lab.limits import STORY_MAX
 from simulation.lab.notable_events import is_notable, severity_of
@@ -27,10 +28,7 @@ from simulation.projection.pods import PodTable
 from simulation.projection.tiles import TileTable
 from simulation.terminal.hosts.workstation import list_home
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-Read = Callable[["World"], Rows]
+Read = Callable[[World], Rows]
 
 WORKLOADS = ("DaemonSet", "Deployment", "ReplicaSet")
 ROUTING = ("Ingress", "IngressClass", "Secret")
@@ -157,7 +155,7 @@ class FrameFolder:
             },
         }
 
-    def _services(self, world: "World") -> Rows:
+    def _services(self, world: World) -> Rows:
         return rows.service_rows(world, self._is_whole)
 
     def _kept(self, table: str, news: DirtySet, kinds: tuple[str, ...], read: Read) -> Rows:

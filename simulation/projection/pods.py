@@ -1,15 +1,11 @@
 """Pod table, for labs that are small enough to draw in full."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
 from simulation.projection import rows
 from simulation.projection.deltas import Row, Rows, update_rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.slots import SlotAllocator
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class PodTable:
@@ -22,7 +18,7 @@ class PodTable:
         self._listed: dict[str, list[str]] = {}
         """Pod to the Services that list it."""
 
-    def read(self, world: "World", news: DirtySet, services: Rows) -> Rows:
+    def read(self, world: World, news: DirtySet, services: Rows) -> Rows:
         """Return the table, rebuilding the rows of the dirty pods."""
         keys = [*news.pods, *self._follow_services(services)]
         if news.is_all:
@@ -37,7 +33,7 @@ class PodTable:
         self.rows = update_rows(self.rows, fresh)
         return self.rows
 
-    def _row(self, world: "World", key: str, pod: Pod | None) -> Row | None:
+    def _row(self, world: World, key: str, pod: Pod | None) -> Row | None:
         if pod is None:
             return None
         place = self._places.of(pod.metadata.uid)

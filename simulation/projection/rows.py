@@ -4,8 +4,6 @@ Three views are kept separate. *machine* and *link* are the actual state. *node*
 *service* are what the API reports. *member* and *office* are the control plane.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.units import SECOND, MilliCpu
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.controllers.deployment.revisions import revision_of
@@ -28,15 +26,13 @@ from simulation.kube.rules.zones import POOL_LABEL
 from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.indexes import PODS_BY_NODE, REPLICA_SETS_BY_OWNER, SLICES_BY_SERVICE
 from simulation.kube.store.view import View
+from simulation.kube.world import World
 from simulation.lab.countdowns import is_monitoring_nodes, next_eviction_at, not_ready_at
 from simulation.machines.machine import BOOTING, Machine, resource_usage
 from simulation.projection.deltas import Row, Rows
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def machine_row(world: "World", machine: Machine, is_whole: bool = True) -> Row:
+def machine_row(world: World, machine: Machine, is_whole: bool = True) -> Row:
     """Return one machine: reality. is_whole: with what is used of it, which changes with every request."""
     row = {
         "role": machine.role,
@@ -55,7 +51,7 @@ def machine_row(world: "World", machine: Machine, is_whole: bool = True) -> Row:
     return {**row, "used_cpu": used.cpu, "used_memory": used.memory}
 
 
-def _load_on(world: "World", machine: Machine) -> dict[str, MilliCpu]:
+def _load_on(world: World, machine: Machine) -> dict[str, MilliCpu]:
     """Return the CPU that requests take on a machine, by the uid of the pod that answers them."""
     load, found = world.traffic.state.load, {}
     for process in machine.processes.values():
@@ -66,12 +62,12 @@ def _load_on(world: "World", machine: Machine) -> dict[str, MilliCpu]:
     return found
 
 
-def node_rows(world: "World") -> Rows:
+def node_rows(world: World) -> Rows:
     """Return the nodes: what is believed of the machines."""
     return {node.metadata.name: node_row(world, node) for node in world.store.list(Node)}
 
 
-def node_row(world: "World", node: Node) -> Row:
+def node_row(world: World, node: Node) -> Row:
     """Return one node."""
     name = node.metadata.name
     requested = _requested(world, name)
@@ -91,7 +87,7 @@ def node_row(world: "World", node: Node) -> Row:
     }
 
 
-def node_clocks(world: "World", name: str) -> Row:
+def node_clocks(world: World, name: str) -> Row:
     """Return what runs out for a node: the patience with its silence, and that of its pods."""
     silent = name in world.heartbeats.state.leases and not world.heartbeats.renewing(name)
     counted = silent and is_monitoring_nodes(world)
@@ -103,7 +99,7 @@ def node_clocks(world: "World", name: str) -> Row:
     }
 
 
-def _requested(world: "World", node: str) -> tuple[int, int]:
+def _requested(world: World, node: str) -> tuple[int, int]:
     cpu = memory = 0
     for _, pod in world.store.by(PODS_BY_NODE, node):
         if isinstance(pod, Pod) and not is_finished(pod):
@@ -113,14 +109,14 @@ def _requested(world: "World", node: str) -> tuple[int, int]:
     return cpu, memory
 
 
-def member_rows(world: "World") -> Rows:
+def member_rows(world: World) -> Rows:
     """Return the members of etcd, those that only learn included."""
     membership = world.consensus.membership()
     rows = world.consensus.rows(world.now)
     return {name: {**row, "votes": membership.is_voter(name)} for name, row in rows.items()}
 
 
-def leader_rows(world: "World") -> Rows:
+def leader_rows(world: World) -> Rows:
     """Return the leader of etcd and of the elected processes, and whether etcd can write."""
     leader = world.consensus.leader()
     rows: Rows = {"etcd": {"holder": leader, "lost": not leader, "writes": world.has_quorum()}}
@@ -130,7 +126,7 @@ def leader_rows(world: "World") -> Rows:
     return rows
 
 
-def owner_of(world: "World", pod: Pod) -> str:
+def owner_of(world: World, pod: Pod) -> str:
     """Return the workload a pod belongs to: "namespace/Deployment/name"."""
     namespace = pod.metadata.namespace
     owner = next((each for each in pod.metadata.owner_references if each.controller), None)
@@ -145,7 +141,7 @@ def owner_of(world: "World", pod: Pod) -> str:
     return f"{namespace}/{owner.kind}/{owner.name}"
 
 
-def pod_row(world: "World", key: str, pod: Pod, slot: int, services: list[str]) -> Row:
+def pod_row(world: World, key: str, pod: Pod, slot: int, services: list[str]) -> Row:
     """Return a pod's row, with both its reported state and its actual state."""
     meta = pod.metadata
     reality = world.kubelets.reality_of(pod)
@@ -195,7 +191,7 @@ ORPHAN = "orphan"
 """It runs, on a machine that hears nothing of the cluster."""
 
 
-def pod_discrepancy(world: "World", pod: Pod) -> str:
+def pod_discrepancy(world: World, pod: Pod) -> str:
     """Return how a pod's actual state differs from its reported state, or an empty string if they agree."""
     node = pod.spec.node_name
     machine = world.machines.get(node)
@@ -220,7 +216,7 @@ def _containers_of(pod: Pod) -> list[Row]:
     ]
 
 
-def workload_rows(world: "World") -> Rows:
+def workload_rows(world: World) -> Rows:
     """Return Deployments, DaemonSets and StatefulSets with their numbers."""
     rows: Rows = {}
     for deployment in world.store.list(Deployment):
@@ -280,7 +276,7 @@ def _is_stuck(deployment: Deployment) -> bool:
     return progressing is not None and progressing.reason == "ProgressDeadlineExceeded"
 
 
-def service_rows(world: "World", is_whole: bool = True) -> Rows:
+def service_rows(world: World, is_whole: bool = True) -> Rows:
     """Return the Services with the pods that are listed behind them, or else how many these are."""
     rows: Rows = {}
     services = sorted(
@@ -311,7 +307,7 @@ def service_rows(world: "World", is_whole: bool = True) -> Rows:
     return rows
 
 
-def ingress_rows(world: "World") -> Rows:
+def ingress_rows(world: World) -> Rows:
     """Return the Ingresses with their rules.
 
     tls: by host the Secret whose certificate is shown, "" where it is the controller's fake one.
@@ -346,7 +342,7 @@ def ingress_rows(world: "World") -> Rows:
     return rows
 
 
-def route_rows(world: "World", is_whole: bool = True) -> Rows:
+def route_rows(world: World, is_whole: bool = True) -> Rows:
     """Return what users ask for and how it fares; rates in thousandths a second.
 
     is_whole: say also which pods answer.
@@ -373,7 +369,7 @@ def route_rows(world: "World", is_whole: bool = True) -> Rows:
     return rows
 
 
-def client_rows(world: "World") -> Rows:
+def client_rows(world: World) -> Rows:
     """Return the pods that send requests themselves, and how these fare."""
     return {
         each.pod: {
@@ -390,7 +386,7 @@ def client_rows(world: "World") -> Rows:
     }
 
 
-def totals_row(world: "World") -> Row:
+def totals_row(world: World) -> Row:
     """Return what became of all requests up to the last change; the page adds rate times time."""
     state = world.traffic.state
     failed: dict[str, int] = {}
@@ -405,7 +401,7 @@ def totals_row(world: "World") -> Row:
     }
 
 
-def link_rows(world: "World") -> Rows:
+def link_rows(world: World) -> Rows:
     """Return the cables that something was done to.
 
     cut: nothing goes over it, or only one way; one_way: "from>to" if just that way is cut.
@@ -414,7 +410,7 @@ def link_rows(world: "World") -> Rows:
     return {f"{a}|{b}": _link_row(world, a, b) for a, b in world.links.faulty_pairs()}
 
 
-def _link_row(world: "World", a: str, b: str) -> Row:
+def _link_row(world: World, a: str, b: str) -> Row:
     there, back = world.links.way(a, b), world.links.way(b, a)
     one_way = f"{a}>{b}" if there.cut else f"{b}>{a}"
     return {
@@ -426,7 +422,7 @@ def _link_row(world: "World", a: str, b: str) -> Row:
     }
 
 
-def settings_row(world: "World", scenario: str, seed: int, opened: int) -> Row:
+def settings_row(world: World, scenario: str, seed: int, opened: int) -> Row:
     """Return what a learner must know about this lab's clocks."""
     settings = world.settings
     return {

@@ -3,10 +3,11 @@
 Everything is the actual state, except for a container's state, which is what its engine would report.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.containers import dockerfile, engine, published_ports, virtual_machines
 from simulation.containers.images.profiles import parse_reference, profile_of
+from simulation.kube.world import World
 from simulation.machines import disk, memory
 from simulation.machines.engine_state import (
     SHORT_ID_LENGTH,
@@ -18,14 +19,11 @@ from simulation.machines.engine_state import (
 )
 from simulation.machines.machine import BOOTING, SYSTEM_MEMORY, VIRTUAL, Machine
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 Row = dict[str, Any]
 Rows = dict[str, Row]
 
 
-def server_tables(world: "World") -> dict[str, Rows]:
+def server_tables(world: World) -> dict[str, Rows]:
     """Return the tables that only such a lab has."""
     stores = [
         (world.machines[name], engine.engine_of(world.machines[name])) for name in world.servers()
@@ -58,7 +56,7 @@ def server_tables(world: "World") -> dict[str, Rows]:
     return found
 
 
-def _server(world: "World", machine: Machine, store: EngineState) -> Row:
+def _server(world: World, machine: Machine, store: EngineState) -> Row:
     filling = store.filling
     return {
         "memory": machine.memory,
@@ -74,7 +72,7 @@ def _server(world: "World", machine: Machine, store: EngineState) -> Row:
     }
 
 
-def _virtual(world: "World") -> Rows:
+def _virtual(world: World) -> Rows:
     rows: Rows = {}
     slots: dict[str, int] = {}
     for name, machine in world.machines.items():
@@ -103,7 +101,7 @@ def _word(image: str) -> str:
     return reference.path.rpartition("/")[2] if reference is not None else image
 
 
-def _container(world: "World", machine: Machine, each: Container) -> Row:
+def _container(world: World, machine: Machine, each: Container) -> Row:
     process = engine.process_of(machine, each)
     image = engine.image_of(machine, each)
     return {
@@ -132,7 +130,7 @@ def _container(world: "World", machine: Machine, each: Container) -> Row:
     }
 
 
-def _takes(world: "World", machine: Machine, each: Container) -> int:
+def _takes(world: World, machine: Machine, each: Container) -> int:
     """Return what a container takes, or took while its server was on: the place that it keeps."""
     process = engine.process_of(machine, each)
     if process is not None:
@@ -185,7 +183,7 @@ def _work(work: ImageOperation) -> Row:
     }
 
 
-def _file(world: "World", name: str, text: str) -> Row:
+def _file(world: World, name: str, text: str) -> Row:
     if name.rpartition("/")[2] != "Dockerfile":
         return {"text": text}
     built = _latest_build(world)
@@ -202,7 +200,7 @@ def _file(world: "World", name: str, text: str) -> Row:
     return {"text": text, "lines": lines}
 
 
-def _latest_build(world: "World") -> ImageOperation | None:
+def _latest_build(world: World) -> ImageOperation | None:
     stores = [engine.engine_of(world.machines[name]) for name in world.servers()]
     works = [store.works["build"] for store in stores if "build" in store.works]
     return max(works, key=lambda work: work.since, default=None)

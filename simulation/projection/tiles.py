@@ -7,20 +7,17 @@ details are sent when a viewer opens it.
 
 import re
 from heapq import nsmallest
-from typing import TYPE_CHECKING
 
 from simulation.kube.api.printing.pods import pod_status
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.rules.pods import get_condition, is_ready
+from simulation.kube.world import World
 from simulation.projection import rows
 from simulation.projection.deltas import Row, Rows, update_rows
 from simulation.projection.dirty_set import DirtySet
 from simulation.projection.limits import UNWELL_PODS_TOLD_MAX
 from simulation.projection.slots import SlotAllocator
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 FREE_SLOT = "."
 READY = "r"
@@ -48,7 +45,7 @@ FAILS = re.compile("Error|BackOff|Failed|Evicted|OOMKilled|Invalid|Unknown")
 """What kubectl prints of pods that fail, as in `static/js/diagram/phases.js`."""
 
 
-def letter_of(world: "World", pod: Pod) -> str:
+def letter_of(world: World, pod: Pod) -> str:
     """Return what is seen of a pod."""
     if pod.metadata.deletion_timestamp is not None:
         return "t"
@@ -82,7 +79,7 @@ class TileTable:
         """Pods that are not well, and how grave that is."""
         self._counts: dict[str, int] = {}
 
-    def read(self, world: "World", news: DirtySet) -> None:
+    def read(self, world: World, news: DirtySet) -> None:
         """Take in the pods and nodes that are named in the news."""
         keys = [*self._seen, *world.store.keys(Pod)] if news.is_all else news.pods
         found = {key: world.store.get(Pod, key) for key in keys}
@@ -110,14 +107,14 @@ class TileTable:
         """Return how many pods there are of each letter; those that run the cluster do not count."""
         return {letter: self._counts[letter] for letter in LETTERS if self._counts.get(letter)}
 
-    def row(self, world: "World", key: str) -> Row | None:
+    def row(self, world: World, key: str) -> Row | None:
         """Return the whole row of a pod."""
         pod = world.store.get(Pod, key)
         if pod is None:
             return None
         return rows.pod_row(world, key, pod, self._places.of(pod.metadata.uid), [])
 
-    def _see(self, world: "World", key: str, pod: Pod | None) -> tuple[str, ...]:
+    def _see(self, world: World, key: str, pod: Pod | None) -> tuple[str, ...]:
         """Note what is seen of a pod, and return the nodes whose tiles that changes."""
         before = self._seen.pop(key, None)
         after = None

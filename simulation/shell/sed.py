@@ -26,7 +26,6 @@ NEGATION = re.compile(r"\s*(!?)\s*")
 BEGINNING = re.compile(r"\^?\(?([\w :/=-]+)(?![\w :/=*?{-])")
 """Letters with which each match begins: most lines are passed over by looking for them."""
 FLAGS = re.compile(r"[gipI0-9]*")
-TOO_MUCH = "sed with this pattern: real, not simulated here, try: a simpler pattern"
 
 
 class Address(Record):

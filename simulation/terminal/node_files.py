@@ -4,7 +4,7 @@ They are generated on each read, so they show the current state. Nothing depends
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import UNSET
 
@@ -20,11 +20,9 @@ from simulation.kube.network.dns.pod_config import (
     render_hosts_file,
 )
 from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
+from simulation.kube.world import World
 from simulation.kubectl.errors import API_ENDPOINT
 from simulation.machines.machine import CONTROL_PLANE
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 KEPT = ("/etc/kubernetes/", "/var/lib/kubelet/", "/var/log/containers/", "/var/log/pods/")
 """Folders whose files belong to the node's own programs."""
@@ -49,7 +47,7 @@ def mounted_paths(mount: Mount) -> Iterator[str]:
             yield f"{mount.path}/"
 
 
-def files_of(world: "World", node: str) -> dict[str, str]:
+def files_of(world: World, node: str) -> dict[str, str]:
     """Return the files of a node by their paths."""
     machine, kubelet = world.machines[node], world.kubelets.get(node)
     found = {
@@ -66,7 +64,7 @@ def files_of(world: "World", node: str) -> dict[str, str]:
     return found | default_manifests(world, node)
 
 
-def default_manifests(world: "World", node: str) -> dict[str, str]:
+def default_manifests(world: World, node: str) -> dict[str, str]:
     """Return a node's original static pod manifests. Once one is changed, all become ordinary files."""
     kubelet, found = world.kubelets.get(node), dict[str, str]()
     for run in kubelet.pods.values() if kubelet.manifests is UNSET else ():
@@ -102,7 +100,7 @@ def _client(user: str) -> dict[str, Any]:
     }
 
 
-def _of_pod(world: "World", run: PodRun) -> dict[str, str]:
+def _of_pod(world: World, run: PodRun) -> dict[str, str]:
     """Return the files that a node has for one of its pods."""
     meta = run.pod.metadata
     uid = meta.annotations.get(HASH, meta.uid)
@@ -115,7 +113,7 @@ def _of_pod(world: "World", run: PodRun) -> dict[str, str]:
     return found
 
 
-def _manifest(world: "World", run: PodRun, name: str) -> str:
+def _manifest(world: World, run: PodRun, name: str) -> str:
     content = to_json(run.pod, world.calendar)
     spec = {
         field: value for field, value in content["spec"].items() if field not in GIVEN_BY_SERVER
@@ -124,7 +122,7 @@ def _manifest(world: "World", run: PodRun, name: str) -> str:
     return to_yaml({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
 
 
-def _logs(world: "World", run: PodRun) -> Iterator[tuple[str, int, str]]:
+def _logs(world: World, run: PodRun) -> Iterator[tuple[str, int, str]]:
     """Return the logs of a pod's containers as the container runtime writes them."""
     if any("hostPath" in each for each in run.pod.spec.rest.get("volumes") or ()):
         # Its program may read the logs of others, and they would be read for its own log.

@@ -2,10 +2,9 @@
 
 from collections.abc import Mapping
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.defaults.objects import with_defaults
@@ -18,12 +17,8 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod, Toleration
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Refused
+from simulation.kube.world import World
 from simulation.terminal import node_files
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-replace = msgspec.structs.replace
 
 
 def _said(text: str) -> str:
@@ -31,7 +26,7 @@ def _said(text: str) -> str:
     return text[text.find("yaml: ") :] if "yaml: " in text else text
 
 
-def write_manifest(world: "World", node: str, path: str, text: str | None) -> None:
+def write_manifest(world: World, node: str, path: str, text: str | None) -> None:
     """Write or remove a file in the directory. The kubelet then syncs with the directory's content."""
     machine, kubelet = world.machines[node], world.kubelets.get(node)
     before = list_manifests(world, node)
@@ -53,7 +48,7 @@ def write_manifest(world: "World", node: str, path: str, text: str | None) -> No
             file_source.on_manifest_changed(world, node, key, new.get(key), cause)
 
 
-def list_manifests(world: "World", node: str) -> dict[str, str]:
+def list_manifests(world: World, node: str) -> dict[str, str]:
     """Return the files in the directory."""
     known = node_files.default_manifests(world, node) | world.machines[node].written
     return {
@@ -63,7 +58,7 @@ def list_manifests(world: "World", node: str) -> dict[str, str]:
     }
 
 
-def _pods(world: "World", node: str, files: Mapping[str, str]) -> dict[str, Pod]:
+def _pods(world: World, node: str, files: Mapping[str, str]) -> dict[str, Pod]:
     """Return the pods that files describe; of two with one name the first file counts."""
     found: dict[str, Pod] = {}
     for path in sorted(files):
@@ -73,7 +68,7 @@ def _pods(world: "World", node: str, files: Mapping[str, str]) -> dict[str, Pod]
     return found
 
 
-def parse_static_pod(world: "World", node: str, path: str, text: str) -> Pod | str:
+def parse_static_pod(world: World, node: str, path: str, text: str) -> Pod | str:
     """Return the pod that a file describes, named as its kubelet would name it, or an error message."""
     if path.rpartition("/")[2].startswith("."):
         return ""

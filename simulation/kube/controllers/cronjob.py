@@ -7,7 +7,7 @@ minute, so it can't be created twice. Follows pkg/controller/cronjob/cronjob_con
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.calendar import Calendar, is_time_zone
 from simulation.kernel.reasons import Reason
@@ -25,8 +25,6 @@ from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 LATE: Duration = 100 * MILLISECOND
 """nextScheduleDelta: so long after its time a CronJob is looked at."""

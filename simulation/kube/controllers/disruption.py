@@ -7,7 +7,7 @@ API reads the status. Follows pkg/controller/disruption/disruption.go.
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import MINUTE, Duration, Instant
@@ -28,8 +28,6 @@ from simulation.kube.store.indexes import PODS_BY_NAMESPACE, owner_uid
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 NAMESPACE = "namespace:"
 """A key that stands for all budgets of a namespace: a pod of it changed."""

@@ -8,7 +8,7 @@ pkg/controller/endpointslicemirroring.
 from collections.abc import Iterable
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
@@ -32,8 +32,6 @@ from simulation.kube.store.indexes import (
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 MANAGED_BY = "endpointslicemirroring-controller.k8s.io"
 SKIPPED = "endpointslice.kubernetes.io/skip-mirror"

@@ -7,7 +7,7 @@ pkg/controller/namespace/deletion.
 
 from collections import Counter
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
@@ -19,8 +19,6 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_finished, set_condition
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 SETTLES: Duration = 5 * SECOND
 """So long the API servers are given to learn that it takes nothing new (namespace_controller.go)."""

@@ -8,7 +8,7 @@ carries them out. Follows pkg/controller/nodelifecycle/node_lifecycle_controller
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Duration, Instant
@@ -31,8 +31,6 @@ from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 JUDGED = ("Ready", "MemoryPressure", "DiskPressure", "PIDPressure")
 TAINTS = {

@@ -7,7 +7,7 @@ its owner can see what happened. Follows pkg/controller/podgc/gc_controller.go.
 
 from collections.abc import Callable, Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
@@ -22,8 +22,6 @@ from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 QUARANTINE: Duration = 40 * SECOND
 """How long a node has to be gone until its pods count as orphans."""

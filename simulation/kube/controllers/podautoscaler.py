@@ -7,7 +7,7 @@ kube/rules/autoscaling/decision.py. Follows pkg/controller/podautoscaler/horizon
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
@@ -35,8 +35,6 @@ from simulation.kube.rules.pods import matches_selector, set_condition
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 
 class ScaleUnavailableError(Exception):

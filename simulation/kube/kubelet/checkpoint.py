@@ -4,16 +4,14 @@ A kubelet's copy of a pod is usually the object from its watch, and its last rep
 Stale volume data that many pods share is saved only once.
 """
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from simulation.kube.kubelet.pod_state import PodRun, StaleVolumeData
 from simulation.kube.kubelet.state import KubeletsState
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.pod import Pod
 from simulation.kube.store.store import Store
-
-replace = msgspec.structs.replace
 
 
 def compact_kubelet_state(state: KubeletsState, store: Store) -> KubeletsState:

@@ -5,7 +5,7 @@ ends by setting a timer tagged with the container's attempt number. Any interven
 number, so a stale timer does nothing.
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.containers import runtime
 from simulation.containers.images.profiles import START_ERROR_EXIT_CODE, Behavior
@@ -53,8 +53,6 @@ from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pods import TERMINAL_PHASES
 from simulation.kube.store.events import Recurrence
 from simulation.machines.machine import process_key
-
-replace = msgspec.structs.replace
 
 
 def start_next_containers(cluster: KubeletCluster, kubelet: KubeletState, run: PodRun) -> None:

@@ -7,12 +7,12 @@ Follows pkg/kubelet/allocation/allocation_manager.go and pkg/kubelet/kuberuntime
 """
 
 import json
-from typing import Any
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from simulation.containers.images.profiles import Behavior
+from simulation.kernel.records import Json
 from simulation.kernel.timeline import Event
 from simulation.kernel.units import MILLISECOND, MINUTE, SECOND, Duration, MilliCpu
 from simulation.kube.api.serialization.codec import format_resources
@@ -37,8 +37,6 @@ from simulation.kube.rules.pods import TERMINAL_PHASES
 from simulation.kube.rules.resource_list import MILLI, effective_pod_amounts
 from simulation.machines.machine import process_key, processes_of
 
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 DEFERRED, INFEASIBLE = "Deferred", "Infeasible"
 SYNC_TIME = (100 * MILLISECOND, SECOND)
 """From the decision until the container's cgroup says the same, and the kubelet has seen it."""

@@ -8,14 +8,11 @@ a Service, as they do with kindnet and most other network plugins.
 
 from collections.abc import Iterable
 from ipaddress import ip_address, ip_network
-from typing import Any
 
 from simulation.kernel.messages import Text, phrase
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
 from simulation.kube.rules.pods import matches_selector
-
-Json = dict[str, Any]
 
 INGRESS, EGRESS = "Ingress", "Egress"
 TCP = "TCP"

@@ -7,7 +7,7 @@ the client waits.
 
 import re
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.messages import Text, phrase
 from simulation.kernel.records import Record
@@ -47,8 +47,6 @@ from simulation.machines.machine import (
     process_pod_ip,
     processes_of,
 )
-
-replace = msgspec.structs.replace
 
 AFFINITY_ROLL = 1_000_000
 """Each endpoint rolls once for each client; the highest keeps it, so others may come and go."""

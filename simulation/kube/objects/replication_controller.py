@@ -6,15 +6,13 @@ controller, and the example for the recipe "A new kind" in CONTRIBUTING.md.
 
 from typing import Any, ClassVar
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.records import Record
 from simulation.kube.objects.field_errors import ErrorList, invalid_value, required
 from simulation.kube.objects.kind_info import define_kind
 from simulation.kube.objects.meta import Condition, KubeObject, Labels
 from simulation.kube.objects.pod import PodTemplateSpec
-
-replace = msgspec.structs.replace
 
 
 class ReplicationControllerSpec(Record):

@@ -3,10 +3,9 @@
 from collections.abc import Iterable
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string
-
-Json = dict[str, Any]
 
 GATEWAY_CONTROLLER = "gateway.nginx.org/nginx-gateway-controller"
 GATEWAY_CLASS = "nginx"

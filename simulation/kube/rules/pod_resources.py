@@ -7,8 +7,8 @@ k8s.io/component-helpers/resource (helpers.go, IsSupportedPodLevelResource).
 from collections.abc import Mapping
 from typing import Any
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from simulation.formats import quantities
 from simulation.kube.objects.meta import Resources
@@ -17,7 +17,6 @@ from simulation.kube.objects.pod import Container, ContainerStatus, Pod, Resourc
 Amounts = dict[str, int]
 RESIZABLE = ("cpu", "memory")
 """What can be changed of a container that runs."""
-replace = msgspec.structs.replace
 
 
 def is_pod_level_resource(resource: str) -> bool:

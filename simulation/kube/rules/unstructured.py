@@ -5,7 +5,7 @@ These objects were stored without validation, so a field of the wrong type is tr
 
 from typing import Any
 
-Json = dict[str, Any]
+from simulation.kernel.records import Json
 
 
 def get_map(given: Any, name: str) -> Json:

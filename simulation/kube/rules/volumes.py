@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from simulation.formats import quantities
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
@@ -18,8 +18,6 @@ from simulation.kube.rules.label_selectors import (
     parse_node_term,
     parse_selector,
 )
-
-Json = dict[str, Any]
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller"

@@ -6,7 +6,7 @@ and an invariant checks that a rebuild gives the same result.
 
 from itertools import takewhile
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.node import Node
@@ -27,7 +27,6 @@ from simulation.kube.scheduler.queueing_hints import ClusterEvent
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 
-replace = msgspec.structs.replace
 STORAGE = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
 
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.records import Record
@@ -43,8 +43,6 @@ from simulation.kube.scheduler.framework import (
 )
 from simulation.kube.scheduler.plugins.image_locality import normalize_image_name
 from simulation.kube.store.view import View
-
-replace = msgspec.structs.replace
 
 Amounts = dict[str, int]
 UNREQUESTED: Amounts = {"cpu": DEFAULT_CPU_REQUEST, "memory": DEFAULT_MEMORY_REQUEST}

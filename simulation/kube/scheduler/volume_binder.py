@@ -5,7 +5,7 @@ existing volume, or the selected node's name for its provisioner. Follows
 pkg/scheduler/framework/plugins/volumebinding/binder.go.
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -20,8 +20,6 @@ from simulation.kube.scheduler.plugins.volume_binding import find_pod_volumes
 from simulation.kube.store.view import View
 from simulation.kube.store.volume_writes import conditional_patch, with_annotations
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 FOR_ONE_POD = "ReadWriteOncePod"
 UNBOUND = "pod has unbound immediate PersistentVolumeClaims"

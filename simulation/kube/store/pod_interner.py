@@ -6,12 +6,11 @@ template, to speed up creating the next one.
 """
 
 import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.limits import OWNERS_REMEMBERED_MAX
 from simulation.kube.objects.pod import Pod, PodSpec
 from simulation.kube.store.indexes import owner_uid
-
-replace = msgspec.structs.replace
 
 
 class PodInterner:

@@ -1,14 +1,12 @@
 """Resource arguments: resolves `po`, `deployments.apps` and `svc/web` to resources and targets."""
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.records import Record
 from simulation.kube.api.serialization.conversion import READABLE_VERSIONS, is_served
 from simulation.kube.objects.kinds import KINDS, KindInfo
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.shell.errors import CommandError
-
-replace = msgspec.structs.replace
 
 Resource = KindInfo
 """A kind as the command line names it is the kind itself."""

@@ -1,9 +1,10 @@
 """`kubectl api-resources` and `api-versions`: the resources and API versions that the server supports."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.records import Record
 from simulation.kube.objects.kind_info import KindInfo
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.errors import usage_error
@@ -11,9 +12,6 @@ from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.printers.tables import render_table
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 FORMS = "json,kyaml,name,wide,yaml"
 HEAD = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"]
@@ -92,7 +90,7 @@ def _is_wanted(each: Row, call: ParsedCommand) -> bool:
     )
 
 
-def api_resources(world: "World", call: ParsedCommand) -> Output:
+def api_resources(world: World, call: ParsedCommand) -> Output:
     """Print the kinds that the API server offers."""
     form, order = call.flag("output"), call.flag("sort-by")
     if call.args:
@@ -139,7 +137,7 @@ def _content(each: Row) -> dict[str, Any]:
     return {name: value for name, value in content.items() if value not in ("", [])}
 
 
-def api_versions(world: "World", call: ParsedCommand) -> Output:
+def api_versions(world: World, call: ParsedCommand) -> Output:
     """Print the groups and versions."""
     if call.args:
         raise usage_error(f"unexpected arguments: [{' '.join(call.args)}]", call.verb)

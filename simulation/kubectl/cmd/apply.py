@@ -1,6 +1,6 @@
 """`kubectl apply`, `create -f` and `replace`: turn manifests into writes."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -13,6 +13,7 @@ from simulation.kube.api.serialization.loader import Document
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.store.writes import Patch, Refused, Write
+from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.create_raw import post_raw
@@ -50,9 +51,6 @@ from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 
 def require_files(call: ParsedCommand) -> None:
     """Raise CommandError if -f is missing, or followed by more than one name."""
@@ -62,7 +60,7 @@ def require_files(call: ParsedCommand) -> None:
         raise CommandError("error: must specify one of -f and -k")
 
 
-def apply(world: "World", session: Session, call: ParsedCommand) -> None:
+def apply(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan a write for each manifest that differs from what is there."""
     if call.args[:1] == ("view-last-applied",):
         view_last_applied(world, session, msgspec.structs.replace(call, args=call.args[1:]))
@@ -91,7 +89,7 @@ def apply(world: "World", session: Session, call: ParsedCommand) -> None:
         )
 
 
-def create(world: "World", session: Session, call: ParsedCommand) -> None:
+def create(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the creation of each manifest."""
     if call.given("raw") and not call.has_files:
         raise CommandError("error: must specify one of -f and -k")
@@ -103,7 +101,7 @@ def create(world: "World", session: Session, call: ParsedCommand) -> None:
         _each(world, session, call, given, _create_one)
 
 
-def replace(world: "World", session: Session, call: ParsedCommand) -> None:
+def replace(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the replacement of what is there by each manifest."""
     require_files(call)
     if call.given("raw"):
@@ -119,9 +117,7 @@ def replace(world: "World", session: Session, call: ParsedCommand) -> None:
         _each(world, session, call, given, _replace_one)
 
 
-def _each(
-    world: "World", session: Session, call: ParsedCommand, given: Manifest, plan: Any
-) -> None:
+def _each(world: World, session: Session, call: ParsedCommand, given: Manifest, plan: Any) -> None:
     try:
         plan(world, session, call, apply_validate_flag(world, session, call, given))
     except RejectedError as rejected:
@@ -132,7 +128,7 @@ def _each(
         session.complain_at_end(len(session.acts), problem.text)
 
 
-def _create_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
+def _create_one(world: World, session: Session, call: ParsedCommand, given: Manifest) -> None:
     file = given.document.file
     context = f'error when creating "{file}"'
     obj = admit_manifest(world, given.resource, _saved(call, given.document), context)
@@ -149,7 +145,7 @@ def _saved(call: ParsedCommand, document: Document) -> Document:
     )
 
 
-def _replace_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
+def _replace_one(world: World, session: Session, call: ParsedCommand, given: Manifest) -> None:
     context = f'error when replacing "{given.document.file}"'
     live = lookup_by_key(world, given.resource.kind, given.key)
     if parse_subresource(call):
@@ -165,7 +161,7 @@ def _replace_one(world: "World", session: Session, call: ParsedCommand, given: M
     plan_write(world, session, call, "update", given.resource, obj, "replaced", context)
 
 
-def _delete_first(world: "World", session: Session, call: ParsedCommand) -> None:
+def _delete_first(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the deletion of what the manifests name; `recreate` follows when they are gone."""
     grace = parse_int(call.flag("grace-period", "-1"), "--grace-period")
     orphans = call.flag("cascade", "background") in ("orphan", "false")
@@ -190,19 +186,19 @@ def _delete_first(world: "World", session: Session, call: ParsedCommand) -> None
         session.deadline = world.now + parse_duration(call.flag("timeout"))
 
 
-def recreate(world: "World", session: Session, call: ParsedCommand) -> None:
+def recreate(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the creation of the manifests of `replace --force`, once what they replace is gone."""
     for given in load_manifests(session, call):
         _each(world, session, call, given, _recreate_one)
 
 
-def _recreate_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
+def _recreate_one(world: World, session: Session, call: ParsedCommand, given: Manifest) -> None:
     context = f'error when creating "{given.document.file}"'
     obj = admit_manifest(world, given.resource, _saved(call, given.document), context)
     plan_write(world, session, call, "create", given.resource, obj, "replaced", context)
 
 
-def _apply_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
+def _apply_one(world: World, session: Session, call: ParsedCommand, given: Manifest) -> None:
     content = given.document.content
     refuse_nameless(given)
     live = _there(world, call, given)
@@ -241,7 +237,7 @@ def _apply_one(world: "World", session: Session, call: ParsedCommand, given: Man
 
 
 def _planned(
-    world: "World", session: Session, given: Manifest, live: AnyObject | None
+    world: World, session: Session, given: Manifest, live: AnyObject | None
 ) -> AnyObject | None:
     """Return what earlier manifests of the same command will have made of an object."""
     for write in (act.write for act in session.acts):
@@ -256,7 +252,7 @@ def _planned(
 
 
 def _apply_again(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     given: Manifest,
@@ -269,7 +265,7 @@ def _apply_again(
     session.act("patch", planned, said, word=word, patch=patch)
 
 
-def _there(world: "World", call: ParsedCommand, given: Manifest) -> AnyObject | None:
+def _there(world: World, call: ParsedCommand, given: Manifest) -> AnyObject | None:
     """Return what a manifest is about, if it is there; raise Denied."""
     resource = given.resource
     authorize(
@@ -312,7 +308,7 @@ def refuse_nameless(given: Manifest) -> None:
 
 
 def _apply_on_the_server(
-    world: "World", session: Session, call: ParsedCommand, given: Manifest
+    world: World, session: Session, call: ParsedCommand, given: Manifest
 ) -> None:
     """Plan a merge by the API server, which knows who has set what."""
     refuse_nameless(given)
@@ -340,7 +336,7 @@ def _apply_on_the_server(
 
 
 def compute_apply_patch(
-    world: "World", given: Manifest, live: AnyObject, is_noted: bool = True
+    world: World, given: Manifest, live: AnyObject, is_noted: bool = True
 ) -> Patch:
     """Return the patch that `apply` sends to make a live object match a manifest.
 

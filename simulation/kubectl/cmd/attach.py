@@ -7,7 +7,7 @@ pkg/cmd/run/run.go.
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.messages import phrase
@@ -30,8 +30,6 @@ from simulation.kubectl.terminal import KubectlWorld
 from simulation.machines.machine import Machine, process_key
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.streams import STDERR
-
-replace = msgspec.structs.replace
 
 ATTACHED = "attached"
 """The goal of a session that shows what a program prints."""

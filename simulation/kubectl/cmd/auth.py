@@ -1,9 +1,8 @@
 """`kubectl auth can-i` and `auth whoami`."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.api.rbac.authorizer import authorize, request_attributes, rules_for
 from simulation.kube.rules.rbac import RequestAttributes
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.describe.rbac import policy_rule_rows
@@ -13,13 +12,10 @@ from simulation.kubectl.printers.tables import render_table
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 HEAD = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]
 
 
-def can_i(world: "World", call: ParsedCommand) -> Output:
+def can_i(world: World, call: ParsedCommand) -> Output:
     """Answer whether one may do something, or list all that one may do."""
     if call.on("list"):
         return _listed(world, call)
@@ -80,7 +76,7 @@ def _warning(text: str) -> str:
     return f"Warning: {text}\n\n"
 
 
-def _listed(world: "World", call: ParsedCommand) -> Output:
+def _listed(world: World, call: ParsedCommand) -> Output:
     if call.args:
         raise CommandError("error: list option must be specified with no arguments")
     if call.on("quiet") or call.on("all-namespaces") or call.given("subresource"):
@@ -96,7 +92,7 @@ def _listed(world: "World", call: ParsedCommand) -> Output:
     )
 
 
-def who_am_i(world: "World", call: ParsedCommand) -> Output:
+def who_am_i(world: World, call: ParsedCommand) -> Output:
     """Print who one is to the API server."""
     who = impersonated_user(call) or LEARNER
     if call.given("output"):

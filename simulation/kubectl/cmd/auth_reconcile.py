@@ -3,12 +3,14 @@
 Follows pkg/registry/rbac/reconciliation and kubectl's auth/reconcile.go.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.serialization.codec import from_json, to_json
 from simulation.kube.objects.config import Namespace
 from simulation.kube.rules.rbac import break_down_rules, rule_allows
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.manifests import Manifest, admit_manifest, load_manifests
 from simulation.kubectl.cmd.util.writes import compute_patch, plan_patch, plan_write
@@ -16,10 +18,6 @@ from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-Json = dict[str, Any]
 ROLES, BINDINGS = ("ClusterRole", "Role"), ("ClusterRoleBinding", "RoleBinding")
 AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate"
 """An annotation: who sets it to "false" wants no change."""
@@ -28,7 +26,7 @@ RULE = ("verbs", "apiGroups", "resources", "resourceNames", "nonResourceURLs")
 SUBJECT = ("kind", "apiGroup", "name", "namespace")
 
 
-def reconcile(world: "World", session: Session, call: ParsedCommand) -> None:
+def reconcile(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan what the roles and bindings of the manifests lack; all else in them is passed over."""
     if call.args or not call.has_files:
         raise CommandError("error: must specify one of -f and -k")
@@ -39,7 +37,7 @@ def reconcile(world: "World", session: Session, call: ParsedCommand) -> None:
             _one(world, session, call, given)
 
 
-def _one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
+def _one(world: World, session: Session, call: ParsedCommand, given: Manifest) -> None:
     resource = given.resource
     wanted = admit_manifest(world, resource, given.document, "")
     live = lookup_by_key(world, resource.kind, given.key)
@@ -75,7 +73,7 @@ def _one(world: "World", session: Session, call: ParsedCommand, given: Manifest)
         _tell(world, session, "update", caveat, told)
 
 
-def _ensure_namespace(world: "World", session: Session, call: ParsedCommand, name: str) -> None:
+def _ensure_namespace(world: World, session: Session, call: ParsedCommand, name: str) -> None:
     """Plan a namespace that is missing."""
     made = {
         each.write.object.metadata.name
@@ -125,7 +123,7 @@ def _uncovered(held: list[Json], wanted: list[Json]) -> list[Json]:
 
 
 def _tell(
-    world: "World", session: Session, what: str, caveat: str, changes: dict[str, list[Json]]
+    world: World, session: Session, what: str, caveat: str, changes: dict[str, list[Json]]
 ) -> None:
     lines = [f"\treconciliation required {what}{caveat}"]
     for title, each in changes.items():

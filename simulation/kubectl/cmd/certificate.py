@@ -6,21 +6,19 @@ simulator does both in one write. The API server authenticates the certificate's
 """
 
 import base64
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.units import HOUR, MINUTE, SECOND, Duration
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules import signing
 from simulation.kube.store.writes import Patch
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cmd.util.manifests import resolve_objects
 from simulation.kubectl.cmd.util.writes import try_plan_patch
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 KIND = "CertificateSigningRequest"
 SIGNERS = ("kube-apiserver-client", "kube-apiserver-client-kubelet", "kubelet-serving")
@@ -34,7 +32,7 @@ SHORT: Duration = 8 * HOUR
 NOTHING = "error: one or more CSRs must be specified as <name> or -f <filename>"
 
 
-def approve_or_deny(world: "World", session: Session, call: ParsedCommand) -> None:
+def approve_or_deny(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to approve or deny each CertificateSigningRequest that the command names."""
     approves = call.verb == "certificate approve"
     if not call.args and not call.has_files:
@@ -51,7 +49,7 @@ def approve_or_deny(world: "World", session: Session, call: ParsedCommand) -> No
         try_plan_patch(world, session, call, live, patch, word, unchanged=word)
 
 
-def _status(world: "World", live: Unsimulated, approves: bool, forces: bool) -> dict[str, Any]:
+def _status(world: World, live: Unsimulated, approves: bool, forces: bool) -> dict[str, Any]:
     """Return the status of a request that has been decided about."""
     sort, verb = ("Approved", "approve") if approves else ("Denied", "deny")
     known = (live.rest.get("status") or {}).get("conditions") or []
@@ -80,7 +78,7 @@ def _status(world: "World", live: Unsimulated, approves: bool, forces: bool) -> 
     return status
 
 
-def _issued(world: "World", live: Unsimulated) -> str:
+def _issued(world: World, live: Unsimulated) -> str:
     spec = live.rest.get("spec") or {}
     paper = signing.parse_csr(str(spec.get("request") or ""))
     if paper is None:

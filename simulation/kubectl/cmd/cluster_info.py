@@ -1,19 +1,15 @@
 """`kubectl cluster-info`."""
 
-from typing import TYPE_CHECKING
-
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.errors import API_ENDPOINT
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 DUMP_HINT = "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n"
 """The last words of cluster-info, with or without an answer."""
 
 
-def cluster_info(world: "World", call: ParsedCommand) -> Output:
+def cluster_info(world: World, call: ParsedCommand) -> Output:
     """Print where the API servers are reached."""
     return Output(
         f"Kubernetes control plane is running at https://{API_ENDPOINT}\n"

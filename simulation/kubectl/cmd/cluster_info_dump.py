@@ -1,10 +1,9 @@
 """`kubectl cluster-info dump`: collects cluster state and logs for troubleshooting."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.api.reads import list_kind
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cmd import logs
@@ -13,9 +12,6 @@ from simulation.kubectl.paths import absolute_path
 from simulation.kubectl.printers.output import format_value
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 KINDS = {
     "Event": "events",
@@ -29,7 +25,7 @@ KINDS = {
 """What is dumped of a namespace, in this order, and the file that it goes to."""
 
 
-def dumped(world: "World", call: ParsedCommand) -> dict[str, str]:
+def dumped(world: World, call: ParsedCommand) -> dict[str, str]:
     """Return texts by the names of their files."""
     chosen = call.every("namespaces") or (
         [each.metadata.name for each in list_kind(world, "Namespace")]
@@ -46,7 +42,7 @@ def dumped(world: "World", call: ParsedCommand) -> dict[str, str]:
     return found
 
 
-def _listed(world: "World", call: ParsedCommand, kind: str, namespace: str) -> str:
+def _listed(world: World, call: ParsedCommand, kind: str, namespace: str) -> str:
     authorize(world, call, "list", RESOURCES[kind], namespace)
     items = [
         to_json(each, world.calendar)
@@ -57,7 +53,7 @@ def _listed(world: "World", call: ParsedCommand, kind: str, namespace: str) -> s
     return format_value(world, call.flag("output") or "json", content)
 
 
-def _log(world: "World", pod: Pod) -> str:
+def _log(world: World, pod: Pod) -> str:
     where = f"pod {pod.metadata.namespace}/{pod.metadata.name}"
     text = ""
     for container in pod.spec.containers:
@@ -73,7 +69,7 @@ def _log(world: "World", pod: Pod) -> str:
     return text
 
 
-def dump(world: "World", call: ParsedCommand) -> Output:
+def dump(world: World, call: ParsedCommand) -> Output:
     """Print all of it, or write it into files: that takes a session."""
     folder = call.flag("output-directory")
     if folder in ("", "-"):

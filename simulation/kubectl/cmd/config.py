@@ -12,6 +12,7 @@ from typing import Any
 import msgspec
 
 from simulation.kernel.messages import phrase
+from simulation.kernel.records import Json
 from simulation.kube.rules import signing
 from simulation.kubectl.cli.help_pages import command_help
 from simulation.kubectl.cli.parser import ParsedCommand
@@ -26,7 +27,6 @@ from simulation.shell.interpreter import Env
 from simulation.shell.output import Output
 from simulation.shell.streams import STDERR
 
-Json = dict[str, Any]
 FILE = f"{HOME_DIR}/.kube/config"
 LAB, USER = "clusterlab", "learner"
 USUAL: Json = {

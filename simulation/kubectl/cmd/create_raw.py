@@ -1,13 +1,13 @@
 """`kubectl create --raw /api/v1/namespaces/NAME/configmaps -f FILE`: posts a file to an API path as is."""
 
 import re
-from typing import TYPE_CHECKING
 
 import msgspec
 
 from simulation.formats.yaml_loader import LoadError
 from simulation.kube.api.rest.handler import RequestInfo, parse_request_path
 from simulation.kube.api.serialization.loader import Document, load_documents
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
@@ -16,9 +16,6 @@ from simulation.kubectl.impersonation import authorize
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError, not_simulated_error
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 UNSTORED = re.compile(r"reviews$|/(binding|eviction|ephemeralcontainers|scale|status|token)$")
 """Paths that a real API server has beside those of its stored objects."""
@@ -30,7 +27,7 @@ NOT_ALLOWED = (
 )
 
 
-def post_raw(world: "World", session: Session, call: ParsedCommand) -> None:
+def post_raw(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to post a file's object to an API path, and print the response unchanged."""
     url = call.flag("raw")
     if call.given("output"):

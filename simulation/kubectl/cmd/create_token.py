@@ -1,7 +1,6 @@
 """`kubectl create token`, and the ServiceAccount token that is mounted into pods."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND
 from simulation.kube.api.reads import lookup_object
@@ -10,6 +9,7 @@ from simulation.kube.controllers.serviceaccount.jwt import CA_CERTIFICATE, gener
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import generate_uid
+from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
@@ -19,15 +19,12 @@ from simulation.kubectl.printers.output import format_value
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 ISSUER = "https://kubernetes.default.svc.cluster.local"
 LASTS_S, SHORTEST_S = 3_600, 600
 BOUND_TO = ("Node", "Pod", "Secret")
 
 
-def create_token(world: "World", call: ParsedCommand) -> Output:
+def create_token(world: World, call: ParsedCommand) -> Output:
     """Print a token of a ServiceAccount."""
     if len(call.args) != 1:
         raise usage_error(f"exactly one NAME is required, got {len(call.args)}", "create token")
@@ -85,7 +82,7 @@ def create_token(world: "World", call: ParsedCommand) -> Output:
     return Output(format_value(world, call.flag("output"), content, is_declared=True))
 
 
-def service_account_files(world: "World", pod: Pod) -> dict[str, str]:
+def service_account_files(world: World, pod: Pod) -> dict[str, str]:
     """Return the files that a program in a pod uses to call the API server."""
     spec, meta = pod.spec, pod.metadata
     account = lookup_object(
@@ -102,7 +99,7 @@ def service_account_files(world: "World", pod: Pod) -> dict[str, str]:
 
 
 def _issued(
-    world: "World", account: AnyObject, lasts: int, audience: list[str], about: Mapping[str, object]
+    world: World, account: AnyObject, lasts: int, audience: list[str], about: Mapping[str, object]
 ) -> str:
     """Return a token of a ServiceAccount."""
     begun = int(world.calendar.date_of(world.now).timestamp())

@@ -4,7 +4,7 @@ Follows kubectl's pkg/cmd/debug/debug.go.
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.containers.images.profiles import parse_reference
 from simulation.formats.yaml_loader import LoadError, load_value
@@ -16,6 +16,7 @@ from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.names import generate_suffix
 from simulation.kube.store.writes import Patch
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, resolve_resource
 from simulation.kubectl.cmd.attach import attach_to, check_debug_interactive
@@ -33,9 +34,6 @@ from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 Content = dict[str, Any]
 LABELS = {"app.kubernetes.io/managed-by": "kubectl-debug"}
 POLICIES = ("", "Always", "IfNotPresent", "Never")
@@ -47,7 +45,7 @@ FIXED = ("name", "command", "image", "lifecycle", "volumeDevices")
 """What --custom may not say of a container."""
 
 
-def plan_debug(world: "World", session: Session, call: ParsedCommand) -> None:
+def plan_debug(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the writes that create the debugging container."""
     custom = _custom(session, call)
     _check(call)
@@ -165,7 +163,7 @@ def _asked(call: ParsedCommand) -> Content:
     return asked
 
 
-def _named(world: "World", session: Session, call: ParsedCommand, pod: Pod) -> str:
+def _named(world: World, session: Session, call: ParsedCommand, pod: Pod) -> str:
     """Return the name of a new container: the one that was asked for, or a generated one."""
     taken = [each.name for each in pod.spec.every_container]
     if call.given("container"):
@@ -178,9 +176,7 @@ def _named(world: "World", session: Session, call: ParsedCommand, pod: Pod) -> s
     return name
 
 
-def _within(
-    world: "World", session: Session, call: ParsedCommand, pod: Pod, custom: Content
-) -> str:
+def _within(world: World, session: Session, call: ParsedCommand, pod: Pod, custom: Content) -> str:
     """Add an ephemeral container to a pod; return its name."""
     name = _named(world, session, call, pod)
     container: Content = {"name": name, **_asked(call)}
@@ -199,7 +195,7 @@ def _within(
 
 
 def _beside(
-    world: "World", session: Session, call: ParsedCommand, node: Node, custom: Content
+    world: World, session: Session, call: ParsedCommand, node: Node, custom: Content
 ) -> str:
     """Create a pod that sees a node's processes, its network and its files; return its container."""
     node_name = node.metadata.name
@@ -221,7 +217,7 @@ def _beside(
     return inside
 
 
-def _copy(world: "World", session: Session, call: ParsedCommand, pod: Pod, custom: Content) -> str:
+def _copy(world: World, session: Session, call: ParsedCommand, pod: Pod, custom: Content) -> str:
     """Create a pod like another one, with what the flags change; return the container they are about."""
     content = to_json(pod, world.calendar)
     spec, known = content["spec"], content["metadata"]
@@ -259,6 +255,6 @@ def _copy(world: "World", session: Session, call: ParsedCommand, pod: Pod, custo
     return name
 
 
-def _create(world: "World", session: Session, meta: Content, spec: Content) -> None:
+def _create(world: World, session: Session, meta: Content, spec: Content) -> None:
     content = {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
     session.act("create", admit_generated(world, RESOURCES["Pod"], content), "")

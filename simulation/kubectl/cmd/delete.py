@@ -1,12 +1,11 @@
 """`kubectl delete`: deletes objects, then waits until they are gone."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.registry.delete import check_deletable
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import parse_targets
@@ -20,16 +19,13 @@ from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 FORCED = (
     "Warning: Immediate deletion does not wait for confirmation that the running resource has been "
     "terminated. The resource may continue to run on the cluster indefinitely."
 )
 
 
-def _aims(world: "World", session: Session, call: ParsedCommand) -> ResourceInfos:
+def _aims(world: World, session: Session, call: ParsedCommand) -> ResourceInfos:
     if call.has_files:
         given = load_manifests(session, call)
         return _given(world, session, call, given)
@@ -59,7 +55,7 @@ def _aims(world: "World", session: Session, call: ParsedCommand) -> ResourceInfo
 
 
 def _given(
-    world: "World", session: Session, call: ParsedCommand, given: list[Manifest]
+    world: World, session: Session, call: ParsedCommand, given: list[Manifest]
 ) -> ResourceInfos:
     found: ResourceInfos = []
     for each in given:
@@ -132,7 +128,7 @@ def _grace(call: ParsedCommand) -> int:
     return 1 if grace == 0 else grace
 
 
-def delete(world: "World", session: Session, call: ParsedCommand) -> None:
+def delete(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the deletion of objects, and wait for their end unless --wait=false."""
     grace, forced = _grace(call), call.on("force")
     if forced:

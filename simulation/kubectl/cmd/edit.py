@@ -1,7 +1,5 @@
 """`kubectl edit` and `apply edit-last-applied`: send the text saved in the page's editor as a patch."""
 
-from typing import TYPE_CHECKING
-
 from simulation.formats.jsonpath import compact_json
 from simulation.formats.yaml_loader import LoadError
 from simulation.kernel.messages import phrase
@@ -9,6 +7,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.loader import Document, load_documents
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, parse_targets
 from simulation.kubectl.client import fetch_targets
@@ -26,13 +25,10 @@ from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 UNCHANGED = "Edit cancelled, no changes made."
 
 
-def edit(world: "World", session: Session, call: ParsedCommand) -> None:
+def edit(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the change of an object to the text that the editor gave back."""
     plan = part_edited if parse_subresource(call) else _edited
     wanted = parse_targets(call, names_needed=True)
@@ -60,7 +56,7 @@ def written(session: Session) -> list[Document]:
         raise CommandError(f"error: {unreadable.problem.text}") from None
 
 
-def edit_last_applied(world: "World", session: Session, call: ParsedCommand) -> None:
+def edit_last_applied(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan the change of what apply remembers of an object to the text that the editor gave back."""
     wanted = [each for each in parse_targets(call, names_needed=True) if each.name]
     if not wanted:
@@ -80,7 +76,7 @@ def edit_last_applied(world: "World", session: Session, call: ParsedCommand) -> 
 
 
 def _edited(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     resource: Resource,
@@ -113,7 +109,7 @@ def _edited(
 
 
 def part_edited(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     resource: Resource,

@@ -1,10 +1,9 @@
 """`kubectl events`: lists events, oldest first."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Event
 from simulation.kube.rules.ages import format_age_since
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
 from simulation.kubectl.impersonation import authorize
@@ -13,11 +12,8 @@ from simulation.kubectl.printers.tables import render_table
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def list_events(world: "World", call: ParsedCommand) -> list[Event]:
+def list_events(world: World, call: ParsedCommand) -> list[Event]:
     """Return the events that match the namespace, --for and --types."""
     namespace = "" if call.on("all-namespaces") else call.namespace
     authorize(world, call, "list", RESOURCES["Event"], namespace)
@@ -42,7 +38,7 @@ def list_events(world: "World", call: ParsedCommand) -> list[Event]:
     return sorted(found, key=lambda each: each.last_timestamp or 0)
 
 
-def events(world: "World", call: ParsedCommand) -> Output:
+def events(world: World, call: ParsedCommand) -> Output:
     """Print the events."""
     found = list_events(world, call)
     if not found:

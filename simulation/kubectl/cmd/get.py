@@ -1,8 +1,7 @@
 """`kubectl get`: prints objects as a table or in another output format."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, Target, parse_targets
 from simulation.kubectl.client import deprecation_warnings, fetch_targets
@@ -14,9 +13,6 @@ from simulation.kubectl.printers.tables import build_table, render_table
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 NO_RESOURCE = (
     'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list '
     "of supported resources.\n\nerror: Required resource not specified.\n"
@@ -25,7 +21,7 @@ NO_RESOURCE = (
 )
 
 
-def get(world: "World", call: ParsedCommand) -> Output:
+def get(world: World, call: ParsedCommand) -> Output:
     """Print the objects that a call asks for."""
     wanted = parse_targets(call)
     if not wanted:
@@ -69,7 +65,7 @@ def nothing_found(call: ParsedCommand, wanted: list[Target]) -> str:
 
 
 def tables_text(
-    world: "World", call: ParsedCommand, wanted: list[Target], found: ResourceInfos
+    world: World, call: ParsedCommand, wanted: list[Target], found: ResourceInfos
 ) -> str:
     """Return a table for each kind, an empty line between them."""
     groups: list[tuple[Resource, list[AnyObject]]] = []

@@ -1,12 +1,13 @@
 """The last-applied-configuration annotation, with `apply view-last-applied` and `set-last-applied`."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.formats.jsonpath import compact_json
 from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.serialization.conversion import to_storage_version
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, parse_targets
 from simulation.kubectl.client import get_object, lookup_error
@@ -16,9 +17,6 @@ from simulation.kubectl.errors import NO_RESOURCES
 from simulation.kubectl.printers.output import format_value
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 def with_last_applied(
@@ -53,7 +51,7 @@ def get_last_applied(live: AnyObject) -> dict[str, Any]:
     return {key: value for key, value in to_storage_version(found).items() if key != "status"}
 
 
-def view_last_applied(world: "World", session: Session, call: ParsedCommand) -> None:
+def view_last_applied(world: World, session: Session, call: ParsedCommand) -> None:
     """Print the last applied manifest of each object."""
     wanted = [each for each in parse_targets(call, names_needed=True) if each.name]
     if not wanted and not call.has_files:
@@ -73,7 +71,7 @@ def view_last_applied(world: "World", session: Session, call: ParsedCommand) -> 
         session.say(world.now, format_value(world, form, load_value("last-applied", text)))
 
 
-def set_last_applied(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_last_applied(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to record the call's manifests as last applied, without applying them."""
     if not call.has_files:
         raise CommandError(NO_RESOURCES)
@@ -81,7 +79,7 @@ def set_last_applied(world: "World", session: Session, call: ParsedCommand) -> N
         _remember_one(world, session, call, given)
 
 
-def _remember_one(world: "World", session: Session, call: ParsedCommand, given: Manifest) -> None:
+def _remember_one(world: World, session: Session, call: ParsedCommand, given: Manifest) -> None:
     live = get_by_name(world, call, given.resource, given.name)
     noted = live.metadata.annotations.get(LAST_APPLIED)
     if noted is None and not call.on("create-annotation"):
@@ -97,7 +95,7 @@ def _remember_one(world: "World", session: Session, call: ParsedCommand, given: 
     plan_patch(world, session, call, live, patch, "configured")
 
 
-def get_by_name(world: "World", call: ParsedCommand, resource: Resource, name: str) -> AnyObject:
+def get_by_name(world: World, call: ParsedCommand, resource: Resource, name: str) -> AnyObject:
     """Return a stored object by name; raise CommandError if there is none."""
     found = get_object(world, call, resource, name)
     if found is None:

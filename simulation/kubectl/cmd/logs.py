@@ -1,7 +1,5 @@
 """`kubectl logs`: selects pods and containers, and prints the requested part of their logs."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.kubelet.logs import get_container_logs
 from simulation.kube.objects.kinds import AnyObject
@@ -9,6 +7,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
+from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, resolve_resource
@@ -21,9 +20,6 @@ from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 LINES = 10
 """Lines a selector shows of each pod unless --tail says otherwise."""
 STREAMS = 5
@@ -35,7 +31,7 @@ USAGE = (
 )
 
 
-def logs(world: "World", call: ParsedCommand) -> Output:
+def logs(world: World, call: ParsedCommand) -> Output:
     """Print the logs of a pod, or of the pods that a selector or a workload means."""
     _check(call)
     pods = select_pods(world, call)
@@ -86,7 +82,7 @@ def _check(call: ParsedCommand) -> None:
         raise CommandError("error: --limit-bytes must be greater than 0")
 
 
-def _shown(world: "World", call: ParsedCommand, pod: Pod, name: str) -> list[str]:
+def _shown(world: World, call: ParsedCommand, pod: Pod, name: str) -> list[str]:
     """Return the lines of one container that a call asks for, as it wants to see them."""
     said = _read(world, pod, name, call.on("previous"))
     since = _since(world, call)
@@ -109,7 +105,7 @@ def _shown(world: "World", call: ParsedCommand, pod: Pod, name: str) -> list[str
     return lines
 
 
-def _read(world: "World", pod: Pod, name: str, previous: bool) -> list[LogLine]:
+def _read(world: World, pod: Pod, name: str, previous: bool) -> list[LogLine]:
     found = get_container_logs(world, world.api.pick(world, "internet"), pod, name, previous)
     if isinstance(found, Refused):
         reason = f" ({found.reason})" if found.reason else ""
@@ -121,7 +117,7 @@ def _tail(call: ParsedCommand, default: int) -> int:
     return parse_int(call.flag("tail", str(default)), "--tail")
 
 
-def _since(world: "World", call: ParsedCommand) -> Instant:
+def _since(world: World, call: ParsedCommand) -> Instant:
     """Return from when on lines are shown; raise CommandError about what is no time."""
     if call.given("since-time"):
         text = call.flag("since-time")
@@ -138,7 +134,7 @@ def _since(world: "World", call: ParsedCommand) -> Instant:
 # --- which pods, and which containers
 
 
-def select_pods(world: "World", call: ParsedCommand) -> list[Pod]:
+def select_pods(world: World, call: ParsedCommand) -> list[Pod]:
     """Return the pods that a call names, by name, workload or selector."""
     if call.given("selector"):
         return [
@@ -148,7 +144,7 @@ def select_pods(world: "World", call: ParsedCommand) -> list[Pod]:
     return found if call.on("all-pods") else found[:1]
 
 
-def _behind(world: "World", call: ParsedCommand) -> list[Pod]:
+def _behind(world: World, call: ParsedCommand) -> list[Pod]:
     """Return all pods behind the name of a pod, a workload or a Service; the first is chosen."""
     kind, slash, name = call.args[0].rpartition("/")
     resource = resolve_resource(kind) if slash else RESOURCES["Pod"]

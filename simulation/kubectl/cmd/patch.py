@@ -1,12 +1,11 @@
 """`kubectl patch`."""
 
-from typing import TYPE_CHECKING
-
 from simulation.formats.json_stream import find_json_error
 from simulation.formats.yaml_loader import LoadError, load_value
 from simulation.kube.api.patches.patcher import apply_patch
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.store.writes import Patch, Refused
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.manifests import drop_unknown_fields, resolve_objects
 from simulation.kubectl.cmd.util.subresource import parse_subresource
@@ -16,11 +15,8 @@ from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def patch(world: "World", session: Session, call: ParsedCommand) -> None:
+def patch(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan a patch of each object that a call names."""
     name = call.flag("patch-file")
     if name and home_relative(name) not in session.files:

@@ -4,13 +4,13 @@ It lets a learner read the way informers do: a list with `resourceVersion=0` can
 """
 
 import json
-from typing import TYPE_CHECKING
 
 from simulation.formats.yaml_loader import load_value
 from simulation.kernel.messages import not_simulated
 from simulation.kube.api.rest.handler import handle_get, parse_request_path
 from simulation.kube.network.hops import Request
 from simulation.kube.store.writes import Refused
+from simulation.kube.world import World
 from simulation.kubectl.api_http import PROXY_PATH, response_body, trace_proxy_request
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
@@ -19,9 +19,6 @@ from simulation.kubectl.errors import refusal_text
 from simulation.kubectl.impersonation import LEARNER, authorize, authorize_url, impersonated_user
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 ROOTS = ("api", "apis", "metrics", "openapi", "logs", "debug")
 """Where a real API server has more paths than one of a lab."""
@@ -46,7 +43,7 @@ def _check_line(call: ParsedCommand) -> None:
         raise CommandError(f"error: --raw must be a valid URL path: {problem}")
 
 
-def _beyond(world: "World", call: ParsedCommand, url: str) -> Output:
+def _beyond(world: World, call: ParsedCommand, url: str) -> Output:
     """Answer a path behind which a pod or a Service answers."""
     path, mark, query = url.partition("?")
     done = trace_proxy_request(
@@ -65,7 +62,7 @@ def _beyond(world: "World", call: ParsedCommand, url: str) -> Output:
     raise CommandError(f"Error from server (InternalError): {text}")
 
 
-def get_raw(world: "World", call: ParsedCommand, server: str) -> Output | None:
+def get_raw(world: World, call: ParsedCommand, server: str) -> Output | None:
     """Request a path from an API server. Return None if that needs a quorum and there is none.
 
     Raise CommandError if the path doesn't exist or the API server rejects the request.

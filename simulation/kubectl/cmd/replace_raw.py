@@ -5,9 +5,8 @@ supports here.
 """
 
 import re
-from typing import TYPE_CHECKING
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.formats.jsonpath import compact_json
 from simulation.formats.yaml_loader import LoadError
@@ -16,6 +15,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.loader import load_documents
 from simulation.kube.objects.config import Namespace
 from simulation.kube.store.writes import Write
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.cli.verbs import APPLY
@@ -24,14 +24,10 @@ from simulation.kubectl.cmd.util.manifests import read_files
 from simulation.kubectl.session import PlannedWrite, Session
 from simulation.shell.errors import CommandError, not_simulated_error
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-replace = msgspec.structs.replace
 PATH = re.compile(r"/?api/v1/namespaces/([^/?]+)/finalize/?")
 
 
-def finalize_namespace(world: "World", session: Session, call: ParsedCommand) -> None:
+def finalize_namespace(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to replace a namespace's finalizers with those in a file."""
     path = PATH.fullmatch(call.flag("raw"))
     if path is None:

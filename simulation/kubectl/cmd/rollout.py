@@ -3,9 +3,7 @@
 Follows kubectl's pkg/polymorphichelpers (rollback.go, history.go, objectrestarter.go).
 """
 
-from typing import TYPE_CHECKING
-
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.controllers.deployment.revisions import (
@@ -25,6 +23,7 @@ from simulation.kube.objects.workload import DaemonSet, Deployment, ReplicaSet, 
 from simulation.kube.store.indexes import REPLICA_SETS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, parse_targets
 from simulation.kubectl.client import fetch_targets
@@ -44,15 +43,11 @@ from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
-replace = msgspec.structs.replace
 RESTARTED = "kubectl.kubernetes.io/restartedAt"
 Restartable = Deployment | DaemonSet | StatefulSet
 
 
-def restart(world: "World", session: Session, call: ParsedCommand) -> None:
+def restart(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan a rollout of the same template: an annotation makes it a new one."""
     for resource, obj in resolve_objects(world, session, call, names_needed=False):
         if not isinstance(obj, Restartable):
@@ -78,7 +73,7 @@ def restart(world: "World", session: Session, call: ParsedCommand) -> None:
         try_plan_patch(world, session, call, obj, compute_patch(world, obj, new), "restarted")
 
 
-def pause_or_resume(world: "World", session: Session, call: ParsedCommand) -> None:
+def pause_or_resume(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to pause or resume a Deployment's rollout."""
     wanted = call.verb == "rollout pause"
     for resource, obj in resolve_objects(world, session, call, names_needed=False):
@@ -93,7 +88,7 @@ def pause_or_resume(world: "World", session: Session, call: ParsedCommand) -> No
             try_plan_patch(world, session, call, obj, patch, "paused" if wanted else "resumed")
 
 
-def _revisions(world: "World", obj: Deployment) -> list[ReplicaSet]:
+def _revisions(world: World, obj: Deployment) -> list[ReplicaSet]:
     owned = [
         each
         for _, each in world.store.by(REPLICA_SETS_BY_OWNER, obj.metadata.uid)
@@ -102,7 +97,7 @@ def _revisions(world: "World", obj: Deployment) -> list[ReplicaSet]:
     return sorted(owned, key=revision_of)
 
 
-def undo(world: "World", session: Session, call: ParsedCommand) -> None:
+def undo(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to go back to the template of an earlier revision."""
     wanted = parse_int(call.flag("to-revision", "0"), "--to-revision")
     found = resolve_objects(world, session, call, names_needed=False)
@@ -155,7 +150,7 @@ def undo(world: "World", session: Session, call: ParsedCommand) -> None:
         try_plan_patch(world, session, call, obj, patch, "rolled back")
 
 
-def _back_to(world: "World", obj: Deployment, to: ReplicaSet) -> Patch:
+def _back_to(world: World, obj: Deployment, to: ReplicaSet) -> Patch:
     """Return the patch that puts an earlier template and its annotations back (rollback.go)."""
     annotations = {
         **annotations_to_keep(obj.metadata.annotations),
@@ -172,7 +167,7 @@ def _back_to(world: "World", obj: Deployment, to: ReplicaSet) -> Patch:
     )
 
 
-def history(world: "World", call: ParsedCommand) -> Output:
+def history(world: World, call: ParsedCommand) -> Output:
     """Print the revisions of Deployments, DaemonSets and StatefulSets."""
     found, problems = fetch_targets(world, call, parse_targets(call))
     if not found and not problems:
@@ -205,7 +200,7 @@ def history(world: "World", call: ParsedCommand) -> Output:
     return Output("".join(text), stderr, 1 if problems else 0)
 
 
-def _printed(world: "World", call: ParsedCommand, obj: AnyObject, number: int) -> str:
+def _printed(world: World, call: ParsedCommand, obj: AnyObject, number: int) -> str:
     """Return the ReplicaSet or ControllerRevision of a revision in a form of -o."""
     known: dict[int, AnyObject] = {}
     if isinstance(obj, RevisionOwner):
@@ -218,7 +213,7 @@ def _printed(world: "World", call: ParsedCommand, obj: AnyObject, number: int) -
     return format_objects(world, call.flag("output"), found, False, is_declared=True)
 
 
-def _revision(world: "World", call: ParsedCommand, obj: Deployment, known: list[ReplicaSet]) -> str:
+def _revision(world: World, call: ParsedCommand, obj: Deployment, known: list[ReplicaSet]) -> str:
     wanted = parse_int(call.flag("revision"), "--revision")
     for each in known:
         if revision_of(each) == wanted:
@@ -226,7 +221,7 @@ def _revision(world: "World", call: ParsedCommand, obj: Deployment, known: list[
     raise CommandError("error: unable to find the specified revision")
 
 
-def _template(world: "World", replicaset: ReplicaSet) -> str:
+def _template(world: World, replicaset: ReplicaSet) -> str:
     """Return a revision's template as `describe` words it; here its tabs stay tabs."""
     content = to_json(replicaset, world.calendar)
     cause = replicaset.metadata.annotations.get(CHANGE_CAUSE)

@@ -3,7 +3,7 @@
 Each revision is a ControllerRevision. Follows kubectl's pkg/polymorphichelpers (history.go, rollback.go).
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.controllers.framework.history import (
@@ -14,15 +14,13 @@ from simulation.kube.controllers.framework.history import (
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Patch
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.util.writes import CHANGE_CAUSE, try_plan_patch
 from simulation.kubectl.describe.pods import describe_pod_template
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import parse_int
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 def format_revision_table(rows: list[tuple[int, str]]) -> str:
@@ -43,7 +41,7 @@ def _template_of(revision: Unsimulated) -> dict[str, Any]:
     return {name: value for name, value in held.items() if name != "$patch"}
 
 
-def format_history(world: "World", call: ParsedCommand, obj: RevisionOwner) -> str:
+def format_history(world: World, call: ParsedCommand, obj: RevisionOwner) -> str:
     """Return the output of `rollout history` for one workload."""
     known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"
     if call.flag("revision", "0") == "0":
@@ -59,7 +57,7 @@ def format_history(world: "World", call: ParsedCommand, obj: RevisionOwner) -> s
 
 
 def roll_back(
-    world: "World", session: Session, call: ParsedCommand, obj: RevisionOwner, wanted: int
+    world: World, session: Session, call: ParsedCommand, obj: RevisionOwner, wanted: int
 ) -> None:
     """Plan a rollback to revision `wanted`, or to the previous revision if it is 0."""
     known, name = list_revisions(obj, View(world.store)), f"{_kind(obj)}/{obj.metadata.name}"

@@ -2,7 +2,7 @@
 
 import re
 from base64 import b64decode
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -14,6 +14,7 @@ from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod, PodSpec
 from simulation.kube.store.writes import Patch
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, resolve_resource
 from simulation.kubectl.cmd.create.errors import status_message
@@ -30,15 +31,12 @@ from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 Content = dict[str, Any]
 INVALID_ENV_CHARACTERS = re.compile(r"[^a-zA-Z0-9_]")
 """Characters that are allowed in keys but not in environment variable names."""
 
 
-def set_env(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_env(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan new environment variables of containers, or list them."""
     given = [each for each in (*call.args, *call.values("env")) if _is_variable(each)]
     names = tuple(each for each in call.args if not _is_variable(each))
@@ -69,7 +67,7 @@ def _is_variable(word: str) -> bool:
 
 
 def _listed(
-    world: "World", call: ParsedCommand, resource: Resource, obj: AnyObject, container: Content
+    world: World, call: ParsedCommand, resource: Resource, obj: AnyObject, container: Content
 ) -> list[str]:
     """Return the variables of a container as `--list` shows them; --resolve looks their values up."""
     found = [f"# {resource.kind} {obj.metadata.name}, container {container['name']}"]
@@ -85,7 +83,7 @@ def _listed(
     return found
 
 
-def _value_of(world: "World", obj: AnyObject, source: str, asked: Content) -> str:
+def _value_of(world: World, obj: AnyObject, source: str, asked: Content) -> str:
     """Return the value of a ConfigMap or Secret key. Raise CommandError if it doesn't exist."""
     kind, name, key = KINDS_OF[source], asked.get("name"), str(asked.get("key"))
     held = lookup_by_key(world, kind, f"{obj.metadata.namespace}/{name}")
@@ -101,7 +99,7 @@ SOURCES = ("configMap", "secret")
 KINDS_OF = {"configMap": "ConfigMap", "secret": "Secret"}
 
 
-def _taken_from(world: "World", call: ParsedCommand) -> list[Content]:
+def _taken_from(world: World, call: ParsedCommand) -> list[Content]:
     """Return a variable for each key of the ConfigMap or Secret that --from names."""
     word = call.flag("from")
     sort, slash, name = word.partition("/")
@@ -144,7 +142,7 @@ def _set_variables(container: Content, given: list[str]) -> None:
         container["env"] = list(variables.values())
 
 
-def set_resources(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_resources(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan new requests and limits of containers."""
     if not call.args and not call.has_files:
         raise CommandError(NO_RESOURCES)
@@ -181,7 +179,7 @@ def _amounts(call: ParsedCommand, field: str) -> dict[str, str]:
 
 def _containers(
     session: Session,
-    world: "World",
+    world: World,
     call: ParsedCommand,
     resource: Resource,
     obj: AnyObject,
@@ -204,7 +202,7 @@ def _containers(
     return meant
 
 
-def set_service_account(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_service_account(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan another ServiceAccount for the pods of a workload."""
     if not call.args:
         raise CommandError("error: serviceaccount is required")
@@ -227,7 +225,7 @@ def set_service_account(world: "World", session: Session, call: ParsedCommand) -
         update_template(world, session, call, obj, content, "serviceaccount")
 
 
-def set_selector(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_selector(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan another selector for a Service."""
     *names, text = call.args or ("",)
     if "=" not in text:
@@ -244,7 +242,7 @@ def set_selector(world: "World", session: Session, call: ParsedCommand) -> None:
         try_plan_patch(world, session, call, obj, patch, "selector updated")
 
 
-def set_subject(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_subject(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan more subjects for a RoleBinding or a ClusterRoleBinding."""
     wanted: list[Content] = [
         {"apiGroup": "rbac.authorization.k8s.io", "kind": kind, "name": name}
@@ -273,7 +271,7 @@ def set_subject(world: "World", session: Session, call: ParsedCommand) -> None:
         try_plan_patch(world, session, call, obj, patch, "subjects updated")
 
 
-def set_image(world: "World", session: Session, call: ParsedCommand) -> None:
+def set_image(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan new images of containers."""
     if not call.args and not call.has_files:
         raise CommandError(NO_RESOURCES)
@@ -309,7 +307,7 @@ def set_image(world: "World", session: Session, call: ParsedCommand) -> None:
 
 
 def update_template(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     obj: AnyObject,

@@ -4,22 +4,19 @@ Follows kubectl's pkg/cmd/top and pkg/metricsutil.
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import MIB, MINUTE, SECOND, Bytes, Duration, MilliCpu
 from simulation.kube.network.metrics.server import PodMetrics, get_node_metrics, get_pod_metrics
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES
 from simulation.kubectl.client import list_objects, lookup_error
 from simulation.kubectl.printers.tables import render_table
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 UNKNOWN = "<unknown>"
 NOT_YET = "error: metrics not available yet"
@@ -40,7 +37,7 @@ def _check(call: ParsedCommand) -> None:
         raise CommandError("error: --sort-by accepts only cpu or memory")
 
 
-def top_node(world: "World", call: ParsedCommand) -> Output:
+def top_node(world: World, call: ParsedCommand) -> Output:
     """Print what each node used; one that cannot be asked shows <unknown>."""
     _check(call)
     nodes = [
@@ -56,7 +53,7 @@ def top_node(world: "World", call: ParsedCommand) -> Output:
     return _print(call, ["NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"], measured)
 
 
-def _node(world: "World", node: Node) -> Measured:
+def _node(world: World, node: Node) -> Measured:
     name, used = node.metadata.name, get_node_metrics(world, node.metadata.name)
     if used is None:
         return Measured(-1, -1, [name, *[UNKNOWN] * 4])
@@ -67,7 +64,7 @@ def _node(world: "World", node: Node) -> Measured:
     return Measured(used.cpu, used.memory, cells)
 
 
-def top_pod(world: "World", call: ParsedCommand) -> Output:
+def top_pod(world: World, call: ParsedCommand) -> Output:
     """Print what each pod used; a new one has no figures yet."""
     _check(call)
     pods = [each for each in list_objects(world, call, RESOURCES["Pod"]) if isinstance(each, Pod)]
@@ -90,7 +87,7 @@ def top_pod(world: "World", call: ParsedCommand) -> Output:
     return _print(call, head, measured, _total(head, measured) if call.on("sum") else [])
 
 
-def _explain(world: "World", call: ParsedCommand, pods: Sequence[Pod]) -> None:
+def _explain(world: World, call: ParsedCommand, pods: Sequence[Pod]) -> None:
     """Raise CommandError if there are pods without any figures."""
     if call.args:
         name = f"{call.namespace}/{call.args[0]}"

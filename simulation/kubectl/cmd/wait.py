@@ -6,7 +6,6 @@ has been reached.
 
 import re
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from simulation.formats.jsonpath import find_values, format_result, parse_jsonpath
 from simulation.kernel.units import HOUR, SECOND
@@ -14,6 +13,7 @@ from simulation.kube.api.reads import lookup_by_key
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Target
@@ -25,15 +25,12 @@ from simulation.kubectl.session import Session, WaitTarget
 from simulation.shell.errors import CommandError
 from simulation.shell.streams import STDERR
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 WAIT_DEFAULT = 30 * SECOND
 FOREVER = 7 * 24 * HOUR
 """kubectl wait takes a negative timeout as a week."""
 
 
-def poll_deleted(world: "World", session: Session, call: ParsedCommand) -> bool:
+def poll_deleted(world: World, session: Session, call: ParsedCommand) -> bool:
     """Return whether all deleted objects are gone."""
     session.aims = [
         aim
@@ -44,7 +41,7 @@ def poll_deleted(world: "World", session: Session, call: ParsedCommand) -> bool:
     return not session.aims
 
 
-def wait(world: "World", session: Session, call: ParsedCommand) -> None:
+def wait(world: World, session: Session, call: ParsedCommand) -> None:
     """Begin to wait for a condition."""
     wanted = call.flag("for")
     if not wanted:
@@ -77,7 +74,7 @@ def _aim_at_name(each: Target, call: ParsedCommand) -> WaitTarget:
 
 
 def _aim_at_found(
-    world: "World", session: Session, call: ParsedCommand, meant: list[Target], is_deletion: bool
+    world: World, session: Session, call: ParsedCommand, meant: list[Target], is_deletion: bool
 ) -> None:
     """Aim at the objects that are there; whose deletion is awaited may be gone already."""
     found, problems = fetch_targets(world, call, meant)
@@ -108,7 +105,7 @@ def _jsonpath(wanted: str) -> tuple[str, str | None]:
     return found[1].strip("{}"), found[2]
 
 
-def look_waited(world: "World", session: Session, call: ParsedCommand) -> bool:
+def look_waited(world: World, session: Session, call: ParsedCommand) -> bool:
     """Print the objects whose condition is met; return whether all are."""
     waiting = []
     for aim in session.aims:
@@ -135,7 +132,7 @@ def _typed(aim: WaitTarget) -> str:
     return f"{resource.typed if resource else aim.kind}/{aim.key.rpartition('/')[2]}"
 
 
-def _is_met(world: "World", wanted: str, obj: AnyObject | None, aim: WaitTarget) -> bool:
+def _is_met(world: World, wanted: str, obj: AnyObject | None, aim: WaitTarget) -> bool:
     if wanted == "delete":
         return obj is None or obj.metadata.uid != aim.uid
     if obj is None:
@@ -162,7 +159,7 @@ def _conditions_of(obj: AnyObject) -> list[tuple[str, str]]:
     return [(each.type, each.status) for each in held]
 
 
-GOALS: dict[str, Callable[["World", Session, ParsedCommand], bool]] = {
+GOALS: dict[str, Callable[[World, Session, ParsedCommand], bool]] = {
     "deleted": poll_deleted,
     "waited": look_waited,
 }

@@ -1,10 +1,10 @@
 """Commands that stream output until Ctrl-C: `get -w`, `events -w` and `logs -f`."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from simulation.kernel.units import SECOND
 from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cli.selectors import filter_by_selectors
@@ -17,14 +17,11 @@ from simulation.kubectl.session import Session
 from simulation.machines.links import INTERNET
 from simulation.shell.errors import CommandError
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 PING_UNANSWERED = 45 * SECOND
 """A connection is pinged after 30 s of silence and given up 15 s later (apimachinery, util/net)."""
 
 
-def watch(world: "World", session: Session, call: ParsedCommand) -> None:
+def watch(world: World, session: Session, call: ParsedCommand) -> None:
     """Print what is there, and begin to follow it."""
     wanted = parse_targets(call)
     if len({each.resource.kind for each in wanted}) != 1:
@@ -47,7 +44,7 @@ def watch(world: "World", session: Session, call: ParsedCommand) -> None:
 
 
 def _print(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     objects: list[AnyObject],
@@ -71,7 +68,7 @@ def _print(
         session.say(world.now, line)
 
 
-def look_watched(world: "World", session: Session, call: ParsedCommand) -> bool:
+def look_watched(world: World, session: Session, call: ParsedCommand) -> bool:
     """Print every change that its API server has sent since the last look.
 
     Tell whether the watch has ended: with its connection, or closed by a server without its etcd.
@@ -103,7 +100,7 @@ def look_watched(world: "World", session: Session, call: ParsedCommand) -> bool:
     return not world.server_health.has_cache(session.fed_by)
 
 
-def _is_connected(world: "World", session: Session) -> bool:
+def _is_connected(world: World, session: Session) -> bool:
     """Tell whether a watch still believes in its connection.
 
     A process that ended resets it; a machine that is merely silent is believed in until an HTTP/2
@@ -119,7 +116,7 @@ def _is_connected(world: "World", session: Session) -> bool:
     return world.now < session.silent_since + PING_UNANSWERED
 
 
-def watch_events(world: "World", session: Session, call: ParsedCommand) -> None:
+def watch_events(world: World, session: Session, call: ParsedCommand) -> None:
     """Print the events there are, and begin to follow them."""
     session.goal = "events"
     session.last_said = ""
@@ -130,7 +127,7 @@ def watch_events(world: "World", session: Session, call: ParsedCommand) -> None:
     session.seen = world.now
 
 
-def look_events(world: "World", session: Session, call: ParsedCommand) -> bool:
+def look_events(world: World, session: Session, call: ParsedCommand) -> bool:
     """Print the events since the last look."""
     new = [each for each in list_events(world, call) if (each.last_timestamp or 0) > session.seen]
     session.seen = world.now
@@ -139,12 +136,12 @@ def look_events(world: "World", session: Session, call: ParsedCommand) -> bool:
     return False
 
 
-def look_log(world: "World", session: Session, call: ParsedCommand) -> bool:
+def look_log(world: World, session: Session, call: ParsedCommand) -> bool:
     """Follow logs until their pods are gone."""
     return poll_deleted(world, session, call)
 
 
-GOALS: dict[str, Callable[["World", Session, ParsedCommand], bool]] = {
+GOALS: dict[str, Callable[[World, Session, ParsedCommand], bool]] = {
     "events": look_events,
     "followed": look_log,
     "watched": look_watched,

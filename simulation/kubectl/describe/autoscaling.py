@@ -1,7 +1,6 @@
 """Describer for HorizontalPodAutoscalers: current and target metrics, and the resulting status."""
 
-from typing import TYPE_CHECKING
-
+from simulation.kube.world import World
 from simulation.kubectl.describe.pods import format_timestamp
 from simulation.kubectl.describe.tabwriter import (
     UNSET,
@@ -11,13 +10,10 @@ from simulation.kubectl.describe.tabwriter import (
     format_labels,
 )
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 UNKNOWN = "<unknown>"
 
 
-def describe_autoscaler(world: "World", content: Json) -> Lines:
+def describe_autoscaler(world: World, content: Json) -> Lines:
     """Describe a HorizontalPodAutoscaler."""
     spec, status = content.get("spec") or {}, content.get("status") or {}
     target = spec.get("scaleTargetRef") or {}

@@ -2,10 +2,11 @@
 
 import base64
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kube.api.reads import list_kind
 from simulation.kube.objects.config import Secret
+from simulation.kube.world import World
 from simulation.kubectl.describe.pods import format_timestamp
 from simulation.kubectl.describe.tabwriter import (
     NONE,
@@ -17,10 +18,6 @@ from simulation.kubectl.describe.tabwriter import (
     format_labels,
     format_selector,
 )
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 
 ACCOUNT_TOKEN = "kubernetes.io/service-account-token"
 """The one type of Secret of which kubectl shows something: its token."""
@@ -35,7 +32,7 @@ def _head(content: Json, namespace: bool = True) -> Lines:
     return lines + format_annotations("Annotations", meta.get("annotations"))
 
 
-def describe_configmap(world: "World", content: Json) -> Lines:
+def describe_configmap(world: World, content: Json) -> Lines:
     """Describe a ConfigMap."""
     lines = [*_head(content), "", "Data", "===="]
     data = content.get("data") or {}
@@ -50,7 +47,7 @@ def _bytes(text: Any) -> bytes:
     return base64.b64decode(str(text))
 
 
-def describe_secret(world: "World", content: Json) -> Lines:
+def describe_secret(world: World, content: Json) -> Lines:
     """Describe a Secret, showing the size of each value instead of its contents."""
     data = content.get("data") or {}
     lines = [*_head(content), "", f"Type:\t{content.get('type', '')}", "", "Data", "===="]
@@ -60,7 +57,7 @@ def describe_secret(world: "World", content: Json) -> Lines:
     return [*lines, *(f"{key}:\t{text}" for key, text in shown.items())]
 
 
-def describe_namespace(world: "World", content: Json) -> Lines:
+def describe_namespace(world: World, content: Json) -> Lines:
     """Describe a Namespace with its quotas and limits."""
     name = content["metadata"]["name"]
     lines = _head(content, namespace=False)
@@ -92,7 +89,7 @@ def describe_namespace(world: "World", content: Json) -> Lines:
     return lines
 
 
-def _conditions(world: "World", given: Any) -> Lines:
+def _conditions(world: World, given: Any) -> Lines:
     """Return what holds a namespace up that is being deleted."""
     if not given:
         return []
@@ -143,14 +140,14 @@ def _limits(items: Any, before: str = "") -> Lines:
     return lines
 
 
-def describe_limit_range(world: "World", content: Json) -> Lines:
+def describe_limit_range(world: World, content: Json) -> Lines:
     """Describe a LimitRange."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
     return [*lines, *_limits_head(), *_limits((content.get("spec") or {}).get("limits") or ())]
 
 
-def describe_resource_quota(world: "World", content: Json) -> Lines:
+def describe_resource_quota(world: World, content: Json) -> Lines:
     """Describe a ResourceQuota."""
     meta, status = content["metadata"], content.get("status") or {}
     hard = status.get("hard") or (content.get("spec") or {}).get("hard") or {}
@@ -161,7 +158,7 @@ def describe_resource_quota(world: "World", content: Json) -> Lines:
     return [*lines, *(f"{each}\t{used.get(each, 0)}\t{hard[each]}" for each in sorted(hard))]
 
 
-def describe_pod_disruption_budget(world: "World", content: Json) -> Lines:
+def describe_pod_disruption_budget(world: World, content: Json) -> Lines:
     """Describe a PodDisruptionBudget."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
@@ -181,7 +178,7 @@ def describe_pod_disruption_budget(world: "World", content: Json) -> Lines:
     ]
 
 
-def describe_endpoints(world: "World", content: Json) -> Lines:
+def describe_endpoints(world: World, content: Json) -> Lines:
     """Describe Endpoints."""
     lines = [*_head(content), "Subsets:"]
     for subset in content.get("subsets") or ():
@@ -202,7 +199,7 @@ def describe_endpoints(world: "World", content: Json) -> Lines:
     return lines
 
 
-def describe_service_account(world: "World", content: Json) -> Lines:
+def describe_service_account(world: World, content: Json) -> Lines:
     """Describe a ServiceAccount."""
     meta, lines = content["metadata"], _head(content)
     near = [
@@ -229,7 +226,7 @@ def describe_service_account(world: "World", content: Json) -> Lines:
     return lines
 
 
-def describe_priority_class(world: "World", content: Json) -> Lines:
+def describe_priority_class(world: World, content: Json) -> Lines:
     """Describe a PriorityClass."""
     meta = content["metadata"]
     noted = ",".join(
@@ -248,7 +245,7 @@ def describe_priority_class(world: "World", content: Json) -> Lines:
 # --- any other kind
 
 
-def describe_generic(world: "World", content: Json) -> Lines:
+def describe_generic(world: World, content: Json) -> Lines:
     """Describe an object whose kind has no dedicated describer, by listing all its fields."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]

@@ -5,7 +5,6 @@ aligned.
 """
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import charge_each
 from simulation.kube.api.reads import build_event, list_kind, lookup_object
@@ -13,6 +12,7 @@ from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.config import Event
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.rules.ages import format_age_since
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Target, parse_targets
 from simulation.kubectl.client import deprecation_warnings, fetch_targets, namespace_of
@@ -33,9 +33,6 @@ from simulation.kubectl.printers.output import ResourceInfos, join_up_to_limit
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 WITHOUT_EVENTS = (
     *("ClusterRole", "ClusterRoleBinding", "LimitRange", "Namespace", "NetworkPolicy"),
     *("ResourceQuota", "Role", "RoleBinding", "Secret"),
@@ -43,7 +40,7 @@ WITHOUT_EVENTS = (
 """Kinds of which kubectl tells no Events."""
 
 
-def describe(world: "World", call: ParsedCommand) -> Output:
+def describe(world: World, call: ParsedCommand) -> Output:
     """Print the objects that a call means, two empty lines between them."""
     wanted = parse_targets(call)
     if not wanted:
@@ -77,7 +74,7 @@ def _remarks(found: ResourceInfos) -> list[str]:
     return [note for note in dict.fromkeys(notes) if note]
 
 
-def _meant(world: "World", call: ParsedCommand, target: Target) -> list[Target]:
+def _meant(world: World, call: ParsedCommand, target: Target) -> list[Target]:
     """Return a target, or those whose names begin with its name if none has exactly that."""
     resource, namespace = target.resource, namespace_of(target.resource, call)
     if not target.name or lookup_object(world, resource.kind, namespace, target.name) is not None:
@@ -90,7 +87,7 @@ def _meant(world: "World", call: ParsedCommand, target: Target) -> list[Target]:
     return [Target(resource, name) for name in names] or [target]
 
 
-def text_of(world: "World", obj: AnyObject, with_events: bool) -> str:
+def text_of(world: World, obj: AnyObject, with_events: bool) -> str:
     """Return the description of an object."""
     kind = kind_of(obj)
     usual = workloads.describe_replicaset if KINDS[kind].templated else config.describe_generic
@@ -100,7 +97,7 @@ def text_of(world: "World", obj: AnyObject, with_events: bool) -> str:
     return align_columns(lines)
 
 
-def _events(world: "World", obj: AnyObject) -> Lines:
+def _events(world: World, obj: AnyObject) -> Lines:
     meta = obj.metadata
     found = [
         build_event(row)
@@ -123,7 +120,7 @@ def _seen(event: Event, now: int) -> str:
     return last
 
 
-_DESCRIBERS: dict[str, Callable[["World", Json], Lines]] = {
+_DESCRIBERS: dict[str, Callable[[World, Json], Lines]] = {
     "ClusterRole": rbac.describe_role,
     "ClusterRoleBinding": rbac.describe_role_binding,
     "ConfigMap": config.describe_configmap,

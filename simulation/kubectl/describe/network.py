@@ -1,7 +1,8 @@
 """Describers for EndpointSlices and NetworkPolicies."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from simulation.kube.world import World
 from simulation.kubectl.describe.tabwriter import (
     UNSET,
     Json,
@@ -12,11 +13,8 @@ from simulation.kubectl.describe.tabwriter import (
     format_selector,
 )
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def describe_endpoint_slice(world: "World", content: Json) -> Lines:
+def describe_endpoint_slice(world: World, content: Json) -> Lines:
     """Describe an EndpointSlice: each address, and which pod it is."""
     meta = content["metadata"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
@@ -53,7 +51,7 @@ def _endpoint(each: Json) -> Lines:
     ]
 
 
-def describe_network_policy(world: "World", content: Json) -> Lines:
+def describe_network_policy(world: World, content: Json) -> Lines:
     """Describe a NetworkPolicy: what it lets in and out."""
     meta, spec = content["metadata"], content.get("spec") or {}
     born = world.calendar.date_of(world.calendar.instant_of(meta["creationTimestamp"]))

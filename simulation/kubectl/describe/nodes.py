@@ -1,6 +1,6 @@
 """Describer for Nodes: conditions, resources and the pods on the node."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.formats import quantities
 from simulation.kernel.units import MINUTE
@@ -10,6 +10,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.pods import is_finished
 from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.kube.world import World
 from simulation.kubectl.describe.pods import format_timestamp
 from simulation.kubectl.describe.tabwriter import (
     NONE,
@@ -20,9 +21,6 @@ from simulation.kubectl.describe.tabwriter import (
     format_bool,
     format_labels,
 )
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 STATUS_REPORT = 5 * MINUTE
 """A kubelet posts its status that often if nothing has changed (nodeStatusReportFrequency)."""
@@ -39,7 +37,7 @@ FACTS = (
 )
 
 
-def describe_node(world: "World", content: Json) -> Lines:
+def describe_node(world: World, content: Json) -> Lines:
     """Describe a Node."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     name = meta["name"]
@@ -84,7 +82,7 @@ def _taint(taint: Json) -> str:
     return f"{taint.get('key')}{value}:{taint.get('effect')}"
 
 
-def _conditions(world: "World", given: Any, renewed: int | None) -> Lines:
+def _conditions(world: World, given: Any, renewed: int | None) -> Lines:
     lines = [
         "Conditions:",
         "  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage",
@@ -100,7 +98,7 @@ def _conditions(world: "World", given: Any, renewed: int | None) -> Lines:
     return lines
 
 
-def _posted(world: "World", stored: Any, renewed: int | None) -> str:
+def _posted(world: World, stored: Any, renewed: int | None) -> str:
     """Return when the kubelet last posted a condition: posts that change nothing are not stored."""
     if not stored or renewed is None:
         return format_timestamp(world, stored)
@@ -112,7 +110,7 @@ def _posted(world: "World", stored: Any, renewed: int | None) -> str:
 # --- pods
 
 
-def _pods(world: "World", obj: Node) -> Lines:
+def _pods(world: World, obj: Node) -> Lines:
     pods = [
         pod
         for _, pod in world.store.by(PODS_BY_NODE, obj.metadata.name)

@@ -1,11 +1,12 @@
 """Describers for pods and pod templates: containers, volumes and tolerations."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.formats.quantities import parse_quantity, round_up
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.ages import format_age_since
 from simulation.kube.rules.pods import MIRROR_ANNOTATION, qos_class
+from simulation.kube.world import World
 from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
@@ -18,11 +19,8 @@ from simulation.kubectl.describe.tabwriter import (
 )
 from simulation.kubectl.describe.volumes import describe_volumes
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def format_timestamp(world: "World", text: Any) -> str:
+def format_timestamp(world: World, text: Any) -> str:
     """Return an RFC 3339 time as describe prints it."""
     if not text:
         return UNSET
@@ -38,7 +36,7 @@ def describe_controller(meta: Json) -> Lines:
     return [] if owner is None else [f"Controlled By:\t{owner['kind']}/{owner['name']}"]
 
 
-def describe_pod(world: "World", content: Json) -> Lines:
+def describe_pod(world: World, content: Json) -> Lines:
     """Describe a Pod."""
     meta, spec, status = content["metadata"], content["spec"], content.get("status") or {}
     is_static = MIRROR_ANNOTATION in (meta.get("annotations") or {})
@@ -78,13 +76,13 @@ def describe_pod(world: "World", content: Json) -> Lines:
     return lines + placement(spec) + spreading(spec)
 
 
-def _quality(world: "World", meta: Json) -> str:
+def _quality(world: World, meta: Json) -> str:
     """Return the class of a pod that no kubelet has reported yet."""
     live = world.store.get(Pod, f"{meta.get('namespace', '')}/{meta['name']}")
     return qos_class(live) if isinstance(live, Pod) else "BestEffort"
 
 
-def _phase(world: "World", meta: Json, status: Json) -> Lines:
+def _phase(world: World, meta: Json, status: Json) -> Lines:
     lines: Lines = []
     if meta.get("deletionTimestamp") and status.get("reason") != "NodeLost":
         began = world.calendar.instant_of(meta["deletionTimestamp"])
@@ -154,7 +152,7 @@ def _toleration(each: Json) -> str:
     return text
 
 
-def describe_pod_template(world: "World", given: Json) -> Lines:
+def describe_pod_template(world: World, given: Json) -> Lines:
     """Describe a workload's pod template."""
     meta, spec = given.get("metadata") or {}, given.get("spec") or {}
     lines = ["Pod Template:", *format_labels("Labels", meta.get("labels"), "  ")]
@@ -174,9 +172,7 @@ def describe_pod_template(world: "World", given: Json) -> Lines:
 # --- containers
 
 
-def containers(
-    world: "World", title: str, given: Any, statuses: Any, pod_meta: Json | None
-) -> Lines:
+def containers(world: World, title: str, given: Any, statuses: Any, pod_meta: Json | None) -> Lines:
     """Describe containers; those of a template have no statuses and no pod."""
     before = "" if pod_meta is not None else "  "
     if not given:
@@ -191,7 +187,7 @@ def containers(
     return lines
 
 
-def _container(world: "World", each: Json, status: Json | None, pod_meta: Json) -> Lines:
+def _container(world: World, each: Json, status: Json | None, pod_meta: Json) -> Lines:
     lines: Lines = []
     if status is not None:
         lines.append(f"    Container ID:\t{status.get('containerID', '')}")
@@ -245,7 +241,7 @@ def _ports(ports: Any) -> Lines:
     return lines
 
 
-def _state(world: "World", title: str, state: Json) -> Lines:
+def _state(world: World, title: str, state: Json) -> Lines:
     if "running" in state:
         started = format_timestamp(world, (state["running"] or {}).get("startedAt"))
         return [f"    {title}:\tRunning", f"      Started:\t{started}"]

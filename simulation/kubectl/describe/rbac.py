@@ -5,12 +5,9 @@ for each resource, with all verbs allowed on it.
 """
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
+from simulation.kube.world import World
 from simulation.kubectl.describe.tabwriter import Json, Lines, format_annotations, format_labels
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 Place = tuple[str, str, str, str]
 """A group, a resource of it, the name of an object; or an address that is no resource."""
@@ -25,7 +22,7 @@ def _headed(stored: Json) -> Lines:
     ]
 
 
-def describe_role(world: "World", stored: Json) -> Lines:
+def describe_role(world: World, stored: Json) -> Lines:
     """Describe a Role or a ClusterRole."""
     return [
         *_headed(stored),
@@ -80,7 +77,7 @@ def _combined(place: Place) -> str:
     return f"{name}.{group}{slash}{inner}" if group else resource
 
 
-def describe_role_binding(world: "World", stored: Json) -> Lines:
+def describe_role_binding(world: World, stored: Json) -> Lines:
     """Describe a RoleBinding or a ClusterRoleBinding."""
     given = stored.get("roleRef") or {}
     return [

@@ -1,10 +1,11 @@
 """Describers for Services and Ingresses, including their backend pods."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kube.api.reads import lookup_object
 from simulation.kube.objects.service import EndpointSlice
 from simulation.kube.store.indexes import SLICES_BY_SERVICE
+from simulation.kube.world import World
 from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
@@ -14,14 +15,11 @@ from simulation.kubectl.describe.tabwriter import (
     format_labels,
 )
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 SHOWN = 3
 """How many addresses are named before they are only counted."""
 
 
-def describe_service(world: "World", content: Json) -> Lines:
+def describe_service(world: World, content: Json) -> Lines:
     """Describe a Service."""
     meta, spec = content["metadata"], content["spec"]
     lines = [f"Name:\t{meta['name']}", f"Namespace:\t{meta.get('namespace', '')}"]
@@ -70,7 +68,7 @@ def describe_service(world: "World", content: Json) -> Lines:
     return lines
 
 
-def _port(world: "World", key: str, port: Json) -> Lines:
+def _port(world: World, key: str, port: Json) -> Lines:
     name, protocol = port.get("name") or UNSET, port.get("protocol", "TCP")
     lines = [
         f"Port:\t{name}\t{port.get('port')}/{protocol}",
@@ -81,7 +79,7 @@ def _port(world: "World", key: str, port: Json) -> Lines:
     return [*lines, f"Endpoints:\t{endpoints(world, key, port.get('name') or '')}"]
 
 
-def endpoints(world: "World", key: str, port_name: str) -> str:
+def endpoints(world: World, key: str, port_name: str) -> str:
     """Return the first addresses behind a port of a Service, and how many more there are."""
     found: list[str] = []
     for _, each in world.store.by(SLICES_BY_SERVICE, key):
@@ -96,7 +94,7 @@ def endpoints(world: "World", key: str, port_name: str) -> str:
     return f"{shown} + {len(found) - SHOWN} more..." if len(found) > SHOWN else shown
 
 
-def describe_ingress(world: "World", content: Json) -> Lines:
+def describe_ingress(world: World, content: Json) -> Lines:
     """Describe an Ingress."""
     meta, spec = content["metadata"], content.get("spec") or {}
     namespace = meta.get("namespace", "")
@@ -127,7 +125,7 @@ def describe_ingress(world: "World", content: Json) -> Lines:
     return lines + format_annotations("Annotations", meta.get("annotations"))
 
 
-def _backend(world: "World", namespace: str, backend: Any) -> str:
+def _backend(world: World, namespace: str, backend: Any) -> str:
     if not backend:
         return "<default>"
     if not backend.get("service"):
@@ -145,7 +143,7 @@ def _backend(world: "World", namespace: str, backend: Any) -> str:
     return f"{named['name']}:{port} ({endpoints(world, key, names[0] if names else '')})"
 
 
-def describe_ingress_class(world: "World", content: Json) -> Lines:
+def describe_ingress_class(world: World, content: Json) -> Lines:
     """Describe an IngressClass."""
     meta, spec = content["metadata"], content.get("spec") or {}
     lines = [f"Name:\t{meta['name']}", *format_labels("Labels", meta.get("labels"))]

@@ -1,11 +1,12 @@
 """Describers for PersistentVolumeClaims, PersistentVolumes and StorageClasses."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kube.api.printing.config import format_access_modes
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.rules.ages import format_age_since
+from simulation.kube.world import World
 from simulation.kubectl.describe.tabwriter import (
     NONE,
     UNSET,
@@ -16,11 +17,8 @@ from simulation.kubectl.describe.tabwriter import (
 )
 from simulation.kubectl.describe.volumes import describe_volume_source
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def describe_persistent_volume_claim(world: "World", content: Json) -> Lines:
+def describe_persistent_volume_claim(world: World, content: Json) -> Lines:
     """Describe a PersistentVolumeClaim."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     lines = [
@@ -52,14 +50,14 @@ def describe_persistent_volume_claim(world: "World", content: Json) -> Lines:
     ]
 
 
-def _status(world: "World", meta: Json, status: Json) -> str:
+def _status(world: World, meta: Json, status: Json) -> str:
     if not meta.get("deletionTimestamp"):
         return f"Status:\t{status.get('phase', '')}"
     began = world.calendar.instant_of(meta["deletionTimestamp"])
     return f"Status:\tTerminating (lasts {format_age_since(began, world.now)})"
 
 
-def describe_persistent_volume(world: "World", content: Json) -> Lines:
+def describe_persistent_volume(world: World, content: Json) -> Lines:
     """Describe a PersistentVolume."""
     meta, spec, status = content["metadata"], content.get("spec") or {}, content.get("status") or {}
     lines = [f"Name:\t{meta['name']}", *format_labels("Labels", meta.get("labels"))]
@@ -98,7 +96,7 @@ def _expression(given: Json) -> str:
     return f"{text} [{', '.join(map(str, given['values']))}]" if given.get("values") else text
 
 
-def describe_storage_class(world: "World", content: Json) -> Lines:
+def describe_storage_class(world: World, content: Json) -> Lines:
     """Describe a StorageClass."""
     meta = content["metadata"]
     notes = meta.get("annotations") or {}

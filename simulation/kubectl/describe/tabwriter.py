@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.printing.common import format_label_selector
 from simulation.kube.controllers.deployment.revisions import LAST_APPLIED
 from simulation.kube.objects.meta import LabelSelector, SelectorExpression
@@ -11,7 +12,6 @@ ANNOTATION_WIDTH = 140
 """A longer annotation moves to separate lines, which are truncated to this width."""
 NONE, UNSET = "<none>", "<unset>"
 
-Json = dict[str, Any]
 Lines = list[str]
 
 

@@ -1,6 +1,6 @@
 """Describers for workloads: desired and current replicas, and the pod template."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.units import SECOND
 from simulation.kube.api.printing.common import format_label_map
@@ -10,6 +10,7 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Deployment, ReplicaSet
 from simulation.kube.rules.ages import human_duration
 from simulation.kube.store.indexes import PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
+from simulation.kube.world import World
 from simulation.kubectl.describe.pods import (
     describe_controller,
     describe_pod_template,
@@ -26,9 +27,6 @@ from simulation.kubectl.describe.tabwriter import (
     format_selector,
 )
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 
 def _head(content: Json, *between: str) -> Lines:
     """Return name, namespace, some lines of the kind's own, labels and annotations."""
@@ -38,7 +36,7 @@ def _head(content: Json, *between: str) -> Lines:
     return lines + format_annotations("Annotations", meta.get("annotations"))
 
 
-def _created(world: "World", content: Json) -> str:
+def _created(world: World, content: Json) -> str:
     return f"CreationTimestamp:\t{format_timestamp(world, content['metadata'].get('creationTimestamp'))}"
 
 
@@ -56,7 +54,7 @@ def _conditions(given: Any) -> Lines:
     ]
 
 
-def _pods_status(world: "World", content: Json) -> str:
+def _pods_status(world: World, content: Json) -> str:
     count = {"Running": 0, "Pending": 0, "Succeeded": 0, "Failed": 0}
     for _, pod in world.store.by(PODS_BY_OWNER, content["metadata"].get("uid", "")):
         if isinstance(pod, Pod):
@@ -67,7 +65,7 @@ def _pods_status(world: "World", content: Json) -> str:
     )
 
 
-def describe_deployment(world: "World", content: Json) -> Lines:
+def describe_deployment(world: World, content: Json) -> Lines:
     """Describe a Deployment."""
     spec, status = content["spec"], content.get("status") or {}
     lines = _head(content, _created(world, content))
@@ -92,7 +90,7 @@ def describe_deployment(world: "World", content: Json) -> Lines:
     return lines + _conditions(status.get("conditions")) + _replicasets(world, content)
 
 
-def _replicasets(world: "World", content: Json) -> Lines:
+def _replicasets(world: World, content: Json) -> Lines:
     meta = content["metadata"]
     live = world.store.get(Deployment, f"{meta.get('namespace', '')}/{meta['name']}")
     if not isinstance(live, Deployment):
@@ -118,7 +116,7 @@ def _counts(replicasets: list[ReplicaSet]) -> str:
     )
 
 
-def describe_replicaset(world: "World", content: Json) -> Lines:
+def describe_replicaset(world: World, content: Json) -> Lines:
     """Describe a ReplicaSet, or whatever else keeps pods of a template."""
     spec, status = content["spec"], content.get("status") or {}
     chosen = spec.get("selector")
@@ -134,7 +132,7 @@ def describe_replicaset(world: "World", content: Json) -> Lines:
     return lines + _conditions(status.get("conditions"))
 
 
-def describe_statefulset(world: "World", content: Json) -> Lines:
+def describe_statefulset(world: World, content: Json) -> Lines:
     """Describe a StatefulSet."""
     spec, status = content["spec"], content.get("status") or {}
     selected = f"Selector:\t{format_selector(spec.get('selector'))}"
@@ -167,7 +165,7 @@ def _claims(given: Any) -> Lines:
     return lines
 
 
-def describe_daemonset(world: "World", content: Json) -> Lines:
+def describe_daemonset(world: World, content: Json) -> Lines:
     """Describe a DaemonSet."""
     spec, status = content["spec"], content.get("status") or {}
     nodes = (spec.get("template", {}).get("spec") or {}).get("nodeSelector") or {}
@@ -188,7 +186,7 @@ def describe_daemonset(world: "World", content: Json) -> Lines:
     return lines + describe_pod_template(world, spec.get("template") or {})
 
 
-def describe_job(world: "World", content: Json) -> Lines:
+def describe_job(world: World, content: Json) -> Lines:
     """Describe a Job."""
     spec, status = content["spec"], content.get("status") or {}
     chosen = format_selector(spec["selector"]) if spec.get("selector") else ""
@@ -234,7 +232,7 @@ def _capped(indexes: str) -> str:
     return indexes if end < 0 else f"{indexes[: end + 1]}..."
 
 
-def describe_cronjob(world: "World", content: Json) -> Lines:
+def describe_cronjob(world: World, content: Json) -> Lines:
     """Describe a CronJob."""
     spec, status = content["spec"], content.get("status") or {}
     inner = (spec.get("jobTemplate") or {}).get("spec") or {}

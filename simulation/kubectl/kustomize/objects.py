@@ -1,9 +1,8 @@
 """Accessors for a manifest's name, pod templates and pod specs."""
 
 from collections.abc import Iterator
-from typing import Any
 
-Json = dict[str, Any]
+from simulation.kernel.records import Json
 
 
 def object_name(each: Json) -> str:

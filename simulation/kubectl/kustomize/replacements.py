@@ -11,13 +11,13 @@ from typing import Any
 
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kernel.budget import charge
+from simulation.kernel.records import Json
 from simulation.kube.rules.pods import matches_selector
 from simulation.kubectl.cli.selectors import parse_label_selector
 from simulation.kubectl.kustomize.replacement_schema import unmarshal_error
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import is_unsigned_int
 
-Json = dict[str, Any]
 Named = list[tuple[Json, str]]
 """Objects, each with the name that it had before prefixes and suffixes."""
 Reader = Callable[[str], list[Any]]

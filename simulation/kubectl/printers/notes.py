@@ -3,8 +3,6 @@
 Without a note, such an object looks pending in kubectl, and a learner would keep waiting for it.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.formats.yaml_loader import ManifestProblem
 from simulation.kernel.messages import message
 from simulation.kube.api.admission.lab_quota import QUOTA_NAME, pod_usage
@@ -15,12 +13,10 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.objects.service import Ingress
+from simulation.kube.world import World
 from simulation.kubectl.cli.resources import Resource
 from simulation.kubectl.printers.ignored_fields import ignored_field_notes
 from simulation.kubectl.printers.output import ResourceInfos
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 def object_note(resource: Resource, obj: AnyObject, name: str = "") -> str:
@@ -74,7 +70,7 @@ def _about_definition(obj: Unsimulated) -> list[str]:
     ]
 
 
-def quota_note(world: "World", resource: Resource, obj: AnyObject) -> str:
+def quota_note(world: World, resource: Resource, obj: AnyObject) -> str:
     """Return the note for a workload that has more replicas than its namespace's pod quota allows."""
     wanted = getattr(getattr(obj, "spec", None), "replicas", 0)
     _, limit = pod_usage(world, obj.metadata.namespace)

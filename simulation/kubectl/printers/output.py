@@ -3,7 +3,7 @@
 import json
 import re
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.formats.jsonpath import (
     HTML_ESCAPES,
@@ -19,6 +19,7 @@ from simulation.kernel.budget import charge_text, charge_value
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.api.serialization.conversion import convert_to_version
 from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.world import World
 from simulation.kubectl.cli.resources import Resource
 from simulation.kubectl.limits import PRINTED_CHARACTERS_MAX
 from simulation.kubectl.printers import kyaml
@@ -28,9 +29,6 @@ from simulation.kubectl.printers.templates import render_template, template_erro
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import is_unsigned_int
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 ResourceInfos = list[tuple[Resource, AnyObject]]
 FORMS = (
@@ -87,19 +85,19 @@ def join_up_to_limit(blocks: Iterable[str], between: str) -> str:
     return between.join(_up_to_enough(blocks))
 
 
-def _content(world: "World", resource: Resource, obj: AnyObject) -> Any:
+def _content(world: World, resource: Resource, obj: AnyObject) -> Any:
     """Return the JSON of an object in the version that was asked for."""
     return convert_to_version(charged_json(world, obj), resource.api_version)
 
 
-def charged_json(world: "World", obj: AnyObject) -> Any:
+def charged_json(world: World, obj: AnyObject) -> Any:
     """Return the JSON of an object, and charge for building it."""
     content = to_json(obj, world.calendar)
     charge_value(content)
     return content
 
 
-def content_of(world: "World", found: ResourceInfos, as_list: bool) -> Any:
+def content_of(world: World, found: ResourceInfos, as_list: bool) -> Any:
     """Return the JSON of what was found: one object, or a List."""
     items = [_content(world, resource, obj) for resource, obj in found]
     if not as_list and len(items) == 1:
@@ -110,7 +108,7 @@ def content_of(world: "World", found: ResourceInfos, as_list: bool) -> Any:
 LIST = {"apiVersion": "v1", "items": [], "kind": "List", "metadata": {"resourceVersion": ""}}
 
 
-def _yaml(world: "World", found: ResourceInfos, as_list: bool) -> str:
+def _yaml(world: World, found: ResourceInfos, as_list: bool) -> str:
     """Return what was found as YAML, object by object until it is too long."""
     if not found or (not as_list and len(found) == 1):
         return to_yaml_truncated(content_of(world, found, as_list), PRINTED_CHARACTERS_MAX)
@@ -122,7 +120,7 @@ def _yaml(world: "World", found: ResourceInfos, as_list: bool) -> str:
     return f"{head}\n{join_up_to_limit(items, '')}{foot}"
 
 
-def format_value(world: "World", form: str, content: Any, is_declared: bool = False) -> str:
+def format_value(world: World, form: str, content: Any, is_declared: bool = False) -> str:
     """Format a value that isn't an API object in an -o format. Raise CommandError on failure."""
     name, _, argument = form.partition("=")
     if name == "yaml":
@@ -142,7 +140,7 @@ def format_value(world: "World", form: str, content: Any, is_declared: bool = Fa
 
 
 def format_objects(
-    world: "World",
+    world: World,
     form: str,
     found: ResourceInfos,
     as_list: bool,
@@ -186,7 +184,7 @@ FROM_FILES = {
 """Formats that read their template from a file, mapped to their inline equivalents."""
 
 
-def _text_of(world: "World", form: str, name: str) -> str:
+def _text_of(world: World, form: str, name: str) -> str:
     """Return the template that a file beside the terminal holds."""
     text = world.outside.files.get(name.removeprefix("./"))
     if text is None:
@@ -223,7 +221,7 @@ def _jsonpath(name: str, argument: str, content: Any) -> str:
 
 
 @template_errors()
-def _columns(world: "World", argument: str, found: ResourceInfos, headers: bool) -> str:
+def _columns(world: World, argument: str, found: ResourceInfos, headers: bool) -> str:
     wanted = parse_custom_columns(argument)
     rows = [[header for header, _ in wanted]] if headers else []
     walk = EvaluationCost()
@@ -234,7 +232,7 @@ def _columns(world: "World", argument: str, found: ResourceInfos, headers: bool)
 
 
 @template_errors()
-def sort_by_jsonpath(world: "World", path: str, found: ResourceInfos) -> ResourceInfos:
+def sort_by_jsonpath(world: World, path: str, found: ResourceInfos) -> ResourceInfos:
     """Return the objects ordered by a JSONPath; raise CommandError if no object has it."""
     steps, walk = parse_jsonpath(path.strip("{}")), EvaluationCost()
     keyed = [

@@ -1,16 +1,14 @@
 """Base classes for lab commands."""
 
-from typing import TYPE_CHECKING, ClassVar, Self
+from typing import ClassVar, Self
 
 import msgspec
 
 from simulation.kube.faults.declaration import Declaration
+from simulation.kube.world import World
 from simulation.lab.commands.usage import arguments_of, parse_words
 from simulation.terminal.programs.request import resolve_pod_key
 from simulation.terminal.world import TerminalWorld
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class CommandRecord(msgspec.Struct, frozen=True, tag_field="do", forbid_unknown_fields=True):
@@ -31,7 +29,7 @@ class Fault(CommandRecord, frozen=True):
         """Parse the words after the verb into the fields, in order. Raise CommandError if they are invalid."""
         return cls(*parse_words(usage, words))
 
-    def resolve(self, world: "World") -> list[CommandRecord]:
+    def resolve(self, world: World) -> list[CommandRecord]:
         """Return the commands that the typed line means in a world. A POD may name a workload."""
         fields = zip(self.__struct_fields__, arguments_of(self.declaration.usage), strict=False)
         pods = {

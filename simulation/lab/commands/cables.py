@@ -4,17 +4,13 @@ If `b` is omitted, a command applies to all links of `a`. With `one_way`, it app
 `a` to `b`.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.kernel.units import Duration
 from simulation.kube.faults import links
 from simulation.kube.faults.declaration import BAD, GOOD, Declaration, Story
+from simulation.kube.world import World
 from simulation.lab.commands.base import CommandRecord, Fault
 from simulation.lab.commands.machines import SlowDisk
 from simulation.machines.links import EVERYTHING, INTERNET
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class Cut(Fault, frozen=True, tag="cut"):
@@ -47,7 +43,7 @@ class Cut(Fault, frozen=True, tag="cut"):
         labs=("kubernetes", "docker"),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         links.cut_link(world, self.a, self.b, self.one_way)
 
 
@@ -80,7 +76,7 @@ class Delay(Fault, frozen=True, tag="delay"):
         aliases=("slow",),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         links.delay_link(world, self.a, self.b, self.ms, self.one_way)
 
 
@@ -112,7 +108,7 @@ class Loss(Fault, frozen=True, tag="loss"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         links.set_packet_loss(world, self.a, self.b, self.percent, self.one_way)
 
 
@@ -138,7 +134,7 @@ class Hold(Fault, frozen=True, tag="hold"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         links.hold_link(world, self.a, self.b, self.one_way)
 
 
@@ -160,7 +156,7 @@ class Release(Fault, frozen=True, tag="release"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         links.release_link(world, self.a, self.b)
 
 
@@ -183,10 +179,10 @@ class Heal(Fault, frozen=True, tag="heal"):
         labs=("kubernetes", "docker"),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         links.heal(world, self.a, self.b)
 
-    def resolve(self, world: "World") -> list[CommandRecord]:
+    def resolve(self, world: World) -> list[CommandRecord]:
         """Expand a bare `heal` to one command for each slow disk and faulty link."""
         if self.a:
             return [self]

@@ -1,21 +1,18 @@
 """Commands that set external load and external metrics."""
 
 import re
-from typing import TYPE_CHECKING, Literal, Self
+from typing import Literal, Self
 
 from simulation.kernel.messages import message
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import SECOND
 from simulation.kube.faults.declaration import BAD, INFO, Declaration, Story
+from simulation.kube.world import World
 from simulation.kubectl.cli.durations import parse_duration
 from simulation.lab.commands.base import Fault
 from simulation.lab.limits import LOAD_MAX_RPS, LOAD_SECONDS_MAX, METRICS_MAX
 from simulation.shell.errors import CommandError
 from simulation.terminal.programs.urls import parse_url
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 
 RATE = re.compile(r"([0-9]{1,9})(/s)?")
 SHAPES = ("--ramp", "--spike", "--wave")
@@ -87,7 +84,7 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
         url = parse_url(route)
         return cls(url.host + url.path, int(found[1]), shape, over, keeps)  # type: ignore[arg-type]
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         if not 0 <= self.rps <= LOAD_MAX_RPS:
             raise Refused("load-too-large", rps=self.rps, limit=LOAD_MAX_RPS)
         if self.shape and not 1 <= self.over_s <= LOAD_SECONDS_MAX:
@@ -98,7 +95,7 @@ class Load(Fault, frozen=True, tag="load", omit_defaults=True):
         if self.rps and not world.traffic.is_routed(world, self.route):
             world.story("load-unled", f"Route/{self.route}", route=self.route)
 
-    def _tell(self, world: "World") -> None:
+    def _tell(self, world: World) -> None:
         """Write down what users ask for from now on, and what they asked for before."""
         old, subject = world.traffic.asked(self.route), f"Route/{self.route}"
         if self.rps == old and not self.shape:
@@ -126,7 +123,7 @@ class Metric(Fault, frozen=True, tag="metric"):
         refusals={"too-many-metrics": "A lab can have up to {limit} external metrics"},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         numbers = world.traffic.state.numbers
         if self.name not in numbers and len(numbers) >= METRICS_MAX:
             raise Refused("too-many-metrics", limit=METRICS_MAX)

@@ -1,16 +1,12 @@
 """Container fault commands, for pods and for containers on servers without an orchestrator."""
 
-from typing import TYPE_CHECKING
-
 from simulation.containers import engine
 from simulation.docker.lookup import find_container
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults import processes
 from simulation.kube.faults.declaration import BAD, Declaration, Story
+from simulation.kube.world import World
 from simulation.lab.commands.base import Fault
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class Leak(Fault, frozen=True, tag="leak"):
@@ -27,7 +23,7 @@ class Leak(Fault, frozen=True, tag="leak"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         processes.leak_memory(world, self.pod, self.memory)
 
 
@@ -48,14 +44,14 @@ class KillContainer(Fault, frozen=True, tag="kill-container"):
         refusals={"no-such-container": "There is no running container named {container}"},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         if world.servers():
             _crash(world, self.pod)
         else:
             processes.kill_container(world, self.pod, self.container)
 
 
-def _crash(world: "World", called: str) -> None:
+def _crash(world: World, called: str) -> None:
     """End the process of a docker container: unlike `docker kill`, its restart policy sees to it."""
     server, _, name = called.rpartition("/")
     for host in world.servers() if server in ("", "default") else [server]:

@@ -1,13 +1,9 @@
 """Machine commands: power, disk faults, and adding or removing nodes."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.faults import disks, elections, power, workers
 from simulation.kube.faults.declaration import BAD, GOOD, INFO, Declaration, Story
+from simulation.kube.world import World
 from simulation.lab.commands.base import Fault
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class PowerOff(Fault, frozen=True, tag="power-off"):
@@ -29,7 +25,7 @@ class PowerOff(Fault, frozen=True, tag="power-off"):
         labs=("kubernetes", "docker"),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         power.power_off(world, self.node)
 
 
@@ -58,7 +54,7 @@ class PowerOn(Fault, frozen=True, tag="power-on"):
         labs=("kubernetes", "docker"),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         power.power_on(world, self.node)
 
 
@@ -72,7 +68,7 @@ class ShutDown(Fault, frozen=True, tag="shut-down"):
         stories={"machine-shutting-down": Story("{node} is shutting down", BAD)},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         power.shut_down(world, self.node)
 
 
@@ -91,7 +87,7 @@ class Reboot(Fault, frozen=True, tag="reboot"):
         labs=("kubernetes", "docker"),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         power.reboot(world, self.node)
 
 
@@ -107,7 +103,7 @@ class FillDisk(Fault, frozen=True, tag="fill-disk"):
         refusals={"fill-out-of-range": "Disk usage must be between 0% and 100%"},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         disks.fill_disk(world, self.node, self.percent)
 
 
@@ -131,7 +127,7 @@ class SlowDisk(Fault, frozen=True, tag="slow-disk"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         disks.slow_disk(world, self.node, self.ms)
 
 
@@ -151,7 +147,7 @@ class ProvokeSplitVote(Fault, frozen=True, tag="provoke-split-vote"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         elections.force_split_vote(world)
 
 
@@ -169,7 +165,7 @@ class AddWorker(Fault, frozen=True, tag="add-worker"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         workers.add_worker(world)
 
 
@@ -184,7 +180,7 @@ class RemoveWorker(Fault, frozen=True, tag="remove-worker"):
         refusals={"not-a-worker": "{node} isn’t a worker node"},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         workers.remove_worker(world, self.node)
 
 
@@ -206,7 +202,7 @@ class AddControlPlane(Fault, frozen=True, tag="add-control-plane"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         world.members.add(world)
 
 
@@ -227,5 +223,5 @@ class RemoveControlPlane(Fault, frozen=True, tag="remove-control-plane"):
         },
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         world.members.remove(world, self.node)

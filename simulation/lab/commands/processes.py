@@ -1,13 +1,9 @@
 """Commands that kill or start a single process on a machine."""
 
-from typing import TYPE_CHECKING
-
 from simulation.kube.faults import processes
 from simulation.kube.faults.declaration import BAD, GOOD, Declaration, Story
+from simulation.kube.world import World
 from simulation.lab.commands.base import Fault
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class KillProcess(Fault, frozen=True, tag="kill-process"):
@@ -21,7 +17,7 @@ class KillProcess(Fault, frozen=True, tag="kill-process"):
         stories={"process-killed": Story("{process} on {node} was killed", BAD, silences=True)},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         processes.kill_process(world, self.node, self.process)
 
 
@@ -36,5 +32,5 @@ class StartProcess(Fault, frozen=True, tag="start-process"):
         stories={"process-started": Story("{process} started on {node}", GOOD)},
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         processes.start_process(world, self.node, self.process)

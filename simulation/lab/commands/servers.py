@@ -1,15 +1,11 @@
 """Commands for servers without an orchestrator, other than docker commands."""
 
-from typing import TYPE_CHECKING
-
 from simulation.containers import server_fill, virtual_machines
 from simulation.kernel.reasons import Refused
 from simulation.kube.faults.declaration import INFO, Declaration, Story
+from simulation.kube.world import World
 from simulation.lab.commands.base import Fault
 from simulation.machines.machine import SERVER, VIRTUAL
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class AddVirtual(Fault, frozen=True, tag="add-vm"):
@@ -27,7 +23,7 @@ class AddVirtual(Fault, frozen=True, tag="add-vm"):
         labs=("docker",),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         host = world.machine(self.host)
         if host.role != SERVER:
             raise Refused("not-a-server", node=self.host)
@@ -48,7 +44,7 @@ class RemoveVirtual(Fault, frozen=True, tag="remove-vm"):
         labs=("docker",),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         machine = world.machine(self.node)
         if machine.role != VIRTUAL:
             raise Refused("not-virtual", node=self.node)
@@ -73,5 +69,5 @@ class Fill(Fault, frozen=True, tag="fill"):
         labs=("docker",),
     )
 
-    def run(self, world: "World", id: str, actor: str) -> None:
+    def run(self, world: World, id: str, actor: str) -> None:
         server_fill.start_fill(world, world.machine(self.node), self.image)

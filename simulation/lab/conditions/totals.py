@@ -5,16 +5,13 @@ events they depend only on rates and time, so they can also be computed for a fu
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.network.state import Route
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import is_ready
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
+from simulation.kube.world import World
 
 PARTS = 1_000_000
 """Totals are counted in so many parts of a request."""
@@ -40,7 +37,7 @@ class TotalsSnapshot(Record):
     """Ready pods by "namespace/name" of what they belong to."""
 
 
-def create_mark(world: "World", at: Instant) -> TotalsSnapshot:
+def create_mark(world: World, at: Instant) -> TotalsSnapshot:
     """Return a mark for an instant, which may be anywhere before the next event."""
     routes = sorted(world.traffic.state.routes.items())
     counts = {name: _count(world, each, at) for name, each in routes}
@@ -48,7 +45,7 @@ def create_mark(world: "World", at: Instant) -> TotalsSnapshot:
 
 
 def requests_since(
-    world: "World", marks: dict[str, TotalsSnapshot], what: str, name: str, at: Instant
+    world: World, marks: dict[str, TotalsSnapshot], what: str, name: str, at: Instant
 ) -> Count:
     """Return the requests to a route or Service between a mark and an instant. Count nothing if the mark is
     missing.
@@ -66,12 +63,12 @@ def requests_since(
     return Count(answered // PARTS, slow // PARTS, failed // PARTS)
 
 
-def matching_routes(world: "World", marks: dict[str, TotalsSnapshot], what: str) -> list[Route]:
+def matching_routes(world: World, marks: dict[str, TotalsSnapshot], what: str) -> list[Route]:
     """Return the routes that match a name, either their own or their Service's."""
     return [world.traffic.state.routes[name] for name in _names(world, marks, what)]
 
 
-def _names(world: "World", marks: dict[str, TotalsSnapshot], what: str) -> list[str]:
+def _names(world: World, marks: dict[str, TotalsSnapshot], what: str) -> list[str]:
     found = world.traffic.state.routes
     if what in found:
         return [what]
@@ -86,7 +83,7 @@ def _service(route: Route, name: str, marks: dict[str, TotalsSnapshot]) -> str:
     return next((service for service in reversed(known) if service), "")
 
 
-def _count(world: "World", route: Route, at: Instant) -> Count:
+def _count(world: World, route: Route, at: Instant) -> Count:
     # What the traffic itself adds up when it is settled; reading must not settle it.
     elapsed, rates = at - world.traffic.state.solved_at, route.rates
     slow = route.slow + rates.slow * elapsed
@@ -94,7 +91,7 @@ def _count(world: "World", route: Route, at: Instant) -> Count:
     return Count(route.ok + rates.ok * elapsed + slow, slow, failed, route.service)
 
 
-def ready_pods(world: "World") -> dict[str, int]:
+def ready_pods(world: World) -> dict[str, int]:
     """Return how many pods are ready, by "namespace/name" of what they belong to."""
     found: Counter[str] = Counter()
     for pod in world.store.list(Pod):

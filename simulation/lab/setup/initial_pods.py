@@ -8,7 +8,7 @@ round-robin, and from then on the cluster manages them like any other pods.
 
 from collections import deque
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.registry.dispatch import commit
@@ -25,8 +25,6 @@ from simulation.kube.scheduler.conversion import requests_of
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Committed, Refused, Write
 from simulation.kube.world import World
-
-replace = msgspec.structs.replace
 
 SETTLED = Reason("lab-born")
 

@@ -8,6 +8,7 @@ from typing import Any
 
 import msgspec
 import yaml
+from msgspec.structs import replace
 
 from simulation.formats import quantities
 from simulation.kernel.calendar import Calendar
@@ -45,8 +46,6 @@ OPENS_AT: Instant = 2 * MINUTE
 
 NAMESPACES = ("default", "kube-node-lease", "kube-public", "kube-system")
 IN_SCENARIO = Reason("lab-born")
-
-replace = msgspec.structs.replace
 
 
 def create_world(seed: int, content: str, calendar: Calendar) -> TerminalWorld:

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from simulation.kube.network.hops import (
     EMPTY_REPLY,
@@ -17,14 +16,12 @@ from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.network.trace import trace_from_pod
 from simulation.kube.objects.field_errors import PORT_MAX
 from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
 from simulation.machines.machine import process_pod_ip
 from simulation.shell.errors import not_simulated_error
 from simulation.shell.integers import is_unsigned_int
 from simulation.shell.output import Output
 from simulation.terminal.limits import PINGS_MAX
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 DISCARD = 9
 """A port at which nobody listens: who refuses there is alive."""
@@ -32,12 +29,12 @@ ANSWERED = (EMPTY_REPLY, NO_TLS)
 """What goes wrong after a connection was made."""
 
 
-def actual_pod_ip(world: "World", pod: Pod) -> str:
+def actual_pod_ip(world: World, pod: Pod) -> str:
     """Return a pod's real IP address, as its processes see it."""
     return process_pod_ip(world.machines[pod.spec.node_name], pod.metadata.uid)
 
 
-def _tried(world: "World", pod: Pod, host: str, port: int) -> Trace:
+def _tried(world: World, pod: Pod, host: str, port: int) -> Trace:
     return trace_from_pod(world, pod, Request(host, port=port))
 
 
@@ -48,7 +45,7 @@ def _no_port(program: str, port: str) -> Output | None:
     return Output("", f"{program}: bad port '{port}'\n", 1)
 
 
-def nc(world: "World", pod: Pod, words: list[str]) -> Output:
+def nc(world: World, pod: Pod, words: list[str]) -> Output:
     """Try whether somebody listens, as BusyBox does it: nc -zv HOST PORT."""
     flags = "".join(word[1:] for word in words[1:] if word.startswith("-"))
     plain = [word for word in words[1:] if not word.startswith("-")]
@@ -73,7 +70,7 @@ def _why(done: Trace) -> str:
     return "Connection refused" if done.trouble == REFUSED else "Connection timed out"
 
 
-def telnet(world: "World", pod: Pod, words: list[str]) -> Output:
+def telnet(world: World, pod: Pod, words: list[str]) -> Output:
     """Open a connection and end it, since nobody types into it."""
     plain = [word for word in words[1:] if not word.startswith("-")]
     host, port = (*plain, "23")[:2] if plain else ("", "")
@@ -90,7 +87,7 @@ def telnet(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output("", text, 1, took_ms=done.duration_ms)
 
 
-def ping(world: "World", pod: Pod, words: list[str]) -> Output:
+def ping(world: World, pod: Pod, words: list[str]) -> Output:
     """Ask whether an address is alive; that of a Service answers only on its ports."""
     count = re.search(r" -c ?([0-9]{1,9})\b", " ".join(words))
     plain = re.sub(r" -[cwWis] ?[0-9.]+", "", " ".join(words)).split()[1:]
@@ -117,7 +114,7 @@ def ping(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output("\n".join(lines) + "\n", "", int(not is_alive))
 
 
-def ip(world: "World", pod: Pod, words: list[str]) -> Output:
+def ip(world: World, pod: Pod, words: list[str]) -> Output:
     """Show the address of a pod and its way out: `ip addr`, `ip route`."""
     asked = next((word for word in words[1:] if not word.startswith("-")), "")
     address = actual_pod_ip(world, pod)
@@ -144,7 +141,7 @@ def ip(world: "World", pod: Pod, words: list[str]) -> Output:
     )
 
 
-PROGRAMS: dict[str, Callable[["World", Pod, list[str]], Output]] = {
+PROGRAMS: dict[str, Callable[[World, Pod, list[str]], Output]] = {
     "ip": ip,
     "nc": nc,
     "ping": ping,

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -14,12 +13,10 @@ from simulation.kube.network.dns import resolver
 from simulation.kube.network.dns.pod_config import NAMESERVER, NONE, get_pod_dns, lookup_host_alias
 from simulation.kube.network.proxy_cache import get_service_map
 from simulation.kube.objects.pod import Pod
+from simulation.kube.world import World
 from simulation.shell.coreutils.date import date
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 ADDRESS = re.compile(r"[0-9]{1,3}(\.[0-9]{1,3}){3}")
 SORTS = ("A", "AAAA", "ANY", "CNAME", "MX", "NS", "PTR", "SOA", "SRV", "TXT")
@@ -45,7 +42,7 @@ class Reply(Record):
     took_ms: Duration = 0
 
 
-def reply(world: "World", pod: Pod, name: str, sort: str) -> Reply:
+def reply(world: World, pod: Pod, name: str, sort: str) -> Reply:
     """Ask for the records of a name; one that ends with a dot is taken as it stands."""
     if sort not in ("PTR", "SRV"):
         found = resolver.lookup(world, pod, name)
@@ -71,7 +68,7 @@ def reply(world: "World", pod: Pod, name: str, sort: str) -> Reply:
     return Reply(status, full, tuple(records), heard.asked, heard.took_ms)
 
 
-def asking(world: "World", pod: Pod, program: str, server: str) -> Pod:
+def asking(world: World, pod: Pod, program: str, server: str) -> Pod:
     """Return a pod as it is while it asks the name server that a line names; none is its usual one."""
     if not server:
         return pod
@@ -103,7 +100,7 @@ OLD = ("busybox:1.28", "busybox:1.27")
 """Images whose nslookup has an older output format. Most tutorials use the first and show its output."""
 
 
-def nslookup(world: "World", pod: Pod, words: list[str]) -> Output:
+def nslookup(world: World, pod: Pod, words: list[str]) -> Output:
     """Answer `nslookup [-type=SORT] NAME [SERVER]`."""
     names = [word for word in words[1:] if not word.startswith("-")]
     if not names:
@@ -133,7 +130,7 @@ def nslookup(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output(f"{'' if sort == 'PTR' else head}{text}\n")
 
 
-def _as_before(world: "World", pod: Pod, name: str) -> Output:
+def _as_before(world: World, pod: Pod, name: str) -> Output:
     """Print what BusyBox 1.28 finds: each address, and the name that belongs to it."""
     found = resolver.lookup(world, pod, REACHABLE if ADDRESS.fullmatch(name) else name)
     is_silent = found.status == resolver.TIMED_OUT
@@ -161,7 +158,7 @@ WORDED = {
 # --- dig
 
 
-def dig(world: "World", pod: Pod, words: list[str]) -> Output:
+def dig(world: World, pod: Pod, words: list[str]) -> Output:
     """Answer `dig [@SERVER] [TYPE] NAME [+short] [+search]`."""
     given = [word for word in words[1:] if not word.startswith(("+", "-", "@")) and word != "IN"]
     sorts = [word.upper() for word in given if word.upper() in SORTS]
@@ -198,7 +195,7 @@ def dig(world: "World", pod: Pod, words: list[str]) -> Output:
 # --- host, getent
 
 
-def host(world: "World", pod: Pod, words: list[str]) -> Output:
+def host(world: World, pod: Pod, words: list[str]) -> Output:
     """Answer `host [-t TYPE] NAME`."""
     sort = words[words.index("-t") + 1].upper() if "-t" in words[:-1] else "A"
     names = [word for word in words[1:] if not word.startswith("-") and word.upper() != sort]
@@ -222,7 +219,7 @@ def host(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output(text or f"{found.name} has no {sort} record\n")
 
 
-def getent(world: "World", pod: Pod, words: list[str]) -> Output:
+def getent(world: World, pod: Pod, words: list[str]) -> Output:
     """Answer `getent hosts NAME`: what a program gets that asks the C library."""
     if len(words) != 3 or words[1] not in ("ahosts", "ahostsv4", "hosts"):
         raise not_simulated_error(" ".join(words), "getent hosts NAME")
@@ -235,7 +232,7 @@ def getent(world: "World", pod: Pod, words: list[str]) -> Output:
     return Output(text, "", 0 if text else NOT_THERE, took_ms=found.took_ms)
 
 
-PROGRAMS: dict[str, Callable[["World", Pod, list[str]], Output]] = {
+PROGRAMS: dict[str, Callable[[World, Pod, list[str]], Output]] = {
     "dig": dig,
     "getent": getent,
     "host": host,

@@ -3,26 +3,22 @@
 The client itself is `simulation.docker`. This module connects it to the terminal's pipes, sessions and output.
 """
 
-from typing import TYPE_CHECKING
-
 from simulation.containers import published_ports
 from simulation.docker import client, workdir
 from simulation.docker.parser import DockerError
 from simulation.kernel.messages import Text, phrase
+from simulation.kube.world import World
 from simulation.shell.errors import CommandError, UsageError
 from simulation.shell.output import Output
 from simulation.terminal.programs.curl import parse_url
 from simulation.terminal.programs.curl_options import parse_curl_options
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 WATCHED = "watched"
 """The goal of a session that only Ctrl-C ends, as for `kubectl get -w`."""
 NAMES = (client.NAME, "curl", *workdir.NAMES)
 
 
-def is_docker_lab_command(world: "World", words: tuple[str, ...] | list[str]) -> bool:
+def is_docker_lab_command(world: World, words: tuple[str, ...] | list[str]) -> bool:
     """Return whether a command is one that only a lab without an orchestrator supports."""
     return bool(words) and words[0] in NAMES and bool(world.servers())
 
@@ -44,7 +40,7 @@ DOCKER_ALTERNATIVES: dict[str, Text] = {
 """What comes near, in a lab without Kubernetes, to commands that are real and not here."""
 
 
-def run_read_only(world: "World", words: list[str]) -> Output:
+def run_read_only(world: World, words: list[str]) -> Output:
     """Run a read-only command. A command that changes something needs a session."""
     if words[0] == "curl":
         return curl(world, words)
@@ -61,7 +57,7 @@ def run_read_only(world: "World", words: list[str]) -> Output:
     )
 
 
-def curl(world: "World", words: list[str]) -> Output:
+def curl(world: World, words: list[str]) -> Output:
     """Answer a curl command line: a port of a server, or the way that users go."""
     options = parse_curl_options(words[1:])
     if not options.url:
@@ -89,7 +85,7 @@ def curl(world: "World", words: list[str]) -> Output:
     )
 
 
-def _asked(world: "World", host: str, port: int, path: str) -> list[tuple[str, int]]:
+def _asked(world: World, host: str, port: int, path: str) -> list[tuple[str, int]]:
     """Return the servers and ports that a name leads to; localhost is the server that docker means."""
     if host == "localhost" or host.startswith("127."):
         return [(world.outside.context, port)]

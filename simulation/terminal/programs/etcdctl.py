@@ -5,16 +5,14 @@ The output formats are those of etcdctl 3.6 (etcdctl/ctlv3/command/printer*.go):
 
 import json
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.kernel.messages import message
 from simulation.kernel.records import Record
 from simulation.kube.kubelet.static_pods.kubeadm import ETCD_VERSION
+from simulation.kube.world import World
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 PORT, PEER_PORT = 2379, 2380
 STORAGE_VERSION = "3.6.0"
@@ -48,7 +46,7 @@ class Asked(Record):
     """Flags that none of the commands here has."""
 
 
-def etcdctl(world: "World", words: list[str]) -> Output:
+def etcdctl(world: World, words: list[str]) -> Output:
     """Run etcdctl."""
     asked = _understood(words[1:])
     what = " ".join(asked.words[:2])
@@ -93,7 +91,7 @@ def _understood(words: list[str]) -> Asked:
 # --- endpoints and members
 
 
-def _endpoints(world: "World", asked: Asked) -> list[tuple[str, str]]:
+def _endpoints(world: World, asked: Asked) -> list[tuple[str, str]]:
     """Return (address as it is shown, member) of each endpoint; the member is empty if no member has it."""
     members = {world.machines[name].address: name for name in world.control_plane()}
     if not asked.endpoints:
@@ -105,23 +103,23 @@ def _endpoints(world: "World", asked: Asked) -> list[tuple[str, str]]:
     ]
 
 
-def _address(world: "World", name: str) -> str:
+def _address(world: World, name: str) -> str:
     return f"https://{world.machines[name].address}:{PORT}"
 
 
-def _peer_address(world: "World", name: str) -> str:
+def _peer_address(world: World, name: str) -> str:
     return f"https://{world.machines[name].address}:{PEER_PORT}"
 
 
-def _number(world: "World", name: str) -> int:
+def _number(world: World, name: str) -> int:
     return world.dice.below(1 << 60, "etcd member id", name)
 
 
-def _cluster_number(world: "World") -> int:
+def _cluster_number(world: World) -> int:
     return world.dice.below(1 << 60, "etcd cluster id")
 
 
-def _is_learner(world: "World", name: str) -> bool:
+def _is_learner(world: World, name: str) -> bool:
     """Tell whether a member only learns yet, as its leader knows or else as it knows itself."""
     instances = world.consensus.state.instances
     instance = instances.get(world.consensus.leader() or name) or instances.get(name)
@@ -131,7 +129,7 @@ def _is_learner(world: "World", name: str) -> bool:
 # --- answers
 
 
-def _status(world: "World", asked: Asked) -> Output:
+def _status(world: World, asked: Asked) -> Output:
     members = world.consensus.rows(world.now)
     found: list[tuple[str, str, dict[str, Any]]] = []
     problems: list[str] = []
@@ -148,7 +146,7 @@ def _status(world: "World", asked: Asked) -> Output:
     return Output(text, "".join(problems), 1 if problems else 0)
 
 
-def _status_row(world: "World", address: str, name: str, member: dict[str, Any]) -> list[str]:
+def _status_row(world: World, address: str, name: str, member: dict[str, Any]) -> list[str]:
     free = round(100 * (DB_BYTES - DB_BYTES_IN_USE) / DB_BYTES)
     return [
         address, f"{_number(world, name):x}", ETCD_VERSION, STORAGE_VERSION, _size(DB_BYTES),
@@ -158,7 +156,7 @@ def _status_row(world: "World", address: str, name: str, member: dict[str, Any])
     ]  # fmt: skip
 
 
-def _status_json(world: "World", address: str, name: str, member: dict[str, Any]) -> dict[str, Any]:
+def _status_json(world: World, address: str, name: str, member: dict[str, Any]) -> dict[str, Any]:
     server = world.api.state.servers.get(name)
     status: dict[str, Any] = {
         "header": {
@@ -186,11 +184,11 @@ def _status_json(world: "World", address: str, name: str, member: dict[str, Any]
     }
 
 
-def _errors(world: "World", name: str) -> str:
+def _errors(world: World, name: str) -> str:
     return "" if world.api.can_write_from(name) else "etcdserver: no leader"
 
 
-def _health(world: "World", asked: Asked) -> Output:
+def _health(world: World, asked: Asked) -> Output:
     found = [
         (address, bool(name) and world.api.can_write_from(name))
         for address, name in _endpoints(world, asked)
@@ -229,7 +227,7 @@ def _health(world: "World", asked: Asked) -> Output:
     return Output(good, bad + unhealthy, status)
 
 
-def _members(world: "World", asked: Asked) -> Output:
+def _members(world: World, asked: Asked) -> Output:
     names = world.control_plane()
     if asked.form != "json":
         rows = [
@@ -257,7 +255,7 @@ def _members(world: "World", asked: Asked) -> Output:
     return Output(_json({"header": header, "members": members}))
 
 
-_ANSWERS: dict[str, Callable[["World", Asked], Output]] = {
+_ANSWERS: dict[str, Callable[[World, Asked], Output]] = {
     "endpoint health": _health,
     "endpoint status": _status,
     "member list": _members,

@@ -1,16 +1,14 @@
 """The terminal's `help` command. Each row is a separate message, so that it is translated separately."""
 
-from typing import TYPE_CHECKING, get_args
+from typing import get_args
 
 from simulation.kernel.messages import Message, message, record
 from simulation.kube.faults.declaration import Group
+from simulation.kube.world import World
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def show_help(world: "World", words: list[str]) -> Output:
+def show_help(world: World, words: list[str]) -> Output:
     """Print the overview, or the usage and description of one lab command."""
     fault = world.fault_declarations.get(words[1]) if len(words) > 1 else None
     if fault is not None:
@@ -48,7 +46,7 @@ def _docker_tools() -> list[str]:
     ]
 
 
-def _lab_commands(world: "World", lab: str) -> list[str]:
+def _lab_commands(world: World, lab: str) -> list[str]:
     rows = ["", message("help-lab")]
     offered = {verb: each for verb, each in world.fault_declarations.items() if lab in each.labs}
     for group in get_args(Group):

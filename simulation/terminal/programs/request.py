@@ -3,7 +3,7 @@
 This is a ClusterLab command, not part of kubectl. It reads the real state, so it works without an API server.
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.messages import message
 from simulation.kube.network.hops import Trace
@@ -15,8 +15,6 @@ from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 from simulation.terminal.programs.urls import parse_url
 from simulation.terminal.world import TerminalWorld
-
-replace = msgspec.structs.replace
 
 FROM = "--from"
 USAGE = f"request URL [{FROM} POD]"

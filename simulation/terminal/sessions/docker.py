@@ -1,11 +1,10 @@
 """Sessions for docker commands, and for commands that change files in a Docker lab."""
 
-from typing import TYPE_CHECKING
-
 from simulation.docker import client, workdir
 from simulation.docker.parser import DockerError
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
+from simulation.kube.world import World
 from simulation.kubectl.session import WAITING, Session
 from simulation.shell import filters
 from simulation.shell.errors import CommandError, not_simulated_error
@@ -13,11 +12,8 @@ from simulation.shell.streams import STDERR
 from simulation.terminal.pipelines import split_pipeline
 from simulation.terminal.programs import docker
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def start(world: "World", session: Session) -> Duration | None:
+def start(world: World, session: Session) -> Duration | None:
     """Start the session. Return the delay until its next poll, or None if it has finished."""
     words = list(session.argv)
     try:
@@ -52,7 +48,7 @@ def start(world: "World", session: Session) -> Duration | None:
     return resume(world, session)
 
 
-def resume(world: "World", session: Session) -> Duration | None:
+def resume(world: World, session: Session) -> Duration | None:
     """Run the next steps of a docker command. Return the delay until the next poll."""
     assert session.invocation is not None, "a session without an invocation"
     told = client.resume_invocation(world, session.invocation)
@@ -62,6 +58,6 @@ def resume(world: "World", session: Session) -> Duration | None:
     return told.pause
 
 
-def _say(world: "World", session: Session, stream: str, text: str) -> None:
+def _say(world: World, session: Session, stream: str, text: str) -> None:
     if text:
         session.say(world.now, text.removesuffix("\n"), stream)

@@ -4,10 +4,11 @@ Follows plugin/pkg/admission/limitranger.
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
-import msgspec
+from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kube.api.serialization.codec import format_resources, parse_resources
 from simulation.kube.objects.config import PersistentVolumeClaim
 from simulation.kube.objects.kinds import AnyObject
@@ -23,8 +24,6 @@ from simulation.kube.rules.resource_list import (
 if TYPE_CHECKING:
     from simulation.kube.store.store import Store
 
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 ANNOTATION = "kubernetes.io/limit-ranger"
 
 

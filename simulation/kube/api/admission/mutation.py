@@ -6,7 +6,7 @@ admission plugin: DefaultTolerationSeconds, ServiceAccount, Priority, DefaultIng
 
 from typing import TYPE_CHECKING
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.dice import Dice
 from simulation.kernel.units import SECOND
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from simulation.kube.objects.kinds import AnyObject
     from simulation.kube.store.store import Store
 
-replace = msgspec.structs.replace
 
 PREEMPTS = "PreemptLowerPriority"
 CLASS = "PriorityClass"

@@ -8,7 +8,7 @@ staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota.
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Protocol
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.units import Instant
 from simulation.kube.api.admission.quota_evaluator import (
@@ -29,7 +29,6 @@ from simulation.kube.rules.resource_list import (
 if TYPE_CHECKING:
     from simulation.kube.store.store import Store
 
-replace = msgspec.structs.replace
 KINDS_CHARGED_ON_UPDATE = ("PersistentVolumeClaim", "Service")
 """Kinds whose usage can increase in an update."""
 

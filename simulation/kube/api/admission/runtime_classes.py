@@ -6,7 +6,7 @@ that have the runtime.
 
 from typing import TYPE_CHECKING
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.objects.pod import Pod, Toleration
 from simulation.kube.objects.runtime_class import RuntimeClass
@@ -14,8 +14,6 @@ from simulation.kube.objects.runtime_class import RuntimeClass
 if TYPE_CHECKING:
     from simulation.kube.objects.kinds import AnyObject
     from simulation.kube.store.store import Store
-
-replace = msgspec.structs.replace
 
 
 def check_runtime_class(obj: "AnyObject", store: "Store") -> str:

@@ -8,7 +8,7 @@ from contextlib import suppress
 from ipaddress import AddressValueError, IPv4Address, IPv4Network
 from typing import TYPE_CHECKING
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.dice import Dice
 from simulation.kube.objects.service import (
@@ -23,7 +23,6 @@ from simulation.kube.store.indexes import EXPOSED, SERVICES_BY_ADDRESS, SERVICES
 if TYPE_CHECKING:
     from simulation.kube.store.store import Store
 
-replace = msgspec.structs.replace
 
 SERVICE_CIDR = IPv4Network("10.96.0.0/12")
 """The range that kubeadm gives an API server."""

@@ -4,15 +4,13 @@ StorageObjectInUseProtection protects objects that are in use, DefaultStorageCla
 a claim that has none, and PersistentVolumeClaimResize decides which claims may grow.
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.formats import quantities
 from simulation.kube.objects.config import PersistentVolumeClaim, Unsimulated
 from simulation.kube.objects.kinds import AnyObject, kind_of
 from simulation.kube.rules import volumes
 from simulation.kube.store.store import Store
-
-replace = msgspec.structs.replace
 
 CLAIM_IN_USE, VOLUME_IN_USE = "kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"
 PHASE_SINCE = "lastPhaseTransitionTime"

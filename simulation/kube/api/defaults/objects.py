@@ -7,7 +7,7 @@ pods.py, and kinds that are stored as written in unstructured.py.
 from collections.abc import Callable
 from typing import Any, cast
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.api.defaults.pods import default_pod, default_pod_spec
 from simulation.kube.api.defaults.unstructured import DEFAULTERS, default_nested_items
@@ -29,8 +29,6 @@ from simulation.kube.objects.workload import (
     RollingUpdateStatefulSetStrategy,
     StatefulSet,
 )
-
-replace = msgspec.structs.replace
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 AFFINITY_SECONDS = 10_800

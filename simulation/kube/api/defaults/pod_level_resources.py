@@ -8,10 +8,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import ErrorList, invalid_value
 from simulation.kube.rules.pod_resources import is_pod_level_resource
-
-Json = dict[str, Any]
 
 
 def validate_pod_resources(path: str, spec: Json) -> ErrorList:

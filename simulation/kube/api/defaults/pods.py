@@ -7,16 +7,14 @@ template stays as it was written.
 
 from typing import Any
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from simulation.kube.api.defaults import pod_level_resources
 from simulation.kube.api.serialization.codec import RESOURCE_ATTRIBUTES, format_resources
 from simulation.kube.api.serialization.token_volumes import FILE_MODE
 from simulation.kube.objects.meta import Resources
 from simulation.kube.objects.pod import Container, EnvVar, HttpGetAction, Pod, PodSpec, Probe
-
-replace = msgspec.structs.replace
 
 POD_REST = {
     "dnsPolicy": "ClusterFirst",

@@ -6,7 +6,7 @@ Follows defaults.go in pkg/apis/{admissionregistration,core,networking,rbac,sche
 from collections.abc import Callable
 from typing import Any
 
-Json = dict[str, Any]
+from simulation.kernel.records import Json
 
 
 def _volume(rest: Json) -> Json:

@@ -10,9 +10,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from simulation.kernel.budget import charge
+from simulation.kernel.records import Json
 from simulation.kube.api.patches.merge_keys import field_type
 
-Json = dict[str, Any]
 FieldPath = tuple[str, ...]
 
 NON_LEAF = object()

@@ -7,9 +7,10 @@ conflict unless the apply is forced. Follows merge/update.go in sigs.k8s.io/stru
 
 from typing import TYPE_CHECKING, Any
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND
 from simulation.kube.api.patches.field_sets import (
     NON_LEAF,
@@ -30,8 +31,6 @@ if TYPE_CHECKING:
     from simulation.kernel.calendar import Calendar
     from simulation.kernel.units import Instant
 
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 Managers = tuple[Manager, ...]
 
 APPLY, UPDATE = "Apply", "Update"

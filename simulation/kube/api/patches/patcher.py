@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.patches.strategic_merge import (
     MergeError,
@@ -16,8 +17,6 @@ from simulation.kube.api.serialization.conversion import is_served
 from simulation.kube.objects.field_errors import format_value
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.store.writes import Patch, Refused
-
-Json = dict[str, Any]
 
 
 def apply_patch(kind: str, live: Json, patch: Patch) -> Json | Refused:

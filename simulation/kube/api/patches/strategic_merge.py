@@ -8,10 +8,9 @@ delete), `$retainKeys`, `$deleteFromPrimitiveList/FIELD` and `$setElementOrder/F
 from typing import Any
 
 from simulation.kernel.budget import charge
+from simulation.kernel.records import Json
 from simulation.kube.api.patches.merge_keys import REPLACE_FIELDS, field_type, merge_key
 from simulation.kube.api.schema.sizes import charge_for_size
-
-Json = dict[str, Any]
 
 PATCH_DIRECTIVE = "$patch"
 RETAIN_KEYS_DIRECTIVE = "$retainKeys"

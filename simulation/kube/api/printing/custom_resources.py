@@ -5,13 +5,12 @@ from typing import Any
 from simulation.formats.errors import TemplateError
 from simulation.formats.jsonpath import find_values, parse_jsonpath
 from simulation.kernel.budget import Budget, BudgetExceeded, charge, use_budget
+from simulation.kernel.records import Json
 from simulation.kernel.units import Instant
 from simulation.kube.api.printing.common import age_cell
 from simulation.kube.limits import PRINTER_COLUMN_WORK_MAX
 from simulation.kube.objects.config import Unsimulated
 from simulation.kube.objects.kind_info import KindInfo
-
-Json = dict[str, Any]
 
 CREATED = ".metadata.creationTimestamp"
 

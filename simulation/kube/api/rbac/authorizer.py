@@ -9,7 +9,7 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.api.rbac.bootstrap_policy import BINDING, RBAC_GROUP, ROLE, bootstrap_objects
 from simulation.kube.cluster import CoreCluster
@@ -25,7 +25,6 @@ from simulation.kube.rules.rbac import (
 )
 from simulation.kube.store.writes import Refused, Requester, Write
 
-replace = msgspec.structs.replace
 MASTERS = "system:masters"
 SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:"
 ROLES = ("ClusterRole", "Role")

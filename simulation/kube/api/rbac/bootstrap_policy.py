@@ -19,10 +19,8 @@ RECONCILED = {"rbac.authorization.kubernetes.io/autoupdate": "true"}
 AGGREGATES = f"{RBAC_GROUP}/aggregate-to-"
 
 READ = "get list watch"
-WRITE = "create delete deletecollection patch update"
 BOTH = "create delete deletecollection get list patch update watch"
 
-_WORKLOADS = "daemonsets deployments replicasets statefulsets"
 _SEEN = """
 get list watch | | configmaps endpoints persistentvolumeclaims persistentvolumeclaims/status pods replicationcontrollers replicationcontrollers/scale serviceaccounts services services/status
 get list watch | | bindings events limitranges namespaces/status pods/log pods/status replicationcontrollers/status resourcequotas resourcequotas/status

@@ -1,6 +1,6 @@
 """Create handler: names a new object, runs admission and checks quotas."""
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.api.admission import (
     chain,
@@ -45,8 +45,6 @@ from simulation.kube.objects.workload import DaemonSet, Job
 from simulation.kube.rules import names
 from simulation.kube.rules.pods import qos_class, set_condition
 from simulation.kube.store.writes import Committed, Refused, Result, Write, already_exists, invalid
-
-replace = msgspec.structs.replace
 
 POD_ADMISSION_KINDS = ("LimitRange", "Namespace", "PriorityClass", "RuntimeClass", "ServiceAccount")
 """Kinds that affect how a pod template is admitted. Quotas are separate, because they count every pod."""

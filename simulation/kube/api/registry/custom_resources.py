@@ -6,10 +6,10 @@ aren't accepted and it adds no kind. No controller acts on custom resources.
 
 import re
 from collections.abc import Callable, Iterator
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.schema import cel_rules, structural
 from simulation.kube.api.schema.strict import strict_errors
@@ -19,10 +19,6 @@ from simulation.kube.objects.field_errors import ErrorList
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.store.store import Store
-
-Json = dict[str, Any]
-
-replace = msgspec.structs.replace
 
 CRD_KIND = "CustomResourceDefinition"
 RESERVED = ("List", "Scale", "Status", "Table")

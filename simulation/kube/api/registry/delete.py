@@ -3,7 +3,7 @@
 An object is either removed immediately, or marked until its finalizers and grace period are done.
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND
@@ -20,8 +20,6 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.rules.pods import set_condition
 from simulation.kube.store.writes import Committed, Refused, Result, Write, not_found
-
-replace = msgspec.structs.replace
 
 IMMORTAL = ("default", "kube-public", "kube-system")
 """The admission plugin NamespaceLifecycle keeps these."""

@@ -7,7 +7,7 @@ pkg/controller/disruption/disruption.go and pkg/registry/core/pod/storage/evicti
 
 from typing import Protocol
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, Duration, Instant
@@ -18,8 +18,6 @@ from simulation.kube.objects.policy import PodDisruptionBudget, PodDisruptionBud
 from simulation.kube.rules.intstr import resolve_int_or_percent
 from simulation.kube.rules.pods import is_ready, is_terminating, matches_selector, set_condition
 from simulation.kube.store.writes import Refused
-
-replace = msgspec.structs.replace
 
 EXEMPT_PHASES = ("Pending", "Succeeded", "Failed")
 ALLOWED = "DisruptionAllowed"

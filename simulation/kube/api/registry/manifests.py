@@ -6,8 +6,9 @@ the page, lessons and autoscalers therefore all get the same errors.
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kube.api.admission.mutation import mutate_object
 from simulation.kube.api.admission.namespace_lifecycle import check_namespace
 from simulation.kube.api.admission.storage import check_claim_resize
@@ -33,9 +34,6 @@ from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.node import Node, Taint
 from simulation.kube.store import writes
 from simulation.kube.store.writes import Patch, Refused
-
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 
 CHANGEABLE = ("labels", "annotations", "finalizers", "owner_references")
 """What a client may change of an object's metadata."""

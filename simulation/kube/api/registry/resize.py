@@ -7,9 +7,10 @@ API server rejects it only from v1.37.
 
 from typing import Any
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kube.api.patches import patcher
 from simulation.kube.api.registry.cluster import RegistryCluster
 from simulation.kube.api.registry.manifests import decode_manifest
@@ -22,8 +23,6 @@ from simulation.kube.rules.pod_resources import RESIZABLE
 from simulation.kube.rules.pods import MIRROR_ANNOTATION, qos_class
 from simulation.kube.store.writes import Patch, Refused, invalid
 
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 CHANGED = ("resources", "resizePolicy")
 """What is taken from a request; that the second may not differ is checked then."""
 ONLY = "only cpu and memory resources are mutable"

@@ -8,9 +8,10 @@ same for every scalable kind. `ephemeralcontainers` is the only way to add a con
 
 from typing import Any
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
+from simulation.kernel.records import Json
 from simulation.kube.api.patches import patcher
 from simulation.kube.api.patches.json_patch import apply_json_patch, apply_merge_patch
 from simulation.kube.api.printing.common import selector_to_string
@@ -29,9 +30,6 @@ from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
 from simulation.kube.store.writes import Patch, Refused, invalid
-
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 
 SCALE, STATUS, EPHEMERAL, RESIZE = "scale", "status", "ephemeralcontainers", "resize"
 DECIDED_UPON = ("CertificateSigningRequest",)

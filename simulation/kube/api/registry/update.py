@@ -2,7 +2,7 @@
 
 from functools import lru_cache
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.api.admission import chain, lab_quota, resource_quotas
 from simulation.kube.api.admission.mutation import mutate_object
@@ -38,8 +38,6 @@ from simulation.kube.store.writes import (
     not_found,
     set_path,
 )
-
-replace = msgspec.structs.replace
 
 SMALL_FIELDS = ("status", "spec.node_name", "endpoints", "ports")
 """What controllers, kubelets and the scheduler write often; none of it makes an object too large."""

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.api.admission import pod_security
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.field_errors import validate_dns_label
@@ -17,7 +18,6 @@ if TYPE_CHECKING:
     from simulation.kernel.calendar import Calendar
     from simulation.kube.store.store import Store
 
-Json = dict[str, Any]
 Texts = Iterator[str]
 
 DEPRECATION_WARNINGS = {

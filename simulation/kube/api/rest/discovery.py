@@ -3,12 +3,10 @@
 Follows staging/src/k8s.io/apiserver/pkg/endpoints/discovery.
 """
 
-from typing import Any
-
+from simulation.kernel.records import Json
 from simulation.kube.objects.kind_info import KindInfo
 from simulation.kube.objects.kinds import KINDS
 
-Json = dict[str, Any]
 VERBS = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"]
 OTHER_PATHS = ("/healthz", "/livez", "/metrics", "/readyz", "/version")
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs
 
 import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.budget import charge_value
 from simulation.kernel.records import Record
@@ -24,7 +25,6 @@ from simulation.kube.store.writes import Refused, not_found
 if TYPE_CHECKING:
     from simulation.kube.api.cluster import ApiCluster
 
-replace = msgspec.structs.replace
 
 CHECKS = ("/healthz", "/livez", "/readyz")
 FIRST_CHECKS = ("ping", "log", "etcd")

@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Any
 
 from simulation.kernel.budget import charge
+from simulation.kernel.records import Json
 from simulation.kube.api.cel.cost import Estimator, TooCostly
 from simulation.kube.api.cel.parser import TooComplex, compile_work
 from simulation.kube.api.cel.programs import BUILTINS, CALLBACKS, Meter, Program, Runner
@@ -30,8 +31,6 @@ from simulation.kube.objects.field_errors import (
     invalid_value,
     required,
 )
-
-Json = dict[str, Any]
 
 VALIDATIONS_KEY = "x-kubernetes-validations"
 TRANSITION = re.compile(r"\boldSelf\b")

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from simulation.kernel.budget import charge
+from simulation.kernel.records import Json
 from simulation.kube.api.cel import programs, regexes
 from simulation.kube.api.schema.sizes import charge_for_size
 from simulation.kube.limits import RULE_WORK_MAX
@@ -18,8 +19,6 @@ from simulation.kube.objects.field_errors import (
     required,
     validate_enum,
 )
-
-Json = dict[str, Any]
 
 FREE = "x-kubernetes-preserve-unknown-fields"
 INT_OR_STRING = "x-kubernetes-int-or-string"

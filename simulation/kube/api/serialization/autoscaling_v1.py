@@ -5,9 +5,8 @@ annotations. Follows pkg/apis/autoscaling/v1/conversion.go.
 """
 
 import json
-from typing import Any
 
-Json = dict[str, Any]
+from simulation.kernel.records import Json
 
 BEFORE = "autoscaling.alpha.kubernetes.io"
 """Where the annotations begin that hold what the version has no field for."""

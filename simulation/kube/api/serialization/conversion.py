@@ -2,10 +2,9 @@
 
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.serialization.autoscaling_v1 import VERSION, convert_to_v1
 from simulation.kube.objects.kinds import KINDS
-
-Json = dict[str, Any]
 
 OLDER: dict[str, tuple[str, ...]] = {
     "Event": ("events.k8s.io/v1",),

@@ -5,11 +5,10 @@ added here instead (convertContainerStatusResources in pkg/kubelet/kubelet_pods.
 """
 
 from copy import deepcopy
-from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.rules.pods import BUILT_IN_CONDITIONS
 
-Json = dict[str, Any]
 LISTS = (
     ("containers", "containerStatuses"),
     ("initContainers", "initContainerStatuses"),

@@ -6,10 +6,9 @@ leaving it out lets the pods of one template share their spec in memory.
 
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.rules.names import SUFFIX_LENGTH, safe_encode
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
-
-Json = dict[str, Any]
 
 PREFIX = "kube-api-access-"
 TOKEN_MOUNT_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"

@@ -3,8 +3,7 @@
 Follows pkg/apis/apps/validation, including the order in which errors are reported.
 """
 
-from typing import Any
-
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import pods, storage
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -21,8 +20,6 @@ from simulation.kube.objects.field_errors import (
     validate_max_100_percent,
     validate_non_negative,
 )
-
-Json = dict[str, Any]
 
 STRATEGIES = ("Recreate", "RollingUpdate")
 NO_MATCH = "`selector` does not match template `labels`"

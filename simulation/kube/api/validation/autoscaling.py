@@ -1,9 +1,9 @@
 """HorizontalPodAutoscaler validation (pkg/apis/autoscaling/validation)."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
     ErrorList,
     forbidden,
@@ -12,8 +12,6 @@ from simulation.kube.objects.field_errors import (
     validate_dns_label,
     validate_enum,
 )
-
-Json = dict[str, Any]
 
 WINDOW_SECONDS, PERIOD_SECONDS = 3_600, 1_800
 METRIC_SORTS = {

@@ -1,9 +1,9 @@
 """Job and CronJob validation (pkg/apis/batch/validation)."""
 
 import re
-from typing import Any
 
 from simulation.kernel.calendar import is_time_zone
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import pods
 from simulation.kube.limits import CRONJOB_NAME_MAX, INDEXED_PARALLELISM_MAX
 from simulation.kube.objects.field_errors import (
@@ -15,8 +15,6 @@ from simulation.kube.objects.field_errors import (
     validate_non_negative,
 )
 from simulation.kube.rules.cron import DESCRIPTORS, FIELDS
-
-Json = dict[str, Any]
 
 CONTROLLER_UID_LABEL = "batch.kubernetes.io/controller-uid"
 

@@ -1,8 +1,7 @@
 """Validation of ConfigMaps, Secrets, policy objects, RBAC objects and CertificateSigningRequests."""
 
-from typing import Any
-
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.limits import CONFIG_BYTES_MAX, USER_PRIORITY_MAX
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -19,8 +18,6 @@ from simulation.kube.objects.field_errors import (
     validate_max_100_percent,
 )
 from simulation.kube.rules import signing
-
-Json = dict[str, Any]
 
 TOKEN, ACCOUNT = "kubernetes.io/service-account-token", "kubernetes.io/service-account.name"
 

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import downward_api, security_context
 from simulation.kube.limits import INT32_MAX
 from simulation.kube.objects.field_errors import (
@@ -29,8 +30,6 @@ from simulation.kube.objects.field_errors import (
     validate_port_number,
     validate_port_number_or_name,
 )
-
-Json = dict[str, Any]
 
 HANDLERS = ("exec", "httpGet", "tcpSocket", "grpc", "sleep")
 PROBES = ("livenessProbe", "readinessProbe", "startupProbe")

@@ -3,6 +3,7 @@
 from typing import Any
 
 from simulation.kernel.budget import charge
+from simulation.kernel.records import Json
 from simulation.kube.api.schema import cel_rules, structural
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -12,8 +13,6 @@ from simulation.kube.objects.field_errors import (
     validate_dns_subdomain,
     validate_enum,
 )
-
-Json = dict[str, Any]
 
 TYPES: dict[str, tuple[type, ...]] = {
     **dict.fromkeys(("items", "not", "properties"), (dict,)),

@@ -1,7 +1,6 @@
 """Pod dnsConfig validation (validatePodDNSConfig)."""
 
-from typing import Any
-
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
     IP_ADDRESS_MESSAGE,
     ErrorList,
@@ -10,8 +9,6 @@ from simulation.kube.objects.field_errors import (
     required,
     validate_subdomain_with_underscore,
 )
-
-Json = dict[str, Any]
 
 POLICIES = ("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None")
 SERVERS_MAX, SEARCHES_MAX, SEARCH_CHARACTERS_MAX = 3, 32, 2_048

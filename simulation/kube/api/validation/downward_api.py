@@ -1,8 +1,8 @@
 """Downward API validation: field and resource references in environment variables and volumes."""
 
 import re
-from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
     ErrorList,
     invalid_value,
@@ -10,8 +10,6 @@ from simulation.kube.objects.field_errors import (
     validate_enum,
     validate_label_key,
 )
-
-Json = dict[str, Any]
 
 ENV_FIELD_PATHS = (
     *("metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName"),

@@ -2,8 +2,8 @@
 
 import re
 from ipaddress import ip_address, ip_network
-from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
     IP_ADDRESS_MESSAGE,
     ErrorList,
@@ -18,8 +18,6 @@ from simulation.kube.objects.field_errors import (
     validate_label_value,
     validate_port_number,
 )
-
-Json = dict[str, Any]
 
 ADDRESS_TYPES = ("FQDN", "IPv4", "IPv6")
 PROTOCOLS = ("SCTP", "TCP", "UDP")

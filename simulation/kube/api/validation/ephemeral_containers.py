@@ -3,12 +3,9 @@
 Follows validateEphemeralContainers and ValidatePodEphemeralContainersUpdate in pkg/apis/core/validation.
 """
 
-from typing import Any
-
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import containers, pods
 from simulation.kube.objects.field_errors import ErrorList, duplicate, forbidden, not_found
-
-Json = dict[str, Any]
 
 STATIC_POD_ERROR = "[]: Forbidden: static pods do not support ephemeral containers"
 LIST = "spec.ephemeralContainers"

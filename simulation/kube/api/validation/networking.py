@@ -4,6 +4,7 @@ import re
 from ipaddress import IPv4Network, IPv6Network, ip_network
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.validation.endpoints import validate_non_special_ip
 from simulation.kube.limits import AFFINITY_SECONDS_MAX
 from simulation.kube.objects.field_errors import (
@@ -28,7 +29,6 @@ from simulation.kube.objects.field_errors import (
 )
 from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES
 
-Json = dict[str, Any]
 Network = IPv4Network | IPv6Network
 
 CIDR_TEXT = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"

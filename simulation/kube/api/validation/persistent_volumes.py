@@ -1,7 +1,6 @@
 """PersistentVolume validation."""
 
-from typing import Any
-
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import pods, volumes
 from simulation.kube.api.validation.storage import ACCESS_MODES, VOLUME_MODES
 from simulation.kube.objects.field_errors import (
@@ -12,8 +11,6 @@ from simulation.kube.objects.field_errors import (
     validate_enum,
 )
 from simulation.kube.rules.volumes import COMMON_FIELDS
-
-Json = dict[str, Any]
 
 
 def validate_persistent_volume(content: Json) -> ErrorList:

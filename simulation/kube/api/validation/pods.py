@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.defaults import pod_level_resources
 from simulation.kube.api.validation import containers, dns_config, security_context
 from simulation.kube.api.validation.volumes import validate_volumes
@@ -31,8 +32,6 @@ from simulation.kube.objects.field_errors import (
 )
 from simulation.kube.rules.label_selectors import parse_selector
 from simulation.kube.rules.pods import DELETION_COST
-
-Json = dict[str, Any]
 
 COST = re.compile(r"0|-[0-9]{1,10}|[1-9][0-9]{0,9}")
 RESTART_POLICIES = ("Always", "OnFailure", "Never")

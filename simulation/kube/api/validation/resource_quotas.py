@@ -4,9 +4,9 @@ Follows ValidateResourceQuotaSpec in pkg/apis/core/validation/validation.go.
 """
 
 from collections.abc import Collection, Iterable
-from typing import Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
     NON_NEGATIVE_MESSAGE,
     RESOURCE_NAME_MESSAGE,
@@ -15,8 +15,6 @@ from simulation.kube.objects.field_errors import (
     invalid_value,
     required,
 )
-
-Json = dict[str, Any]
 
 OBJECTS = frozenset(
     (

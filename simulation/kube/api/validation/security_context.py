@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.limits import INT32_MAX, SYSCTL_NAME_MAX
 from simulation.kube.objects.field_errors import (
     ErrorList,
@@ -12,8 +13,6 @@ from simulation.kube.objects.field_errors import (
     required,
     validate_enum,
 )
-
-Json = dict[str, Any]
 
 SECCOMP = ("Localhost", "RuntimeDefault", "Unconfined")
 SYSCTL = r"^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$"

@@ -7,9 +7,8 @@ validation can report it.
 
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES
-
-Json = dict[str, Any]
 
 ADDRESS_FIELDS = (("clusterIP", "clusterIPs"), ("ipFamilies",), ("ipFamilyPolicy",))
 """Fields that go together when a Service stops having an address."""

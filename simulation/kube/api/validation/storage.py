@@ -1,8 +1,7 @@
 """PersistentVolumeClaim and StorageClass validation."""
 
-from typing import Any
-
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.objects.field_errors import (
     ErrorList,
     invalid_value,
@@ -12,8 +11,6 @@ from simulation.kube.objects.field_errors import (
     validate_label_key,
     validate_label_selector,
 )
-
-Json = dict[str, Any]
 
 ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod")
 VOLUME_MODES = ("Block", "Filesystem")

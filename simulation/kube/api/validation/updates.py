@@ -8,12 +8,11 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import service_updates
 from simulation.kube.objects.field_errors import ErrorList, GoStruct, forbidden, invalid_value
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.rules.volumes import COMMON_FIELDS
-
-Json = dict[str, Any]
 
 IMMUTABLE = "field is immutable"
 POD_TEXT = (

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kube.api.validation import downward_api
 from simulation.kube.api.validation.storage import validate_claim_spec
 from simulation.kube.objects.field_errors import (
@@ -19,8 +20,6 @@ from simulation.kube.objects.field_errors import (
     validate_dns_subdomain,
     validate_enum,
 )
-
-Json = dict[str, Any]
 
 MODE_TEXT = "must be a number between 0 and 0777 (octal), both inclusive"
 HOST_PATHS = (

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.cluster import CoreCluster
 from simulation.kube.objects.config import Unsimulated
@@ -17,8 +17,6 @@ from simulation.kube.rules.gateways import (
 )
 from simulation.kube.rules.ingress_class import LOAD_BALANCER_ADDRESS
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string
-
-replace = msgspec.structs.replace
 
 VERSION = "gateway.networking.k8s.io/v1"
 

@@ -6,7 +6,7 @@ pkg/registry/core/service/ipallocator). Here they are built on read.
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kube.api.admission.service_allocator import FAMILY, HEADLESS, SERVICE_CIDR
 from simulation.kube.cluster import CoreCluster
@@ -15,8 +15,6 @@ from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.objects.meta import ObjectMeta
 from simulation.kube.objects.service import Service
 from simulation.kube.rules import names
-
-replace = msgspec.structs.replace
 
 OWN, FINALIZER = "kubernetes", "networking.k8s.io/service-cidr-finalizer"
 VERSION = "networking.k8s.io/v1"

@@ -9,7 +9,7 @@ excess (see kube/rules/daemonset.py). Follows pkg/controller/daemon.
 
 from collections.abc import Iterable, Mapping
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -47,8 +47,6 @@ from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_OWNER
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 GENERATION_LABEL = "pod-template-generation"

@@ -7,7 +7,7 @@ Any other change invalidates it, and the controller then scans all nodes.
 
 from collections.abc import Callable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.records import Record
 from simulation.kube.objects.node import Node
@@ -17,8 +17,6 @@ from simulation.kube.rules.pods import is_active, is_ready, is_terminating
 from simulation.kube.store.indexes import PODS_BY_OWNER, orphans_key
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
-
-replace = msgspec.structs.replace
 
 IsSame = Callable[[Node], bool]
 """Tells whether a node is to a DaemonSet what it was."""

@@ -6,7 +6,7 @@ status. One sync scales in only one direction, and each write triggers another s
 pkg/controller/deployment (sync.go, rolling.go, recreate.go, progress.go).
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
@@ -48,8 +48,6 @@ from simulation.kube.store.indexes import (
 )
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 
 class DeploymentController:

@@ -4,15 +4,13 @@ Computed from current state and the previous conditions, whose timestamps show h
 stalled. Follows pkg/controller/deployment (sync.go, progress.go).
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.controllers.deployment import scaling
 from simulation.kube.objects.meta import Condition
 from simulation.kube.objects.workload import Deployment, DeploymentStatus, ReplicaSet
 from simulation.kube.rules.pods import REPLICA_FAILURE, get_condition, set_condition
-
-replace = msgspec.structs.replace
 
 Conditions = tuple[Condition, ...]
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from operator import attrgetter
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.memoize import memoize_by_identity
 from simulation.kernel.reasons import Reason
@@ -48,8 +48,6 @@ from simulation.kube.store.indexes import (
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 MANAGED_BY = "endpointslice-controller.k8s.io"
 RESERVED = (SERVICE_NAME_LABEL, SLICE_MANAGED_BY_LABEL, HEADLESS_LABEL)

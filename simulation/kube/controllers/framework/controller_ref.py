@@ -9,7 +9,7 @@ controllers by a label that their selector requires. Follows pkg/controller/cont
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.controllers.framework.predicates import skip_other_owners
@@ -22,8 +22,6 @@ from simulation.kube.store.indexes import Index, orphans_key, owner_uid, selecto
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 ORPHAN_KEY_PREFIX = "orphan "
 """Prefix of the queue key for a dependent that has no controller and may be adopted."""

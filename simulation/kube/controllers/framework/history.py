@@ -7,7 +7,7 @@ pkg/controller/daemon/update.go.
 
 import json
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.reasons import Reason
@@ -21,8 +21,6 @@ from simulation.kube.rules.names import fnv1a, pod_template_hash, safe_encode
 from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 KIND, API_VERSION = "ControllerRevision", "apps/v1"
 HASH_LABEL = "controller.kubernetes.io/hash"

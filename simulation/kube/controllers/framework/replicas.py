@@ -9,7 +9,7 @@ Follows pkg/controller/replicaset.
 import re
 from collections.abc import Callable, Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
@@ -40,8 +40,6 @@ from simulation.kube.store.indexes import (
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 BURST_REPLICAS = 500
 """Pods created or deleted in one visit, as in kube-controller-manager."""

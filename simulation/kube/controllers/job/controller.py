@@ -7,7 +7,7 @@ The rules for finishing early are in kube/controllers/job/conditions.py. Follows
 
 from collections.abc import Iterable, Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
@@ -34,8 +34,6 @@ from simulation.kube.rules.pods import is_ready, matches_selector
 from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_NAMESPACE, PODS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 INDEX_VARIABLE = EnvVar(
     "JOB_COMPLETION_INDEX",

@@ -4,14 +4,10 @@ Both policies are stored as written, in the `rest` of the Job's spec. Follows
 pkg/controller/job/pod_failure_policy.go and success_policy.go.
 """
 
-from typing import Any
-
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kube.controllers.job.indexes import parse_intervals
 from simulation.kube.objects.pod import ContainerStatus, Pod
 from simulation.kube.objects.workload import Job
-
-Json = dict[str, Any]
 
 COUNT, FAIL_INDEX, FAIL_JOB, IGNORE = "Count", "FailIndex", "FailJob", "Ignore"
 

@@ -8,7 +8,7 @@ success. Follows trackJobStatusAndRemoveFinalizers in job_controller.go.
 
 from collections.abc import Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.records import Record
 from simulation.kube.controllers.job import policies
@@ -22,8 +22,6 @@ from simulation.kube.controllers.job.indexes import (
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import Job, JobStatus, UncountedTerminatedPods
 from simulation.kube.rules.pods import is_active, is_finished, is_terminating
-
-replace = msgspec.structs.replace
 
 TRACKING_FINALIZER = "batch.kubernetes.io/job-tracking"
 """The finalizer of a pod that its Job has not counted yet."""

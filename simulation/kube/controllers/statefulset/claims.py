@@ -8,7 +8,7 @@ updateClaimOwnerRefForSetAndPod in pkg/controller/statefulset/stateful_set_utils
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.defaults.objects import with_defaults
@@ -20,8 +20,6 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.workload import StatefulSet
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 DELETE = "Delete"
 

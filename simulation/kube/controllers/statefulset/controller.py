@@ -7,7 +7,7 @@ created and deleted. Follows pkg/controller/statefulset.
 
 from collections.abc import Iterator
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.reasons import Reason
@@ -39,8 +39,6 @@ from simulation.kube.rules.pods import is_available, is_ready, is_terminating, r
 from simulation.kube.store.indexes import BY_SELECTOR, PODS_BY_OWNER
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 CLAIM_GOES: Duration = SECOND
 """A pod whose old claim is being deleted is looked at again so soon."""

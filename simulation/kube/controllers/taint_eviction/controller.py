@@ -8,7 +8,7 @@ Follows pkg/controller/tainteviction.
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import SECOND, Duration, Instant
@@ -26,8 +26,6 @@ from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 
 def _tainted(change: Change) -> Iterable[str]:

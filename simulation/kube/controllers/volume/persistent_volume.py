@@ -8,7 +8,7 @@ an annotation. Follows pkg/controller/volume/persistentvolume/pv_controller.go.
 from collections.abc import Iterable
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
@@ -23,8 +23,6 @@ from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.volume_writes import conditional_patch, with_annotations
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 CLAIM, VOLUME = "PersistentVolumeClaim", "PersistentVolume"
 WAITING = "*"

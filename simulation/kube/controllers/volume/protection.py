@@ -6,7 +6,7 @@ bound to it. Follows pkg/controller/volume/pvcprotection and pvprotection.
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
@@ -21,8 +21,6 @@ from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
 
 
 def _leaving(change: Change) -> Iterable[str]:

@@ -7,12 +7,12 @@ messages.
 """
 
 from collections.abc import Iterable
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.formats import quantities
 from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND, Instant
 from simulation.kube.controllers.framework.manager import SyncContext, SyncResult
 from simulation.kube.objects.config import PersistentVolumeClaim, Unsimulated
@@ -24,9 +24,6 @@ from simulation.kube.rules.pods import get_condition
 from simulation.kube.store.store import Change
 from simulation.kube.store.view import View
 from simulation.kube.store.writes import Write
-
-replace = msgspec.structs.replace
-Json = dict[str, Any]
 
 LOCAL, SHARED = volumes.LOCAL_PATH, "nfs.csi.k8s.io"
 FOLDER = "/opt/local-path-provisioner"

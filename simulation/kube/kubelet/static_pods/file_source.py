@@ -7,8 +7,8 @@ deleted once it has been cleaned up.
 
 from collections.abc import Iterable
 
-import msgspec
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from simulation.kernel.timeline import Event
 from simulation.kube.kubelet.cluster import KubeletCluster
@@ -18,8 +18,6 @@ from simulation.kube.kubelet.pod_state import KubeletState
 from simulation.kube.kubelet.termination import stop_pod
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import MIRROR_ANNOTATION
-
-replace = msgspec.structs.replace
 
 STATIC_POD_PATH = "/etc/kubernetes/manifests"
 

@@ -5,11 +5,10 @@ whereas a real cluster has a separate implementation for each.
 """
 
 from collections.abc import Iterator
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kube.network.ingress.annotations.options import Canary, Options
 from simulation.kube.network.ingress.certificates import Certificate
 from simulation.kube.network.ingress.handler import HTTP, HTTPS
@@ -19,10 +18,6 @@ from simulation.kube.objects.config import Unsimulated
 from simulation.kube.rules.gateways import find_listeners, is_served
 from simulation.kube.rules.unstructured import get_int, get_map, get_maps, get_string, get_strings
 from simulation.kube.store.view import View
-
-replace = msgspec.structs.replace
-
-Json = dict[str, Any]
 
 FOUND = 302
 NOBODY = "-/-:0"

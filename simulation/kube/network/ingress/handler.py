@@ -10,7 +10,7 @@ from hashlib import md5
 from typing import NamedTuple
 from urllib.parse import quote
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.formats.regex import InvalidPattern, UnsupportedPattern, search
 from simulation.kernel.messages import Text, phrase
@@ -28,8 +28,6 @@ USER_ADDRESS = "198.51.100.7"
 
 NO_CONTENT, FORBIDDEN, UNAUTHORIZED, NO_LOCATION, BROKEN, UNAVAILABLE = 204, 403, 401, 404, 500, 503
 PREFLIGHT = "OPTIONS"
-
-replace = msgspec.structs.replace
 
 
 class NginxRequest(Record):

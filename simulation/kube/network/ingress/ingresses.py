@@ -5,7 +5,7 @@ internal/ingress/controller/controller.go. Ingresses are processed oldest first,
 conflict.
 """
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import SECOND
@@ -30,8 +30,6 @@ from simulation.kube.objects.config import ConfigMap, Secret
 from simulation.kube.objects.service import Ingress, IngressBackend, IngressClass
 from simulation.kube.rules.ingress_class import is_served
 from simulation.kube.store.view import View
-
-replace = msgspec.structs.replace
 
 SETTINGS = "ingress-nginx/ingress-nginx-controller"
 """The ConfigMap that the controller reads."""

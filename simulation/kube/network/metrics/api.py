@@ -5,9 +5,8 @@
 /apis/external.metrics.k8s.io/v1beta1/namespaces/default/queue_messages_ready
 """
 
-from typing import Any
-
 from simulation.formats import quantities
+from simulation.kernel.records import Json
 from simulation.kernel.units import SECOND
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.metrics.server import (
@@ -24,8 +23,6 @@ from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling.replica_calculator import MetricsError
 from simulation.kube.store.indexes import PODS_BY_NAMESPACE
 from simulation.kube.store.writes import Refused
-
-Json = dict[str, Any]
 
 RESOURCE, CUSTOM, EXTERNAL = (
     f"{name}.k8s.io/v1beta1" for name in ("metrics", "custom.metrics", "external.metrics")

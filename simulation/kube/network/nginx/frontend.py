@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.messages import Text, phrase
 from simulation.kube.network.cluster import NetworkCluster
@@ -28,8 +28,6 @@ from simulation.kube.network.nginx.upstreams import IngressRequest, RequestKey, 
 from simulation.kube.network.proxy_cache import get_ingress_tables
 from simulation.kube.objects.pod import Pod
 from simulation.machines.links import INTERNET
-
-replace = msgspec.structs.replace
 
 BAD_REQUEST = 400
 STRICT = "max-age=31536000; includeSubDomains"

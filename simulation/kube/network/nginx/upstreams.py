@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
@@ -34,8 +34,6 @@ from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
 from simulation.kube.network.responses import attach_response
 from simulation.kube.objects.pod import Pod
-
-replace = msgspec.structs.replace
 
 RESPONSE_TIME: Duration = 8
 BAD_GATEWAY, GATEWAY_TIMEOUT = 502, 504

@@ -1,6 +1,6 @@
 """Computes the outcome rates of user requests that pass through one ingress controller."""
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.records import Record
 from simulation.kube.network import flows
@@ -31,8 +31,6 @@ from simulation.kube.network.traffic.browser import (
 )
 from simulation.kube.objects.pod import Pod
 from simulation.machines.links import INTERNET
-
-replace = msgspec.structs.replace
 
 
 class IngressController(Record):

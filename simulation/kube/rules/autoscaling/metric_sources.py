@@ -5,10 +5,10 @@ upstream, including the repeated "failed to get".
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Protocol
+from typing import Protocol
 
 from simulation.formats import quantities
-from simulation.kernel.records import Record
+from simulation.kernel.records import Json, Record
 from simulation.kernel.units import Instant
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.autoscaling.pods import calculate_requests, to_pod_state
@@ -31,7 +31,6 @@ from simulation.kube.rules.autoscaling.replica_calculator import (
 )
 from simulation.kube.rules.selector_format import format_go_selector
 
-Json = dict[str, Any]
 PodMetricsInfo = Mapping[str, PodMetric]
 
 

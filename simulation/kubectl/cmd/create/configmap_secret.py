@@ -3,10 +3,10 @@
 import base64
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from simulation.kube.network.ingress.certificates import KeyPairError, load_key_pair
 from simulation.kube.objects.field_errors import CONFIG_KEY_MESSAGE
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand, parse_subtype
 from simulation.kubectl.cmd.create.generators import (
     Content,
@@ -17,9 +17,6 @@ from simulation.kubectl.cmd.create.generators import (
 from simulation.kubectl.paths import home_relative
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 class _Data:
@@ -117,14 +114,14 @@ def _variables(text: str) -> Iterator[tuple[str, str]]:
         yield key, value
 
 
-def build_configmap(world: "World", session: Session, call: ParsedCommand) -> Content:
+def build_configmap(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the ConfigMap of `create configmap`."""
     content = new_manifest("v1", "ConfigMap", name_from_args(call))
     data = _literals(session, call)
     return {**content, "data": data} if data else content
 
 
-def build_secret(world: "World", session: Session, call: ParsedCommand) -> Content:
+def build_secret(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the Secret of `create secret generic`, `tls` or `docker-registry`."""
     sort = parse_subtype(call, ("generic", "tls", "docker-registry"))
     if not sort:

@@ -1,9 +1,8 @@
 """Entry point for the commands that generate a manifest, such as `create deployment`, `build_pod` and `build_expose_service`."""
 
-from typing import TYPE_CHECKING
-
 from simulation.formats.yaml_emitter import to_yaml
 from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import RESOURCES, Resource, parse_targets, resolve_resource
 from simulation.kubectl.cmd.attach import attach_to, should_attach
@@ -38,11 +37,8 @@ from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 from simulation.shell.streams import STDERR, STDOUT
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def client_dry_run(world: "World", call: ParsedCommand) -> Output:
+def client_dry_run(world: World, call: ParsedCommand) -> Output:
     """Print what the command would create, without sending a request (`--dry-run=client`)."""
     session = Session("", (), {}, world.now)
     plan_create(world, session, call)
@@ -55,7 +51,7 @@ TEMPLATED = ("go-template", "jsonpath", "jsonpath-as-json", "template")
 """Forms that show a part of what would be sent."""
 
 
-def plan_create(world: "World", session: Session, call: ParsedCommand) -> None:
+def plan_create(world: World, session: Session, call: ParsedCommand) -> None:
     """Plan to create the object that the command generates."""
     content = GENERATORS[call.verb](world, session, call)
     if call.given("overrides"):
@@ -94,7 +90,7 @@ def plan_create(world: "World", session: Session, call: ParsedCommand) -> None:
 
 
 def _send(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     resource: Resource,
@@ -114,7 +110,7 @@ def _send(
 
 
 def _say_dry(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     resource: Resource,
@@ -131,7 +127,7 @@ def _say_dry(
         )
 
 
-def _in_form(world: "World", form: str, content: Content) -> str:
+def _in_form(world: World, form: str, content: Content) -> str:
     """Return a manifest, or the part of it that a template names, as it would be sent."""
     name, _, template = form.partition("=")
     if name in TEMPLATED and template:
@@ -153,7 +149,7 @@ def _dry_service(call: ParsedCommand, pod: Content, form: str) -> str:
     return f"{text}---\n---\n" if form == "yaml" else text or f"service/{pod['metadata']['name']}"
 
 
-def _expose_run(world: "World", session: Session, call: ParsedCommand, pod: Content) -> None:
+def _expose_run(world: World, session: Session, call: ParsedCommand, pod: Content) -> None:
     """Plan the Service of `run --expose`."""
     content = build_run_service(call, pod)
     content["metadata"]["namespace"] = call.namespace
@@ -169,11 +165,11 @@ def _expose_run(world: "World", session: Session, call: ParsedCommand, pod: Cont
     )
 
 
-def _namespace(world: "World", session: Session, call: ParsedCommand) -> Content:
+def _namespace(world: World, session: Session, call: ParsedCommand) -> Content:
     return new_manifest("v1", "Namespace", name_from_args(call))
 
 
-def _autoscale(world: "World", session: Session, call: ParsedCommand) -> Content:
+def _autoscale(world: World, session: Session, call: ParsedCommand) -> Content:
     if not call.given("max"):
         raise required_flags_error("max")
     wanted = parse_targets(call, names_needed=True)
@@ -191,21 +187,21 @@ def _autoscale(world: "World", session: Session, call: ParsedCommand) -> Content
     return build_autoscaler(call, target, wanted[0].name)
 
 
-def _ingress(world: "World", session: Session, call: ParsedCommand) -> Content:
+def _ingress(world: World, session: Session, call: ParsedCommand) -> Content:
     return build_ingress(call)
 
 
-def _made(world: "World", session: Session, call: ParsedCommand) -> Content:
+def _made(world: World, session: Session, call: ParsedCommand) -> Content:
     return SIMPLE_GENERATORS[call.verb](call)
 
 
-def _role(world: "World", session: Session, call: ParsedCommand) -> Content:
+def _role(world: World, session: Session, call: ParsedCommand) -> Content:
     for verb in nonstandard_verbs(call):
         session.say(world.now, f"Warning: '{verb}' is not a standard resource verb", STDERR)
     return RBAC_GENERATORS[call.verb](call)
 
 
-def _job(world: "World", session: Session, call: ParsedCommand) -> Content:
+def _job(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the Job of `create job`, from an image or from a CronJob."""
     name = name_from_args(call)
     if call.given("from") == call.given("image"):

@@ -1,11 +1,10 @@
 """Manifest generators for `kubectl run` and `create deployment`."""
 
-from typing import TYPE_CHECKING
-
-import msgspec
+from msgspec.structs import replace
 
 from simulation.containers.images.profiles import parse_reference
 from simulation.kube.rules.names import generate_suffix
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cmd.attach import check_run_interactive
 from simulation.kubectl.cmd.create.generators import Content, name_from_args, parse_key_values
@@ -13,9 +12,6 @@ from simulation.kubectl.errors import required_flags_error, usage_error
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import DECIMAL, parse_int
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 def labels_from_flag(call: ParsedCommand, default: dict[str, str]) -> dict[str, str]:
@@ -58,7 +54,7 @@ def _containers(call: ParsedCommand, name: str) -> list[Content]:
     return containers
 
 
-def _named_well(world: "World", containers: list[Content]) -> list[Content]:
+def _named_well(world: World, containers: list[Content]) -> list[Content]:
     """Put dashes into names that images like serve_hostname give, and letters behind them, as kubectl does."""
     for number, each in enumerate(containers):
         if set("._") & set(each["name"]):
@@ -67,7 +63,7 @@ def _named_well(world: "World", containers: list[Content]) -> list[Content]:
     return containers
 
 
-def build_deployment(world: "World", session: Session, call: ParsedCommand) -> Content:
+def build_deployment(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `create deployment`."""
     if not call.every("image"):
         raise required_flags_error("image")
@@ -89,7 +85,7 @@ def build_deployment(world: "World", session: Session, call: ParsedCommand) -> C
     }
 
 
-def build_pod(world: "World", session: Session, call: ParsedCommand) -> Content:
+def build_pod(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `kubectl run`."""
     if not call.values("image"):
         raise required_flags_error("image")
@@ -117,6 +113,3 @@ def build_pod(world: "World", session: Session, call: ParsedCommand) -> Content:
     if call.given("annotations"):
         meta["annotations"] = parse_key_values(call, "annotations")
     return {"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec}
-
-
-replace = msgspec.structs.replace

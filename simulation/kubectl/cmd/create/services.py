@@ -1,12 +1,11 @@
 """Service manifest generators for `create service`, `build_expose_service` and `run --expose`."""
 
-from typing import TYPE_CHECKING
-
 import msgspec
 
 from simulation.kube.api.serialization.codec import to_json
 from simulation.kube.objects.kinds import KINDS
 from simulation.kube.objects.service import Service
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand, parse_subtype
 from simulation.kubectl.cli.resources import parse_targets
 from simulation.kubectl.cmd.create.generators import (
@@ -23,11 +22,8 @@ from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 from simulation.shell.integers import DECIMAL, UNSIGNED, is_unsigned_int, parse_int
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def build_service(world: "World", session: Session, call: ParsedCommand) -> Content:
+def build_service(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `create service`."""
     sort = SERVICE_TYPES.get(parse_subtype(call, tuple(SERVICE_TYPES)))
     if sort is None:
@@ -78,7 +74,7 @@ NOT_EXPOSED = ("DaemonSet", "Job", "StatefulSet")
 """Kinds with a template that `kubectl expose` does not take (polymorphichelpers/canbeexposed.go)."""
 
 
-def build_expose_service(world: "World", session: Session, call: ParsedCommand) -> Content:
+def build_expose_service(world: World, session: Session, call: ParsedCommand) -> Content:
     """Return the manifest of `kubectl expose`."""
     chosen = _exact_labels(call.flag("selector")) if call.given("selector") else {}
     # Here the flag says what the Service chooses, not what is exposed.

@@ -1,12 +1,10 @@
 """`kubectl explain` for custom resources, based on the schema in their CustomResourceDefinition."""
 
 from collections.abc import Sequence
-from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kubectl.cli.resources import Resource
 from simulation.shell.errors import CommandError
-
-Json = dict[str, Any]
 
 OF_ALL: Json = {
     "apiVersion": {"type": "string", "description": "The API group and version of this object."},

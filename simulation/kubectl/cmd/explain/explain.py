@@ -5,8 +5,8 @@ The layout follows k8s.io/kubectl/pkg/explain/v2. The descriptions are ClusterLa
 
 import textwrap
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import Resource, resolve_resource
 from simulation.kubectl.cmd.explain.custom_resources import explain_custom_resource
@@ -15,15 +15,12 @@ from simulation.kubectl.cmd.explain.schema import Field, load_schema, lookup_fie
 from simulation.shell.errors import CommandError
 from simulation.shell.output import Output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 WIDTH, MARGIN = 80, "    "
 VALUES_SHOWN = 4
 """Values that are listed beside a field; the page of the field has them all."""
 
 
-def explain(world: "World", call: ParsedCommand) -> Output:
+def explain(world: World, call: ParsedCommand) -> Output:
     """Print what a kind or a field is."""
     if not call.args:
         raise CommandError(

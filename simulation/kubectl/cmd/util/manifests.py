@@ -4,7 +4,7 @@ Files come from the editor or a script, never from the server's disk. Each manif
 as kubectl's message, and as a problem with a file, line and column that an editor can highlight.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -28,6 +28,7 @@ from simulation.kube.api.serialization.loader import (
 from simulation.kube.objects.kinds import AnyObject
 from simulation.kube.rules.pods import matches_selector
 from simulation.kube.store.writes import Refused
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand
 from simulation.kubectl.cli.resources import (
     RESOURCES,
@@ -45,9 +46,6 @@ from simulation.kubectl.printers.output import ResourceInfos
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError, NotSimulatedError, not_simulated_error
 from simulation.shell.streams import STDERR
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 ENDINGS = (".yaml", ".yml", ".json")
 
@@ -333,7 +331,7 @@ def resolve_targets(
 
 
 def resolve_objects(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     nothing: str = "error: required resource not specified",
@@ -358,7 +356,7 @@ def resolve_objects(
     return found
 
 
-def _as_it_stands(world: "World", given: Manifest) -> tuple[Resource, AnyObject]:
+def _as_it_stands(world: World, given: Manifest) -> tuple[Resource, AnyObject]:
     """Return the object of a manifest without asking the API server what it says of it."""
     try:
         return given.resource, from_json(given.document.content, world.calendar)
@@ -375,7 +373,7 @@ class RejectedError(CommandError):
 
 
 def admit_manifest(
-    world: "World",
+    world: World,
     resource: Resource,
     document: Document,
     context: str,
@@ -420,7 +418,7 @@ STRICTNESS = {"true": "", "strict": "", "warn": "warn", "false": "drop", "ignore
 
 
 def apply_validate_flag(
-    world: "World", session: Session, call: ParsedCommand, given: Manifest
+    world: World, session: Session, call: ParsedCommand, given: Manifest
 ) -> Manifest:
     """Return the manifest unchanged or without its unknown fields, depending on --validate."""
     mode = call.flag("validate", "strict")
@@ -446,7 +444,7 @@ def apply_validate_flag(
     return msgspec.structs.replace(given, document=document)
 
 
-def admit_generated(world: "World", resource: Resource, content: dict[str, Any]) -> AnyObject:
+def admit_generated(world: World, resource: Resource, content: dict[str, Any]) -> AnyObject:
     """Return the object for a manifest that a command generated. Raise CommandError if it is invalid."""
     try:
         return admit_manifest(world, resource, Document("", content, {}), "")

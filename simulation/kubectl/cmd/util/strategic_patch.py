@@ -7,6 +7,7 @@ CreateThreeWayMergePatch in apimachinery/pkg/util/strategicpatch. The API server
 
 from typing import Any
 
+from simulation.kernel.records import Json
 from simulation.kube.api.patches.merge_keys import (
     REPLACE_FIELDS,
     RETAIN_KEYS_FIELDS,
@@ -19,8 +20,6 @@ from simulation.kube.api.patches.strategic_merge import (
     RETAIN_KEYS_DIRECTIVE,
     SET_ORDER_PREFIX,
 )
-
-Json = dict[str, Any]
 
 
 def create_two_way_patch(of: str, before: Json, after: Json) -> Json:

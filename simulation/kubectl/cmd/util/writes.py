@@ -6,9 +6,9 @@ request when it arrives, against the state at that time.
 """
 
 from copy import deepcopy
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.api.patches.managed_fields import expose_managed_fields
@@ -21,6 +21,7 @@ from simulation.kube.api.serialization.loader import Document
 from simulation.kube.objects.kinds import KINDS, AnyObject, kind_of
 from simulation.kube.objects.pod import PodTemplateSpec
 from simulation.kube.store.writes import Patch, Refused, Write
+from simulation.kube.world import World
 from simulation.kubectl.cli.parser import ParsedCommand, parse
 from simulation.kubectl.cli.resources import RESOURCES, Resource
 from simulation.kubectl.cmd.util.manifests import (
@@ -38,9 +39,6 @@ from simulation.kubectl.printers.output import format_objects, format_value
 from simulation.kubectl.session import Session
 from simulation.shell.errors import CommandError
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 CHANGE_CAUSE = "kubernetes.io/change-cause"
 USER_REQUEST_REASON = Reason("written-as-asked", {})
 WRITTEN_FORMS = (
@@ -50,10 +48,9 @@ WRITTEN_FORMS = (
 """Forms in which a verb shows what it wrote: no tables, unlike `get`."""
 SAY_NOTHING_OF_DRY_RUNS = ("patch", "taint")
 """Verbs whose line is the same in a dry run."""
-replace = msgspec.structs.replace
 
 
-def with_managed_fields(world: "World", call: ParsedCommand, obj: AnyObject) -> AnyObject:
+def with_managed_fields(world: World, call: ParsedCommand, obj: AnyObject) -> AnyObject:
     """Return the object with its managedFields, unless the output format hides them."""
     is_asked_for = call.on("show-managed-fields")
     is_hidden = call.flag("output") in ("yaml", "json", "kyaml") and not is_asked_for
@@ -66,7 +63,7 @@ def dry_run_suffix(call: ParsedCommand) -> str:
 
 
 def format_write_result(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     resource: Resource,
@@ -92,7 +89,7 @@ def format_write_result(
 
 
 def plan_write(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     verb: str,
@@ -121,7 +118,7 @@ def plan_write(
 
 
 def plan_patch(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     live: AnyObject,
@@ -187,16 +184,14 @@ def _as_written(session: Session, call: ParsedCommand, live: AnyObject) -> dict[
     return content
 
 
-def _warn(
-    world: "World", session: Session, new: AnyObject, before: AnyObject | None = None
-) -> None:
+def _warn(world: World, session: Session, new: AnyObject, before: AnyObject | None = None) -> None:
     """Say what the API server warns of, also in a dry run."""
     for text in collect_warnings(new, world.store, world.calendar, before):
         session.warn(world.now, text)
 
 
 def try_plan_patch(
-    world: "World",
+    world: World,
     session: Session,
     call: ParsedCommand,
     live: AnyObject,
@@ -212,7 +207,7 @@ def try_plan_patch(
 
 
 def dry_run_patch(
-    world: "World",
+    world: World,
     live: AnyObject,
     patch: Patch,
     context: str = "",
@@ -226,7 +221,7 @@ def dry_run_patch(
 
 
 def compute_patch(
-    world: "World", live: AnyObject, wanted: AnyObject | dict[str, Any], is_strict: bool = False
+    world: World, live: AnyObject, wanted: AnyObject | dict[str, Any], is_strict: bool = False
 ) -> Patch:
     """Return the patch that turns the live object into the desired one."""
     after = wanted if isinstance(wanted, dict) else to_json(wanted, world.calendar)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from simulation.docker.formatter import human_duration, human_size
 from simulation.kernel.records import Record
@@ -11,13 +10,11 @@ from simulation.kube.kubelet.logs import list_stored_logs
 from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec
 from simulation.kube.kubelet.state import RUNTIME
 from simulation.kube.kubelet.status.pod_status import container_id
+from simulation.kube.world import World
 from simulation.machines.machine import Machine
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
 from simulation.terminal.programs.node.options import ParsedArgs, parse_args
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 PADDING, WIDTH_MIN, ID = 3, 20, 13
 """Columns as crictl sets them up, and how many digits it shows of a number."""
@@ -28,7 +25,7 @@ NO_SOCKET = (
 )
 
 
-def crictl(world: "World", machine: Machine, words: list[str]) -> Output:
+def crictl(world: World, machine: Machine, words: list[str]) -> Output:
     """Run crictl."""
     line = parse_args("crictl", words[1:], OPTIONS)
     verb = line.words[0] if line.words else ""
@@ -75,7 +72,7 @@ class Made(Record):
     state: str
 
 
-def _containers(world: "World", machine: Machine) -> list[Made]:
+def _containers(world: World, machine: Machine) -> list[Made]:
     """Return all containers that are still there, the newest first: each that ended last is kept."""
     found = []
     for run in world.kubelets.get(machine.name).pods.values():
@@ -91,7 +88,7 @@ def _containers(world: "World", machine: Machine) -> list[Made]:
     return sorted(found, key=lambda made: -made.started)
 
 
-def _ps(world: "World", machine: Machine, line: ParsedArgs) -> Output:
+def _ps(world: World, machine: Machine, line: ParsedArgs) -> Output:
     given = line.options
     with_ended = any(map(line.on, ("all", "latest", "last", "state")))
     found = [
@@ -132,7 +129,7 @@ def _pod_number(run: PodRun) -> str:
     return _number(f"{run.uid}/{run.sandboxes}")
 
 
-def _pods(world: "World", machine: Machine, line: ParsedArgs) -> Output:
+def _pods(world: World, machine: Machine, line: ParsedArgs) -> Output:
     rows = [["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"]]
     for run in reversed(world.kubelets.get(machine.name).pods.values()):
         meta = run.pod.metadata
@@ -148,7 +145,7 @@ def _pods(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     return Output(_columns(rows))
 
 
-def _images(world: "World", machine: Machine, line: ParsedArgs) -> Output:
+def _images(world: World, machine: Machine, line: ParsedArgs) -> Output:
     rows = [["IMAGE", "TAG", "IMAGE ID", "SIZE"]]
     for name in sorted(machine.images):
         path, _, tag = name.rpartition(":")
@@ -156,7 +153,7 @@ def _images(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     return Output(_columns(rows))
 
 
-def _logs(world: "World", machine: Machine, line: ParsedArgs) -> Output:
+def _logs(world: World, machine: Machine, line: ParsedArgs) -> Output:
     """Return the log of a container; an API server is not asked."""
     named = line.words[1] if len(line.words) > 1 else ""
     if not named:
@@ -176,7 +173,7 @@ def _logs(world: "World", machine: Machine, line: ParsedArgs) -> Output:
     return Output("".join(f"{each.text}\n" for each in lines))
 
 
-_VERBS: dict[str, Callable[["World", Machine, ParsedArgs], Output]] = {
+_VERBS: dict[str, Callable[[World, Machine, ParsedArgs], Output]] = {
     "images": _images,
     "img": _images,
     "logs": _logs,

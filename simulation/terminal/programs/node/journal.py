@@ -6,7 +6,6 @@ errors. An old entry may be missing, but none is invented.
 
 import re
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.records import Record
@@ -15,12 +14,10 @@ from simulation.kube.kubelet.pod_state import KubeletState, PodRun
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
 from simulation.kube.kubelet.status.pod_status import container_id
 from simulation.kube.store.events import EventRow
+from simulation.kube.world import World
 from simulation.kubectl.errors import API_ENDPOINT
 from simulation.machines.machine import Machine
 from simulation.terminal import static_pods
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 SYSTEMD = "systemd[1]"
 LATEST = 10
@@ -57,7 +54,7 @@ class JournalEntry(Record):
     text: str
 
 
-def unit_entries(world: "World", machine: Machine, unit: str) -> list[JournalEntry]:
+def unit_entries(world: World, machine: Machine, unit: str) -> list[JournalEntry]:
     """Return a service's entries, oldest first."""
     found = [*_of_systemd(world, machine, unit)]
     if unit == "kubelet":
@@ -71,7 +68,7 @@ def sort_entries(lines: Iterable[JournalEntry]) -> list[JournalEntry]:
     return sorted(lines, key=lambda each: each.at)
 
 
-def _of_systemd(world: "World", machine: Machine, unit: str) -> Iterator[JournalEntry]:
+def _of_systemd(world: World, machine: Machine, unit: str) -> Iterator[JournalEntry]:
     process, title = (KUBELET if unit == "kubelet" else RUNTIME), TITLES[unit]
     started = f"Started {unit}.service - {title}."
     yield JournalEntry(max(0, machine.since), SYSTEMD, started)
@@ -87,7 +84,7 @@ def _of_systemd(world: "World", machine: Machine, unit: str) -> Iterator[Journal
             yield JournalEntry(entry.at, SYSTEMD, started)
 
 
-def _of_kubelet(world: "World", machine: Machine) -> Iterator[JournalEntry]:
+def _of_kubelet(world: World, machine: Machine) -> Iterator[JournalEntry]:
     kubelet = world.kubelets.get(machine.name)
     for run in kubelet.pods.values():
         yield from _of_pod(world, run)
@@ -107,7 +104,7 @@ def _of_kubelet(world: "World", machine: Machine) -> Iterator[JournalEntry]:
         yield _klog(world, world.now, "E", f'controller.go:195] "Failed to update lease" {text}')
 
 
-def _of_silence(world: "World", machine: Machine) -> Iterator[JournalEntry]:
+def _of_silence(world: World, machine: Machine) -> Iterator[JournalEntry]:
     """The container runtime does not answer: the kubelet says so every five seconds."""
     ended = machine.stopped.get(RUNTIME)
     if ended is None or not world.kubelets.is_alive(world, machine.name):
@@ -119,7 +116,7 @@ def _of_silence(world: "World", machine: Machine) -> Iterator[JournalEntry]:
             yield _klog(world, at, "E", text)
 
 
-def _of_pod(world: "World", run: PodRun) -> Iterator[JournalEntry]:
+def _of_pod(world: World, run: PodRun) -> Iterator[JournalEntry]:
     source = "file" if run.is_static else "api"
     text = f'kubelet.go:2537] "SyncLoop ADD" source="{source}" pods=["{run.key}"]'
     yield _klog(world, run.admitted, "I", text)
@@ -133,7 +130,7 @@ def _of_pod(world: "World", run: PodRun) -> Iterator[JournalEntry]:
             yield _klog(world, each.started, "I", text)
 
 
-def _complaint(world: "World", row: EventRow) -> JournalEntry:
+def _complaint(world: World, row: EventRow) -> JournalEntry:
     message = row.message.replace('"', '\\"')
     text = COMPLAINTS[row.reason].format(
         message=message, pod=f"{row.namespace}/{row.name}", uid=row.uid
@@ -141,7 +138,7 @@ def _complaint(world: "World", row: EventRow) -> JournalEntry:
     return _klog(world, row.last, "I" if row.reason in ("Unhealthy", "Evicted") else "E", text)
 
 
-def _unreadable(world: "World", machine: Machine) -> Iterator[tuple[str, str]]:
+def _unreadable(world: World, machine: Machine) -> Iterator[tuple[str, str]]:
     """Return the files that describe no pod, and what is wrong with them."""
     for path, text in static_pods.list_manifests(world, machine.name).items():
         why = static_pods.parse_static_pod(world, machine.name, path, text)
@@ -149,11 +146,11 @@ def _unreadable(world: "World", machine: Machine) -> Iterator[tuple[str, str]]:
             yield path, why
 
 
-def _is_cut_off(world: "World", kubelet: KubeletState) -> bool:
+def _is_cut_off(world: World, kubelet: KubeletState) -> bool:
     return not kubelet.connected and world.kubelets.is_alive(world, kubelet.node)
 
 
-def _klog(world: "World", at: Instant, level: str, text: str) -> JournalEntry:
+def _klog(world: World, at: Instant, level: str, text: str) -> JournalEntry:
     """Return a line as Kubernetes' programs write it: level and date, the process, where in the code."""
     date = world.calendar.date_of(at)
     return JournalEntry(at, "kubelet[1104]", f"{level}{date:%m%d %H:%M:%S.%f}    1104 {text}")
@@ -167,7 +164,7 @@ def format_entries(calendar: Calendar, machine: Machine, lines: list[JournalEntr
     ]
 
 
-def parse_since(world: "World", text: str) -> Instant:
+def parse_since(world: World, text: str) -> Instant:
     """Return the instant for a --since value such as "10 min ago" or "-1h", or 0 if it names none."""
     found = AGO.fullmatch(text.strip())
     unit = SPANS.get(found[2]) if found is not None else None

@@ -1,12 +1,13 @@
 """`systemctl` and `journalctl` for a node's services: the kubelet and the container runtime."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from simulation.kernel.units import SECOND, Duration, Instant
 from simulation.kube.faults import processes
 from simulation.kube.kubelet.pid_namespace import SYSTEM_PROCESSES
 from simulation.kube.kubelet.state import KUBELET, RUNTIME
+from simulation.kube.world import World
 from simulation.machines.machine import Machine
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
@@ -18,9 +19,6 @@ from simulation.terminal.programs.node.journal import (
     unit_entries,
 )
 from simulation.terminal.programs.node.options import parse_args
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 UNITS = {
     "kubelet": (
@@ -41,7 +39,7 @@ class ServiceHost(Protocol):
     machine: Machine
 
     @property
-    def world(self) -> "World":
+    def world(self) -> World:
         """The world that the node is in."""
 
     def act(self) -> None:

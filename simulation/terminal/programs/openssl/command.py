@@ -4,10 +4,10 @@ The files that it writes are valid. Behavior was compared with OpenSSL 3.0.
 """
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING
 
 from simulation.kernel.budget import charge
 from simulation.kernel.messages import message, phrase
+from simulation.kube.world import World
 from simulation.shell.errors import CommandError, not_simulated_error
 from simulation.shell.output import Output
 from simulation.terminal.programs.openssl.arguments import OpensslArgs
@@ -15,9 +15,6 @@ from simulation.terminal.programs.openssl.inspection import verify
 from simulation.terminal.programs.openssl.private_keys import genrsa, rsa
 from simulation.terminal.programs.openssl.rand_dgst import digest, rand
 from simulation.terminal.programs.openssl.signing import run_req, run_x509
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 VALUES = {
     "genrsa": ("out",),
@@ -74,7 +71,7 @@ REAL = (
 
 
 def openssl(
-    world: "World", words: tuple[str, ...], files: Mapping[str, str], stdin: str, number: int
+    world: World, words: tuple[str, ...], files: Mapping[str, str], stdin: str, number: int
 ) -> Output:
     """Run openssl.
 
@@ -116,7 +113,7 @@ def openssl(
         return Output("", message("openssl-invalid-value", command=verb) + "\n", 1)
 
 
-VERBS: dict[str, Callable[["World", OpensslArgs, int], Output]] = {
+VERBS: dict[str, Callable[[World, OpensslArgs, int], Output]] = {
     "genrsa": genrsa,
     "md5": digest,
     "rand": rand,

@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Mapping
 from hashlib import sha1, sha256
-from typing import TYPE_CHECKING
 
 from simulation.formats import keys, x509
 from simulation.formats.x509 import Certificate
+from simulation.kube.world import World
 from simulation.shell.output import Output
 from simulation.terminal.programs.openssl import text_format
 from simulation.terminal.programs.openssl.arguments import (
@@ -14,9 +14,6 @@ from simulation.terminal.programs.openssl.arguments import (
     read_pem_block,
     write_output,
 )
-
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
 
 def show_request(asked: OpensslArgs) -> Output:
@@ -35,7 +32,7 @@ def show_request(asked: OpensslArgs) -> Output:
     return write_output(asked, text, said)
 
 
-def show_certificate(world: "World", asked: OpensslArgs) -> Output:
+def show_certificate(world: World, asked: OpensslArgs) -> Output:
     """Print the selected fields of a certificate."""
     flags = asked.flags
     content = read_pem_block(asked, flags.get("in", ""), "certificate", "CERTIFICATE")
@@ -85,7 +82,7 @@ TELLS: dict[str, Callable[[Certificate, bytes, Mapping[str, str]], str]] = {
 """What can be asked of a certificate."""
 
 
-def verify(world: "World", asked: OpensslArgs, number: int) -> Output:
+def verify(world: World, asked: OpensslArgs, number: int) -> Output:
     """Check that a certificate was signed by a trusted certificate."""
     text, errors = "", ""
     trusted = load_certificate(asked, asked.flags["CAfile"]) if "CAfile" in asked.flags else None

@@ -1,10 +1,9 @@
 """`openssl genrsa` and `openssl rsa`. Keys are drawn at random from a fixed list (`formats/keys.py`)."""
 
-from typing import TYPE_CHECKING
-
 from simulation.formats import keys
 from simulation.formats.keys import PrivateKey
 from simulation.kernel.messages import phrase
+from simulation.kube.world import World
 from simulation.shell.errors import not_simulated_error
 from simulation.shell.output import Output
 from simulation.terminal.programs.openssl.arguments import (
@@ -13,13 +12,10 @@ from simulation.terminal.programs.openssl.arguments import (
     write_output,
 )
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 DEFAULT_KEY_BITS = 2048
 
 
-def genrsa(world: "World", asked: OpensslArgs, number: int) -> Output:
+def genrsa(world: World, asked: OpensslArgs, number: int) -> Output:
     """Generate a private key."""
     size = asked.words[-1] if asked.words else str(DEFAULT_KEY_BITS)
     if not size.isdecimal():
@@ -27,7 +23,7 @@ def genrsa(world: "World", asked: OpensslArgs, number: int) -> Output:
     return write_output(asked, keys.encode_private_key(new_key(world, asked, size, number)))
 
 
-def new_key(world: "World", asked: OpensslArgs, size: str, number: int) -> PrivateKey:
+def new_key(world: World, asked: OpensslArgs, size: str, number: int) -> PrivateKey:
     """Draw a private key of the given size."""
     if int(size) not in keys.KEY_SIZES:
         raise not_simulated_error(
@@ -37,7 +33,7 @@ def new_key(world: "World", asked: OpensslArgs, size: str, number: int) -> Priva
     return keys.derive_key(int(size), world.dice.roll("rsa key", world.now, number, *names))
 
 
-def rsa(world: "World", asked: OpensslArgs, number: int) -> Output:
+def rsa(world: World, asked: OpensslArgs, number: int) -> Output:
     """Print a private key or its public key."""
     key = load_private_key(asked, asked.flags.get("in", ""))
     text = f"Modulus={key.modulus:X}\n" if "modulus" in asked.flags else ""

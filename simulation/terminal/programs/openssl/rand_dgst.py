@@ -2,25 +2,22 @@
 
 import base64
 from hashlib import md5, sha256
-from typing import TYPE_CHECKING
 
 from simulation.kernel.messages import phrase
+from simulation.kube.world import World
 from simulation.shell.errors import not_simulated_error
 from simulation.shell.output import Output
 from simulation.terminal.limits import RANDOM_BYTES_MAX
 from simulation.terminal.programs.openssl.arguments import OpensslArgs, read_input, write_output
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
 
-
-def random_bytes(world: "World", size: int, *what: str | int) -> bytes:
+def random_bytes(world: World, size: int, *what: str | int) -> bytes:
     """Return bytes that can't be predicted without the lab's seed."""
     rolls = (world.dice.roll("openssl", world.now, part, *what) for part in range(-(-size // 8)))
     return b"".join(each.to_bytes(8, "big") for each in rolls)[:size]
 
 
-def rand(world: "World", asked: OpensslArgs, number: int) -> Output:
+def rand(world: World, asked: OpensslArgs, number: int) -> Output:
     """Print random bytes as text."""
     if not asked.words or not asked.words[-1].isdecimal():
         return Output("", "rand: Use -help for summary.\n", 1)
@@ -34,7 +31,7 @@ def rand(world: "World", asked: OpensslArgs, number: int) -> Output:
     return write_output(asked, "".join(f"{text[at : at + 64]}\n" for at in range(0, len(text), 64)))
 
 
-def digest(world: "World", asked: OpensslArgs, number: int) -> Output:
+def digest(world: World, asked: OpensslArgs, number: int) -> Output:
     """Return the digest of a file."""
     function = {"md5": md5, "sha256": sha256}[asked.verb]
     name = asked.words[0] if asked.words else ""

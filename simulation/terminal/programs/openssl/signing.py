@@ -1,10 +1,10 @@
 """`openssl req` and `openssl x509`: create, sign or print CSRs and certificates."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from simulation.formats import keys, x509
 from simulation.kernel.units import HOUR, Instant
+from simulation.kube.world import World
 from simulation.shell.output import Output
 from simulation.terminal.limits import DAYS_MAX
 from simulation.terminal.programs.openssl import text_format
@@ -20,15 +20,12 @@ from simulation.terminal.programs.openssl.inspection import show_certificate, sh
 from simulation.terminal.programs.openssl.private_keys import DEFAULT_KEY_BITS, new_key
 from simulation.terminal.programs.openssl.rand_dgst import random_bytes
 
-if TYPE_CHECKING:
-    from simulation.kube.world import World
-
 DAY = 24 * HOUR
 PROGRESS = "....+..+.........+.....+++++*..+...+....+.....+............+++++*\n"
 """While it looks for primes it prints a dot for each number."""
 
 
-def run_req(world: "World", asked: OpensslArgs, number: int) -> Output:
+def run_req(world: World, asked: OpensslArgs, number: int) -> Output:
     """Create a CSR, create a self-signed certificate with -x509, or print a CSR."""
     flags, said, more = asked.flags, "", dict[str, str]()
     is_new = "new" in flags or "newkey" in flags or "x509" in flags
@@ -62,12 +59,12 @@ def run_req(world: "World", asked: OpensslArgs, number: int) -> Output:
     return write_output(asked, made, said, more)
 
 
-def run_x509(world: "World", asked: OpensslArgs, number: int) -> Output:
+def run_x509(world: World, asked: OpensslArgs, number: int) -> Output:
     """Sign a CSR or print a certificate."""
     return _signed(world, asked, number) if "req" in asked.flags else show_certificate(world, asked)
 
 
-def _signed(world: "World", asked: OpensslArgs, number: int) -> Output:
+def _signed(world: World, asked: OpensslArgs, number: int) -> Output:
     flags, more = asked.flags, dict[str, str]()
     content = read_pem_block(
         asked, flags.get("in", ""), "certificate request", "CERTIFICATE REQUEST"
@@ -99,5 +96,5 @@ def _signed(world: "World", asked: OpensslArgs, number: int) -> Output:
     return write_output(asked, made, said, more)
 
 
-def _validity(world: "World", flags: Mapping[str, str]) -> tuple[Instant, Instant]:
+def _validity(world: World, flags: Mapping[str, str]) -> tuple[Instant, Instant]:
     return world.now, world.now + min(int(flags.get("days", "30")), DAYS_MAX) * DAY
