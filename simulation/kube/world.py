@@ -158,8 +158,7 @@ class World(Cluster):
         state.scheduler = self.scheduler.state
         state.leader_election = self.leader_election.state
         state.watches = self.watches.snapshot()
-        lagging = min((each.seen for each in self.watches.state.watches.values()), default=0)
-        self.store.keep_changes_since(lagging)
+        self.store.keep_changes_since(self.watches.oldest_seen())
         return state
 
     def checkpoint(self) -> WorldState:

@@ -136,6 +136,9 @@ class Lab:
         world = initial_world.create_world(genesis.seed, genesis.content, Calendar(genesis.born_at))
         lab = cls(genesis, world)
         lab.advance(initial_world.OPENS_AT)
+        # Checkpoints don't keep old changes. If they were kept here, a new watch would replay them instead of
+        # listing, and this lab would differ from a thawed copy.
+        world.store.compact(world.watches.oldest_seen())
         return lab
 
     @classmethod

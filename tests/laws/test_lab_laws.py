@@ -15,8 +15,11 @@ from simulation.lab.lab import Lab
 from simulation.projection.deltas import apply, compute_delta, merge, reverse
 from simulation.projection.frame import FrameFolder
 from simulation.scenarios.catalogue import content_of
+from simulation.scenarios.player import Player, genesis_of
+from simulation.scenarios.script import parse_script
 from simulation.terminal import pipelines
 from tests.fuzz import custom_kinds
+from tests.scenarios.playing import HERE
 
 MACHINES = ["cp-1", "cp-2", "cp-3", "worker-1", "worker-2", "worker-3", "worker-4"]
 ACTS = st.one_of(
@@ -262,3 +265,15 @@ def test_hash_seeds_do_not_matter() -> None:
     }
 
     assert len(digests) == 1
+
+
+def test_a_restarted_controller_manager_acts_the_same_in_a_new_lab_and_in_its_copy():
+    script = parse_script((HERE / "control-plane-of-3.txt").read_text(encoding="utf-8"))
+    new = Lab.create(genesis_of(script))
+    copy = Lab.thaw(new.genesis, new.freeze())
+
+    for lab in (new, copy):
+        Player(script, lambda name: None, lambda line: None, lab=lab).play()
+
+    assert new.world.manager.state.term > 1
+    assert new.digest() == copy.digest()

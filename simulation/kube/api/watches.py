@@ -230,6 +230,10 @@ class Watches:
         front = self._fronts.get(watch.server)
         return max(watch.seen, front.seen) if front and name in front.names else watch.seen
 
+    def oldest_seen(self) -> int:
+        """Return the version that the watch furthest behind has reached."""
+        return min(map(self.seen, self._names), default=0)
+
     def snapshot(self) -> WatchesState:
         """Return the state for a checkpoint, brought up to date."""
         for front in self._fronts.values():

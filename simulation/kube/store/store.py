@@ -233,6 +233,11 @@ class Store:
         """Put into the checkpointed state the changes that a lagging watch still needs."""
         self.state.changes = self.changes_since(version) or []
 
+    def compact(self, version: int) -> None:
+        """Forget the changes up to a version. A watch that starts before it has to relist."""
+        while self._changes and self._changes[0].version <= version:
+            self._changes.popleft()
+
     def digest(self) -> int:
         """Return a sum over all objects that does not depend on the order of writes."""
         total = 0
