@@ -1,6 +1,8 @@
 """Fixtures for the server tests: a fake clock and an empty Redis for all, real processes for a few."""
 
+import tempfile
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from django.db.models.signals import post_migrate
@@ -42,6 +44,13 @@ def cheap_passwords(settings) -> None:
 def no_permissions(monkeypatch: pytest.MonkeyPatch) -> None:
     """Django would recreate its permission rows after each test, and ClusterLab doesn't use them."""
     monkeypatch.setattr(post_migrate, "receivers", [])
+
+
+@pytest.fixture
+def short_tmp_path() -> Iterator[Path]:
+    """A folder that can hold Valkey's socket. pytest's own paths are too long for that."""
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        yield Path(folder)
 
 
 @pytest.fixture(scope="module")

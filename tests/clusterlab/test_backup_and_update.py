@@ -77,9 +77,9 @@ def git(folder: Path, *argv: str) -> None:
 
 
 @pytest.fixture
-def checkout(tmp_path: Path) -> Iterator[Checkout]:
+def checkout(short_tmp_path: Path) -> Iterator[Checkout]:
     """A clone of this release."""
-    project, folder = tmp_path / "project", tmp_path / "clusterlab"
+    project, folder = short_tmp_path / "project", short_tmp_path / "clusterlab"
     project.mkdir()
     for name in PARTS:
         if (ROOT / name).is_file():
@@ -93,7 +93,7 @@ def checkout(tmp_path: Path) -> Iterator[Checkout]:
     git(project, "init", "-q", "-b", "main")
     git(project, "add", "-f", ".")
     git(project, "commit", "-q", "-m", "this release")
-    git(tmp_path, "clone", "-q", str(project), str(folder))
+    git(short_tmp_path, "clone", "-q", str(project), str(folder))
     (folder / ".venv").symlink_to(sys.prefix)
     for name in ("clusterlab", "simulation"):
         # With bytecode and the modification times that it's valid for, nothing has to be compiled.

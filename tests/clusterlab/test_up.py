@@ -64,7 +64,7 @@ It starts with the 256 open files that a Mac's terminal allows."""
 
 
 @pytest.fixture
-def up(tmp_path: Path) -> Iterator[tuple[subprocess.Popen[str], int]]:
+def up(tmp_path: Path, short_tmp_path: Path) -> Iterator[tuple[subprocess.Popen[str], int]]:
     """A started `manage.py up` with an embedded server of its own, and its port."""
     port = free_port()
     environ = {k: v for k, v in os.environ.items() if k != "REDIS_URL"}
@@ -75,7 +75,7 @@ def up(tmp_path: Path) -> Iterator[tuple[subprocess.Popen[str], int]]:
             **environ,
             "PORT": str(port),
             "CLUSTERLAB_STATE": str(tmp_path / "state"),
-            "TMPDIR": str(tmp_path),
+            "TMPDIR": str(short_tmp_path),
             **TEST_SETTINGS,
         },
         stdout=subprocess.PIPE,
@@ -141,7 +141,9 @@ def test_it_prints_the_address_when_a_lab_ticks_and_ends_on_ctrl_c(
 
 
 @pytest.mark.slow
-def test_children_get_more_open_files_and_die_when_it_is_killed(up: tuple, tmp_path: Path) -> None:
+def test_children_get_more_open_files_and_die_when_it_is_killed(
+    up: tuple, short_tmp_path: Path
+) -> None:
     process, _ = up
     wait_for_address(process)
     children = children_of(process.pid)
@@ -150,7 +152,7 @@ def test_children_get_more_open_files_and_die_when_it_is_killed(up: tuple, tmp_p
         # Some are short-lived helpers of a worker that is starting.
         with contextlib.suppress(ProcessLookupError):
             open_files.add(resource.prlimit(pid, resource.RLIMIT_NOFILE)[0])
-    folders = list(tmp_path.glob("clusterlab-*"))
+    folders = list(short_tmp_path.glob("clusterlab-*"))
 
     process.kill()
     process.wait()
@@ -158,7 +160,7 @@ def test_children_get_more_open_files_and_die_when_it_is_killed(up: tuple, tmp_p
     assert open_files == {1000}
     assert len(folders) == 1
     wait_until(lambda: not any(map(is_alive, children)))
-    wait_until(lambda: not list(tmp_path.glob("clusterlab-*")))
+    wait_until(lambda: not list(short_tmp_path.glob("clusterlab-*")))
 
 
 @pytest.mark.slow
