@@ -359,7 +359,7 @@ def test_the_projector_follows_the_system_theme_and_an_invalid_fault_is_refused(
     expect(wall.locator("#scene")).to_contain_text("powered off")
 
 
-def test_on_a_phone_the_actions_for_a_node_do_not_cover_the_diagram(
+def test_on_a_phone_the_actions_for_a_node_appear_in_the_column_instead_of_a_sheet(
     visit: Visit, site: Site
 ) -> None:
     room = Classroom(visit, site, sheet="# lesson: a-node-dies\ncue\nown again until again/after\n")

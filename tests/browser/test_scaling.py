@@ -34,7 +34,10 @@ def test_the_inspector_shows_the_autoscalers_formula_after_a_load_change(visit: 
     page.locator("#inspector .line button.name").filter(has_text="web").click()
     sums = page.locator(".inspector .sums")
     expect(sums).to_contain_text("Autoscaler web: 2 to 11 pods")
-    expect(sums).to_contain_text(re.compile(r"\d+ pods × \d+% cpu ÷ 50% = [\d.]+ → \d+"))
+    formula = re.compile(r"(\d+) pods × (\d+)% cpu ÷ 50% = ([\d.]+) → \d+")
+    expect(sums).to_contain_text(formula)
+    pods, percent, result = map(float, formula.search(sums.text_content()).groups())
+    assert abs(pods * percent / 50 - result) < 0.1
 
     learner.enter_command(GENERATOR)
     learner.advance_until_output("try pressing enter")

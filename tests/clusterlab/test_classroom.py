@@ -391,7 +391,6 @@ def test_an_answer_counts_in_lesson_and_class_alike() -> None:
         ("cue 1\nrecall 1\n", "2: No earlier question is named &quot;1&quot;"),
         ("note Hello\n", "1: This line is not part of a cue"),
         ("", "Choose what to teach"),
-        ("cue\nnote Hello\n", ""),
     ],
 )
 def test_a_cue_sheet_that_cannot_be_read_says_where_and_why(sheet: str, told: str) -> None:
@@ -399,8 +398,15 @@ def test_a_cue_sheet_that_cannot_be_read_says_where_and_why(sheet: str, told: st
 
     answer = browser.post("/teach", {"what": "file", "text": sheet})
 
-    assert (answer.status_code, told in answer.content.decode()) == (400 if told else 302, True)
-    assert told or '<h1 class="unseen">Class</h1>' in browser.get(answer.url).content.decode()
+    assert (answer.status_code, told in answer.content.decode()) == (400, True)
+
+
+def test_a_valid_cue_sheet_opens_a_class() -> None:
+    _, browser = an_instructor()
+
+    answer = browser.post("/teach", {"what": "file", "text": "cue\nnote Hello\n"})
+
+    assert '<h1 class="unseen">Class</h1>' in browser.get(answer.url).content.decode()
 
 
 def test_the_wall_says_in_one_line_what_went_wrong_in_a_learners_lab(clock: FakeClock) -> None:

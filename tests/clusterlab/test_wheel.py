@@ -72,7 +72,7 @@ def installed(
     return folder, {**environ, "HOME": str(folder), "XDG_DATA_HOME": str(folder / "data")}
 
 
-def test_pip_takes_a_later_release_for_a_later_one(tmp_path: Path) -> None:
+def test_the_version_is_the_commit_time_in_utc(tmp_path: Path) -> None:
     run("git", "init", "-q", tmp_path)
     who = {**os.environ, "EMAIL": "ada@school.example"}
     versions = []
