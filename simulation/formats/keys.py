@@ -15,13 +15,14 @@ from contextlib import contextmanager, suppress
 from functools import cache
 from hashlib import sha256
 from itertools import combinations
-from typing import Any
-
-from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
+from typing import TYPE_CHECKING, Any
 
 from simulation.formats.limits import DER_BYTES_MAX, MODULUS_BITS_MAX, PRIME_BITS_MAX
 from simulation.kernel.budget import charge
 from simulation.kernel.records import Record
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey
 
 EXPONENT = 65_537
 DISTANCES = {
@@ -92,7 +93,7 @@ class PrivateKey(Record):
         return describe_public_key(self.to_library().public_key())
 
     @library_errors()
-    def to_library(self) -> RSAPrivateKey:
+    def to_library(self) -> "RSAPrivateKey":
         from cryptography.hazmat.primitives.asymmetric import rsa
 
         p, q = self.p, self.q

@@ -8,14 +8,16 @@ signatures are deterministic, so the same arguments always give the same bytes.
 import re
 from collections.abc import Iterable
 from ipaddress import ip_address
-
-from cryptography import x509
+from typing import TYPE_CHECKING
 
 from simulation.formats import keys
 from simulation.formats.keys import PrivateKey, PublicKey, library_errors
 from simulation.kernel.calendar import Calendar
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
+
+if TYPE_CHECKING:
+    from cryptography import x509
 
 ATTRIBUTES = {
     "C": "2.5.4.6",
