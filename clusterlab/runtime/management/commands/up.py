@@ -10,6 +10,7 @@ import sys
 import tempfile
 import time
 import webbrowser
+from collections.abc import Callable
 from pathlib import Path
 from typing import IO, Any
 
@@ -88,9 +89,7 @@ class Command(BaseCommand):
         # Held until this process ends. With a Redis in common several starts work together.
         lock = _occupy(direct_url(host, port)) if has_own_redis else None
         _check_port(host, port)
-        for number in (signal.SIGTERM, signal.SIGINT):
-            # In the background of a script SIGINT is ignored.
-            signal.signal(number, _interrupt)
+        _on_stop_signal(_interrupt)
         self.stdout.write("  Starting ClusterLab. Its address will appear here when it's ready.")
         self.stdout.flush()
         folder = Path(tempfile.mkdtemp(prefix="clusterlab-"))
@@ -106,12 +105,17 @@ class Command(BaseCommand):
             self._add_background_workers(supervisor, folder)
             for number in range(2, hosts + 1):
                 self._add_host(supervisor, number)
+            # From here on, a signal only sets a flag. A KeyboardInterrupt gets lost in a finalizer, and
+            # inside Popen.poll it can leave a lock held, so that waiting for the child never ends.
+            signals: list[int] = []
+            _on_stop_signal(lambda number, frame: signals.append(number))
             self._announce(host, port, time.time() - begun)
             if options["open"]:
                 page = direct_url(host, port).rstrip("/") + options["open"]
                 self._open(page.replace("//127.0.0.1:", "//localhost:", 1))
             self.stdout.flush()
-            self._watch(supervisor, site)
+            self._watch(supervisor, site, signals)
+            self.stdout.write("\nStopping.")
         except KeyboardInterrupt:
             self.stdout.write("\nStopping.")
         finally:
@@ -139,11 +143,11 @@ class Command(BaseCommand):
         if sys.platform == "darwin" or {"DISPLAY", "WAYLAND_DISPLAY"} & os.environ.keys():
             webbrowser.open(page)
 
-    def _watch(self, supervisor: Supervisor, site: str) -> None:
-        """Keep the parts running, and say now and then whose Redis this is."""
+    def _watch(self, supervisor: Supervisor, site: str, signals: list[int]) -> None:
+        """Keep the processes running and renew the site's lock on Redis, until a signal arrives."""
         begun = said_at = time.monotonic()
         is_prepared = False
-        while True:
+        while not signals:
             supervisor.watch()
             time.sleep(WATCH_PERIOD_S)
             if not is_prepared and time.monotonic() - begun > PREPARED_AFTER_S:
@@ -228,6 +232,12 @@ def _raise_open_file_limit() -> None:
 
 def _in_one_line(problem: Exception) -> str:
     return " ".join(str(problem).split())
+
+
+def _on_stop_signal(handler: Callable[[int, Any], None]) -> None:
+    # SIGINT needs a handler too, because it's ignored when a script starts us in the background.
+    for number in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(number, handler)
 
 
 def _interrupt(*_: Any) -> None:
