@@ -129,6 +129,8 @@ def test_the_projector_has_large_text_and_follows_a_remote(visit: Visit, lang: s
         teacher.wait_until(lambda: page.evaluate(OVERLAPS) == [], lambda: page.evaluate(OVERLAPS))
     sentence = page.locator("#stage-sentence")
     page.keyboard.press("PageDown")
+    # The sentence mentions NotReady during the countdown too, so only the node shows that the step is over.
+    expect(teacher.node("worker-3")).to_contain_text("NotReady")
     expect(sentence).to_contain_text("worker-3")
     expect(sentence).to_contain_text("NotReady")
     page.keyboard.press("PageUp")
