@@ -130,6 +130,8 @@ const actions = {
     store.changed();
   },
   edit: (kind, key) => dock.edit(kind, key),
+  run: (line) => dock.run(line),
+  ask: (question) => lab.ask(question),
 };
 
 /** What was chosen goes to the top: the sheet that tells of it comes over all that is lower. */

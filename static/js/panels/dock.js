@@ -36,6 +36,7 @@ export class Dock {
   /** Listen to the tabs. Tab comes to them once; the arrows go from one to the other. */
   start() {
     const terminal = new Promise((opened) => whenSeen($("terminal"), () => opened(this.openTerminal())));
+    this.terminal = terminal;
     const tabs = [...document.querySelectorAll("[data-tab]")];
     for (const tab of tabs) {
       tab.onclick = async ({ detail: isPointer }) => {
@@ -113,6 +114,14 @@ export class Dock {
     } catch (problem) {
       say(because(problem.reason));
     }
+  }
+
+  /** Open the terminal and run a line in it. */
+  async run(line) {
+    this.show("terminal");
+    const terminal = await this.terminal;
+    terminal?.enter(line);
+    if (matchMedia("(hover: hover)").matches) terminal?.screen.focus();
   }
 
   /** Open the editor with a file. */

@@ -5,7 +5,8 @@ import { h } from "preact";
 import { lookOfContainer, stateWord } from "../diagram/servers.js";
 import { clock, quantity, t } from "../words.js";
 import { act, outcome } from "./act.js";
-import { kv, power, powerWord } from "./inspector.js";
+import { kv } from "../inspect/parts.js";
+import { power, powerWord } from "../inspect/power.js";
 
 /** Draw what is chosen, or all machines. */
 export function serversInspector(store, actions) {

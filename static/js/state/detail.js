@@ -4,7 +4,12 @@
 export const DETAIL_MS = 2_500;
 /** What is asked about things that are no objects of the API. */
 const WITHOUT_DETAIL = ["Cable", "Container", "Group", "Machine", "Queue", "Users"];
-const QUESTIONS = { Entry: (key) => ({ ask: "entry", index: Number(key) }) };
+const QUESTIONS = {
+  Entry: (key) => ({ ask: "entry", index: Number(key) }),
+};
+
+/** Return whether a selection's kind is a Kubernetes kind, unlike a cable or an etcd log entry. */
+export const isApiObject = (kind) => !WITHOUT_DETAIL.includes(kind) && !Object.hasOwn(QUESTIONS, kind);
 
 /**
  * Ask about what is chosen.

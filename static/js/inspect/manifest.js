@@ -1,0 +1,5 @@
+// Buttons for the selected object's manifest.
+
+export function manifest() {
+  return null;
+}

@@ -1,0 +1,45 @@
+// Building blocks that the inspector's panels share.
+
+import { h } from "preact";
+import { clock, t } from "../words.js";
+import { tile } from "../diagram/pods.js";
+import { laneFinder } from "../diagram/scene.js";
+import { explained } from "../panels/terms.js";
+
+/** Draw a list of facts. Each row is [label, value, glossary term], and falsy rows are skipped. */
+export const kv = (...rows) => h("dl", { class: "kv" }, rows.filter(Boolean).map(([name, value, term]) =>
+  [h("dt", { "data-term": term }, name), h("dd", null, explained(value))]));
+
+/** Let a long name wrap after its separators only. */
+export const breakable = (name) => name.split(/(?<=[/.:])/).flatMap((part) => [part, h("wbr")]);
+
+/** Split an object's key, such as "blog/db" or "worker-1", into its namespace and name. */
+export const splitKey = (key) => (key.includes("/") ? [key.slice(0, key.indexOf("/")), key.slice(key.indexOf("/") + 1)] : ["", key]);
+
+/** Return the end of a kubectl command that selects a namespace. */
+export const namespaceFlag = (ns) => (ns && ns !== "default" ? ` -n ${ns}` : "");
+
+/** Draw a link that opens another object in the inspector. */
+export const link = (actions, kind, key, label = splitKey(key)[1]) =>
+  h("button", { class: "link mono", onclick: () => actions.select(kind, key) }, label);
+
+/** Draw the commands that show what a panel shows. A click runs one in the terminal. */
+export const seeWithKubectl = (actions, ...lines) => h("div", { class: "with-kubectl", key: "with kubectl" },
+  h("h2", null, t("See it with kubectl")),
+  lines.map((line) => h("button", { type: "button", title: t("Run in the terminal"), onclick: () => actions.run(line) }, h("code", null, line))));
+
+export function tiles(store, actions, pods) {
+  const laneOf = laneFinder(store);
+  return h("svg", { viewBox: `0 0 280 ${Math.ceil(pods.length / 5) * 54}`, width: 280, height: Math.ceil(pods.length / 5) * 54 },
+    pods.map(([key, pod], i) => tile(actions, key, pod, { x: 2 + (i % 5) * 54, y: 2 + Math.floor(i / 5) * 54 }, 47, { lane: laneOf(pod) })));
+}
+
+/** Draw the latest events of the selected object. */
+export function events(store) {
+  const list = store.detail?.events ?? [];
+  if (!list.length) return null;
+  return h("div", { class: "events" }, h("h2", null, t("Events")), h("ul", null, list.slice(-5).reverse().map((e) =>
+    h("li", { class: e.type === "Warning" && !e.over ? "bad" : "" },
+      h("time", { class: "num" }, typeof e.last === "number" && e.last >= store.settings.opened ? clock(e.last) : ""),
+      h("span", null, h("b", null, e.reason), " ", e.message, e.count > 1 && ` (×${e.count})`)))));
+}

@@ -1,0 +1,24 @@
+// The inspector's panel for the scheduling queue.
+
+import { h } from "preact";
+import { many, t } from "../words.js";
+import { explained } from "../panels/terms.js";
+import { whatIsFull, whyNotScheduled } from "../state/scheduling.js";
+import { waitingPods } from "../tiles/reading.js";
+
+/** Pods that have no node, and what keeps them from getting one. */
+export function queue(store, actions) {
+  const why = whyNotScheduled(store);
+  const pods = Object.entries(store.table("pod")).filter(([, p]) => !p.node && p.deleting === null && p.phase === "Pending");
+  return [
+    h("header", null, h("b", null, t("Scheduling queue")), h("small", { "data-term": "queue" }, many("{n} pod waiting", "{n} pods waiting", waitingPods(store)))),
+    why && notScheduled(why),
+    !why && h("p", { class: "explain" }, pods.length
+      ? explained(whatIsFull(store)?.sentence ?? t("The scheduler is running, but these pods don’t fit on any node. Select a pod to see why."))
+      : t("Every pod has been scheduled to a node.")),
+    h("ul", { class: "mono" }, pods.map(([key, p]) => h("li", { key }, h("button", { class: "link mono", onclick: () => actions.select("Pod", key) }, p.name)))),
+  ];
+}
+
+export const notScheduled = (why) => h("div", { class: "explain bad", key: "not scheduled" },
+  h("h2", null, t("Why is nothing being scheduled?")), h("p", null, explained(why.sentence)));

@@ -1,0 +1,5 @@
+// "Why?" for the selected object.
+
+export function why() {
+  return null;
+}
