@@ -129,6 +129,8 @@ const actions = {
     store.follow = key;
     store.changed();
   },
+  /** Follow a request from a pod, or from outside the cluster. The lab suggests a URL if there's none. */
+  trace: ({ url = "", from = "", attempt = 0 } = {}) => actions.select("Request", JSON.stringify({ url, from, attempt })),
   edit: (kind, key) => dock.edit(kind, key),
   run: (line) => dock.run(line),
   ask: (question) => lab.ask(question),

@@ -6,6 +6,7 @@ export const DETAIL_MS = 2_500;
 const WITHOUT_DETAIL = ["Cable", "Container", "Group", "Machine", "Queue", "Users"];
 const QUESTIONS = {
   Entry: (key) => ({ ask: "entry", index: Number(key) }),
+  Request: (key) => ({ ask: "request", ...JSON.parse(key) }),
 };
 
 /** Return whether a selection's kind is a Kubernetes kind, unlike a cable or an etcd log entry. */
