@@ -3,9 +3,12 @@
 from typing import Any
 
 from clusterlab import clock
+from clusterlab.runtime import limits
+from simulation.kernel.reasons import Refused
 from simulation.kernel.units import Instant
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 
 IDLE_FRAME_PERIOD_S = 1.0
 """How often viewers get a time update from a lab in which nothing is happening."""
@@ -23,6 +26,14 @@ class FrameStream:
         self.told_at, self.told = clock.monotonic(), -1
         self.pace_row: Shown = {}
         self.watch_row: Shown | None = None
+        self._subscribed_until: dict[str, float] = {}
+
+    def subscribe(self, topics: object) -> None:
+        """Include some topics' tables in the frames for a while. Raise Refused for an unknown topic."""
+        if not isinstance(topics, list) or any(each not in TOPICS for each in topics):
+            detail = f"tables must be a list of these names: {', '.join(TOPICS)}"
+            raise Refused("command-malformed", detail=detail)
+        self._subscribed_until |= dict.fromkeys(topics, clock.monotonic() + limits.SUBSCRIPTION_S)
 
     def follow(self, universe: Lab) -> None:
         """Switch to a lab that was restored from its journal."""
@@ -32,9 +43,10 @@ class FrameStream:
 
     def news(self, now: Instant, pace: Shown, watch: Shown | None) -> list[dict[str, Any]]:
         """Return the frames of a turn: a delta if anything changed."""
+        now_s = clock.monotonic()
+        self.folder.subscribe([each for each, end in self._subscribed_until.items() if now_s < end])
         delta, messages = self.folder.delta()
         changed = pace != self.pace_row or watch != self.watch_row
-        now_s = clock.monotonic()
         quiet = not (delta or messages or changed)
         # Pages run a playing lab's clock themselves, but only a frame moves a paused lab's clock.
         can_wait = now_s - self.told_at < IDLE_FRAME_PERIOD_S and not pace["paused"]

@@ -185,6 +185,9 @@ class HostedLab(Playback):
                 return self._look_back(message)
             if message.body.get("ask") == "history":
                 body = self.told.folder.history.as_row(self.universe.now)
+            elif message.body.get("ask") == "subscribe":
+                self.told.subscribe(message.body.get("tables"))
+                body = {}
             elif message.body.get("ask") == "node":
                 body = self.told.folder.opened(str(message.body.get("key")))
             else:

@@ -98,6 +98,10 @@ RESTARTS_PER_HOUR = 6
 IDLE_S = 60.0
 """Time without viewers after which a host unloads a lab."""
 
+SUBSCRIPTION_S = 30
+"""How long frames include an optional table after a viewer subscribes to it. Pages renew every 10 seconds,
+so a subscription survives a lost message."""
+
 # --- host restarts
 
 HOST_BYTES_MAX = 2 * 1024**3

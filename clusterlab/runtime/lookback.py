@@ -33,6 +33,7 @@ from simulation.kernel.units import MINUTE, Instant
 from simulation.lab.genesis import ENGINE, STATE
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 
 QUEUE = "replay"
 """The queue for dedicated lookback workers. The broker keeps its tasks in a Redis list with this name."""
@@ -238,7 +239,9 @@ def _journal(lab: str, seq: int, until: Instant) -> Iterator[models.JournalEntry
 
 
 def _picture(universe: Lab) -> dict[str, Any]:
-    return {"t": "moment", "at": universe.now, "state": FrameFolder(universe).snapshot()}
+    folder = FrameFolder(universe)
+    folder.subscribe(TOPICS)
+    return {"t": "moment", "at": universe.now, "state": folder.snapshot()}
 
 
 class Start(NamedTuple):

@@ -21,6 +21,8 @@ class DirtySet:
     def __init__(self, is_all: bool) -> None:
         self.is_all = is_all
         """Nothing is known of the time before: everything has to be read."""
+        self.changes: list[Change] = []
+        """The store's changes, oldest first. It's empty if `is_all` is set."""
         self.kinds: Names = {}
         """Kinds of which any object changed."""
         self.pods: Names = {}
@@ -70,7 +72,8 @@ class DirtyTracker:
         self._dark = {name: None for name in known if name not in marked} | dict.fromkeys(now_dark)
         if news.is_all:
             return news
-        for change in changes or ():
+        news.changes = changes or []
+        for change in news.changes:
             _follow(world, news, change)
         news.machines |= marked
         parted = known | self._dark

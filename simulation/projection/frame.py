@@ -5,7 +5,7 @@ everything comes from the lab, except for pod slots, which are assigned in order
 covers only what changed since the previous one, and gives the same result as a full read.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
 from simulation.kernel.reasons import Refused
@@ -26,6 +26,7 @@ from simulation.projection.history import History
 from simulation.projection.limits import TOLD_WHOLE_WORKERS_MAX
 from simulation.projection.pods import PodTable
 from simulation.projection.tiles import TileTable
+from simulation.projection.topics import OptionalTables
 from simulation.terminal.hosts.workstation import list_home
 
 Read = Callable[[World], Rows]
@@ -47,11 +48,18 @@ class FrameFolder:
         self._tables_kept: Tables = {}
         """Tables that are read only where something changed."""
         self._pods, self._tiles = PodTable(), TileTable()
+        self._optional = OptionalTables()
         self._is_whole = True
         self._story: dict[str, dict[str, Any]] = {}
         self._told = 0
         self._flight = 0
         self._looked = (-1, -1)
+
+    def subscribe(self, topics: Collection[str]) -> None:
+        """Include exactly these topics' tables from the next read on, even if the lab doesn't change."""
+        if self._optional.topics != frozenset(topics):
+            self._optional.subscribe(topics)
+            self._looked = (-1, -1)
 
     def snapshot(self) -> Tables:
         """Return everything that can be seen now."""
@@ -125,6 +133,8 @@ class FrameFolder:
             del tables["office"]
             tables |= servers.server_tables(world)
             tables["settings"]["lab"]["kind"] = "servers"
+        else:
+            tables |= self._optional.read(world, news)
         clocks = clocks_row(world)
         if clocks is not None:
             tables["clocks"] = {"fault": clocks}

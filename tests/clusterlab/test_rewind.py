@@ -15,6 +15,7 @@ from clusterlab.runtime.models import Lab as LabRow
 from simulation.kernel.reasons import Refused
 from simulation.kernel.units import HOUR, MINUTE, SECOND
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 from tests.clusterlab.fake_clock import FakeClock
 from tests.clusterlab.running import PATIENCE_S
 
@@ -81,7 +82,9 @@ def pictures(lab: HostedLab, instants: list[int]) -> list[dict]:
             universe.advance(max(universe.now, entry.at))
             archive.resubmit(universe, entry)
         universe.advance(max(at, universe.now))
-        found.append(json.loads(json.dumps(FrameFolder(universe).snapshot())))
+        folder = FrameFolder(universe)
+        folder.subscribe(TOPICS)
+        found.append(json.loads(json.dumps(folder.snapshot())))
     return found
 
 

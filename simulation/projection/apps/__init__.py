@@ -1,0 +1,1 @@
+"""The `app` and `namespace` tables, which the Apps view draws."""

@@ -1,0 +1,76 @@
+"""A pod spec's references to ConfigMaps, Secrets, claims and its ServiceAccount."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from simulation.kernel.records import Json
+from simulation.kube.objects.pod import Container, PodSpec
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string
+
+
+class Reference(NamedTuple):
+    """One use of an object in the pod's namespace."""
+
+    kind: str
+    name: str
+    how: str
+    """"env", "env-from", "mount", "image-pull", "identity" or "tls"."""
+    at: str = ""
+    """The variable or the mount path. It's empty for a volume that no container mounts."""
+    optional: bool = False
+    keys: tuple[str, ...] = ()
+    """The keys that it reads. Without any, it reads all of them."""
+    container: str = ""
+
+
+def list_references(spec: PodSpec) -> list[Reference]:
+    """Return a pod spec's references. The `default` ServiceAccount and the injected token volume are left out."""
+    containers = spec.init_containers + spec.containers
+    found = [each for container in containers for each in _env_references(container)]
+    mounts: dict[str, list[tuple[str, str]]] = {}
+    for container in containers:
+        for mount in get_maps(container.rest, "volumeMounts"):
+            place = (get_string(mount, "mountPath"), container.name)
+            mounts.setdefault(get_string(mount, "name"), []).append(place)
+    for volume in get_maps(spec.rest, "volumes"):
+        name = get_string(volume, "name")
+        if not name.startswith("kube-api-access-"):
+            found += [
+                each._replace(at=path, container=container)
+                for each in volume_references(volume)
+                for path, container in mounts.get(name, [("", "")])
+            ]
+    # The kubelet pulls without a Secret that's missing.
+    found += [
+        Reference("Secret", get_string(each, "name"), "image-pull", optional=True)
+        for each in get_maps(spec.rest, "imagePullSecrets")
+    ]
+    if spec.service_account_name != "default":
+        found.append(Reference("ServiceAccount", spec.service_account_name, "identity"))
+    return [each for each in found if each.name]
+
+
+def volume_references(volume: Json) -> Iterator[Reference]:
+    """Yield the objects that a volume's content comes from."""
+    if claim := get_map(volume, "persistentVolumeClaim"):
+        yield Reference("PersistentVolumeClaim", get_string(claim, "claimName"), "mount")
+    for source in (volume, *get_maps(get_map(volume, "projected"), "sources")):
+        for kind, field in (("ConfigMap", "configMap"), ("Secret", "secret")):
+            if given := get_map(source, field):
+                name = get_string(given, "secretName") or get_string(given, "name")
+                keys = tuple(get_string(each, "key") for each in get_maps(given, "items"))
+                yield Reference(kind, name, "mount", "", bool(given.get("optional")), keys)
+
+
+def _env_references(container: Container) -> Iterator[Reference]:
+    for source in get_maps(container.rest, "envFrom"):
+        for kind, field in (("ConfigMap", "configMapRef"), ("Secret", "secretRef")):
+            if given := get_map(source, field):
+                name, optional = get_string(given, "name"), bool(given.get("optional"))
+                yield Reference(kind, name, "env-from", "", optional, (), container.name)
+    for variable in container.env:
+        for kind, field in (("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")):
+            if given := get_map(get_map(variable.rest, "valueFrom"), field):
+                name, optional = get_string(given, "name"), bool(given.get("optional"))
+                keys = (get_string(given, "key"),)
+                yield Reference(kind, name, "env", variable.name, optional, keys, container.name)

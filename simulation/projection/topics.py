@@ -1,0 +1,49 @@
+"""Topics: the optional tables, which are computed only while a viewer subscribes to them."""
+
+from collections.abc import Callable, Collection
+from typing import Protocol
+
+from simulation.kube.world import World
+from simulation.projection.deltas import Rows, Tables
+from simulation.projection.dirty_set import DirtySet
+
+TOPICS = ("apps", "problems")
+
+
+class Table(Protocol):
+    """A table that's cached between reads. Its first read gets a DirtySet with `is_all`."""
+
+    def read(self, world: World, news: DirtySet) -> Rows:
+        """Return the rows. Rows that were returned before must not be modified."""
+
+
+TABLES: dict[str, tuple[str, Callable[[], Table]]] = {
+    # "problem": ("problems", ProblemTable),
+}
+"""Each optional table's topic and class."""
+
+
+class OptionalTables:
+    """The tables of the topics that have subscribers."""
+
+    def __init__(self) -> None:
+        self.topics: frozenset[str] = frozenset()
+        self._tables: dict[str, Table] = {}
+
+    def subscribe(self, topics: Collection[str]) -> None:
+        """Replace the topics, and drop the caches that are no longer needed."""
+        self.topics = frozenset(topics)
+        self._tables = {
+            name: table for name, table in self._tables.items() if TABLES[name][0] in topics
+        }
+
+    def read(self, world: World, news: DirtySet) -> Tables:
+        """Return the subscribed tables."""
+        found: Tables = {}
+        for name, (topic, create) in TABLES.items():
+            if name in self._tables:
+                found[name] = self._tables[name].read(world, news)
+            elif topic in self.topics:
+                self._tables[name] = create()
+                found[name] = self._tables[name].read(world, DirtySet(is_all=True))
+        return found

@@ -1,0 +1,211 @@
+"""Top-level workloads: which ones there are, which pods belong to each, and which ones a selector selects.
+
+A workload is top-level if no other workload controls it. Its key, "namespace/Kind/name", is its row in the
+`app` table.
+"""
+
+from collections.abc import Iterable
+from functools import cached_property
+from typing import cast
+
+from simulation.kube.objects.kinds import AnyObject, kind_of
+from simulation.kube.objects.meta import Labels
+from simulation.kube.objects.pod import Pod, PodTemplateSpec
+from simulation.kube.objects.replication_controller import ReplicationController
+from simulation.kube.objects.workload import (
+    CronJob,
+    DaemonSet,
+    Deployment,
+    Job,
+    ReplicaSet,
+    StatefulSet,
+)
+from simulation.kube.store.indexes import (
+    PODS_BY_OWNER,
+    REPLICA_SETS_BY_OWNER,
+    owner_uid,
+)
+from simulation.kube.store.store import Store
+
+WorkloadObject = (
+    CronJob | DaemonSet | Deployment | Job | Pod | ReplicaSet | ReplicationController | StatefulSet
+)
+CONTROLLER_KINDS = {
+    "Deployment": (),
+    "StatefulSet": (),
+    "DaemonSet": (),
+    "CronJob": (),
+    "ReplicationController": (),
+    "Job": ("CronJob",),
+    "ReplicaSet": ("Deployment",),
+    "Pod": ("DaemonSet", "Job", "ReplicaSet", "ReplicationController", "StatefulSet"),
+}
+"""Each workload kind, and the kinds whose controllers manage it."""
+
+
+def object_row_key(obj: AnyObject) -> str:
+    """Return "namespace/Kind/name"."""
+    return f"{obj.metadata.namespace}/{kind_of(obj)}/{obj.metadata.name}"
+
+
+def controller_of(store: Store, obj: AnyObject) -> AnyObject | None:
+    """Return the workload that manages an object, if there is one and it still exists."""
+    for owner in obj.metadata.owner_references:
+        if owner.controller and owner.kind in CONTROLLER_KINDS.get(kind_of(obj), ()):
+            found = store.get(owner.kind, f"{obj.metadata.namespace}/{owner.name}")
+            return found if found is not None and found.metadata.uid == owner.uid else None
+    return None
+
+
+def row_key(store: Store, obj: AnyObject) -> str:
+    """Return the key of the top-level workload that a pod, or any other workload, belongs to."""
+    controller = controller_of(store, obj)
+    return object_row_key(obj) if controller is None else row_key(store, controller)
+
+
+def is_top_level(store: Store, obj: AnyObject) -> bool:
+    """Return whether a workload has its own row. The terminating pods of a deleted workload don't."""
+    is_leftover = obj.metadata.deletion_timestamp is not None and any(
+        each.controller and each.kind in CONTROLLER_KINDS[kind_of(obj)]
+        for each in obj.metadata.owner_references
+    )
+    return not is_leftover and controller_of(store, obj) is None
+
+
+class Workload:
+    """A top-level workload as the store has it now. Don't keep it after the workload or its pods change."""
+
+    def __init__(self, store: Store, obj: WorkloadObject) -> None:
+        self._store = store
+        self.obj = obj
+        self.kind, self.namespace = kind_of(obj), obj.metadata.namespace
+        self.name = obj.metadata.name
+        self.key = object_row_key(obj)
+
+    @property
+    def template(self) -> PodTemplateSpec:
+        """The template of its pods. A bare pod is its own template."""
+        if isinstance(self.obj, Pod):
+            return PodTemplateSpec(self.obj.metadata, self.obj.spec)
+        if isinstance(self.obj, CronJob):
+            return self.obj.spec.job_template.spec.template
+        return self.obj.spec.template
+
+    @cached_property
+    def pod_owners(self) -> list[WorkloadObject]:
+        """A Deployment's ReplicaSets, a CronJob's Jobs, or else the workload itself."""
+        uid = self.obj.metadata.uid
+        if isinstance(self.obj, Deployment):
+            return [each for _, each in self._store.by(REPLICA_SETS_BY_OWNER, uid)]
+        if isinstance(self.obj, CronJob):
+            return [each for each in self._store.list(Job) if owner_uid(each) == uid]
+        return [self.obj]
+
+    @cached_property
+    def pods(self) -> list[Pod]:
+        """All of its pods. There can be thousands."""
+        if isinstance(self.obj, Pod):
+            return [self.obj]
+        uids = (each.metadata.uid for each in self.pod_owners)
+        return [pod for uid in uids for _, pod in self._store.by(PODS_BY_OWNER, uid)]
+
+    @cached_property
+    def label_sets(self) -> list[Labels]:
+        """The template's labels, then each distinct set that its pods have. It doesn't scan the pods."""
+        census = self._store.census
+        found = {each[0] for owner in self.pod_owners for each in census.of(owner.metadata.uid)}
+        return [self.template.metadata.labels, *map(dict, sorted(found))]
+
+
+def get_workload(store: Store, key: str) -> Workload | None:
+    """Return the top-level workload with a row key."""
+    namespace, kind, name = key.split("/", 2)
+    found = store.get(kind, f"{namespace}/{name}") if kind in CONTROLLER_KINDS else None
+    if found is None or not is_top_level(store, found):
+        return None
+    return Workload(store, cast(WorkloadObject, found))
+
+
+def list_workloads(store: Store) -> list[Workload]:
+    """Return all top-level workloads. This scans every pod."""
+    return [
+        Workload(store, cast(WorkloadObject, each))
+        for kind in CONTROLLER_KINDS
+        for each in store.list(kind)
+        if is_top_level(store, each)
+    ]
+
+
+class LabelIndex:
+    """Finds workloads by the labels of their templates and pods."""
+
+    def __init__(self, workloads: Iterable[Workload]) -> None:
+        self._by_namespace: dict[str, list[Workload]] = {}
+        self._by_label: dict[tuple[str, str, str], dict[str, Workload]] = {}
+        for workload in workloads:
+            self._by_namespace.setdefault(workload.namespace, []).append(workload)
+            for labels in workload.label_sets:
+                for label in labels.items():
+                    entry = self._by_label.setdefault((workload.namespace, *label), {})
+                    entry[workload.key] = workload
+
+    def select(self, namespace: str, selector: Labels) -> list[Workload]:
+        """Return the workloads that have all of these labels. Without labels, that's the whole namespace."""
+        if not selector:
+            return self._by_namespace.get(namespace, [])
+        fewest = min(
+            (self._by_label.get((namespace, *each), {}) for each in selector.items()), key=len
+        )
+        return [
+            each
+            for each in fewest.values()
+            if any(selector.items() <= labels.items() for labels in each.label_sets)
+        ]
+
+    def closest_match(self, namespace: str, name: str, selector: Labels) -> Workload | None:
+        """Return the workload that the Service `name` was clearly meant to select, if it selects none.
+
+        All labels but one have to match. If several workloads are equally close, none is returned.
+        """
+        found: dict[str, Workload] = {}
+        for key, value in selector.items():
+            others = {each: selector[each] for each in selector if each != key}
+            for workload in self.select(namespace, others):
+                if workload.name == name:
+                    return workload
+                if _is_near_miss(workload, key, value, bool(others)):
+                    found[workload.key] = workload
+        return next(iter(found.values())) if len(found) == 1 else None
+
+
+def _is_near_miss(workload: Workload, key: str, value: str, others_match: bool) -> bool:
+    """Return whether the one selector label that a workload lacks looks like a mistake."""
+    labels = workload.template.metadata.labels
+    if key in labels:
+        return _is_typo(value, labels[key], digits_count=key in _VERSION_LABELS and others_match)
+    if others_match and key not in _NAME_LABELS:
+        return True
+    return any(
+        text == value and (value == workload.name or _is_typo(key, each))
+        for each, text in labels.items()
+    )
+
+
+_NAME_LABELS = ("app", "app.kubernetes.io/name", "k8s-app", "name", "run")
+"""Labels that say which app is meant, so they're never the one label too many."""
+_VERSION_LABELS = ("version", "app.kubernetes.io/version")
+
+
+def _is_typo(one: str, other: str, digits_count: bool = False) -> bool:
+    """Return whether two words differ by case, by one character or by a swap of two neighbors."""
+    if abs(len(one) - len(other)) > 1 or (max(len(one), len(other)) < 3 and not digits_count):
+        return False
+    one, other = one.lower(), other.lower()
+    while one and other and one[0] == other[0]:
+        one, other = one[1:], other[1:]
+    while one and other and one[-1] == other[-1]:
+        one, other = one[:-1], other[:-1]
+    if (one + other).isdigit() and not digits_count:
+        # shop-1 and shop-2 are two apps.
+        return False
+    return max(len(one), len(other)) <= 1 or (len(one) == 2 and one == other[::-1])
