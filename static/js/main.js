@@ -1,6 +1,9 @@
 // The page of a lab: wires the connection, what is known, and what is drawn.
 
 import { h, render } from "preact";
+import { problemList } from "./apps/problems.js";
+import { Switcher } from "./apps/switcher.js";
+import { appsTools } from "./apps/tools.js";
 import { Lab } from "./net/lab.js";
 import { DETAIL_MS, learnDetail, learnVerdicts } from "./state/detail.js";
 import { neighbour } from "./state/past.js";
@@ -59,6 +62,11 @@ store.beside = new Beside(lasting, () => phone.matches, () => {
   store.changed();
 });
 const dock = new Dock(lab);
+const switcher = new Switcher(document.querySelector(".picture"), () => (wanted = true));
+const VIEW_KEPT = `clusterlab.view.${dataset.lab}`;
+if ((storage.getItem(VIEW_KEPT) ?? new URLSearchParams(location.search).get("picture")) === "apps") switcher.choose("apps");
+/** The problem to scroll to as soon as its view is drawn. */
+let sought = null;
 
 /**
  * Follow a button's command through the API, as the terminal follows a line: while it waits the
@@ -92,7 +100,7 @@ const actions = {
   /** Choose something; who chose by key goes on in the inspector, and comes back with Escape. */
   select(kind, key, byKey = false) {
     // Out of a pod of a large lab the way leads to its worker first.
-    if (!kind && store.selection?.kind === "Pod" && isMany(store) && store.opened.name) [kind, key] = ["Node", store.opened.name];
+    if (!kind && store.selection?.kind === "Pod" && isMany(store) && switcher.shown === "nodes" && store.opened.name) [kind, key] = ["Node", store.opened.name];
     if (byKey) chosenFrom = document.activeElement;
     if (!kind && $("inspector")?.contains(document.activeElement)) goBack();
     store.select(kind, key);
@@ -112,6 +120,26 @@ const actions = {
     store.wish = wish;
     lab.order({ pace: wish }).catch((problem) => say(because(problem.reason))).finally(() => store.wish === wish && (store.wish = null));
   },
+  /** Show "nodes" or "apps". */
+  view(name) {
+    storage.setItem(VIEW_KEPT, name);
+    switcher.choose(name);
+  },
+  showProblem(problem, byKey) {
+    actions.view(problem.at === "node" ? "nodes" : "apps");
+    actions.search("");
+    actions.select(problem.object.kind, problem.object.key, byKey);
+    sought = problem;
+  },
+  search(text) {
+    store.search = text;
+    store.changed();
+  },
+  toggleSystem() {
+    store.showSystem = !store.showSystem;
+    $("system").setAttribute("aria-pressed", String(store.showSystem));
+    store.changed();
+  },
   async why(id) {
     store.why = store.why?.id === id ? null : { id, chain: null };
     store.changed();
@@ -130,7 +158,7 @@ const actions = {
     store.changed();
   },
   /** Follow a request from a pod, or from outside the cluster. The lab suggests a URL if there's none. */
-  trace: ({ url = "", from = "", attempt = 0 } = {}) => actions.select("Request", JSON.stringify({ url, from, attempt })),
+  trace: ({ url = "", from = "", attempt = 0 } = {}, byKey = false) => actions.select("Request", JSON.stringify({ url, from, attempt }), byKey),
   edit: (kind, key) => dock.edit(kind, key),
   run: (line) => dock.run(line),
   ask: (question) => lab.ask(question),
@@ -138,7 +166,7 @@ const actions = {
 
 /** What was chosen goes to the top: the sheet that tells of it comes over all that is lower. */
 function keepInSight(kind, key) {
-  const chosen = svg.parentElement.querySelector(`[data-kind="${kind}"][data-key="${CSS.escape(key)}"]`)?.getBoundingClientRect();
+  const chosen = (switcher.shown === "apps" ? switcher.host : svg.parentElement).querySelector(`[data-kind="${kind}"][data-key="${CSS.escape(key)}"]`)?.getBoundingClientRect();
   if (chosen && chosen.bottom > innerHeight * FREE_PART) scrollBy({ top: chosen.top - 12 });
 }
 
@@ -232,9 +260,15 @@ function redraw(now) {
   const hasMany = isMany(store);
   document.body.classList.toggle("many", hasMany);
   store.opened.follow();
-  if (hasMany) places = drawMany(now);
-  else places = isBare ? bare.drawServers(scene, store, now, { ...(tall ? PHONE : DESK), shows: ["users", "disk"], names: ["all"], light: [], actions, selection: store.selection }) : draw(scene, store, now, actions, tall);
-  if (places) frame(places);
+  lab.subscription.set(isBare ? [] : switcher.wanted === "apps" ? ["problems", "apps"] : isStage ? [] : ["problems"]);
+  places = null;
+  keepFocus(() => switcher.draw(store, () => {
+    if (hasMany) places = drawMany(now);
+    else places = isBare ? bare.drawServers(scene, store, now, { ...(tall ? PHONE : DESK), shows: ["users", "disk"], names: ["all"], light: [], actions, selection: store.selection }) : draw(scene, store, now, actions, tall);
+    if (places) frame(places);
+  }, (appsView) => appsView(store, now, { actions: isStage ? null : actions, search: store.search })));
+  document.body.classList.toggle("in-apps", switcher.shown === "apps");
+  if (sought && switcher.reveal(sought)) sought = null;
   // What travels over cables is drawn between places that only the whole picture has.
   if (hasMany) places = null;
   if (isStage) {
@@ -243,6 +277,10 @@ function redraw(now) {
   }
   store.judged = null;
   keepFocus(() => {
+    render(!isBare && switcher.buttons(actions.view), $("views"));
+    problemList($("problem-list"), store, actions, now);
+    render(switcher.shown === "apps" && appsTools(store, actions), $("apps-tools"));
+    document.body.classList.toggle("inspecting", Boolean(store.selection));
     render(isBare ? [story(store, actions), END] : happens(now), $("lesson"));
     render(toolbar(store, actions, now), $("controls"));
     const hasTime = phone.matches || store.isPast || store.beside.has("timeline");
@@ -309,11 +347,7 @@ if (!isStage) {
   phone.addEventListener("change", showBeside);
   for (const button of document.querySelectorAll("[data-opens]")) button.onclick = () => store.beside.turn(button.dataset.opens);
   moreBelow(document.querySelector(".side > .end"));
-  $("system").onclick = () => {
-    store.showSystem = !store.showSystem;
-    $("system").setAttribute("aria-pressed", String(store.showSystem));
-    store.changed();
-  };
+  $("system").onclick = actions.toggleSystem;
   setInterval(() => learnDetail(lab), DETAIL_MS);
   svg.addEventListener("click", () => actions.select(null));
   startCableDrag(svg, store, actions);
@@ -321,7 +355,7 @@ if (!isStage) {
     along = Math.max(1, Math.round(place.contentRect.width));
     wanted = true;
   }).observe($("timeline"));
-} else stage.startRemote(store, actions);
+} else stage.startRemote(store, actions, () => actions.view(switcher.wanted === "apps" ? "nodes" : "apps"));
 startDiagramKeys(svg);
 for (const menu of document.querySelectorAll("details.share")) startShare(menu);
 document.addEventListener("keydown", (event) => {

@@ -11,6 +11,7 @@ import { BACK, BLANK, FORWARD } from "./remote.js";
 import { paceSentence } from "./panels/toolbar.js";
 
 const PAUSE = new Set(["p", "P"]);
+const VIEW = new Set(["v", "V"]);
 /** Who has come back from the past with one press has pressed once more before seeing it. */
 const HURRIED_MS = 2_000;
 const HINT_MS = 9_000;
@@ -76,7 +77,7 @@ function others(store) {
 }
 
 /** Listen to the remote. */
-export function startRemote(store, actions) {
+export function startRemote(store, actions, switchView) {
   let backAt = -Infinity;
   const forward = () => {
     if (store.isPast) {
@@ -88,6 +89,7 @@ export function startRemote(store, actions) {
     if (BACK.has(key)) actions.lookBeside(-1);
     else if (FORWARD.has(key)) forward();
     else if (BLANK.has(key)) blank(true);
+    else if (VIEW.has(key)) switchView();
     else if (PAUSE.has(key)) store.mayEver && actions.pace({ paused: !store.pace?.paused });
     else return false;
     return true;
@@ -101,8 +103,8 @@ export function startRemote(store, actions) {
   });
   $("stage-blank").onclick = () => blank(false);
   store.hint = store.mayEver
-    ? t("← → previous or next event · B blank screen · P pause")
-    : t("← → previous or next event · B blank screen");
+    ? t("← → previous or next event · V Nodes or Apps · B blank screen · P pause")
+    : t("← → previous or next event · V Nodes or Apps · B blank screen");
 }
 
 /** Make the screen dark, for this screen alone: the lab goes on. */

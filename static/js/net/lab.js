@@ -2,6 +2,7 @@
 
 import { Requests } from "./requests.js";
 import { LabSocket } from "./socket.js";
+import { Subscription } from "./subscription.js";
 import { Opened } from "../state/opened.js";
 import { Past } from "../state/past.js";
 import { Store } from "../state/store.js";
@@ -32,6 +33,8 @@ export class Lab {
       frame: (frame, tables) => {
         this.store.frame(frame, tables);
         if (frame.t === "snapshot") this.learn();
+        // A snapshot may come from a new host, which doesn't know the subscription.
+        if (frame.t === "snapshot") this.subscription.renew();
         if (frame.watch !== undefined) page.watched?.(frame.watch);
       },
       connection: (state) => this.connected(state),
@@ -39,6 +42,7 @@ export class Lab {
       message: (message) => this.take(message),
     });
     this.requests = new Requests(this.socket);
+    this.subscription = new Subscription(this);
   }
 
   connected(state) {
@@ -46,12 +50,14 @@ export class Lab {
     const isBack = state === "open" && store.connection !== "open" && store.loaded;
     store.connected(state);
     if (isBack) page.returned?.();
+    if (isBack) this.subscription.renew();
     if (state === "gone" && page.gone) setTimeout(page.gone, READ_MS);
   }
 
   /** Another lab has taken its place. */
   leave() {
     this.socket.leave();
+    this.subscription.set([]);
     this.store.listeners.clear();
   }
 

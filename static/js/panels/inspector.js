@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
+import { selectionProblems } from "../apps/problems.js";
 import { manifest } from "../inspect/manifest.js";
 import { ingress, service, users } from "../inspect/network.js";
 import { node } from "../inspect/node.js";
@@ -37,16 +38,18 @@ export function inspector(store, actions, now, group) {
   if (!content) return overview(store, actions, now, kind ? key : "");
   return h("section", { class: "inspector", "aria-label": t("Inspector") },
     h("button", { class: "close", "aria-label": t("Close"), onclick: () => actions.select(null) }, "×"),
-    isApiObject(kind) ? withCommonSections(store, actions, content) : content);
+    isApiObject(kind) ? withCommonSections(store, actions, now, content) : content);
 }
 
 /** Add the sections that every Kubernetes object has. */
-function withCommonSections(store, actions, [header, ...body]) {
+function withCommonSections(store, actions, now, [header, ...body]) {
   const { kind, key } = store.selection;
   const [ns, name] = splitKey(key);
+  const top = [header, h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now)), body];
+  // The object doesn't exist, such as a ConfigMap that a pod refers to.
+  if (store.detailRefused) return top;
   return [
-    header,
-    body,
+    ...top,
     why(store, actions),
     manifest(store, actions),
     seeWithKubectl(actions, `kubectl describe ${kind.toLowerCase()} ${name}${namespaceFlag(ns)}`),

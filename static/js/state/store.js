@@ -32,6 +32,8 @@ export class Store {
     /** The node of a large lab that is looked into. */
     this.opened = null;
     this.showSystem = false;
+    /** The text that the Apps view is filtered by. */
+    this.search = "";
     this.follow = "";
     this.asked = new Map();
     this.held = { reason: null, until: 0 };

@@ -1,0 +1,59 @@
+// Layout logic of the Apps view: which rows each namespace shows, in what order, and which problems belong to them.
+
+const byName = new Intl.Collator("en", { numeric: true }).compare;
+
+/** Return the key that selects a row's object, such as "blog/db". */
+export const objectKey = ({ ns, name }) => (ns ? `${ns}/${name}` : name);
+
+export const isSame = (object, kind, key) => object?.kind === kind && object.key === key;
+
+/** Return whether a row is only an object that no workload uses. Those share one line at the end of their namespace. */
+export const isSpare = (row) => !row.is_workload && !row.fronts.length;
+
+/** Older rows come first, so that adding an app moves nothing above it. */
+function byAge([, a], [, b]) {
+  const lane = (row) => row.fronts[0]?.service.lane ?? Number.MAX_SAFE_INTEGER;
+  return a.created - b.created || lane(a) - lane(b) || byName(a.name, b.name);
+}
+
+/** Return whether a problem is drawn in a row. */
+export function belongsTo(problem, key, row) {
+  if (problem.app) return problem.app === key;
+  if (problem.service) return row.fronts.some((front) => front.service.key === problem.service);
+  const { kind, key: object } = problem.object;
+  return (kind === row.kind && object === objectKey(row))
+    || row.fronts.some((front) => front.sources.some((source) => isSame(source.object, kind, object)));
+}
+
+/** Return whether any name in a row contains a text. */
+function mentions(row, text) {
+  const names = [row.ns, row.name, row.kind, ...row.uses.map((each) => each.name),
+    ...row.fronts.flatMap((front) => [front.service.name, ...front.sources.map((each) => each.label)])];
+  return names.some((name) => name.toLowerCase().includes(text));
+}
+
+/**
+ * Return the namespaces in display order, each with its rows as {key, row, problems}.
+ * @param {{only?: string[], search?: string}} [filter] `only` lists the names of the rows to keep
+ */
+export function arrange(tables, { only = [], search = "" } = {}) {
+  const problems = Object.values(tables.problem ?? {});
+  const text = search.trim().toLowerCase();
+  const bands = new Map(Object.entries(tables.namespace ?? {}).map(([name, namespace]) => [name, { ...namespace, rows: [] }]));
+  for (const [key, row] of Object.entries(tables.app ?? {}).sort(byAge)) {
+    if ((only.length && !only.includes(row.name)) || (text && !mentions(row, text))) continue;
+    // Cluster-scoped objects have no namespace row.
+    if (!bands.has(row.ns)) bands.set(row.ns, { name: row.ns, created: Number.MAX_SAFE_INTEGER, quotas: [], rows: [] });
+    bands.get(row.ns).rows.push({ key, row, problems: problems.filter((problem) => belongsTo(problem, key, row)) });
+  }
+  return [...bands.values()]
+    .filter((band) => band.rows.length || !(band.system || only.length || text))
+    .sort((a, b) => (b.name === "default") - (a.name === "default") || a.created - b.created || byName(a.name, b.name));
+}
+
+/** Return the requests per second that a source sends, and how many of them fail. */
+export function trafficOf(tables, source) {
+  const flows = [...source.routes.map((key) => tables.route?.[key]), ...source.clients.map((key) => tables.client?.[key])].filter(Boolean);
+  const sum = (rates) => rates.reduce((total, rate) => total + rate, 0) / 1000;
+  return { rps: sum(flows.map((flow) => flow.rps)), failing: sum(flows.flatMap((flow) => Object.values(flow.failed))) };
+}

@@ -1,0 +1,45 @@
+// Cards and connectors that all columns of the Apps view share.
+
+import { h } from "preact";
+import { because } from "../words.js";
+import { isSame } from "./arrange.js";
+
+const TERMS = {
+  Caller: "caller", ConfigMap: "configmap", CronJob: "cronjob", DaemonSet: "daemonset", Deployment: "deployment",
+  HTTPRoute: "httproute", Ingress: "ingress", Job: "job", LoadBalancer: "loadbalancer", Namespace: "namespace",
+  NetworkPolicy: "networkpolicy", NodePort: "nodeport", PersistentVolumeClaim: "claim", Pod: "bare-pod",
+  ReplicaSet: "replicaset", Secret: "secret", Service: "service", ServiceAccount: "serviceaccount", StatefulSet: "statefulset",
+};
+
+/** Draw a kind's name. It stays in English, as it is in YAML, and has a tooltip. */
+export const kindLabel = (kind, label = kind) => h("span", { class: "kind", "data-term": TERMS[kind] }, label);
+
+/** Let a long name wrap after its separators. */
+export const wrappable = (name) => name.split(/(?<=[-.:])|(?=\/)/).flatMap((part, i) => (i ? [h("wbr"), part] : [part]));
+
+/** Return whether an object is selected, or is on the path of the request that's being followed. */
+export function isMarked({ store }, kind, key) {
+  if (store.selection?.kind !== "Request") return isSame(store.selection, kind, key);
+  return !store.isPast && Boolean(store.detail?.hops?.some((hop) => hop.state !== "skipped" && isSame(hop, kind, key)));
+}
+
+/**
+ * Draw an object that a click selects. Without actions, it's a plain picture.
+ * @param {{key?: string, class?: string, label?: string, isMarked?: boolean, onPick?: (byKey: boolean) => void}} look
+ */
+export function pickable(view, kind, key, look, ...content) {
+  const marked = look.isMarked ?? isMarked(view, kind, key);
+  const props = { key: look.key ?? `${kind} ${key}`, class: `${look.class ?? ""} ${marked ? "marked" : ""}`, "aria-label": look.label, title: look.label, "data-kind": kind, "data-key": key };
+  if (!view.actions) return h("div", { ...props, role: look.label && "img" }, content);
+  const onPick = look.onPick ?? ((byKey) => view.actions.select(kind, key, byKey));
+  return h("button", { ...props, type: "button", class: `pick ${props.class}`, onclick: (event) => onPick(event.detail === 0) }, content);
+}
+
+/** Draw the line between two cards. A broken one is dashed and has a cross. */
+export const wire = (isBroken, more = "") => h("i", { class: `wire ${isBroken ? "broken" : ""} ${more}`, "aria-hidden": true });
+
+/** Draw what kubectl would show of a problem. Unlike the explanation, this is never hidden. */
+export const symptom = (problem) => h("span", { class: `state ${problem.level}` }, because(problem.symptom));
+
+/** Return the problem to show where only one fits. */
+export const worst = (problems) => problems.find((each) => each.level === "bad") ?? problems[0];

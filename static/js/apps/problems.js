@@ -1,0 +1,48 @@
+// Problems in words. The engine finds them, and the page only shows them.
+
+import { h, render } from "preact";
+import { because, between, many, span, t } from "../words.js";
+
+/** Draw a sentence in which backticks mark code. */
+export const withCode = (sentence) => sentence.split("`").map((part, i) => (i % 2 ? h("code", null, part) : part));
+
+/** Draw what's wrong, with both sides of the mismatch. */
+export function explanation(problem, now) {
+  const isRetried = problem.retry_at !== null && problem.retry_at > now;
+  return h("span", { class: `explanation ${problem.level}` }, withCode(because(problem.reason)),
+    isRetried && h("span", { class: "num" }, " ", t("Next try in {span}.", { span: span(between(now, problem.retry_at)) })));
+}
+
+const nameOf = ({ kind, key }) => `${kind} ${key.replace(/^default\//, "")}`;
+
+/** Fill the header's menu with the list of problems. The menu is hidden when nothing is wrong. */
+export function problemList(menu, store, actions, now) {
+  const problems = Object.entries(store.table("problem")).sort(([a, one], [b, other]) => one.level.localeCompare(other.level) || a.localeCompare(b));
+  menu.hidden = !problems.length;
+  menu.open &&= !menu.hidden;
+  const show = (problem) => (event) => {
+    menu.open = false;
+    actions.showProblem(problem, event.detail === 0);
+  };
+  render([
+    h("summary", { class: `pill ${problems[0]?.[1].level}` }, many("{n} problem", "{n} problems", problems.length)),
+    h("ul", { class: "sheet-menu" }, problems.map(([id, problem]) => h("li", { key: id },
+      h("button", { type: "button", onclick: show(problem) }, h("b", null, nameOf(problem.object)), explanation(problem, now))))),
+  ], menu);
+}
+
+/** Return the problems of the selected object. A pod that isn't ready shares its workload's. */
+function problemsOf(store, { kind, key }) {
+  const pod = kind === "Pod" ? store.table("pod")[key] : null;
+  const app = key.replace("/", `/${kind}/`);
+  return Object.values(store.table("problem")).filter((each) => (each.object.kind === kind && each.object.key === key) || each.app === app
+    || (kind === "Service" && each.service === key) || (pod && !pod.ready && each.at === "use" && each.app === pod.workload));
+}
+
+/** Draw the selected object's problems for the inspector, each with a button to edit the object at fault. */
+export function selectionProblems(store, actions, now) {
+  return problemsOf(store, store.selection).map((problem) => h("div", { class: `diagnosis ${problem.level}` },
+    explanation(problem, now),
+    problem.fix && store.mayCommand && h("button", { type: "button", class: "link", onclick: () => actions.edit(problem.fix.kind, problem.fix.key) },
+      t("Edit {object}", { object: nameOf(problem.fix) }))));
+}

@@ -1,0 +1,72 @@
+// The left columns of a row: where traffic comes from, and the Services that it's looked up through.
+
+import { h } from "preact";
+import { many, number, t } from "../words.js";
+import { isSame, trafficOf } from "./arrange.js";
+import { isMarked, kindLabel, pickable, symptom, wire, worst, wrappable } from "./cards.js";
+
+/** Rates below this many requests per second round to zero. */
+const RATE_MIN = 0.5;
+const PORTS_MAX = 3;
+
+/** Draw a row's Services, each with its sources. */
+export function fronts(view, { row, problems }) {
+  return h("div", { class: "fronts" }, row.fronts.map((front) => {
+    const { service, sources } = front;
+    const onPath = problems.filter((each) => each.service === service.key || isSame(each.object, "Service", service.key));
+    const problem = worst(onPath.filter((each) => each.at === "service"));
+    const isBlocked = onPath.some((each) => each.at === "policy");
+    const isCut = problem?.level === "bad" || !service.matches;
+    const leadsToPods = row.is_workload || (service.exists && problem);
+    return h("div", { class: "front", key: service.key, style: `--lane: var(--l-${service.lane % 6})` },
+      view.shows.has("sources") && h("div", { class: "sources" }, sources.map((source) => sourceCard(view, front, source, problems))),
+      serviceCard(view, service, problem),
+      leadsToPods && wire(isCut && view.explains, `to-pods ${isBlocked && view.explains ? "blocked" : ""} ${isCut ? "loose" : ""}`));
+  }));
+}
+
+function sourceCard(view, { service }, source, problems) {
+  const { kind, key } = source.object;
+  const problem = worst(problems.filter((each) =>
+    each.at === "source" && isSame(each.object, kind, key) && (!each.service || each.service === service.key)));
+  const { actions, store } = view;
+  const isFollowed = store.selection?.kind === "Request";
+  const look = {
+    class: `box source ${problem && view.explains ? problem.level : ""}`,
+    // One Ingress has a card for each of its rules, and a request takes only one of them.
+    isMarked: isFollowed ? store.detail?.url === source.url && store.detail.from === source.from : source.kind === kind && isMarked(view, kind, key),
+    onPick: source.url && actions?.trace && !store.isPast ? (byKey) => actions.trace({ url: source.url, from: source.from }, byKey) : undefined,
+  };
+  return h("div", { class: "feed", key: `${source.kind} ${key} ${source.label}` },
+    pickable(view, kind, key, look,
+      kindLabel(source.kind, source.kind === "Caller" ? t("Called by") : source.kind),
+      h("b", null, wrappable(source.label)),
+      source.weight !== null && h("span", null, t("{n}% of requests", { n: source.weight })),
+      rate(store, source) || (problem && view.explains && symptom(problem)) || (source.kind === "NodePort" && h("span", null, t("On every node")))),
+    wire(problem?.level === "bad" && view.explains));
+}
+
+function rate(store, source) {
+  const { rps, failing } = trafficOf(store.tables, source);
+  if (failing >= RATE_MIN) return h("span", { class: "state bad num" }, t("{n}/s failing", { n: number(failing) }));
+  // A weighted source carries only its share of the route's rate.
+  return rps >= RATE_MIN && source.weight === null && h("span", { class: "num" }, t("{n} requests/s", { n: number(rps) }));
+}
+
+function serviceCard(view, service, problem) {
+  const ports = service.ports.map(({ port, target }) => (String(target) === String(port) && service.headless ? port : `${port} → ${target}`));
+  const look = { class: `box service ${service.exists ? "" : "missing"} ${problem && view.explains ? problem.level : ""}` };
+  return pickable(view, "Service", service.key, look,
+    kindLabel("Service", service.headless ? t("Headless Service") : "Service"),
+    h("b", null, wrappable(service.name)),
+    ports.slice(0, PORTS_MAX).map((each) => h("code", null, each)),
+    ports.length > PORTS_MAX && h("span", null, t("+{n} more", { n: ports.length - PORTS_MAX })),
+    endpoints(service));
+}
+
+function endpoints(service) {
+  if (!service.exists) return h("span", { class: "state bad" }, t("Does not exist"));
+  if (service.external_name) return h("code", null, "→ ", wrappable(service.external_name));
+  if (!service.endpoints) return h("span", { class: "state bad" }, t("No endpoints"));
+  return h("span", null, many("{n} endpoint", "{n} endpoints", service.endpoints));
+}

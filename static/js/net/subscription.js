@@ -1,0 +1,29 @@
+// Subscription to a lab's optional tables. The lab only computes them while some page keeps asking for them.
+
+/** A subscription lasts 30 s, so one lost renewal doesn't end it. */
+const RENEW_MS = 10_000;
+
+export class Subscription {
+  /** @param {import("./lab.js").Lab} lab */
+  constructor(lab) {
+    this.lab = lab;
+    this.tables = [];
+    this.timer = 0;
+    // Browsers slow down the timers of hidden tabs.
+    document.addEventListener("visibilitychange", () => this.renew());
+  }
+
+  /** Choose the tables that this page needs. Calling it again with the same ones costs nothing. */
+  set(tables) {
+    if (String(tables) === String(this.tables)) return;
+    this.tables = tables;
+    this.renew();
+  }
+
+  renew() {
+    clearTimeout(this.timer);
+    if (!this.tables.length || document.hidden) return;
+    this.timer = setTimeout(() => this.renew(), RENEW_MS);
+    if (this.lab.store.connection === "open") this.lab.ask({ ask: "subscribe", tables: this.tables }).catch(() => {});
+  }
+}
