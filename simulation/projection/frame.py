@@ -79,7 +79,7 @@ class FrameFolder:
         """Nothing can have changed if no event happened and no command came."""
         world = self.lab.world
         look = (world.moves, world.ledger.next_id)
-        same = look == self._looked and bool(self._tables)
+        same = look == self._looked and bool(self._tables) and not self._optional.is_due(world.now)
         self._looked = look
         return same
 

@@ -6,3 +6,22 @@ tiles."""
 
 UNWELL_PODS_TOLD_MAX = 60
 """Failing or pending pods that a large lab lists individually. Nobody reads a longer list."""
+
+APP_ROWS_MAX = 1_500
+"""Rows of the Apps view, oldest workloads first. It leaves room for 1,000 bare pods, a small lab's quota."""
+
+APP_PARTS_MAX = 15_000
+"""Pods, Services, traffic sources and other parts in all rows of the Apps view. They take about 2 MB,
+which compresses to well under the frame limit."""
+
+APP_ROW_PARTS_MAX = 24
+"""Parts of one kind in a row of the Apps view, such as its Services, ConfigMaps or Jobs, or one Service's
+Ingress rules. More would make the row taller than two screens."""
+
+GROUP_PODS_MAX = 60
+"""Pods that the Apps view draws individually for one ReplicaSet, Job or other workload. Above that, it
+draws counts."""
+
+GROUP_UNHEALTHY_PODS_MAX = 12
+"""Failing or pending pods that the Apps view still draws next to those counts. The rest usually fail for
+the same reason."""

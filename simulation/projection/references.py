@@ -21,24 +21,30 @@ class Reference(NamedTuple):
     keys: tuple[str, ...] = ()
     """The keys that it reads. Without any, it reads all of them."""
     container: str = ""
+    prefix: str = ""
+    """The prefix of an `envFrom` source."""
+    paths: tuple[tuple[str, str], ...] = ()
+    """The file and the key of each of a volume's `items`."""
+    sub_path: str = ""
 
 
 def list_references(spec: PodSpec) -> list[Reference]:
     """Return a pod spec's references. The `default` ServiceAccount and the injected token volume are left out."""
     containers = spec.init_containers + spec.containers
     found = [each for container in containers for each in _env_references(container)]
-    mounts: dict[str, list[tuple[str, str]]] = {}
+    mounts: dict[str, list[tuple[str, str, str]]] = {}
     for container in containers:
         for mount in get_maps(container.rest, "volumeMounts"):
-            place = (get_string(mount, "mountPath"), container.name)
+            sub_path = get_string(mount, "subPath").strip("/")
+            place = (get_string(mount, "mountPath"), sub_path, container.name)
             mounts.setdefault(get_string(mount, "name"), []).append(place)
     for volume in get_maps(spec.rest, "volumes"):
         name = get_string(volume, "name")
         if not name.startswith("kube-api-access-"):
             found += [
-                each._replace(at=path, container=container)
+                each._replace(at=path, sub_path=sub_path, container=container)
                 for each in volume_references(volume)
-                for path, container in mounts.get(name, [("", "")])
+                for path, sub_path, container in mounts.get(name, [("", "", "")])
             ]
     # The kubelet pulls without a Secret that's missing.
     found += [
@@ -58,8 +64,10 @@ def volume_references(volume: Json) -> Iterator[Reference]:
         for kind, field in (("ConfigMap", "configMap"), ("Secret", "secret")):
             if given := get_map(source, field):
                 name = get_string(given, "secretName") or get_string(given, "name")
-                keys = tuple(get_string(each, "key") for each in get_maps(given, "items"))
-                yield Reference(kind, name, "mount", "", bool(given.get("optional")), keys)
+                items = get_maps(given, "items")
+                paths = tuple((get_string(each, "path"), get_string(each, "key")) for each in items)
+                keys, optional = tuple(key for _, key in paths), bool(given.get("optional"))
+                yield Reference(kind, name, "mount", "", optional, keys, paths=paths)
 
 
 def _env_references(container: Container) -> Iterator[Reference]:
@@ -67,7 +75,8 @@ def _env_references(container: Container) -> Iterator[Reference]:
         for kind, field in (("ConfigMap", "configMapRef"), ("Secret", "secretRef")):
             if given := get_map(source, field):
                 name, optional = get_string(given, "name"), bool(given.get("optional"))
-                yield Reference(kind, name, "env-from", "", optional, (), container.name)
+                prefix = get_string(source, "prefix")
+                yield Reference(kind, name, "env-from", "", optional, (), container.name, prefix)
     for variable in container.env:
         for kind, field in (("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")):
             if given := get_map(get_map(variable.rest, "valueFrom"), field):

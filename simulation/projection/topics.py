@@ -3,7 +3,9 @@
 from collections.abc import Callable, Collection
 from typing import Protocol
 
+from simulation.kernel.units import Instant
 from simulation.kube.world import World
+from simulation.projection.apps.tables import AppTables
 from simulation.projection.deltas import Rows, Tables
 from simulation.projection.dirty_set import DirtySet
 
@@ -29,17 +31,29 @@ class OptionalTables:
     def __init__(self) -> None:
         self.topics: frozenset[str] = frozenset()
         self._tables: dict[str, Table] = {}
+        self._apps: AppTables | None = None
 
     def subscribe(self, topics: Collection[str]) -> None:
         """Replace the topics, and drop the caches that are no longer needed."""
         self.topics = frozenset(topics)
+        self._apps = self._apps if "apps" in topics else None
         self._tables = {
             name: table for name, table in self._tables.items() if TABLES[name][0] in topics
         }
 
+    def is_due(self, now: Instant) -> bool:
+        """Return whether the passing of time alone has changed a table."""
+        refresh_at = self._apps.refresh_at if self._apps else None
+        return refresh_at is not None and refresh_at <= now
+
     def read(self, world: World, news: DirtySet) -> Tables:
         """Return the subscribed tables."""
         found: Tables = {}
+        if self._apps is not None:
+            found |= self._apps.read(world, news)
+        elif "apps" in self.topics:
+            self._apps = AppTables()
+            found |= self._apps.read(world, DirtySet(is_all=True))
         for name, (topic, create) in TABLES.items():
             if name in self._tables:
                 found[name] = self._tables[name].read(world, news)

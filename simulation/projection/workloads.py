@@ -20,11 +20,7 @@ from simulation.kube.objects.workload import (
     ReplicaSet,
     StatefulSet,
 )
-from simulation.kube.store.indexes import (
-    PODS_BY_OWNER,
-    REPLICA_SETS_BY_OWNER,
-    owner_uid,
-)
+from simulation.kube.store.indexes import JOBS_BY_OWNER, PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
 from simulation.kube.store.store import Store
 
 WorkloadObject = (
@@ -72,6 +68,15 @@ def is_top_level(store: Store, obj: AnyObject) -> bool:
     return not is_leftover and controller_of(store, obj) is None
 
 
+def template_of(obj: WorkloadObject) -> PodTemplateSpec:
+    """Return the template of a workload's pods. A bare pod is its own template."""
+    if isinstance(obj, Pod):
+        return PodTemplateSpec(obj.metadata, obj.spec)
+    if isinstance(obj, CronJob):
+        return obj.spec.job_template.spec.template
+    return obj.spec.template
+
+
 class Workload:
     """A top-level workload as the store has it now. Don't keep it after the workload or its pods change."""
 
@@ -84,22 +89,18 @@ class Workload:
 
     @property
     def template(self) -> PodTemplateSpec:
-        """The template of its pods. A bare pod is its own template."""
-        if isinstance(self.obj, Pod):
-            return PodTemplateSpec(self.obj.metadata, self.obj.spec)
-        if isinstance(self.obj, CronJob):
-            return self.obj.spec.job_template.spec.template
-        return self.obj.spec.template
+        """The template of its pods."""
+        return template_of(self.obj)
 
     @cached_property
     def pod_owners(self) -> list[WorkloadObject]:
         """A Deployment's ReplicaSets, a CronJob's Jobs, or else the workload itself."""
-        uid = self.obj.metadata.uid
-        if isinstance(self.obj, Deployment):
-            return [each for _, each in self._store.by(REPLICA_SETS_BY_OWNER, uid)]
-        if isinstance(self.obj, CronJob):
-            return [each for each in self._store.list(Job) if owner_uid(each) == uid]
-        return [self.obj]
+        if not isinstance(self.obj, CronJob | Deployment):
+            return [self.obj]
+        index = JOBS_BY_OWNER if isinstance(self.obj, CronJob) else REPLICA_SETS_BY_OWNER
+        owned = (each for _, each in self._store.by(index.name, self.obj.metadata.uid))
+        # Anyone can write an owner reference, even with a UID from another namespace.
+        return [cast(WorkloadObject, e) for e in owned if controller_of(self._store, e) is not None]
 
     @cached_property
     def pods(self) -> list[Pod]:
@@ -127,13 +128,13 @@ def get_workload(store: Store, key: str) -> Workload | None:
 
 
 def list_workloads(store: Store) -> list[Workload]:
-    """Return all top-level workloads. This scans every pod."""
-    return [
-        Workload(store, cast(WorkloadObject, each))
-        for kind in CONTROLLER_KINDS
-        for each in store.list(kind)
-        if is_top_level(store, each)
-    ]
+    """Return all top-level workloads. It reads only the pods that no workload owns."""
+    objects = [each for kind in CONTROLLER_KINDS if kind != "Pod" for each in store.list(kind)]
+    managed = {each.metadata.uid for each in objects if kind_of(each) in CONTROLLER_KINDS["Pod"]}
+    for owner in store.census.owners():
+        if owner not in managed:
+            objects += [pod for _, pod in store.by(PODS_BY_OWNER, owner)]
+    return [Workload(store, cast(WorkloadObject, e)) for e in objects if is_top_level(store, e)]
 
 
 class LabelIndex:
@@ -168,22 +169,50 @@ class LabelIndex:
         All labels but one have to match. If several workloads are equally close, none is returned.
         """
         found: dict[str, Workload] = {}
-        for key, value in selector.items():
-            others = {each: selector[each] for each in selector if each != key}
-            for workload in self.select(namespace, others):
-                if workload.name == name:
-                    return workload
-                if _is_near_miss(workload, key, value, bool(others)):
-                    found[workload.key] = workload
+        similar = [
+            workload
+            for text in (name, *selector.values())
+            for variant in _variants(text)
+            for workload in self._by_variant.get((namespace, variant), ())
+        ]
+        for workload in dict.fromkeys(similar):
+            labels = workload.template.metadata.labels
+            missing = [key for key, value in selector.items() if labels.get(key) != value]
+            if len(missing) == 1 and workload.name == name:
+                return workload
+            if len(missing) == 1 and _is_near_miss(workload, selector, missing[0]):
+                found[workload.key] = workload
         return next(iter(found.values())) if len(found) == 1 else None
 
+    @cached_property
+    def _by_variant(self) -> dict[tuple[str, str], list[Workload]]:
+        """Workloads by the variants of their names and label values, so that no search compares them all."""
+        found: dict[tuple[str, str], list[Workload]] = {}
+        for namespace, workloads in self._by_namespace.items():
+            for each in workloads:
+                texts = {each.name, *each.template.metadata.labels.values()}
+                for variant in {variant for text in texts for variant in _variants(text)}:
+                    found.setdefault((namespace, variant), []).append(each)
+        return found
 
-def _is_near_miss(workload: Workload, key: str, value: str, others_match: bool) -> bool:
+
+def _variants(text: str) -> list[str]:
+    """Return a word and each way to drop one character. Words that differ by a typo share a variant."""
+    text = text.lower()
+    return [text[:at] + text[at + 1 :] for at in range(len(text) + 1)]
+
+
+def _is_near_miss(workload: Workload, selector: Labels, key: str) -> bool:
     """Return whether the one selector label that a workload lacks looks like a mistake."""
-    labels = workload.template.metadata.labels
+    labels, value = workload.template.metadata.labels, selector[key]
+    is_identified = any(
+        each in _NAME_LABELS or text == workload.name
+        for each, text in selector.items()
+        if each != key
+    )
     if key in labels:
-        return _is_typo(value, labels[key], digits_count=key in _VERSION_LABELS and others_match)
-    if others_match and key not in _NAME_LABELS:
+        return _is_typo(value, labels[key], digits_count=is_identified and key in _VERSION_LABELS)
+    if is_identified and key not in _NAME_LABELS:
         return True
     return any(
         text == value and (value == workload.name or _is_typo(key, each))

@@ -10,7 +10,7 @@ from simulation.kube.objects.kinds import KINDS, AnyObject
 from simulation.kube.objects.meta import as_selector
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import EndpointSlice, Service
-from simulation.kube.objects.workload import ReplicaSet
+from simulation.kube.objects.workload import Job, ReplicaSet
 
 K = TypeVar("K", bound=AnyObject)
 """One kind of object."""
@@ -86,6 +86,7 @@ PODS_BY_NODE = Index("pod/node", Pod, lambda pod: pod.spec.node_name or "")
 PODS_BY_OWNER = Index("pod/owner", Pod, owner_key)
 PODS_BY_NAMESPACE = Index("pod/namespace", Pod, lambda pod: pod.metadata.namespace)
 REPLICA_SETS_BY_OWNER = Index("replicaset/owner", ReplicaSet, owner_key)
+JOBS_BY_OWNER = Index("job/owner", Job, owner_key)
 BY_SELECTOR: dict[str, Index[Any]] = {
     info.kind: Index(f"{info.kind.lower()}/selector", info.struct, selector_value)
     for info in KINDS.values()
@@ -101,6 +102,7 @@ _ALL: tuple[Index[Any], ...] = (
     PODS_BY_OWNER,
     PODS_BY_NAMESPACE,
     REPLICA_SETS_BY_OWNER,
+    JOBS_BY_OWNER,
     *BY_SELECTOR.values(),
     SERVICES_BY_ADDRESS,
     SERVICES_BY_EXPOSURE,

@@ -83,6 +83,10 @@ class PodCounts:
                     counts[sort] = counts.get(sort, 0) + number
         return {sort: count for sort, count in counts.items() if count}
 
+    def owners(self) -> list[str]:
+        """Return the keys in PODS_BY_OWNER that have pods, sorted."""
+        return sorted(self._counts)
+
     def as_plain(self) -> dict[str, dict[PodCategory, int]]:
         """Return the contents in a comparable form, for the law that they equal a rebuild."""
         return self._counts

@@ -52,7 +52,7 @@ def _failure(job: Job, count: JobPods, now: Instant) -> tuple[str, str] | None:
     spec = job.spec
     if count.verdict:
         return "PodFailurePolicy", count.verdict
-    if count.failed > _limit(job) or _restarted_too_often(job, count):
+    if count.failed > backoff_limit(job) or _restarted_too_often(job, count):
         return TOO_MANY_FAILURES
     deadline = active_deadline(job)
     if deadline is not None and now >= deadline:
@@ -66,7 +66,8 @@ def _failure(job: Job, count: JobPods, now: Instant) -> tuple[str, str] | None:
     return SOME_INDEXES if is_over else None
 
 
-def _limit(job: Job) -> int:
+def backoff_limit(job: Job) -> int:
+    """Return how many failures a Job tolerates."""
     return 6 if job.spec.backoff_limit is None else job.spec.backoff_limit
 
 
@@ -79,7 +80,7 @@ def _restarted_too_often(job: Job, count: JobPods) -> bool:
         for pod in count.active
         for each in (*pod.status.init_container_statuses, *pod.status.container_statuses)
     )
-    return restarts >= max(_limit(job), 1)
+    return restarts >= max(backoff_limit(job), 1)
 
 
 def active_deadline(job: Job) -> Instant | None:

@@ -1,0 +1,177 @@
+"""Pod index: a summary of each pod, with running totals by owner and by namespace.
+
+The totals let a row be rebuilt without a pass over its pods.
+"""
+
+from collections import Counter
+from collections.abc import Hashable, Iterable
+from typing import NamedTuple, TypeVar
+
+from simulation.kernel.units import Instant
+from simulation.kube.api.printing.pods import pod_status
+from simulation.kube.objects.pod import Pod, PodSpec
+from simulation.kube.rules.pods import is_active, is_finished, is_ready
+from simulation.kube.store.indexes import owner_key
+from simulation.kube.world import World
+from simulation.projection.apps.stale import CONFIG_KINDS, Staleness, StalenessChecker
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.references import Reference, list_references
+from simulation.projection.tiles import UNWELL, letter_of
+
+Key = TypeVar("Key")
+
+
+class PodSummary(NamedTuple):
+    """What the Apps view needs to know about a pod."""
+
+    created: Instant
+    name: str
+    namespace: str
+    owner: str
+    node: str
+    letter: str
+    status: str
+    is_unfinished: bool
+    is_ready: bool
+    restarts: int
+    stale: frozenset[tuple[str, str]]
+
+
+class PodGroup:
+    """Some pods and their totals."""
+
+    def __init__(self, pods: Iterable[PodSummary] = ()) -> None:
+        self.pods: dict[str, PodSummary] = {}
+        self.unhealthy: dict[str, PodSummary] = {}
+        self.letters: Counter[str] = Counter()
+        self.stale: Counter[tuple[str, str]] = Counter()
+        self.unfinished = self.ready = self.restarts = 0
+        for pod in pods:
+            self.add(pod)
+
+    def add(self, pod: PodSummary) -> None:
+        """Add a pod that isn't in the group."""
+        self.pods[pod.name] = pod
+        if pod.letter in UNWELL:
+            self.unhealthy[pod.name] = pod
+        self._count(pod, 1)
+
+    def remove(self, pod: PodSummary) -> None:
+        """Remove a pod that is in the group."""
+        del self.pods[pod.name]
+        self.unhealthy.pop(pod.name, None)
+        self._count(pod, -1)
+
+    def _count(self, pod: PodSummary, step: int) -> None:
+        self.letters[pod.letter] += step
+        for each in pod.stale:
+            self.stale[each] += step
+        self.unfinished += step * pod.is_unfinished
+        self.ready += step * pod.is_ready
+        self.restarts += step * pod.restarts
+
+
+class PodIndex:
+    """The summaries of all pods, updated only for the pods that may have changed."""
+
+    def __init__(self) -> None:
+        self.summaries: dict[str, PodSummary] = {}
+        self.by_owner: dict[tuple[str, str], PodGroup] = {}
+        """By namespace and the owner's UID."""
+        self.by_namespace: dict[str, PodGroup] = {}
+        self.syncs: dict[str, Instant] = {}
+        """When each pod with outdated files gets the current ones."""
+        self._configs: dict[str, tuple[PodSpec, list[Reference]]] = {}
+        """The pods that use a ConfigMap or a Secret."""
+        self._consumers: dict[Hashable, set[str]] = {}
+        """Those pods by node, and by the kind and key of what they use."""
+
+    def update(self, world: World, news: DirtySet) -> list[PodSummary]:
+        """Follow the changes, and return the old and new summaries of the pods that differ."""
+        keys = {*world.store.keys(Pod)} if news.is_all else {*news.pods}
+        keys.update(key for key, at in self.syncs.items() if at <= world.now)
+        configs = [(each.kind, each.key) for each in news.changes if each.kind in CONFIG_KINDS]
+        for source in (*news.machines, *configs):
+            keys.update(self._consumers.get(source, ()))
+        checker, changed = StalenessChecker(world), []
+        for key in keys:
+            pod, old = world.store.get(Pod, key), self.summaries.get(key)
+            references = self._track_configs(key, pod)
+            staleness = checker.check(pod, references) if pod and references else Staleness()
+            self.syncs.pop(key, None)
+            if staleness.sync_at is not None:
+                self.syncs[key] = staleness.sync_at
+            new = None if pod is None else _summarize(world, pod, staleness)
+            if new != old:
+                self._replace(key, old, new)
+                changed += [each for each in (old, new) if each is not None]
+        return changed
+
+    def _replace(self, key: str, old: PodSummary | None, new: PodSummary | None) -> None:
+        if old is not None:
+            del self.summaries[key]
+            _leave(self.by_owner, (old.namespace, old.owner), old)
+            _leave(self.by_namespace, old.namespace, old)
+        if new is not None:
+            self.summaries[key] = new
+            _join(self.by_owner, (new.namespace, new.owner), new)
+            _join(self.by_namespace, new.namespace, new)
+
+    def _track_configs(self, key: str, pod: Pod | None) -> list[Reference]:
+        """Return a pod's references to ConfigMaps and Secrets, and keep `_consumers` current."""
+        if key in self._configs:
+            spec, references = self._configs[key]
+            if pod is not None and pod.spec is spec:
+                return references
+            del self._configs[key]
+            for source in _sources(key, spec, references):
+                self._consumers[source].remove(key)
+                if not self._consumers[source]:
+                    del self._consumers[source]
+        if pod is None:
+            return []
+        references = [
+            each
+            for each in list_references(pod.spec)
+            if each.kind in CONFIG_KINDS and each.container
+        ]
+        if references:
+            self._configs[key] = (pod.spec, references)
+            for source in _sources(key, pod.spec, references):
+                self._consumers.setdefault(source, set()).add(key)
+        return references
+
+
+def _join(groups: dict[Key, PodGroup], key: Key, pod: PodSummary) -> None:
+    if key not in groups:
+        groups[key] = PodGroup()
+    groups[key].add(pod)
+
+
+def _leave(groups: dict[Key, PodGroup], key: Key, pod: PodSummary) -> None:
+    groups[key].remove(pod)
+    if not groups[key].pods:
+        del groups[key]
+
+
+def _sources(key: str, spec: PodSpec, references: list[Reference]) -> set[Hashable]:
+    namespace = key.partition("/")[0]
+    return {spec.node_name, *((each.kind, f"{namespace}/{each.name}") for each in references)}
+
+
+def _summarize(world: World, pod: Pod, staleness: Staleness) -> PodSummary:
+    meta, status = pod.metadata, pod.status
+    containers = status.init_container_statuses + status.container_statuses
+    return PodSummary(
+        meta.creation_timestamp or 0,
+        meta.name,
+        meta.namespace,
+        owner_key(pod),
+        pod.spec.node_name,
+        letter_of(world, pod),
+        pod_status(pod),
+        not is_finished(pod),
+        is_ready(pod) and not is_finished(pod),
+        sum(each.restart_count for each in containers) if is_active(pod) else 0,
+        staleness.objects,
+    )

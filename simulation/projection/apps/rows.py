@@ -1,0 +1,240 @@
+"""Row builder: turns one row's plan and the current status of its objects into a row of the `app` table."""
+
+from collections.abc import Mapping
+from heapq import nsmallest
+from typing import TypeVar, cast
+
+from simulation.kube.controllers.deployment.revisions import revision_of
+from simulation.kube.controllers.statefulset.claims import template_name
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.objects.config import PersistentVolumeClaim
+from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.policy import PodDisruptionBudget
+from simulation.kube.objects.workload import CronJob, Deployment, Job, ReplicaSet, StatefulSet
+from simulation.kube.rules import volumes
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.world import World
+from simulation.projection.apps import status
+from simulation.projection.apps.pods import PodGroup, PodIndex, PodSummary
+from simulation.projection.apps.wiring import RowPlan
+from simulation.projection.deltas import Row
+from simulation.projection.limits import APP_ROW_PARTS_MAX, GROUP_PODS_MAX, GROUP_UNHEALTHY_PODS_MAX
+from simulation.projection.references import Reference
+from simulation.projection.tiles import LETTERS, UNWELL
+from simulation.projection.workloads import CONTROLLER_KINDS, WorkloadObject, template_of
+
+Part = TypeVar("Part")
+Input = tuple[str, str]
+"""Something that a row was built from: a kind and a key, or one of the following and a key."""
+PODS_OF = "pods of"
+ENDPOINTS_OF = "endpoints of"
+
+SCALABLE_KINDS = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
+
+
+class RowBuilder:
+    """Builds one row, and records what it reads so that the table knows when to rebuild it."""
+
+    def __init__(
+        self,
+        world: World,
+        plan: RowPlan,
+        pods: PodIndex,
+        endpoints: Mapping[str, Mapping[str, int]],
+    ) -> None:
+        self._world, self._plan, self._pods, self._endpoints = world, plan, pods, endpoints
+        self._groups: list[PodGroup] = []
+        self._omitted = 0
+        self.inputs: set[Input] = set()
+        self.parts = 1
+        """The row's share of APP_PARTS_MAX."""
+
+    def build(self) -> Row:
+        """Return the row."""
+        plan = self._plan
+        row = {
+            "kind": plan.kind,
+            "ns": plan.namespace,
+            "name": plan.name,
+            "created": plan.created,
+            "system": plan.namespace in SYSTEM_NAMESPACES,
+            "is_workload": plan.kind in CONTROLLER_KINDS,
+            "wanted": 0,
+            "ready": 0,
+            "scalable": plan.kind in SCALABLE_KINDS,
+            "images": [],
+            "status": "",
+            "schedule": "",
+            "next_at": None,
+            "attempts": None,
+            "groups": [],
+        }
+        if row["is_workload"]:
+            row |= self._workload(cast(WorkloadObject, self._get(plan.kind, plan.name)))
+        autoscalers = [self._autoscaler(name) for name in self._limit(plan.autoscalers, 1)]
+        return row | {
+            "autoscaler": autoscalers[0] if autoscalers else None,
+            "budgets": [self._budget(name) for name in self._limit(plan.budgets)],
+            "fronts": [self._front(each) for each in self._limit(plan.fronts)],
+            "policies": self._limit(plan.policies),
+            "uses": self._uses(),
+            "omitted": self._omitted,
+        }
+
+    def _get(self, kind: str, name: str, is_namespaced: bool = True) -> AnyObject | None:
+        key = f"{self._plan.namespace}/{name}" if is_namespaced else name
+        self.inputs.add((kind, key))
+        return self._world.store.get(kind, key)
+
+    def _limit(self, parts: list[Part], limit: int = APP_ROW_PARTS_MAX) -> list[Part]:
+        self._omitted += max(0, len(parts) - limit)
+        self.parts += min(len(parts), limit)
+        return parts[:limit]
+
+    def _pods_of(self, owner: WorkloadObject) -> PodGroup:
+        if isinstance(owner, Pod):
+            return PodGroup([self._pods.summaries[key_of(owner)]])
+        self.inputs.add((PODS_OF, owner.metadata.uid))
+        return self._pods.by_owner.get((self._plan.namespace, owner.metadata.uid)) or PodGroup()
+
+    def _workload(self, obj: WorkloadObject) -> Row:
+        owners = [(each, self._pods_of(each)) for each in self._pod_owners(obj)]
+        self._groups = [pods for _, pods in owners]
+        wanted, ready = status.replica_counts(obj, self._groups)
+        shown = owners[:1] + [
+            (each, pods)
+            for each, pods in owners[1:]
+            if pods.pods or not isinstance(each, ReplicaSet) or each.spec.replicas
+        ]
+        row = {
+            "wanted": wanted,
+            "ready": ready,
+            "images": [each.image for each in template_of(obj).spec.containers],
+            "status": status.status_of(obj),
+            "groups": [self._group(each, pods, each is obj) for each, pods in self._limit(shown)],
+        }
+        if isinstance(obj, Job):
+            row["attempts"] = status.attempts_of(obj, self._groups[0])
+        if isinstance(obj, CronJob):
+            row |= {"schedule": obj.spec.schedule, "next_at": status.next_run_at(self._world, obj)}
+        return row
+
+    def _pod_owners(self, obj: WorkloadObject) -> list[WorkloadObject]:
+        """Return the objects that own a workload's pods, newest first."""
+        if not isinstance(obj, CronJob | Deployment):
+            return [obj]
+        kind = "Job" if isinstance(obj, CronJob) else "ReplicaSet"
+        owners = [cast(WorkloadObject, self._get(kind, name)) for name in self._plan.pod_owners]
+        return sorted(owners, key=lambda e: (_revision(e), e.metadata.creation_timestamp or 0))[
+            ::-1
+        ]
+
+    def _group(self, owner: WorkloadObject, pods: PodGroup, is_top_level: bool) -> Row:
+        containers = template_of(owner).spec.containers
+        if len(pods.pods) <= GROUP_PODS_MAX:
+            shown = sorted(pods.pods.values())
+        else:
+            unhealthy = pods.unhealthy.values()
+            shown = nsmallest(
+                GROUP_UNHEALTHY_PODS_MAX, unhealthy, lambda e: (UNWELL.index(e.letter), e)
+            )
+        if isinstance(owner, StatefulSet):
+            # The names differ only in their ordinals.
+            shown.sort(key=lambda each: (len(each.name), each.name))
+        self.parts += len(shown)
+        return {
+            "kind": "" if is_top_level else kind_of(owner),
+            "name": owner.metadata.name,
+            "revision": _revision(owner),
+            "image": containers[0].image if containers else "",
+            "created": owner.metadata.creation_timestamp or 0,
+            "wanted": status.replica_counts(owner, [pods])[0],
+            "status": status.status_of(owner),
+            "attempts": status.attempts_of(owner, pods),
+            "pods": [self._pod(each, owner) for each in shown],
+            "counts": {letter: pods.letters[letter] for letter in LETTERS if pods.letters[letter]},
+        }
+
+    def _pod(self, pod: PodSummary, owner: WorkloadObject) -> Row:
+        templates = owner.spec.volume_claim_templates if isinstance(owner, StatefulSet) else ()
+        names = self._limit([f"{template_name(each)}-{pod.name}" for each in templates])
+        return {
+            "name": pod.name,
+            "node": pod.node,
+            "letter": pod.letter,
+            "status": pod.status,
+            "claims": [self._pod_claim(name) for name in names],
+        }
+
+    def _pod_claim(self, name: str) -> Row:
+        claim = self._get("PersistentVolumeClaim", name)
+        volume = (
+            volumes.claim_volume_name(claim) if isinstance(claim, PersistentVolumeClaim) else ""
+        )
+        node = _pinned_node(self._get("PersistentVolume", volume, is_namespaced=False))
+        return {"name": name, **_claim_fields(claim), "volume": volume, "node": node}
+
+    def _autoscaler(self, name: str) -> Row:
+        spec = cast(HorizontalPodAutoscaler, self._get("HorizontalPodAutoscaler", name)).spec
+        least = 1 if spec.min_replicas is None else spec.min_replicas
+        return {"name": name, "min": least, "max": spec.max_replicas}
+
+    def _budget(self, name: str) -> Row:
+        budget = cast(PodDisruptionBudget, self._get("PodDisruptionBudget", name))
+        return {"name": name, "allowed": budget.status.disruptions_allowed}
+
+    def _front(self, front: Row) -> Row:
+        service = front["service"]
+        self.inputs.add((ENDPOINTS_OF, service["key"]))
+        endpoints = sum(self._endpoints.get(service["key"], {}).values())
+        return {
+            "service": service | {"endpoints": endpoints, "ports": self._limit(service["ports"])},
+            "sources": self._limit(front["sources"]),
+        }
+
+    def _uses(self) -> list[Row]:
+        by_object: dict[tuple[str, str], list[Reference]] = {}
+        for each in self._plan.references:
+            by_object.setdefault((each.kind, each.name), []).append(each)
+        return [self._use(*key, by_object[key]) for key in self._limit(list(by_object))]
+
+    def _use(self, kind: str, name: str, references: list[Reference]) -> Row:
+        found = self._get(kind, name)
+        ways = list(dict.fromkeys((each.how, each.at) for each in references if each.how))
+        ways = ways[:APP_ROW_PARTS_MAX]
+        self.parts += len(ways)
+        return {
+            "kind": kind,
+            "name": name,
+            "exists": found is not None,
+            "optional": all(each.optional for each in references),
+            "via": [{"how": how, "at": at} for how, at in ways],
+            "stale": sum(each.stale[kind, name] for each in self._groups),
+            **_claim_fields(found),
+        }
+
+
+def _revision(obj: WorkloadObject) -> int:
+    return revision_of(obj) if isinstance(obj, ReplicaSet) else 0
+
+
+def _claim_fields(claim: AnyObject | None) -> Row:
+    if not isinstance(claim, PersistentVolumeClaim):
+        return {"size": "", "phase": ""}
+    size = (claim.status.get("capacity") or {}).get("storage") or volumes.requested_storage(claim)
+    is_terminating = claim.metadata.deletion_timestamp is not None
+    phase = "Terminating" if is_terminating else claim.status.get("phase") or "Pending"
+    return {"size": str(size), "phase": str(phase)}
+
+
+def _pinned_node(volume: AnyObject | None) -> str:
+    """Return the only node that a volume's affinity allows, or an empty string."""
+    terms = volumes.node_affinity_terms(volume) if volume is not None else None
+    if terms is None or len(terms) != 1:
+        return ""
+    for each in (*terms[0].expressions, *terms[0].fields):
+        is_node = each.key in ("kubernetes.io/hostname", "metadata.name")
+        if is_node and each.operator == "In" and len(each.values) == 1:
+            return each.values[0]
+    return ""

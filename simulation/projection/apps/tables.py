@@ -1,0 +1,168 @@
+"""The `app` and `namespace` tables, cached between reads.
+
+A row is rebuilt only if its plan changed (wiring.py), or something that it was built from did (rows.py).
+"""
+
+from collections import Counter
+from typing import NamedTuple, TypeVar
+
+from simulation.kernel.units import Instant
+from simulation.kube.objects.config import Namespace
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.policy import ResourceQuota
+from simulation.kube.objects.service import EndpointSlice
+from simulation.kube.store.indexes import service_of_slice
+from simulation.kube.world import World
+from simulation.projection.apps.namespaces import namespace_row
+from simulation.projection.apps.pods import PodIndex
+from simulation.projection.apps.rows import ENDPOINTS_OF, PODS_OF, Input, RowBuilder
+from simulation.projection.apps.wiring import RowPlan, Wiring
+from simulation.projection.deltas import Row, Rows, Tables, update_rows
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.limits import APP_PARTS_MAX, APP_ROWS_MAX
+from simulation.projection.workloads import CONTROLLER_KINDS
+
+Value = TypeVar("Value")
+
+
+class BuiltRow(NamedTuple):
+    """A row, its share of APP_PARTS_MAX, and what it was built from."""
+
+    row: Row
+    parts: int
+    inputs: set[Input]
+
+
+class AppTables:
+    """The tables of the Apps view. The first read needs a DirtySet with `is_all`."""
+
+    def __init__(self) -> None:
+        self._reset()
+
+    def _reset(self) -> None:
+        self._pods = PodIndex()
+        self._endpoints: dict[str, dict[str, int]] = {}
+        """The number of ready endpoints by Service and EndpointSlice."""
+        self._quotas: dict[str, dict[str, ResourceQuota]] = {}
+        self._wiring: Wiring | None = None
+        self._plans: dict[str, RowPlan] = {}
+        """The first APP_ROWS_MAX plans, in the order in which rows get room."""
+        self._unplanned: Counter[str] = Counter()
+        self._built: dict[str, BuiltRow] = {}
+        self._readers: dict[Input, set[str]] = {}
+        self._next_runs: dict[str, Instant] = {}
+        self._omitted: Counter[str] = Counter()
+        self._apps: Rows = {}
+        self._namespaces: Rows = {}
+        self.refresh_at: Instant | None = None
+        """When the tables change next even if nothing happens in the lab."""
+
+    def read(self, world: World, news: DirtySet) -> Tables:
+        """Return both tables."""
+        if news.is_all:
+            self._reset()
+        changed, namespaces = self._follow(world, news)
+        dirty = {key for each in changed for key in self._readers.get(each, ())}
+        dirty.update(key for key, at in self._next_runs.items() if at <= world.now)
+        rewires = self._wiring is None or self._wiring.is_outdated(world, news.changes)
+        if rewires:
+            dirty |= self._rewire(world)
+        for key in dirty:
+            self._rebuild(world, key)
+        if dirty or rewires:
+            namespaces |= self._fit()
+        fresh = {name: self._namespace(world, name) for name in namespaces}
+        self._namespaces = update_rows(self._namespaces, fresh)
+        self.refresh_at = min((*self._next_runs.values(), *self._pods.syncs.values()), default=None)
+        return {"app": self._apps, "namespace": self._namespaces}
+
+    def _follow(self, world: World, news: DirtySet) -> tuple[set[Input], set[str]]:
+        """Update the indexes. Return the inputs and the namespaces that changed."""
+        changed: set[Input] = {(each.kind, each.key) for each in news.changes}
+        namespaces = {*world.store.keys(Namespace)} if news.is_all else set[str]()
+        for pod in self._pods.update(world, news):
+            changed |= {(PODS_OF, pod.owner), ("Pod", f"{pod.namespace}/{pod.name}")}
+            namespaces.add(pod.namespace)
+        versions: list[tuple[AnyObject | None, bool]] = [
+            version for each in news.changes for version in ((each.old, False), (each.new, True))
+        ]
+        if news.is_all:
+            versions = [
+                (e, True) for kind in (EndpointSlice, ResourceQuota) for e in world.store.list(kind)
+            ]
+        for obj, is_current in versions:
+            if isinstance(obj, EndpointSlice):
+                ready = (
+                    sum(e.conditions.ready is not False for e in obj.endpoints)
+                    if is_current
+                    else None
+                )
+                _file(self._endpoints, service_of_slice(obj), obj.metadata.name, ready)
+                changed.add((ENDPOINTS_OF, service_of_slice(obj)))
+            elif isinstance(obj, ResourceQuota):
+                meta = obj.metadata
+                _file(self._quotas, meta.namespace, meta.name, obj if is_current else None)
+                namespaces.add(meta.namespace)
+            elif isinstance(obj, Namespace):
+                namespaces.add(obj.metadata.name)
+        return changed, namespaces
+
+    def _rewire(self, world: World) -> set[str]:
+        """Replace the plans, and return the rows whose plans differ."""
+        self._wiring = Wiring(world)
+        ranked = sorted(
+            self._wiring.plans.items(),
+            key=lambda each: (each[1].kind not in CONTROLLER_KINDS, each[1].created, each[0]),
+        )
+        before, self._plans = self._plans, dict(ranked[:APP_ROWS_MAX])
+        self._unplanned = Counter(plan.namespace for _, plan in ranked[APP_ROWS_MAX:])
+        return {key for key in (*before, *self._plans) if before.get(key) != self._plans.get(key)}
+
+    def _rebuild(self, world: World, key: str) -> None:
+        old = self._built.pop(key, None)
+        self._next_runs.pop(key, None)
+        for each in old.inputs if old else ():
+            self._readers[each].remove(key)
+            if not self._readers[each]:
+                del self._readers[each]
+        if key not in self._plans:
+            return
+        builder = RowBuilder(world, self._plans[key], self._pods, self._endpoints)
+        row = builder.build()
+        # Deltas skip a row that is still the same object.
+        self._built[key] = BuiltRow(
+            old.row if old and old.row == row else row, builder.parts, builder.inputs
+        )
+        for each in builder.inputs:
+            self._readers.setdefault(each, set()).add(key)
+        if row["next_at"] is not None:
+            self._next_runs[key] = row["next_at"]
+
+    def _fit(self) -> set[str]:
+        """Fill the table with the rows that fit. Return the namespaces whose omitted count changed."""
+        before, self._omitted = self._omitted, self._unplanned.copy()
+        self._apps, room = {}, APP_PARTS_MAX
+        for key in self._plans:
+            row, parts, _ = self._built[key]
+            if parts > room:
+                self._omitted[row["ns"]] += 1
+                continue
+            self._apps[key], room = row, room - parts
+            if row["omitted"]:
+                self._omitted[row["ns"]] += row["omitted"]
+        # Cluster-scoped objects have no namespace row, so they count toward the one that always exists.
+        self._omitted["default"] += self._omitted.pop("", 0)
+        return {name for name in (*before, *self._omitted) if before[name] != self._omitted[name]}
+
+    def _namespace(self, world: World, name: str) -> Row | None:
+        quotas = [quota for _, quota in sorted(self._quotas.get(name, {}).items())]
+        pods = self._pods.by_namespace.get(name)
+        return namespace_row(world.store, name, pods, quotas, self._omitted[name])
+
+
+def _file(groups: dict[str, dict[str, Value]], group: str, name: str, value: Value | None) -> None:
+    """Set a value in a two-level dict, or remove it if it's None."""
+    if value is not None:
+        groups.setdefault(group, {})[name] = value
+    elif groups.get(group, {}).pop(name, None) is not None and not groups[group]:
+        del groups[group]
