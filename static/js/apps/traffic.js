@@ -16,7 +16,7 @@ export function fronts(view, { row, problems }) {
     const onPath = problems.filter((each) => each.service === service.key || isSame(each.object, "Service", service.key));
     const problem = worst(onPath.filter((each) => each.at === "service"));
     const isBlocked = onPath.some((each) => each.at === "policy");
-    const isCut = problem?.level === "bad" || !service.matches;
+    const isCut = (view.explains && problem?.level === "bad") || !service.matches;
     const leadsToPods = row.is_workload || (service.exists && problem);
     return h("div", { class: "front", key: service.key, style: `--lane: var(--l-${service.lane % 6})` },
       view.shows.has("sources") && h("div", { class: "sources" }, sources.map((source) => sourceCard(view, front, source, problems))),

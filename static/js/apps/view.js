@@ -23,7 +23,7 @@ const QUOTAS_MAX = 3;
  * @param {string[]} [options.only] the names of the rows to show, or none for all
  * @param {string} [options.search] show only rows that mention this text
  * @param {boolean} [options.explains] false hides the explanations and leaves the facts that kubectl would show
- * @param {(row: any) => boolean} [options.isLit] highlights rows
+ * @param {(kind: string, key: string) => boolean} [options.isLit] highlights objects
  */
 export function appsView(store, now, { actions, columns = COLUMNS, only, search, explains = true, isLit }) {
   const view = { store, now, actions, explains, isLit, shows: new Set(columns) };
@@ -39,11 +39,11 @@ export function appsView(store, now, { actions, columns = COLUMNS, only, search,
     !bands.length && h("p", { class: "empty" }, t("No apps match your search.")));
 }
 
-/** The cluster's own apps stay collapsed until someone wants them. Failing ones are always shown. */
+/** The cluster's own apps stay collapsed until someone wants them. Failing ones are shown, unless that would be a hint. */
 function systemBands(view, bands, isFiltered) {
   const { store, actions } = view;
   const isOpen = store.showSystem || isFiltered;
-  const shown = bands.map((each) => ({ ...each, rows: each.rows.filter((entry) => isOpen || entry.problems.length) })).filter((each) => each.rows.length);
+  const shown = bands.map((each) => ({ ...each, rows: each.rows.filter((entry) => isOpen || (view.explains && entry.problems.length)) })).filter((each) => each.rows.length);
   const [pods, ready] = ["pods", "ready"].map((field) => number(bands.reduce((total, each) => total + each[field], 0)));
   return [
     actions?.toggleSystem && !isFiltered && h("button", { type: "button", class: "band folded", key: "system", "aria-expanded": String(isOpen), onclick: actions.toggleSystem },
@@ -82,7 +82,7 @@ function quotas(view, { name: ns, quotas: all }) {
 
 function appRow(view, entry) {
   const { key, row } = entry;
-  return h("div", { class: `app ${view.isLit?.(row) ? "lit" : ""}`, key, "data-app": key, role: "group", "aria-label": `${row.kind} ${row.name}` },
+  return h("div", { class: "app", key, "data-app": key, role: "group", "aria-label": `${row.kind} ${row.name}` },
     view.shows.has("services") && fronts(view, entry), workload(view, entry), view.shows.has("uses") && uses(view, entry));
 }
 
