@@ -52,14 +52,16 @@ globalThis.labControl = (() => {
     }
   }
 
-  /** Send a pace message, and return the lab time at which the lab applied it. */
-  async function request(pace) {
+  const request = (pace) => order({ pace });
+
+  /** Send a command or a pace message, and return the lab time at which the lab applied it. */
+  async function order(message) {
     const id = `test-${Math.random()}`;
-    const send = () => lab.socket?.readyState === WebSocket.OPEN && lab.socket.send(JSON.stringify({ pace, id }));
+    const send = () => lab.socket?.readyState === WebSocket.OPEN && lab.socket.send(JSON.stringify({ ...message, id }));
     send();
     await waitFor(() => replies.has(id), send);
     const reply = replies.get(id);
-    if (reply.t === "refused") throw new Error(`The lab refused ${JSON.stringify(pace)}: ${reply.reason.key}`);
+    if (reply.t === "refused") throw new Error(`The lab refused ${JSON.stringify(message)}: ${reply.reason.key}`);
     // The reply to a resent message has no time.
     return reply.at ?? request({});
   }
@@ -81,6 +83,7 @@ globalThis.labControl = (() => {
 
   const commands = {
     pause,
+    order,
 
     /** A reply precedes the frames of its turn, so only the second reply proves that they have arrived. */
     async sync() {

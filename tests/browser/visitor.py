@@ -6,6 +6,7 @@ check any state for as long as the machine needs.
 
 import contextlib
 import re
+import shlex
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -100,6 +101,12 @@ class Visitor:
     def sync(self) -> int:
         """Wait until the lab has handled everything that the page has sent. Return the lab time in ms."""
         return self.control("sync")
+
+    def kubectl(self, line: str, manifest: str = "") -> None:
+        """Run a kubectl command without the terminal, and give it a second. `-f app.yaml` reads the manifest."""
+        argv = ["kubectl", *shlex.split(line)]
+        self.control("order", {"do": "kubectl", "argv": argv, "files": {"app.yaml": manifest}})
+        self.advance(1)
 
     def advance(self, seconds: float) -> None:
         """Run the lab for exactly this long and leave it paused."""
