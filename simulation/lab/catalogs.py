@@ -3,10 +3,13 @@
 from simulation.kernel import message_catalog
 from simulation.kube import reasons
 from simulation.lab.commands import FAULTS, STORIES
+from simulation.lab.problem_reasons import PROBLEMS, SYMPTOMS
 from simulation.terminal.programs.help import description_key
 
 REASONS = {
     **reasons.REASONS,
+    **SYMPTOMS,
+    **PROBLEMS,
     **{key: story.sentence for key, story in STORIES.items()},
     **{key: text for each in FAULTS.values() for key, text in each.refusals.items()},
 }

@@ -25,3 +25,20 @@ draws counts."""
 GROUP_UNHEALTHY_PODS_MAX = 12
 """Failing or pending pods that the Apps view still draws next to those counts. The rest usually fail for
 the same reason."""
+
+PROBLEMS_MAX = 60
+"""Problems that a lab lists, errors first. Nobody reads a longer list, and fixing some reveals the rest."""
+
+PROBLEM_SUSPECTS_MAX = 200
+"""Groups of similar pods that one search for problems diagnoses. It keeps a frame short when hundreds of
+bare pods fail at once."""
+
+PROBLEM_NAMES_MAX = 3
+"""Names that a problem's sentence lists. More unhealthy nodes than this are reported as one problem."""
+
+PROBLEM_PARAMETER_CHARACTERS_MAX = 120
+"""Characters of a name, command or message in a problem's sentence, so that it fits in its row."""
+
+CRASH_SHOWN_MAX = 130_000
+"""Milliseconds for which a crash loop is still reported while its container runs. It's longer than a
+liveness probe with common settings takes to kill the container again."""

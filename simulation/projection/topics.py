@@ -8,6 +8,7 @@ from simulation.kube.world import World
 from simulation.projection.apps.tables import AppTables
 from simulation.projection.deltas import Rows, Tables
 from simulation.projection.dirty_set import DirtySet
+from simulation.projection.problems.table import ProblemTable
 
 TOPICS = ("apps", "problems")
 
@@ -15,12 +16,15 @@ TOPICS = ("apps", "problems")
 class Table(Protocol):
     """A table that's cached between reads. Its first read gets a DirtySet with `is_all`."""
 
+    refresh_at: Instant
+    """When the rows may change even if nothing happens in the lab."""
+
     def read(self, world: World, news: DirtySet) -> Rows:
         """Return the rows. Rows that were returned before must not be modified."""
 
 
 TABLES: dict[str, tuple[str, Callable[[], Table]]] = {
-    # "problem": ("problems", ProblemTable),
+    "problem": ("problems", ProblemTable),
 }
 """Each optional table's topic and class."""
 
@@ -43,8 +47,8 @@ class OptionalTables:
 
     def is_due(self, now: Instant) -> bool:
         """Return whether the passing of time alone has changed a table."""
-        refresh_at = self._apps.refresh_at if self._apps else None
-        return refresh_at is not None and refresh_at <= now
+        instants = [each.refresh_at for each in (self._apps, *self._tables.values()) if each]
+        return any(each is not None and each <= now for each in instants)
 
     def read(self, world: World, news: DirtySet) -> Tables:
         """Return the subscribed tables."""

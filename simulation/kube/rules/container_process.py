@@ -14,7 +14,7 @@ from simulation.containers.images.profiles import (
     missing_executable_behavior,
     parse_reference,
 )
-from simulation.containers.images.well_known import has_shell, missing_env_failure
+from simulation.containers.images.well_known import StartupFailure, has_shell, missing_env_failure
 from simulation.containers.script_analysis import ScheduledLogLine
 from simulation.kernel.dice import Dice
 from simulation.kernel.memoize import memoize_by_identity
@@ -84,8 +84,13 @@ def is_missing_executable(image: str, program: str) -> bool:
     return has_none or is_program_missing(reference.path.removeprefix("library/"), program)
 
 
-def _without_what_it_needs(container: Container) -> Behavior | None:
-    """Return how an image's own program ends that was not told what it has to know."""
+def required_variables(container: Container) -> tuple[str, ...]:
+    """Return the variables of which a container's image needs one, if the container sets none."""
+    need = _startup_failure(container)
+    return need.one_of if need is not None else ()
+
+
+def _startup_failure(container: Container) -> StartupFailure | None:
     reference = parse_reference(container.image) if not container.command else None
     first = container.args[0].rpartition("/")[2] if container.args else ""
     if reference is None or (first[:1] not in ("", "-") and first not in ENTRYPOINT_PROGRAMS):
@@ -93,7 +98,12 @@ def _without_what_it_needs(container: Container) -> Behavior | None:
         return None
     # What comes from elsewhere has a value, or the container would not have started.
     given = {each.name: each.value or ("?" if each.rest else "") for each in container.env}
-    need = missing_env_failure(reference.path, given)
+    return missing_env_failure(reference.path, given)
+
+
+def _without_what_it_needs(container: Container) -> Behavior | None:
+    """Return how an image's own program ends that was not told what it has to know."""
+    need = _startup_failure(container)
     if need is None:
         return None
     says = tuple(ScheduledLogLine(0, line) for line in need.text.splitlines())

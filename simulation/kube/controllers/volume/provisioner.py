@@ -85,7 +85,7 @@ def _made(
     if now < begun[0]:
         return SyncResult(again_in=begun[0] - now)
     node = view.get(Node, place) if place else None
-    trouble = _refusal(claim, place) if provisioner == LOCAL else ""
+    trouble = check_local_claim(claim, bool(place)) if provisioner == LOCAL else ""
     if not trouble and provisioner == LOCAL and not _is_ready(node):
         trouble = f"failed to create volume pvc-{uid}: create process timeout after 120 seconds"
     if trouble:
@@ -100,7 +100,7 @@ def _made(
     return SyncResult(((Write("create", volume, because),),), notes={uid: None})
 
 
-def _refusal(claim: PersistentVolumeClaim, node: str) -> str:
+def check_local_claim(claim: PersistentVolumeClaim, has_node: bool) -> str:
     """Return why a folder of a node cannot be what a claim asks for."""
     if claim.spec.get("volumeMode") == "Block":
         return "block volume not supported"
@@ -108,7 +108,7 @@ def _refusal(claim: PersistentVolumeClaim, node: str) -> str:
         return "claim.Spec.Selector is not supported"
     if any(each not in MODES for each in claim.spec.get("accessModes") or ()):
         return "NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes"
-    return "" if node else "configuration error, no node was specified"
+    return "" if has_node else "configuration error, no node was specified"
 
 
 def _is_ready(node: Node | None) -> bool:

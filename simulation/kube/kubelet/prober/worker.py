@@ -52,7 +52,7 @@ def start_probes(
     ):
         if probe is None or (kind == "Startup" and since is not None and not each.is_starting):
             continue
-        found = _found(cluster, kubelet, run, each, kind, probe, behaviour)
+        found = predict_probe(cluster, kubelet, run, each, kind, probe, behaviour)
         fails = probes.failure_threshold_at(probe, first, begins, found.answers)
         fails = None if found.is_error else fails
         _say_when_it_fails(cluster, run, each, kind, probe, (first, begins), found)
@@ -72,12 +72,12 @@ def start_probes(
         each.ready = not each.is_starting
         return
     probe = container.readiness_probe
-    found = _found(cluster, kubelet, run, each, "Readiness", probe, behaviour)
+    found = predict_probe(cluster, kubelet, run, each, "Readiness", probe, behaviour)
     _say_when_it_fails(cluster, run, each, "Readiness", probe, (first, begins), found)
     _await_readiness(cluster, kubelet, run, each, probe, (first, begins), found.answers)
 
 
-def _found(
+def predict_probe(
     cluster: KubeletCluster,
     kubelet: KubeletState,
     run: PodRun,

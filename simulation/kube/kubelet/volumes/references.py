@@ -54,6 +54,18 @@ def check_env_references(view: View, pod: Pod, container: Container) -> str:
     return next((trouble for trouble in found if trouble), "")
 
 
+def find_missing_config(view: View, pod: Pod) -> Iterator[tuple[str, str, str]]:
+    """Yield the kind, name and key of each ConfigMap or Secret reference that blocks a pod.
+
+    The key is empty if the reference is to the whole object.
+    """
+    variables = (each for one in pod.spec.every_container for each in _of_environment(one))
+    for needed in (*_of_volumes(pod), *variables):
+        for key in needed.keys or (needed.key,) if needed.kind in NO_KEY else ():
+            if _trouble(view, pod, Needed(needed.kind, needed.name, key)):
+                yield needed.kind, needed.name, key
+
+
 def has_references(pod: Pod, container: Container | None = None) -> bool:
     """Return whether a pod's volumes, or a container's environment, reference other objects."""
     needed = _of_volumes(pod) if container is None else _of_environment(container)

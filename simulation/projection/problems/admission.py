@@ -1,0 +1,137 @@
+"""Admission problems: why the API server rejects the pods that a controller tries to create."""
+
+import re
+from collections.abc import Iterator
+
+from simulation.kernel.units import Instant
+from simulation.kube.api.admission import lab_quota
+from simulation.kube.api.registry.create import dry_run_create
+from simulation.kube.controllers.framework.controller_ref import new_controller_ref
+from simulation.kube.controllers.framework.job_status import finished_condition
+from simulation.kube.controllers.statefulset.claims import build_missing_claims
+from simulation.kube.controllers.statefulset.pod_order import desired_ordinals
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.meta import ObjectMeta
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.replication_controller import ReplicationController
+from simulation.kube.objects.workload import DaemonSet, Job, ReplicaSet, StatefulSet
+from simulation.kube.store.writes import Refused
+from simulation.kube.world import World
+from simulation.projection.problems.problem import (
+    WARN,
+    Problem,
+    app_ref,
+    describe_command,
+    join_names,
+    ref_of,
+    sentence,
+    status_symptom,
+    symptom,
+)
+from simulation.projection.problems.references import missing_object
+from simulation.projection.problems.scan import Scan
+
+Owner = DaemonSet | Job | ReplicaSet | ReplicationController | StatefulSet
+OWNER_KINDS = ("DaemonSet", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
+
+EXCEEDED = re.compile(
+    r"exceeded quota: (?P<quota>\S+), requested: (?P<resource>[^=]+)=(?P<asked>[^,]+).*?"
+    r"used: [^=]+=(?P<used>[^,]+).*?limited: [^=]+=(?P<limit>[^,]+)"
+)
+UNSPECIFIED = re.compile(r"failed quota: (?P<quota>\S+): must specify (?P<fields>.*)")
+NO_ACCOUNT = re.compile(r'serviceaccount "(?P<name>.*)" not found')
+OUT_OF_RANGE = re.compile(
+    r"(?P<bound>minimum|maximum) (?P<resource>\S+) usage per \w+ is (?P<limit>[^,\s]+), "
+    r"but \w+ is (?P<asked>[^,\]]+)"
+)
+POD_SECURITY = re.compile(r'violates PodSecurity "(?P<level>\w+):[^"]*": (?P<rules>.*)')
+
+
+def list_retries(world: World) -> list[tuple[str, str, Instant | None, bool]]:
+    """Return the workloads whose last sync failed: kind, key, next try, and whether a pod was rejected."""
+    found = []
+    for kind in OWNER_KINDS:
+        queue = world.manager.state.queues.get(kind.lower())
+        for key in sorted(queue.failures) if queue is not None else ():
+            assert queue is not None
+            due = queue.queued[key].due if key in queue.queued else None
+            found.append((kind, key, due, key in queue.refused))
+    return found
+
+
+def find_admission_problems(scan: Scan) -> Iterator[Problem]:
+    """Yield a problem for each workload that can't create its pods."""
+    for kind, key, due, was_rejected in list_retries(scan.world):
+        owner = scan.store.get(kind, key)
+        if not isinstance(owner, Owner) or not _lacks_pods(scan, owner):
+            continue
+        # The controller's last error may be minutes old, so admission is asked again.
+        results = (dry_run_create(scan.world, each) for each in _next_objects(scan, owner))
+        error = next((each.message for each in results if isinstance(each, Refused)), "")
+        app = scan.app_of(owner)
+        if error:
+            yield _explain(owner, app, error)
+        elif was_rejected and due is not None:
+            shown, reason = status_symptom("FailedCreate"), sentence("create-retry")
+            id, ref = f"create/{app}", app_ref(app)
+            command = describe_command(ref_of(owner))
+            yield Problem(id, "workload", ref, shown, reason, WARN, app, "", due, command=command)
+
+
+def _lacks_pods(scan: Scan, owner: Owner) -> bool:
+    if owner.metadata.deletion_timestamp is not None:
+        return False
+    counts = scan.store.census.of(owner.metadata.uid)
+    active = sum(count for (_, is_active, _, _), count in counts.items() if is_active)
+    if isinstance(owner, DaemonSet):
+        return not active or active < owner.status.desired_number_scheduled
+    if isinstance(owner, Job):
+        is_running = finished_condition(owner) is None and not owner.spec.suspend
+        return is_running and active < (owner.spec.parallelism or 1)
+    return active < owner.spec.replicas
+
+
+def _next_objects(scan: Scan, owner: Owner) -> Iterator[AnyObject]:
+    """Yield what a controller has to create for one more pod."""
+    namespace, template = owner.metadata.namespace, owner.spec.template
+    if isinstance(owner, StatefulSet):
+        for ordinal in desired_ordinals(owner):
+            if scan.store.get(Pod, f"{namespace}/{owner.metadata.name}-{ordinal}") is None:
+                yield from build_missing_claims(owner, ordinal, scan.view)
+                break
+    meta = ObjectMeta(
+        name=owner.metadata.uid,
+        namespace=namespace,
+        labels=template.metadata.labels,
+        annotations=template.metadata.annotations,
+        owner_references=(new_controller_ref(owner),),
+    )
+    yield Pod(meta, spec=template.spec)
+
+
+def _explain(owner: Owner, app: str, error: str) -> Problem:
+    id, namespace, workload = f"create/{app}", owner.metadata.namespace, app_ref(app)
+    if found := NO_ACCOUNT.search(error):
+        kind, name = "ServiceAccount", found["name"]
+        reason = sentence("missing", kind=kind, name=name, namespace=namespace)
+        return missing_object(kind, f"{namespace}/{name}", app, reason)
+    exceeded = EXCEEDED.search(error)
+    if exceeded and exceeded["quota"] not in (lab_quota.QUOTA_NAME, "lab"):
+        key = "quota" if error.startswith("pods") else "quota-claim"
+        quota = ("ResourceQuota", f"{namespace}/{exceeded['quota']}")
+        reason = sentence(key, **exceeded.groupdict())
+        return Problem(id, "namespace", quota, symptom("quota"), reason, app=app, fix=quota)
+    if exceeded:
+        reason = sentence("quota-lab", limit=exceeded["limit"])
+    elif found := UNSPECIFIED.search(error):
+        fields = (each.partition(" ")[0] for each in found["fields"].split("; "))
+        reason = sentence("quota-unspecified", quota=found["quota"], fields=join_names(fields))
+    elif found := OUT_OF_RANGE.search(error):
+        reason = sentence(f"limit-{found['bound']}", **found.groupdict())
+    elif found := POD_SECURITY.search(error):
+        rules = re.sub(r" \([^()]*\)", "", found["rules"]).split(", ")
+        reason = sentence("pod-security", level=found["level"], rule=rules[0])
+    else:
+        reason = sentence("create-rejected", message=error.partition(": ")[2] or error)
+    shown, command = status_symptom("FailedCreate"), describe_command(ref_of(owner))
+    return Problem(id, "workload", workload, shown, reason, app=app, fix=workload, command=command)

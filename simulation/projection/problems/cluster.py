@@ -1,0 +1,99 @@
+"""Cluster problems: unhealthy nodes, and DNS or the ingress controller being down.
+
+Nodes are judged by their conditions, so a machine that just lost power isn't a problem until the cluster notices.
+"""
+
+from collections.abc import Iterator
+
+from simulation.kube.kubelet.status.node_status import NETWORK_NOT_READY
+from simulation.kube.network.dns.resolver import DNS_SERVICE
+from simulation.kube.network.endpoints import INGRESS_LABELS
+from simulation.kube.network.routes import INGRESS_NAMESPACE
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.service import Service
+from simulation.kube.objects.workload import Deployment
+from simulation.kube.rules.pods import is_ready
+from simulation.kube.store.store import Store
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.limits import PROBLEM_NAMES_MAX
+from simulation.projection.problems.problem import (
+    Problem,
+    join_names,
+    kubectl,
+    ref_of,
+    sentence,
+    status_symptom,
+    symptom,
+)
+from simulation.projection.problems.routes import Routing
+from simulation.projection.problems.scan import Scan
+
+CONDITIONS = {
+    ("Ready", "Unknown"): ("silent", "NotReady"),
+    ("Ready", "False"): ("not-ready", "NotReady"),
+    ("MemoryPressure", "True"): ("memory", "MemoryPressure"),
+    ("DiskPressure", "True"): ("disk", "DiskPressure"),
+}
+"""The sentence and the symptom for each condition that is a problem."""
+DNS_DEPLOYMENT = "kube-system/coredns"
+INGRESS_DEPLOYMENT = f"{INGRESS_NAMESPACE}/ingress-nginx-controller"
+
+
+class NodeHealth:
+    """The unhealthy nodes, cached between reads."""
+
+    def __init__(self) -> None:
+        self._messages: dict[tuple[str, str], dict[str, str]] = {each: {} for each in CONDITIONS}
+
+    def update(self, store: Store, news: DirtySet) -> None:
+        """Read the conditions of the nodes that have changed."""
+        if news.is_all:
+            self._messages = {each: {} for each in CONDITIONS}
+        changed = [each.key for each in news.changes if each.kind == "Node"]
+        for name in store.keys(Node) if news.is_all else changed:
+            for messages in self._messages.values():
+                messages.pop(name, None)
+            node = store.get(Node, name)
+            for each in node.status.conditions if node is not None else ():
+                # A new node reports this until its network plugin has started.
+                is_joining = each.message == NETWORK_NOT_READY
+                if (each.type, each.status) in CONDITIONS and not is_joining:
+                    self._messages[each.type, each.status][name] = each.message
+
+    def find_problems(self) -> Iterator[Problem]:
+        """Yield a problem for each unhealthy node, or one for many nodes with the same condition."""
+        for condition, messages in self._messages.items():
+            (key, status), names = CONDITIONS[condition], sorted(messages)
+            shown = status_symptom(status)
+            if len(names) > PROBLEM_NAMES_MAX:
+                reason = sentence("nodes", count=len(names), status=status, nodes=join_names(names))
+                ref, command = ("Node", names[0]), kubectl("", "get", "nodes")
+                yield Problem(f"nodes/{key}", "node", ref, shown, reason, command=command)
+                continue
+            for name in names:
+                reason = sentence(f"node-{key}", node=name, message=messages[name])
+                yield Problem(f"node/{status}/{name}", "node", ("Node", name), shown, reason)
+
+
+def find_addon_problems(scan: Scan, routing: Routing) -> Iterator[Problem]:
+    """Yield a problem if cluster DNS is down, and one if rules have no ingress controller."""
+    dns = scan.store.get(Service, DNS_SERVICE)
+    if dns is None or not any(map(is_ready, scan.pods_behind(dns))):
+        yield from _addon_problem(scan, "dns", DNS_DEPLOYMENT, dns is not None)
+    if routing.ports and not any(map(is_ready, scan.select(INGRESS_NAMESPACE, INGRESS_LABELS))):
+        yield from _addon_problem(scan, "ingress", INGRESS_DEPLOYMENT, True)
+
+
+def _addon_problem(scan: Scan, name: str, key: str, is_expected: bool) -> Iterator[Problem]:
+    deployment, namespace = scan.store.get(Deployment, key), key.partition("/")[0]
+    shown, command = symptom("no-ready-pods"), kubectl(namespace, "get", "deployments,services")
+    if deployment is not None:
+        ref, app = ref_of(deployment), scan.app_of(deployment)
+        cause = "down" if deployment.spec.replicas else "scaled-down"
+        if not is_expected:
+            cause, shown = "no-service", symptom("no-service")
+        reason = sentence(f"{name}-{cause}")
+        yield Problem(name, "workload", ref, shown, reason, app=app, fix=ref, command=command)
+    elif is_expected:
+        reason, ref = sentence(f"{name}-down"), ("Deployment", key)
+        yield Problem(name, "workload", ref, symptom("missing"), reason, command=command)

@@ -1,0 +1,205 @@
+"""Container problems: image pulls, configuration errors, crash loops and endless init containers."""
+
+import re
+import shlex
+
+from simulation.containers.images.profiles import parse_reference
+from simulation.containers.runtime import SIGKILL_EXIT_CODE
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import Instant
+from simulation.kube.kubelet.pod_state import CRASH_BACKOFF, ContainerRun, crash_delay, is_sidecar
+from simulation.kube.kubelet.security_context import verify_run_as_non_root
+from simulation.kube.kubelet.status.pod_status import START_ERROR
+from simulation.kube.objects.pod import Container, ContainerStateTerminated, ContainerStatus, Pod
+from simulation.kube.rules.container_process import infer_process, required_variables
+from simulation.kube.rules.resource_list import format_amount, to_amounts
+from simulation.projection.problems.probes import explain_probe_kill, explain_readiness
+from simulation.projection.problems.problem import (
+    BAD,
+    WARN,
+    Problem,
+    app_ref,
+    kubectl,
+    ref_of,
+    sentence,
+    status_symptom,
+    symptom,
+)
+from simulation.projection.problems.scan import Scan
+
+PULL_ERRORS = {
+    "Failed to apply default image tag": "image-invalid",
+    "pull policy of Never": "image-never",
+    "no such host": "image-registry",
+    "i/o timeout": "image-offline",
+    "no match for platform": "image-platform",
+    "pull access denied": "image-repository",
+}
+"""Sentences by what the runtime's error contains. The remaining error is an unknown tag."""
+MOUNT_ERROR = re.compile(r'to rootfs at "([^"]*)"')
+OOM_KILLED = "OOMKilled"
+PATIENT_TRIES = 5
+"""An init container may wait this many rounds for something that is starting at the same time."""
+
+
+def _problem(
+    scan: Scan,
+    pod: Pod,
+    cause: str,
+    shown: Reason,
+    reason: Reason,
+    level: str = BAD,
+    retry_at: Instant | None = None,
+    command: str = "",
+) -> Problem:
+    app = scan.app_of(pod)
+    return Problem(
+        f"{cause}/{app}",
+        "workload",
+        ref_of(pod),
+        shown,
+        reason,
+        level,
+        app,
+        retry_at=retry_at,
+        fix=app_ref(app),
+        command=command,
+    )
+
+
+def check_image(
+    scan: Scan, pod: Pod, container: Container, status: ContainerStatus
+) -> Problem | None:
+    """Explain why a container's image can't be pulled."""
+    waiting = status.state.waiting
+    assert waiting is not None, f"{container.name} isn't waiting"
+    key = next((key for text, key in PULL_ERRORS.items() if text in waiting.message), "image-tag")
+    reference = parse_reference(container.image)
+    reason = sentence(
+        key,
+        image=container.image,
+        registry=reference.registry if reference else "",
+        tag=reference.tag or reference.digest if reference else "",
+        node=pod.spec.node_name,
+    )
+    # The status alternates between these two on every retry.
+    shown = "ImagePullBackOff" if waiting.reason == "ErrImagePull" else waiting.reason
+    return _problem(scan, pod, f"image/{container.name}", status_symptom(shown), reason)
+
+
+def check_user(
+    scan: Scan, pod: Pod, container: Container, status: ContainerStatus
+) -> Problem | None:
+    """Report a container that breaks its own runAsNonRoot rule."""
+    error = verify_run_as_non_root(pod, container)
+    if not error:
+        return None
+    key = "user-not-numeric" if "non-numeric" in error else "user-root"
+    shown = status_symptom("CreateContainerConfigError")
+    reason = sentence(key, container=container.name)
+    return _problem(scan, pod, f"user/{container.name}", shown, reason)
+
+
+def check_readiness(
+    scan: Scan, pod: Pod, container: Container, status: ContainerStatus
+) -> Problem | None:
+    """Report a running container whose readiness probe fails and won't recover by itself."""
+    reason = explain_readiness(scan, pod, container)
+    if reason is None:
+        return None
+    return _problem(scan, pod, f"readiness/{container.name}", symptom("not-ready"), reason)
+
+
+def check_wait_loop(
+    scan: Scan, pod: Pod, container: Container, status: ContainerStatus
+) -> Problem | None:
+    """Report an init container that keeps waiting for something."""
+    state = _state_of(scan, pod, container)
+    wait = state.wait if state is not None else None
+    # The spec is quoted as written, because expanded variables may hold a Secret's value.
+    loop = infer_process(container, scan.world.dice).waits
+    if loop is None or wait is None or wait.until >= 0 or wait.tries < PATIENT_TRIES:
+        return None
+    reason = sentence("init-waiting", container=container.name, command=loop.condition)
+    shown, command = symptom("initializing"), _logs_command(pod, container)
+    return _problem(scan, pod, f"wait/{container.name}", shown, reason, WARN, command=command)
+
+
+def check_crash(
+    scan: Scan, pod: Pod, container: Container, status: ContainerStatus
+) -> Problem | None:
+    """Explain why a container keeps restarting."""
+    last = status.state.terminated or status.last_state.terminated
+    state = _state_of(scan, pod, container)
+    if last is None or state is None:
+        return None
+    retry_at = _restart_time(state)
+    is_looping = retry_at is not None or state.crash_delay > CRASH_BACKOFF.first
+    cause, shown = f"crash/{container.name}", status_symptom("CrashLoopBackOff")
+    if _is_init_step(pod, container):
+        shown = status_symptom("Init:CrashLoopBackOff")
+    if last.reason == OOM_KILLED:
+        reason, level = explain_exit(pod, container, last), BAD if is_looping else WARN
+        return _problem(scan, pod, cause, status_symptom(OOM_KILLED), reason, level, retry_at)
+    killed = explain_probe_kill(scan, pod, container, last)
+    if killed is not None:
+        return _problem(scan, pod, cause, symptom("restarting"), killed, BAD, retry_at)
+    # A fault or a reboot ended it, so nothing suggests that the next run ends too.
+    is_external = last.exit_code == SIGKILL_EXIT_CODE or last.reason == "Unknown"
+    is_done = status.state.terminated is not None and state.stage == "exited" and not retry_at
+    if not is_looping or is_done or (is_external and retry_at is None):
+        return None
+    has_logs = last.reason != START_ERROR and not is_external
+    command = _logs_command(pod, container, "--previous") if has_logs else ""
+    reason = explain_exit(pod, container, last)
+    return _problem(scan, pod, cause, shown, reason, BAD, retry_at, command)
+
+
+def explain_exit(pod: Pod, container: Container, last: ContainerStateTerminated) -> Reason:
+    """Return why a container exited."""
+    name, code = container.name, last.exit_code
+    words = container.command + container.args
+    if last.reason == OOM_KILLED:
+        limit = to_amounts(container.resources.limits).get("memory")
+        if limit is None:
+            return sentence("oom-node", container=name, node=pod.spec.node_name)
+        return sentence("oom-limit", container=name, limit=format_amount("memory", limit))
+    if last.reason == START_ERROR:
+        mount = MOUNT_ERROR.search(last.message)
+        if mount is not None:
+            return sentence("start-mount", container=name, path=mount[1])
+        return sentence("start-command", container=name, command=shlex.join(words[:1]))
+    variables = required_variables(container) if not container.rest.get("envFrom") else ()
+    if variables:
+        return sentence("exit-variable", container=name, variable=variables[0])
+    if _is_init_step(pod, container):
+        return sentence("exit-init", container=name, code=code)
+    if code == SIGKILL_EXIT_CODE:
+        return sentence("exit-killed", container=name)
+    if code == 0:
+        return sentence("exit-zero", container=name)
+    if words:
+        return sentence("exit-command", container=name, command=shlex.join(words), code=code)
+    return sentence("exit-code", container=name, code=code)
+
+
+def _is_init_step(pod: Pod, container: Container) -> bool:
+    return not is_sidecar(container) and any(each is container for each in pod.spec.init_containers)
+
+
+def _state_of(scan: Scan, pod: Pod, container: Container) -> ContainerRun | None:
+    run = scan.run_of(pod)
+    return run.container(container.name) if run is not None else None
+
+
+def _restart_time(state: ContainerRun) -> Instant | None:
+    """Return when a container's back-off ends, or None if it isn't backing off."""
+    # The kubelet sets the message when it schedules the restart, a second before the stage changes.
+    if state.ended is None or state.stage not in ("exited", "crash-backoff") or not state.message:
+        return None
+    return state.ended.finished + crash_delay(state, state.ended.finished)
+
+
+def _logs_command(pod: Pod, container: Container, *flags: str) -> str:
+    named = ("-c", container.name) if len(pod.spec.every_container) > 1 else ()
+    return kubectl(pod.metadata.namespace, "logs", pod.metadata.name, *named, *flags)

@@ -1,0 +1,183 @@
+"""Pod index: groups similar pods, so that a check only has to look at one pod of each group.
+
+A pod's groups depend on the Pod object alone, so only changed pods are filed again.
+"""
+
+from typing import NamedTuple
+
+from simulation.kernel.units import SECOND, Instant
+from simulation.kube.objects.pod import ContainerStatus, Pod
+from simulation.kube.rules.pods import get_condition, is_active, is_ready, is_terminating
+from simulation.kube.store.events import FOREVER
+from simulation.kube.store.indexes import owner_uid
+from simulation.kube.store.pod_counts import Labels, labels_of
+from simulation.kube.store.store import Store
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.limits import CRASH_SHOWN_MAX
+
+IMAGE_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+CRASH_MARGIN = 10 * SECOND
+"""How much longer than its last run a container must run to count as recovered."""
+
+
+class Cohort(NamedTuple):
+    """Active pods that Services and NetworkPolicies treat alike."""
+
+    namespace: str
+    owner: str
+    labels: Labels
+    is_ready: bool
+
+
+class Suspect(NamedTuple):
+    """Pods of one owner that are in the same state, which may be a problem."""
+
+    namespace: str
+    owner: str
+    state: str
+    container: str = ""
+    detail: str = ""
+    """Keeps pods apart that may get different diagnoses."""
+
+
+class Group:
+    """Pod keys, each with the instant at which it leaves the group."""
+
+    __slots__ = ("_first", "members")
+
+    def __init__(self) -> None:
+        self.members: dict[str, Instant] = {}
+        self._first = ""
+
+    def add(self, key: str, until: Instant) -> None:
+        """Add a pod."""
+        self.members[key] = until
+        self._first = min(self._first, key)
+
+    def first(self, now: Instant) -> str:
+        """Return the lowest key, or an empty string if all pods have left."""
+        if self.members.get(self._first, 0) <= now:
+            self.members = {key: until for key, until in self.members.items() if until > now}
+            self._first = min(self.members, default="")
+        return self._first
+
+
+class PodIndex:
+    """All pods by cohort, and those that may be in trouble by state."""
+
+    def __init__(self) -> None:
+        self.suspects: dict[Suspect, Group] = {}
+        self.cohorts: dict[Cohort, Group] = {}
+        self._by_label: dict[tuple[str, str, str], set[Cohort]] = {}
+        self._filed: dict[str, tuple[Cohort | None, dict[Suspect, Instant]]] = {}
+
+    def update(self, store: Store, news: DirtySet) -> None:
+        """File the pods that have changed."""
+        changed = [each.key for each in news.changes if each.kind == "Pod"]
+        for key in dict.fromkeys([*self._filed, *store.keys(Pod)] if news.is_all else changed):
+            pod = store.get(Pod, key)
+            filed = (_cohort_of(pod), _suspicions(pod)) if pod is not None else (None, {})
+            before = self._filed.pop(key, (None, {}))
+            if pod is not None:
+                self._filed[key] = filed
+            if filed[0] != before[0]:
+                self._move(key, before[0], filed[0])
+            for suspect in before[1]:
+                if suspect in self.suspects:
+                    self.suspects[suspect].members.pop(key, None)
+            for suspect, until in filed[1].items():
+                self.suspects.setdefault(suspect, Group()).add(key, until)
+
+    def _move(self, key: str, old: Cohort | None, new: Cohort | None) -> None:
+        if old is not None:
+            del self.cohorts[old].members[key]
+            if not self.cohorts[old].members:
+                del self.cohorts[old]
+                for label in old.labels:
+                    self._by_label[old.namespace, *label].remove(old)
+                    if not self._by_label[old.namespace, *label]:
+                        del self._by_label[old.namespace, *label]
+        if new is not None:
+            if new not in self.cohorts:
+                self.cohorts[new] = Group()
+                for label in new.labels:
+                    self._by_label.setdefault((new.namespace, *label), set()).add(new)
+            self.cohorts[new].add(key, FOREVER)
+
+    def select(self, namespace: str, selector: dict[str, str]) -> list[str]:
+        """Return one ready and one unready pod of each owner, of those that have all the labels."""
+        sets = [self._by_label.get((namespace, *label), set()) for label in selector.items()]
+        found: dict[tuple[str, bool], str] = {}
+        for cohort in set.intersection(*sets):
+            key, owner = self.cohorts[cohort].first(0), (cohort.owner, cohort.is_ready)
+            found[owner] = min(key, found.get(owner, key))
+        return sorted(found.values())
+
+    def list_suspects(self, now: Instant) -> list[tuple[str, Suspect, Instant]]:
+        """Return the first pod of each group of suspects, and when it leaves the group."""
+        found = []
+        for suspect, group in list(self.suspects.items()):
+            key = group.first(now)
+            if key:
+                found.append((key, suspect, group.members[key]))
+            else:
+                del self.suspects[suspect]
+        return sorted(found)
+
+
+def _owner_of(pod: Pod) -> str:
+    return owner_uid(pod) or pod.metadata.uid
+
+
+def _cohort_of(pod: Pod) -> Cohort | None:
+    if not is_active(pod):
+        return None
+    return Cohort(pod.metadata.namespace, _owner_of(pod), labels_of(pod), is_ready(pod))
+
+
+def _suspicions(pod: Pod) -> dict[Suspect, Instant]:
+    """Return the groups of suspects that a pod belongs to, and until when."""
+    status = pod.status
+    if is_terminating(pod) or status.phase == "Succeeded":
+        return {}
+    group = (pod.metadata.namespace, _owner_of(pod))
+    if status.phase == "Failed":
+        node = pod.spec.node_name if status.reason == "Evicted" else ""
+        return {Suspect(*group, "failed", detail=f"{status.reason} {node}"): FOREVER}
+    if not pod.spec.node_name:
+        scheduled = get_condition(pod, "PodScheduled")
+        return {
+            Suspect(*group, "unscheduled", detail=scheduled.reason if scheduled else ""): FOREVER
+        }
+    found = {Suspect(*group, "starting"): FOREVER} if status.phase == "Pending" else {}
+    steps = [each.name for each in pod.spec.init_containers if each.restart_policy != "Always"]
+    for each in status.init_container_statuses + status.container_statuses:
+        if each.ready and (not each.restart_count or each.name in steps):
+            continue
+        waiting = each.state.waiting.reason if each.state.waiting else ""
+        if waiting in IMAGE_ERRORS:
+            found[Suspect(*group, "image", each.name)] = FOREVER
+        elif waiting == "CreateContainerConfigError":
+            found[Suspect(*group, "config", each.name)] = FOREVER
+        elif each.last_state.terminated is not None:
+            detail, until = _crash_of(each)
+            found[Suspect(*group, "crash", each.name, detail)] = until
+        if each.state.running is not None and not each.ready:
+            found[Suspect(*group, "waiting" if each.name in steps else "unready", each.name)] = (
+                FOREVER
+            )
+    return found
+
+
+def _crash_of(status: ContainerStatus) -> tuple[str, Instant]:
+    """Return how a container last exited, and until when that counts.
+
+    A container in a crash loop runs between its crashes, so it stays a suspect until it outlives its last run.
+    """
+    last, running = status.state.terminated or status.last_state.terminated, status.state.running
+    assert last is not None, f"{status.name} never exited"
+    detail = f"{last.reason} {last.exit_code} {running is None or status.restart_count > 1}"
+    if running is None:
+        return detail, FOREVER
+    lasted = (last.finished_at or 0) - (last.started_at or 0)
+    return detail, (running.started_at or 0) + min(lasted + CRASH_MARGIN, CRASH_SHOWN_MAX)

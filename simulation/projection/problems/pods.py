@@ -1,0 +1,117 @@
+"""Pod problems: diagnoses one pod from each group of suspects."""
+
+from collections.abc import Iterator
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.kubelet.volumes.host_path import check_host_paths
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import get_condition
+from simulation.projection.limits import PROBLEM_SUSPECTS_MAX
+from simulation.projection.problems import containers
+from simulation.projection.problems.pod_index import Suspect
+from simulation.projection.problems.problem import (
+    BAD,
+    WARN,
+    Problem,
+    app_ref,
+    ref_of,
+    sentence,
+    status_symptom,
+)
+from simulation.projection.problems.references import check_claims, check_references
+from simulation.projection.problems.scan import Scan
+from simulation.projection.problems.scheduling import NodeCapacity, check_scheduling
+
+CONTAINER_CHECKS = {
+    "image": containers.check_image,
+    "config": containers.check_user,
+    "crash": containers.check_crash,
+    "unready": containers.check_readiness,
+    "waiting": containers.check_wait_loop,
+}
+
+
+def find_pod_problems(scan: Scan, capacity: NodeCapacity) -> Iterator[Problem]:
+    """Yield the problems of pods."""
+    for key, suspect, until in scan.pods.list_suspects(scan.world.now)[:PROBLEM_SUSPECTS_MAX]:
+        scan.has_passed(until)
+        yield from filter(None, _diagnose(scan, capacity, scan.pod(key), suspect))
+
+
+def _diagnose(
+    scan: Scan, capacity: NodeCapacity, pod: Pod, suspect: Suspect
+) -> Iterator[Problem | None]:
+    if suspect.state == "failed":
+        yield _check_failed(scan, pod)
+        return
+    if suspect.state in ("unscheduled", "starting", "config"):
+        yield from check_references(scan, pod, scan.app_of(pod), BAD)
+    if suspect.state == "unscheduled":
+        claims = list(check_claims(scan, pod))
+        yield from claims
+        if not claims:
+            yield check_scheduling(scan, capacity, pod)
+    elif not scan.is_node_ready(pod.spec.node_name):
+        # The pod's status is out of date, and the node has its own problem.
+        return
+    elif suspect.state == "starting":
+        yield from check_claims(scan, pod)
+        yield _check_host_paths(scan, pod)
+    else:
+        name = suspect.container
+        container = next(each for each in pod.spec.every_container if each.name == name)
+        status = next(each for each in pod.status.every_container if each.name == name)
+        yield CONTAINER_CHECKS[suspect.state](scan, pod, container, status)
+
+
+def _problem(scan: Scan, pod: Pod, status: str, reason: Reason, level: str = BAD) -> Problem:
+    app, shown = scan.app_of(pod), status_symptom(status)
+    return Problem(
+        f"{status}/{app}", "workload", ref_of(pod), shown, reason, level, app, fix=app_ref(app)
+    )
+
+
+def _check_host_paths(scan: Scan, pod: Pod) -> Problem | None:
+    run, node = scan.run_of(pod), pod.spec.node_name
+    if run is None or run.held_since < 0:
+        return None
+    error = check_host_paths(scan.world.machines[node], scan.world.kubelets.get(node), pod)
+    reason = sentence("host-path", node=node, message=error.rpartition(": ")[2])
+    return _problem(scan, pod, "ContainerCreating", reason) if error else None
+
+
+def _check_failed(scan: Scan, pod: Pod) -> Problem | None:
+    """Explain a pod in the Failed phase. A Job's failed attempts are reported on the Job."""
+    status, is_bare = pod.status, not pod.metadata.owner_references
+    if status.reason == "Evicted":
+        return _check_evicted(scan, pod)
+    if status.reason and (is_bare or status.reason not in ("Terminated", "NodeShutdown")):
+        reason = sentence("pod-failed", node=pod.spec.node_name, message=status.message)
+        return _problem(scan, pod, status.reason, reason, BAD if is_bare else WARN)
+    exited = explain_failed_pod(pod) if is_bare else None
+    return _problem(scan, pod, "Failed", exited) if exited else None
+
+
+def _check_evicted(scan: Scan, pod: Pod) -> Problem | None:
+    message, name = pod.status.message, pod.spec.node_name
+    level = WARN if pod.metadata.owner_references else BAD
+    if "The node" not in message:
+        return _problem(scan, pod, "Evicted", sentence("evicted-limit", message=message), level)
+    is_memory = "resource: memory" in message or "MemoryPressure" in message
+    node = scan.store.get(Node, name)
+    pressure = node and get_condition(node, "MemoryPressure" if is_memory else "DiskPressure")
+    if level == WARN and not (pressure and pressure.status == "True"):
+        # The pod was replaced and its node has recovered.
+        return None
+    reason = sentence("evicted-memory" if is_memory else "evicted-disk", node=name)
+    return _problem(scan, pod, "Evicted", reason, level)
+
+
+def explain_failed_pod(pod: Pod) -> Reason | None:
+    """Return why the first container that failed in a pod exited."""
+    specs = {each.name: each for each in pod.spec.every_container}
+    for each in pod.status.every_container:
+        if each.state.terminated is not None and each.state.terminated.exit_code:
+            return containers.explain_exit(pod, specs[each.name], each.state.terminated)
+    return None

@@ -1,0 +1,108 @@
+"""Probe problems: why a readiness probe fails, and why a liveness or startup probe restarts a container."""
+
+import re
+import shlex
+
+from simulation.containers.images.profiles import Behavior
+from simulation.containers.runtime import SIGKILL_EXIT_CODE
+from simulation.kernel.reasons import Reason
+from simulation.kernel.units import SECOND
+from simulation.kube.kubelet.containers import with_configured_ports
+from simulation.kube.kubelet.pod_state import ContainerRun, PodRun, effective_spec
+from simulation.kube.kubelet.prober import probes
+from simulation.kube.kubelet.prober.worker import predict_probe
+from simulation.kube.objects.pod import Container, ContainerStateTerminated, Pod, Probe
+from simulation.kube.rules.container_process import infer_process
+from simulation.projection.problems.problem import join_names, sentence
+from simulation.projection.problems.scan import Scan
+
+HTTP_STATUS = re.compile(r"statuscode: (\d+)")
+
+
+def explain_readiness(scan: Scan, pod: Pod, container: Container) -> Reason | None:
+    """Return why a readiness probe keeps failing, or None if the container is only starting."""
+    run, probe = scan.run_of(pod), container.readiness_probe
+    state = run.container(container.name) if run is not None else None
+    if run is None or state is None or probe is None:
+        return None
+    for name in ("Readiness", "Readiness later"):
+        series = scan.world.events.state.series.get(f"{run.uid}/{container.name}/{name}")
+        if series is None or series.rhythm.until < probes.NEVER:
+            continue
+        if scan.has_passed(series.rhythm.first):
+            behavior = _behavior_of(scan, run, state)
+            # A program that exits is reported as a crash loop.
+            is_crashing = behavior.exits_after is not None and behavior.exits_after < 5 * SECOND
+            message = series.row.message
+            return (
+                None if is_crashing else _explain("readiness", container, probe, behavior, message)
+            )
+    return None
+
+
+def explain_probe_kill(
+    scan: Scan, pod: Pod, container: Container, last: ContainerStateTerminated
+) -> Reason | None:
+    """Return why a probe ended a container's last run, or None if something else did."""
+    run = scan.run_of(pod)
+    state = run.container(container.name) if run is not None else None
+    if run is None or state is None or last.exit_code not in (0, SIGKILL_EXIT_CODE):
+        return None
+    kubelet, started = scan.world.kubelets.get(pod.spec.node_name), state.started
+    # The API rounds both instants down to whole seconds.
+    lasted = (last.finished_at or 0) - (last.started_at or 0) + SECOND
+    begins = started
+    for kind, probe in (
+        ("Startup", container.startup_probe),
+        ("Liveness", container.liveness_probe),
+    ):
+        if probe is None:
+            continue
+        behavior = _behavior_of(scan, run, state)
+        found = predict_probe(scan.world, kubelet, run, state, kind, probe, behavior)
+        answers, field = found.answers, f"{kind.lower()}Probe"
+        if HTTP_STATUS.search(found.later) and behavior.fails_after is None:
+            # The prediction for an error page starts now, but the page has failed from the start.
+            answers = probes.SuccessWindow(started, started)
+        fails = probes.failure_threshold_at(probe, started, begins, answers)
+        has_passed = kind == "Startup" and answers.since < min(answers.until, fails or probes.NEVER)
+        if found.is_error or has_passed or fails is None or fails - started > lasted:
+            begins = max(begins, answers.since)
+            continue
+        if fails < answers.since < probes.NEVER:
+            needed, allowed = (answers.since - started) // SECOND, (fails - started) // SECOND
+            return sentence("kill-slow", probe=field, needed=needed, allowed=allowed)
+        message = found.before if answers.since >= probes.NEVER else found.later
+        return _explain("kill", container, probe, behavior, message, probe=field)
+    return None
+
+
+def _behavior_of(scan: Scan, run: PodRun, state: ContainerRun) -> Behavior:
+    behavior = infer_process(effective_spec(run, state), scan.world.dice)
+    kubelet = scan.world.kubelets.get(run.pod.spec.node_name)
+    return with_configured_ports(scan.world, kubelet, run, state, behavior)
+
+
+def _explain(
+    effect: str,
+    container: Container,
+    probe: Probe,
+    behavior: Behavior,
+    message: str,
+    /,
+    **params: str,
+) -> Reason:
+    """Return a sentence for the kubelet's message about a failed probe."""
+    words = (probe.rest.get("exec") or {}).get("command")
+    if words:
+        return sentence(f"{effect}-command", command=shlex.join(map(str, words)), **params)
+    port, status = probes.probe_port(container, probe), HTTP_STATUS.search(message)
+    path = (probe.http_get.path or "/") if probe.http_get is not None else ""
+    if status is not None:
+        return sentence(f"{effect}-status", path=path, port=port, code=status[1], **params)
+    if not port:
+        return sentence("readiness-port-name", container=container.name)
+    if behavior.ports:
+        ports = join_names(behavior.ports)
+        return sentence(f"{effect}-port", target=f":{port}{path}", ports=ports, **params)
+    return sentence(f"{effect}-refused", target=f":{port}{path}", **params)

@@ -1,0 +1,128 @@
+"""Problem record, and helpers for its sentences and commands."""
+
+import shlex
+from collections.abc import Iterable
+from difflib import SequenceMatcher
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
+from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
+from simulation.projection.deltas import Row
+from simulation.projection.limits import PROBLEM_NAMES_MAX, PROBLEM_PARAMETER_CHARACTERS_MAX
+
+BAD, WARN = "bad", "warn"
+
+Ref = tuple[str, str]
+"""An object's kind and key."""
+
+
+class Problem(Record):
+    """One root cause."""
+
+    id: str
+    """It stays the same while the problem lasts. Problems with the same ID are reported once."""
+    at: str
+    """Where the link breaks: source, service, policy, workload, use, namespace or node."""
+    object: Ref
+    symptom: Reason
+    """What kubectl would show too. It doesn't give the cause away."""
+    reason: Reason
+    level: str = BAD
+    app: str = ""
+    service: str = ""
+    retry_at: Instant | None = None
+    fix: Ref | None = None
+    command: str = ""
+    """Defaults to describing the object."""
+
+    def as_row(self) -> Row:
+        """Return the row for the page."""
+        return {
+            "level": self.level,
+            "at": self.at,
+            "object": _ref_row(self.object),
+            "app": self.app,
+            "service": self.service,
+            "symptom": {"key": self.symptom.key, "params": self.symptom.params},
+            "reason": {"key": self.reason.key, "params": self.reason.params},
+            "retry_at": self.retry_at,
+            "fix": _ref_row(self.fix) if self.fix else None,
+            "command": self.command or describe_command(self.object),
+        }
+
+
+def _ref_row(ref: Ref) -> Row:
+    return {"kind": ref[0], "key": ref[1]}
+
+
+def ref_of(obj: AnyObject) -> Ref:
+    """Return an object's kind and key."""
+    return kind_of(obj), key_of(obj)
+
+
+def app_ref(app: str) -> Ref:
+    """Return the kind and key of an app, which is written "namespace/Kind/name"."""
+    namespace, kind, name = app.split("/", 2)
+    return kind, f"{namespace}/{name}"
+
+
+def sentence(key: str, /, **params: object) -> Reason:
+    """Return a reason from `lab/problem_reasons.py`.
+
+    Numbers become strings, because the page would print port 8080 as 8,080.
+    """
+    return Reason(f"problem-{key}", {name: _clip(str(value)) for name, value in params.items()})
+
+
+def symptom(key: str) -> Reason:
+    """Return a symptom from `lab/problem_reasons.py`."""
+    return Reason(f"symptom-{key}")
+
+
+def status_symptom(status: str) -> Reason:
+    """Return a symptom that kubectl prints, which is the same in every language."""
+    return Reason("symptom-status", {"status": status})
+
+
+def _clip(text: str) -> str:
+    limit = PROBLEM_PARAMETER_CHARACTERS_MAX
+    text = text if len(text) <= limit else f"{text[: limit - 1]}…"
+    # A backtick would end the sentence's code span.
+    return " ".join(text.replace("`", "'").split())
+
+
+def join_names(names: Iterable[object]) -> str:
+    """Return the first few distinct names, separated by commas."""
+    distinct = list(dict.fromkeys(map(str, names)))
+    more = ["…"] if len(distinct) > PROBLEM_NAMES_MAX else []
+    return ", ".join(distinct[:PROBLEM_NAMES_MAX] + more)
+
+
+def join_similar(wanted: str, names: Iterable[str]) -> str:
+    """Return the first few names, starting with those that `wanted` may be a typo for."""
+    matcher = SequenceMatcher(b=wanted.lower())
+
+    def distance(name: str) -> tuple[float, str]:
+        matcher.set_seq1(name.lower())
+        return -matcher.quick_ratio(), name
+
+    ranked = sorted(names, key=distance)
+    return join_names(ranked)
+
+
+def format_labels(labels: dict[str, str]) -> str:
+    """Return labels as kubectl prints them."""
+    return ",".join(f"{key}={value}" for key, value in sorted(labels.items()))
+
+
+def kubectl(namespace: str, *words: str) -> str:
+    """Return a kubectl command line for a namespace."""
+    flag = ("-n", namespace) if namespace not in ("", "default") else ()
+    return shlex.join(("kubectl", *words, *flag))
+
+
+def describe_command(ref: Ref) -> str:
+    """Return the command that describes an object."""
+    namespace, _, name = ref[1].rpartition("/")
+    return kubectl(namespace, "describe", ref[0].lower(), name)

@@ -1,0 +1,181 @@
+"""Ingress and HTTPRoute problems: rules that nothing serves, missing backends and missing certificates."""
+
+from collections.abc import Iterator
+
+from simulation.kernel.reasons import Reason
+from simulation.kernel.records import Json, Record
+from simulation.kube.network.ingress.gateways import NOBODY, build_gateway_rules
+from simulation.kube.network.ingress.ingresses import (
+    build_ingress_rules,
+    list_served_ingresses,
+    load_certificate,
+)
+from simulation.kube.objects.config import Secret, Unsimulated
+from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.service import Ingress, IngressClass, Service, ServicePort
+from simulation.kube.rules import gateways, ingress_class
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
+from simulation.kube.store.view import View
+from simulation.projection.problems.problem import (
+    WARN,
+    Problem,
+    Ref,
+    join_names,
+    join_similar,
+    kubectl,
+    ref_of,
+    sentence,
+    symptom,
+)
+
+
+class Routing(Record):
+    """What the lab's Ingresses and HTTPRoutes ask for."""
+
+    ports: dict[str, list[ServicePort]]
+    """The ports that some rule leads to, by Service."""
+    problems: list[Problem]
+
+
+def check_routing(view: View) -> Routing:
+    """Follow every rule to its Service."""
+    routing, served = Routing({}, []), list_served_ingresses(view)
+    rules = {"Ingress": build_ingress_rules(view, served), "HTTPRoute": build_gateway_rules(view)}
+    for kind, of_kind in rules.items():
+        for rule in of_kind:
+            canary = [(rule.canary.ingress, rule.canary.backend)] if rule.canary else []
+            for key, backend in [(rule.ingress, rule.backend), *canary]:
+                if backend not in ("", NOBODY):
+                    _follow(view, routing, (kind, key), rule.host + rule.path, backend)
+    routing.problems.extend(_check_ingresses(view, {key_of(each) for each in served}))
+    routing.problems.extend(_check_gateways(view, {rule.ingress for rule in rules["HTTPRoute"]}))
+    return routing
+
+
+def _check_ingresses(view: View, served: set[str]) -> Iterator[Problem]:
+    for key, ingress in view.items(Ingress):
+        if key not in served:
+            yield _unserved(ingress, _explain_class(view, ingress))
+            continue
+        for tls in ingress.spec.tls:
+            if tls.secret_name:
+                secret = f"{ingress.metadata.namespace}/{tls.secret_name}"
+                yield from _check_tls(view, ingress, secret, tls.hosts)
+
+
+def _check_gateways(view: View, attached: set[str]) -> Iterator[Problem]:
+    for key, route in view.items("HTTPRoute"):
+        reason = None if key in attached else _explain_parent(view, route)
+        if reason is not None:
+            yield _unserved(route, reason)
+    for gateway in view.list("Gateway"):
+        for listener in get_maps(get_map(gateway.rest, "spec"), "listeners"):
+            host = get_string(listener, "hostname")
+            for reference in get_maps(get_map(listener, "tls"), "certificateRefs")[:1]:
+                secret = _key_of(gateway, reference)
+                yield from _check_tls(view, gateway, secret, (host,) if host else ())
+
+
+def _follow(view: View, routing: Routing, source: Ref, rule: str, backend: str) -> None:
+    """Record the Service port that a rule leads to, or why there is none."""
+    key, _, wanted = backend.rpartition(":")
+    namespace, _, name = key.partition("/")
+    service = view.get(Service, key)
+    if service is None:
+        others = (
+            each.metadata for each in view.list(Service) if key_of(each) != "default/kubernetes"
+        )
+        names = join_similar(name, (each.name for each in others if each.namespace == namespace))
+        words = "backend-missing" if names else "backend-none"
+        reason = sentence(words, rule=rule, name=name, names=names, namespace=namespace)
+        shown = symptom("no-service")
+    else:
+        ports = [each for each in service.spec.ports if wanted in (str(each.port), each.name)]
+        if ports or service.spec.external_name:
+            known = routing.ports.setdefault(key, [])
+            known += [each for each in ports if each not in known]
+            return
+        labels = (each.port if wanted.isdecimal() else each.name for each in service.spec.ports)
+        offered = join_names(filter(None, labels)) or join_names(e.port for e in service.spec.ports)
+        reason = sentence("backend-port", rule=rule, port=wanted, name=name, ports=offered or "-")
+        shown = symptom("no-endpoints")
+    id = f"backend/{source[0]}/{source[1]}/{key}"
+    routing.problems.append(Problem(id, "source", source, shown, reason, service=key, fix=source))
+
+
+def _first_backend(source: AnyObject) -> str:
+    """Return the key of the first Service that an Ingress or a route names, if any."""
+    if isinstance(source, Ingress):
+        paths = [
+            path.backend for rule in source.spec.rules if rule.http for path in rule.http.paths
+        ]
+        backends = [*paths, source.spec.default_backend]
+        names = (each.service.name for each in backends if each and each.service)
+        return next((f"{source.metadata.namespace}/{name}" for name in names), "")
+    rules = get_maps(get_map(source.rest, "spec"), "rules")
+    keys = (_key_of(source, each) for rule in rules for each in get_maps(rule, "backendRefs"))
+    return next(keys, "")
+
+
+def _key_of(source: AnyObject, reference: Json) -> str:
+    namespace = get_string(reference, "namespace", source.metadata.namespace)
+    return f"{namespace}/{get_string(reference, 'name')}"
+
+
+def _unserved(source: AnyObject, reason: Reason) -> Problem:
+    ref, service = ref_of(source), _first_backend(source)
+    id, shown = f"unserved/{ref[0]}/{ref[1]}", symptom("not-served")
+    return Problem(id, "source", ref, shown, reason, service=service, fix=ref)
+
+
+def _explain_class(view: View, ingress: Ingress) -> Reason:
+    classes = view.list(IngressClass)
+    served = [
+        each.metadata.name for each in classes if each.spec.controller == ingress_class.CONTROLLER
+    ]
+    annotated = ingress.metadata.annotations.get(ingress_class.CLASS_ANNOTATION)
+    name = ingress.spec.ingress_class_name or annotated
+    if not served:
+        return sentence("class-none", controller=ingress_class.CONTROLLER)
+    return sentence(
+        "class-other" if name else "class-unset", name=name or "", names=join_names(served)
+    )
+
+
+def _explain_parent(view: View, route: AnyObject) -> Reason | None:
+    """Return why no Gateway accepts a route, going by its first parent."""
+    spec = get_map(route.rest, "spec")
+    references = get_maps(spec, "parentRefs")
+    if not get_maps(spec, "rules"):
+        return None
+    if not references:
+        return sentence("gateway-unset")
+    key = _key_of(route, references[0])
+    gateway = view.get("Gateway", key)
+    if not isinstance(gateway, Unsimulated):
+        return sentence("gateway-missing", gateway=key)
+    if not gateways.is_served(view.list("GatewayClass"), gateway):
+        name = get_string(get_map(gateway.rest, "spec"), "gatewayClassName")
+        return sentence("gateway-class", gateway=key, name=name, served=gateways.GATEWAY_CLASS)
+    listeners = gateways.find_listeners(gateway, route.metadata.namespace, references[0])
+    if not listeners:
+        return sentence("gateway-listener", gateway=key, namespace=route.metadata.namespace)
+    hosts = join_names(get_string(each, "hostname") for each in listeners)
+    wanted = join_names(get_strings(spec, "hostnames"))
+    return sentence("gateway-host", gateway=key, wanted=wanted, hosts=hosts)
+
+
+def _check_tls(
+    view: View, source: AnyObject, key: str, hosts: tuple[str, ...]
+) -> Iterator[Problem]:
+    namespace, _, name = key.partition("/")
+    id, secret, service = f"tls/{key}", ("Secret", key), _first_backend(source)
+    if view.get(Secret, key) is None:
+        reason, shown = sentence("tls-missing", name=name), symptom("missing")
+        command, fix = kubectl(namespace, "get", "secrets"), ref_of(source)
+        yield Problem(id, "use", secret, shown, reason, service=service, fix=fix, command=command)
+        return
+    for host in hosts:
+        if load_certificate(view, key, host).why:
+            reason, shown = sentence("tls-invalid", name=name, host=host), symptom("certificate")
+            yield Problem(id, "use", secret, shown, reason, WARN, service=service, fix=secret)

@@ -1,0 +1,59 @@
+"""Scan: what the checks share during one search for problems."""
+
+from simulation.kernel.units import Instant
+from simulation.kube.kubelet.pod_state import PodRun
+from simulation.kube.objects.kinds import AnyObject
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.store.events import FOREVER
+from simulation.kube.store.view import View
+from simulation.kube.world import World
+from simulation.projection.problems.pod_index import PodIndex
+from simulation.projection.workloads import row_key
+
+
+class Scan:
+    """A lab at one instant, with its pod index."""
+
+    def __init__(self, world: World, pods: PodIndex) -> None:
+        self.world, self.store, self.pods = world, world.store, pods
+        self.view = View(world.store)
+        self.refresh_at: Instant = FOREVER
+        """When the result may change even though nothing happens in the lab."""
+
+    def has_passed(self, instant: Instant) -> bool:
+        """Return whether an instant has come. If it hasn't, the scan has to be repeated then."""
+        if instant > self.world.now:
+            self.refresh_at = min(self.refresh_at, instant)
+        return instant <= self.world.now
+
+    def pod(self, key: str) -> Pod:
+        """Return a pod of the index."""
+        pod = self.store.get(Pod, key)
+        assert pod is not None, f"{key} is indexed but not stored"
+        return pod
+
+    def select(self, namespace: str, selector: dict[str, str] | None) -> list[Pod]:
+        """Return a sample of the active pods that match a selector. An empty selector matches none."""
+        return [self.pod(key) for key in self.pods.select(namespace, selector)] if selector else []
+
+    def pods_behind(self, service: Service) -> list[Pod]:
+        """Return a sample of the active pods that a Service selects."""
+        return self.select(service.metadata.namespace, service.spec.selector)
+
+    def app_of(self, obj: AnyObject) -> str:
+        """Return the top-level workload of a pod or a workload, as "namespace/Kind/name"."""
+        return row_key(self.store, obj)
+
+    def run_of(self, pod: Pod) -> PodRun | None:
+        """Return what a pod's kubelet knows about it."""
+        kubelet = self.world.kubelets.state.kubelets.get(pod.spec.node_name)
+        return kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+
+    def is_node_ready(self, name: str) -> bool:
+        """Return whether the cluster believes that a node is Ready."""
+        node = self.store.get(Node, name)
+        ready = get_condition(node, "Ready") if node is not None else None
+        return ready is not None and ready.status == "True"

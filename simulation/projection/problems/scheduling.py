@@ -1,0 +1,183 @@
+"""Scheduling problems: why a pod has no node.
+
+The scheduler's message counts the nodes by the first filter that they fail. The sentence is about the
+nodes that came closest, because those are the ones that the user can do something about.
+"""
+
+from decimal import Decimal
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules import taints, volumes
+from simulation.kube.rules.pods import get_condition, is_active
+from simulation.kube.rules.resource_list import add_amounts, format_amount
+from simulation.kube.scheduler.binding import SCHEDULER_NAME
+from simulation.kube.scheduler.conversion import build_pod_info, requests_of, update_node_info
+from simulation.kube.scheduler.framework import NodeInfo, PodInfo
+from simulation.kube.scheduler.plugins import (
+    inter_pod_affinity,
+    node_basics,
+    pod_topology_spread,
+    volume_binding,
+)
+from simulation.kube.scheduler.plugins.node_affinity import matches_node_affinity
+from simulation.kube.scheduler.plugins.taint_toleration import HARD_EFFECTS
+from simulation.kube.store.indexes import PODS_BY_NODE
+from simulation.kube.store.store import Store
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.problems.problem import (
+    BAD,
+    WARN,
+    Problem,
+    app_ref,
+    format_labels,
+    join_names,
+    kubectl,
+    ref_of,
+    sentence,
+    status_symptom,
+)
+from simulation.projection.problems.scan import Scan
+
+CONTROL_PLANE_TAINT = "node-role.kubernetes.io/control-plane"
+LATE_FILTERS = {
+    inter_pod_affinity.CROWDED.reasons[0]: "anti-affinity",
+    "existing pods anti-affinity rules": "anti-affinity",
+    inter_pod_affinity.APART.reasons[0]: "affinity",
+    pod_topology_spread.UNEVEN.reasons[0]: "spread",
+    volume_binding.ELSEWHERE: "volume-elsewhere",
+    volume_binding.NONE_THERE: "no-volume",
+    volume_binding.IN_USE: "volume-in-use",
+}
+"""Sentences for the filters that come after the one for resources, the last filter first."""
+
+
+class NodeCapacity:
+    """The nodes as the scheduler's filters see them. Each is read when it's first needed."""
+
+    def __init__(self) -> None:
+        self._nodes: dict[str, NodeInfo] = {}
+
+    def update(self, news: DirtySet) -> None:
+        """Forget the nodes that have changed."""
+        for name in list(self._nodes) if news.is_all else news.nodes:
+            self._nodes.pop(name, None)
+
+    def list_nodes(self, store: Store) -> list[NodeInfo]:
+        """Return all nodes. Terminating pods don't count, because their room is about to be free."""
+        nodes = store.list(Node)
+        for node in nodes:
+            name = node.metadata.name
+            if name not in self._nodes:
+                info = self._nodes[name] = NodeInfo(name)
+                update_node_info(node, info)
+                for _, pod in store.by(PODS_BY_NODE, name):
+                    if is_active(pod):
+                        add_amounts(info.requested, {**requests_of(pod), "pods": 1})
+        return [self._nodes[node.metadata.name] for node in nodes]
+
+
+def check_scheduling(scan: Scan, capacity: NodeCapacity, pod: Pod) -> Problem | None:
+    """Explain why a pod has no node, unless it's about to get one."""
+    app, level, reason = scan.app_of(pod), BAD, None
+    scheduled = get_condition(pod, "PodScheduled")
+    scheduler = pod.spec.rest.get("schedulerName") or SCHEDULER_NAME
+    if pod.spec.scheduling_gates:
+        gates = join_names(each.get("name") for each in pod.spec.scheduling_gates)
+        level, reason = WARN, sentence("schedule-gated", gates=gates)
+    elif scheduler != SCHEDULER_NAME:
+        reason = sentence("schedule-other-scheduler", name=scheduler, default=SCHEDULER_NAME)
+    elif not scan.world.scheduler.state.holder:
+        return Problem(
+            f"scheduler/{app}",
+            "workload",
+            ref_of(pod),
+            status_symptom("Pending"),
+            sentence("schedule-no-scheduler"),
+            app=app,
+            command=kubectl("kube-system", "get", "pods", "-l", "component=kube-scheduler"),
+        )
+    elif scheduled and scheduled.reason == "Unschedulable" and not pod.status.nominated_node_name:
+        reason = _explain(capacity.list_nodes(scan.store), pod, scheduled.message)
+    if reason is None:
+        return None
+    shown, ref = status_symptom("Pending"), ref_of(pod)
+    return Problem(f"schedule/{app}", "workload", ref, shown, reason, level, app, fix=app_ref(app))
+
+
+def _explain(nodes: list[NodeInfo], pod: Pod, message: str) -> Reason | None:
+    info = build_pod_info(pod)
+    if info.node_selector or info.required_nodes is not None:
+        matching = [each for each in nodes if matches_node_affinity(info, each)]
+        if not matching:
+            return _explain_selector(nodes, info)
+        nodes = matching
+    blockers = [_find_blocker(info, each) if each.taints else None for each in nodes]
+    allowed = [node for node, blocker in zip(nodes, blockers, strict=True) if blocker is None]
+    if not allowed:
+        # Control plane nodes are meant to repel pods, so they are the last ones to mention.
+        found = (each for each in blockers if each is not None)
+        return min(found, key=lambda each: CONTROL_PLANE_TAINT in str(each.params), default=None)
+    for text, key in LATE_FILTERS.items():
+        if text in message:
+            return sentence(f"schedule-{key}", claims=join_names(volumes.claim_names(pod)))
+    if "Insufficient" in message or "Too many pods" in message:
+        return _explain_resources(allowed, info)
+    if "free ports" in message:
+        ports = (port.host_port for each in pod.spec.containers for port in each.ports)
+        return sentence("schedule-host-port", ports=join_names(filter(None, ports)))
+    if node_basics.NO_DEVICES.reasons[0] in message:
+        return sentence("schedule-other", message=node_basics.NO_DEVICES.reasons[0])
+    # The message is out of date, and the scheduler will try again.
+    return None
+
+
+def _explain_selector(nodes: list[NodeInfo], pod: PodInfo) -> Reason:
+    for key, value in sorted(pod.node_selector.items()):
+        values = sorted({each.labels[key] for each in nodes if key in each.labels})
+        if values and value not in values:
+            wanted = format_labels({key: value})
+            return sentence("schedule-label-value", labels=wanted, values=join_names(values))
+    selector = pod.node_selector.items()
+    if any(selector <= each.labels.items() for each in nodes):
+        return sentence("schedule-node-affinity")
+    return sentence("schedule-label", labels=format_labels(pod.node_selector))
+
+
+def _find_blocker(pod: PodInfo, node: NodeInfo) -> Reason | None:
+    """Return why a node's taints repel a pod. Cordons and node failures are taints too."""
+    for taint in node.taints:
+        if taint.effect not in HARD_EFFECTS or taints.is_tolerated(taint, pod.tolerations):
+            continue
+        if taint.key == taints.UNSCHEDULABLE:
+            return sentence("schedule-cordoned", node=node.name)
+        if taint.key in (taints.NOT_READY, taints.UNREACHABLE):
+            return sentence("schedule-not-ready", node=node.name)
+        text = f"{taint.key}={taint.value}" if taint.value else taint.key
+        return sentence("schedule-taint", node=node.name, taint=f"{text}:{taint.effect}")
+    return None
+
+
+def _explain_resources(nodes: list[NodeInfo], pod: PodInfo) -> Reason | None:
+    wanted = {name: amount for name, amount in sorted(pod.requests.items()) if amount}
+    fitting = nodes
+    for name, amount in {**wanted, "pods": 1}.items():
+        most = max(_free(each, name) for each in nodes)
+        if most < amount and name == "pods":
+            return sentence("schedule-pods")
+        if most < amount:
+            asked, free = _format(name, amount), _format(name, max(most, 0))
+            key = f"schedule-{name}" if name in ("cpu", "memory") else "schedule-resource"
+            return sentence(key, resource=name, asked=asked, free=free)
+        fitting = [each for each in fitting if _free(each, name) >= amount]
+    requests = join_names(f"{name}={_format(name, amount)}" for name, amount in wanted.items())
+    return None if fitting else sentence("schedule-resources", requests=requests)
+
+
+def _free(node: NodeInfo, resource: str) -> int:
+    return node.allocatable.get(resource, 0) - node.requested.get(resource, 0)
+
+
+def _format(resource: str, amount: int) -> str:
+    return format_amount(resource, Decimal(amount) / (1000 if resource == "cpu" else 1))

@@ -1,0 +1,145 @@
+"""Service problems: selectors that match nothing, pods that aren't ready, and wrong target ports."""
+
+from collections.abc import Collection, Iterator
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.controllers.endpointslice.controller import find_target_port
+from simulation.kube.controllers.statefulset.controller import NAME_LABEL
+from simulation.kube.network.service_colors import is_system_service
+from simulation.kube.network.services import TCP
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service, ServicePort
+from simulation.kube.rules.pods import is_ready
+from simulation.kube.world import World
+from simulation.machines.machine import process_key
+from simulation.projection.problems.problem import (
+    BAD,
+    WARN,
+    Problem,
+    Ref,
+    app_ref,
+    format_labels,
+    join_names,
+    ref_of,
+    sentence,
+    symptom,
+)
+from simulation.projection.problems.routes import Routing
+from simulation.projection.problems.scan import Scan
+from simulation.projection.workloads import LabelIndex
+
+
+def list_busy_services(world: World) -> set[str]:
+    """Return the Services that users or pods are sending requests to."""
+    state = world.traffic.state
+    routed = (
+        key for each in state.routes.values() if each.rps for key in (each.service, each.canary)
+    )
+    return {*routed, *(each.service for each in state.clients.values())}
+
+
+def find_service_problems(
+    scan: Scan, workloads: LabelIndex, routing: Routing, explained: Collection[str]
+) -> Iterator[Problem]:
+    """Yield the problems of Services. explained: the apps whose own problem accounts for unready pods."""
+    busy = list_busy_services(scan.world)
+    for service in scan.store.list(Service):
+        if not service.spec.selector or service.spec.external_name or is_system_service(service):
+            continue
+        key, pods = key_of(service), scan.pods_behind(service)
+        is_busy = key in busy
+        is_exposed = is_busy or key in routing.ports or service.spec.type in NODE_PORT_SERVICE_TYPES
+        ready = [each for each in pods if is_ready(each)]
+        for pod in ready:
+            yield from _check_ports(scan, service, pod, routing.ports.get(key, []))
+        if not pods:
+            yield from _check_selector(scan, workloads, service, is_exposed, is_busy)
+        elif not ready and is_exposed and not any(scan.app_of(e) in explained for e in pods):
+            yield from _check_unready(scan, service, pods)
+
+
+def _problem(
+    service: Service, reason: Reason, level: str, app: str, fix: Ref | None = None
+) -> Problem:
+    key, shown = key_of(service), symptom("no-endpoints")
+    return Problem(
+        f"endpoints/{key}", "service", ref_of(service), shown, reason, level, app, key, fix=fix
+    )
+
+
+def _check_selector(
+    scan: Scan, workloads: LabelIndex, service: Service, is_exposed: bool, is_busy: bool
+) -> Iterator[Problem]:
+    selector, namespace = service.spec.selector or {}, service.metadata.namespace
+    if scan.store.get(Pod, f"{namespace}/{selector.get(NAME_LABEL)}") is not None:
+        # The Service is for one pod of a StatefulSet, which is being replaced.
+        return
+    for workload in workloads.select(namespace, selector):
+        if selector.items() <= workload.template.metadata.labels.items():
+            # A workload that wants pods but has none is starting, or has its own problem.
+            if is_exposed and getattr(workload.obj.spec, "replicas", None) == 0:
+                reason = sentence("no-replicas", kind=workload.kind, name=workload.name)
+                level = BAD if is_busy else WARN
+                yield _problem(service, reason, level, workload.key, ref_of(workload.obj))
+            return
+    closest = workloads.closest_match(namespace, service.metadata.name, selector)
+    if closest is None:
+        reason = sentence("selector-none", selector=format_labels(selector), namespace=namespace)
+        yield _problem(service, reason, BAD if is_exposed else WARN, "", ref_of(service))
+    else:
+        labels = format_labels(closest.template.metadata.labels) or "<none>"
+        reason = sentence("selector", selector=format_labels(selector), labels=labels)
+        yield _problem(service, reason, BAD, closest.key, ref_of(service))
+
+
+def _check_unready(scan: Scan, service: Service, pods: list[Pod]) -> Iterator[Problem]:
+    app, node = scan.app_of(pods[0]), pods[0].spec.node_name
+    if node and not scan.is_node_ready(node):
+        yield _problem(service, sentence("endpoints-node", node=node), BAD, app)
+    elif not service.spec.publish_not_ready_addresses:
+        reason = sentence("endpoints-unready", selector=format_labels(service.spec.selector or {}))
+        yield _problem(service, reason, WARN, app, app_ref(app))
+
+
+def _check_ports(
+    scan: Scan, service: Service, pod: Pod, routed: list[ServicePort]
+) -> Iterator[Problem]:
+    listening = _listening_ports(scan, pod)
+    broken = [(port, _explain_port(port, pod, listening)) for port in service.spec.ports]
+    for port, reason in broken:
+        if reason is None:
+            continue
+        # Clients of a headless Service connect to the pods directly, on any port.
+        is_needed = all(each for _, each in broken) and service.spec.cluster_ip != "None"
+        key, app, ref = key_of(service), scan.app_of(pod), ref_of(service)
+        shown = symptom("no-endpoints" if isinstance(port.target_port, str) else "refused")
+        level = BAD if is_needed or port in routed else WARN
+        yield Problem(f"port/{key}/{app}", "service", ref, shown, reason, level, app, key, fix=ref)
+
+
+def _explain_port(port: ServicePort, pod: Pod, listening: list[int] | None) -> Reason | None:
+    target = find_target_port(port, pod)
+    if target is None:
+        names = join_names(
+            one.name for each in pod.spec.containers for one in each.ports if one.name
+        )
+        return sentence(
+            "port-name" if names else "port-unnamed", port=port.target_port, names=names
+        )
+    if port.protocol != TCP or listening is None or target in listening:
+        return None
+    return sentence("port" if listening else "port-none", port=target, ports=join_names(listening))
+
+
+def _listening_ports(scan: Scan, pod: Pod) -> list[int] | None:
+    """Return the ports that a pod's processes listen on, or None if that isn't known for all of them."""
+    machine, ports = scan.world.machines.get(pod.spec.node_name), list[int]()
+    sidecars = [each for each in pod.spec.init_containers if each.restart_policy == "Always"]
+    for container in (*pod.spec.containers, *sidecars):
+        key = process_key(pod.metadata.uid, container.name)
+        process = machine.processes.get(key) if machine is not None else None
+        if process is None or process.ports is None:
+            return None
+        ports += process.ports
+    return ports

@@ -1,0 +1,140 @@
+"""Problem table: runs the checks and keeps their root causes.
+
+The rows depend only on the lab's state and time. Pods and nodes are indexed as they change, so a search
+costs as much as there are Services, workloads and groups of suspect pods, however many pods there are.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from simulation.kernel.units import Instant
+from simulation.kube.network.ingress.tables import RULING
+from simulation.kube.objects.service import Service
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.store.store import Change, Store
+from simulation.kube.world import World
+from simulation.projection.deltas import Rows
+from simulation.projection.dirty_set import DirtySet
+from simulation.projection.limits import PROBLEMS_MAX
+from simulation.projection.problems import workloads
+from simulation.projection.problems.admission import find_admission_problems, list_retries
+from simulation.projection.problems.cluster import NodeHealth, find_addon_problems
+from simulation.projection.problems.connections import find_connection_problems
+from simulation.projection.problems.pod_index import PodIndex
+from simulation.projection.problems.pods import find_pod_problems
+from simulation.projection.problems.problem import BAD, Problem
+from simulation.projection.problems.references import find_unused_claim_problems
+from simulation.projection.problems.routes import Routing, check_routing
+from simulation.projection.problems.scan import Scan
+from simulation.projection.problems.scheduling import NodeCapacity
+from simulation.projection.problems.services import find_service_problems, list_busy_services
+from simulation.projection.workloads import (
+    CONTROLLER_KINDS,
+    LabelIndex,
+    controller_of,
+    list_workloads,
+)
+
+
+class ProblemTable:
+    """The table of problems, cached between reads."""
+
+    def __init__(self) -> None:
+        self.refresh_at: Instant = 0
+        """When the rows may change even though nothing happens in the lab."""
+        self._rows: Rows = {}
+        self._inputs: tuple[object, ...] = ()
+        self._pods, self._nodes, self._capacity = PodIndex(), NodeHealth(), NodeCapacity()
+        self._routing = Routing({}, [])
+        self._workloads = LabelIndex(())
+        self._template_problems: list[Problem] = []
+
+    def read(self, world: World, news: DirtySet) -> Rows:
+        """Return the table, searching again only if something that it depends on has changed."""
+        self._capacity.update(news)
+        inputs = _list_inputs(world)
+        if not news.is_all and inputs == self._inputs and world.now < self.refresh_at:
+            return self._rows
+        self._pods.update(world.store, news)
+        self._nodes.update(world.store, news)
+        scan = Scan(world, self._pods)
+        if news.concerns(*RULING):
+            self._routing = check_routing(scan.view)
+        if news.concerns("ConfigMap", "Secret") or any(
+            _changes_workloads(world.store, each) for each in news.changes
+        ):
+            listed = list_workloads(world.store)
+            self._workloads = LabelIndex(listed)
+            self._template_problems = list(workloads.find_template_problems(scan, listed))
+        rows = {each.id: _with_app(scan, each).as_row() for each in _select(self._search(scan))}
+        self._inputs, self.refresh_at = inputs, scan.refresh_at
+        if rows != self._rows:
+            self._rows = rows
+        return self._rows
+
+    def _search(self, scan: Scan) -> Iterator[Problem]:
+        yield from self._nodes.find_problems()
+        yield from find_addon_problems(scan, self._routing)
+        causes = [
+            *find_admission_problems(scan),
+            *find_pod_problems(scan, self._capacity),
+            *workloads.find_job_problems(scan),
+        ]
+        yield from causes
+        # A workload's own problem explains its stuck rollout and its Service's lack of endpoints.
+        explained = {each.app for each in causes}
+        yield from (e for e in workloads.find_rollout_problems(scan) if e.app not in explained)
+        yield from self._routing.problems
+        yield from find_service_problems(scan, self._workloads, self._routing, explained)
+        yield from find_connection_problems(scan, self._routing)
+        yield from self._template_problems
+        yield from workloads.find_autoscaler_problems(scan)
+        yield from find_unused_claim_problems(scan)
+
+
+def _list_inputs(world: World) -> tuple[object, ...]:
+    """Return a value that changes whenever anything that the checks read has changed."""
+    clients = world.traffic.state.clients
+    return (
+        world.store.version,
+        world.marks.count,
+        len(world.events.state.series),
+        world.scheduler.state.holder,
+        world.controller_manager(),
+        list_retries(world),
+        list_busy_services(world),
+        [(key, each.service, "no-name" in each.rates.failed) for key, each in clients.items()],
+    )
+
+
+def _changes_workloads(store: Store, change: Change) -> bool:
+    """Return whether a change may affect which top-level workloads there are, or their templates."""
+    old, new = change.old, change.new
+    if change.kind not in CONTROLLER_KINDS:
+        return False
+    if old is not None and new is not None and change.kind != "Job":
+        fields = [
+            (meta.generation, meta.labels, meta.owner_references, meta.deletion_timestamp)
+            for meta in (old.metadata, new.metadata)
+        ]
+        if fields[0] == fields[1]:
+            return False
+    return any(each is not None and controller_of(store, each) is None for each in (old, new))
+
+
+def _select(problems: Iterable[Problem]) -> list[Problem]:
+    """Return one problem for each ID, up to the limit. Errors come before warnings."""
+    found: dict[str, Problem] = {}
+    for each in sorted(problems, key=lambda each: each.level != BAD):
+        # The cluster's own workloads only matter when they fail.
+        if each.level == BAD or each.app.partition("/")[0] not in SYSTEM_NAMESPACES:
+            found.setdefault(each.id, each)
+    return list(found.values())[:PROBLEMS_MAX]
+
+
+def _with_app(scan: Scan, problem: Problem) -> Problem:
+    """Assign a problem that is in front of a Service to the workload behind it."""
+    service = scan.store.get(Service, problem.service) if not problem.app else None
+    pods = scan.pods_behind(service) if service is not None else []
+    return replace(problem, app=scan.app_of(pods[0])) if pods else problem

@@ -1,0 +1,126 @@
+"""Workload problems: missing references in templates, stuck rollouts, failed Jobs and blind autoscalers."""
+
+import re
+from collections.abc import Iterator
+
+from simulation.kernel.reasons import Reason
+from simulation.kube.controllers.framework.job_status import finished_condition
+from simulation.kube.controllers.podautoscaler import ScaleUnavailableError, get_scale_target
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.workload import Deployment, Job
+from simulation.kube.rules.autoscaling.decision import ACTIVE
+from simulation.kube.rules.pods import get_condition
+from simulation.kube.store.indexes import PODS_BY_OWNER
+from simulation.projection.problems.pods import explain_failed_pod
+from simulation.projection.problems.problem import (
+    BAD,
+    WARN,
+    Problem,
+    app_ref,
+    kubectl,
+    ref_of,
+    sentence,
+    status_symptom,
+    symptom,
+)
+from simulation.projection.problems.references import check_references
+from simulation.projection.problems.scan import Scan
+from simulation.projection.workloads import Workload
+
+NO_REQUEST = re.compile(r"missing request for (?P<resource>\S+) in container (?P<container>\S+)")
+NO_SAMPLES_YET = ("no metrics returned", "pods might be unready", "no pods returned")
+"""Errors that every new pod causes until it has been measured."""
+
+
+def find_template_problems(scan: Scan, workloads: list[Workload]) -> Iterator[Problem]:
+    """Yield what the next pod of each workload would be missing."""
+    for workload in workloads:
+        obj = workload.obj
+        is_done = isinstance(obj, Job) and finished_condition(obj) is not None
+        if not is_done and not isinstance(obj, Pod):
+            pod = Pod(obj.metadata, spec=workload.template.spec)
+            yield from check_references(scan, pod, workload.key, WARN)
+
+
+def find_rollout_problems(scan: Scan) -> Iterator[Problem]:
+    """Yield the Deployments that make no progress."""
+    for deployment in scan.store.list(Deployment):
+        progressing, ref = get_condition(deployment, "Progressing"), ref_of(deployment)
+        is_unseen = deployment.status.observed_generation < deployment.metadata.generation
+        if is_unseen and not scan.world.controller_manager():
+            app, shown = scan.app_of(deployment), symptom("no-progress")
+            command = kubectl(
+                "kube-system", "get", "pods", "-l", "component=kube-controller-manager"
+            )
+            reason = sentence("no-controller-manager")
+            yield Problem(
+                f"rollout/{app}", "workload", ref, shown, reason, app=app, command=command
+            )
+        elif progressing is not None and progressing.reason == "ProgressDeadlineExceeded":
+            app, shown = scan.app_of(deployment), symptom("no-progress")
+            reason = sentence("rollout-stuck", seconds=deployment.spec.progress_deadline_seconds)
+            yield Problem(f"rollout/{app}", "workload", ref, shown, reason, app=app, fix=ref)
+
+
+def find_job_problems(scan: Scan) -> Iterator[Problem]:
+    """Yield the Jobs that are failing. For a CronJob, only the latest Job with a result counts."""
+    latest: dict[str, Job] = {}
+    for job in sorted(scan.store.list(Job), key=lambda each: each.metadata.creation_timestamp or 0):
+        if job.status.failed or finished_condition(job) is not None:
+            latest[scan.app_of(job)] = job
+    for app, job in latest.items():
+        finished = finished_condition(job)
+        if finished is None or finished.type == "Failed":
+            yield from _explain_job(scan, job, app)
+
+
+def _explain_job(scan: Scan, job: Job, app: str) -> Iterator[Problem]:
+    finished, command = finished_condition(job), ""
+    pods = (pod for _, pod in scan.store.by(PODS_BY_OWNER, job.metadata.uid))
+    failed = next((pod for pod in pods if pod.status.phase == "Failed"), None)
+    reason = explain_failed_pod(failed) if failed is not None else None
+    if finished is not None and finished.reason == "DeadlineExceeded":
+        reason = sentence("job-deadline", seconds=job.spec.active_deadline_seconds)
+    elif reason is not None and failed is not None:
+        command = kubectl(job.metadata.namespace, "logs", failed.metadata.name)
+    elif finished is not None and finished.reason == "BackoffLimitExceeded":
+        reason = sentence("job-backoff", limit=job.spec.backoff_limit)
+    elif finished is not None:
+        reason = sentence("job-failed", message=finished.message)
+    if reason is not None:
+        shown, level = (symptom("job-failed"), BAD) if finished else (symptom("job-retrying"), WARN)
+        ref, fix = ref_of(job), app_ref(app)
+        yield Problem(
+            f"job/{app}", "workload", ref, shown, reason, level, app, fix=fix, command=command
+        )
+
+
+def find_autoscaler_problems(scan: Scan) -> Iterator[Problem]:
+    """Yield the autoscalers that have no target or no metrics."""
+    for autoscaler in scan.store.list(HorizontalPodAutoscaler):
+        id, ref = f"autoscaler/{key_of(autoscaler)}", ref_of(autoscaler)
+        wanted = autoscaler.spec.scale_target_ref
+        try:
+            target: AnyObject = get_scale_target(scan.view, autoscaler.metadata.namespace, wanted)
+        except ScaleUnavailableError as error:
+            key = "autoscaler-target" if str(error).endswith("not found") else "autoscaler-kind"
+            reason = sentence(key, kind=wanted.kind, name=wanted.name, version=wanted.api_version)
+            yield Problem(id, "workload", ref, status_symptom("FailedGetScale"), reason, fix=ref)
+            continue
+        active = get_condition(autoscaler, ACTIVE)
+        if active is None or active.status != "False" or active.reason == "ScalingDisabled":
+            continue
+        cause, app = _explain_metrics(active.message), scan.app_of(target)
+        if cause is not None:
+            fix = ref_of(target) if NO_REQUEST.search(active.message) else ref
+            yield Problem(id, "workload", ref, symptom("no-metrics"), cause, WARN, app, fix=fix)
+
+
+def _explain_metrics(message: str) -> Reason | None:
+    if found := NO_REQUEST.search(message):
+        return sentence("autoscaler-request", **found.groupdict())
+    if "resource" in message and any(each in message for each in NO_SAMPLES_YET):
+        return None
+    return sentence("autoscaler-metrics", message=message.partition(": ")[2] or message)

@@ -1,0 +1,260 @@
+"""The problem table names each root cause while it lasts, and nothing in a healthy lab."""
+
+import json
+import re
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+import pytest
+import yaml
+
+from simulation.lab.catalogs import REASONS
+from simulation.lab.genesis import Genesis
+from simulation.projection import deltas
+from simulation.projection.frame import FrameFolder
+from simulation.projection.limits import PROBLEMS_MAX
+from simulation.projection.problems import pod_index
+from simulation.scenarios.catalogue import content_of
+from simulation.scenarios.player import CREATED_AT, Player
+from simulation.scenarios.script import parse_script
+from tests.simulation.kubectl.terminals import a_lab, open_lab, typed
+from tests.simulation.projection import problem_cases as cases
+from tests.simulation.projection.problem_cases import CASES, deployment, manifest, play, script
+
+
+class Viewer:
+    """Follows a lab through deltas, as the page does."""
+
+    def __init__(self, lab=None):
+        self.lab = lab or a_lab()
+        self.folder = FrameFolder(self.lab)
+        self.folder.subscribe(["problems"])
+        self.tables = self.folder.snapshot()
+        self.seen = []
+
+    @property
+    def problems(self):
+        return self.tables.get("problem", {})
+
+    def look(self):
+        self.tables = deltas.apply(self.tables, self.folder.delta()[0])
+        self.seen.append(self.problems)
+
+    def play(self, *steps):
+        self.seen = []
+        play(self.lab, steps, self.look)
+        assert self.problems == Viewer(self.lab).problems
+
+    def sentences(self):
+        return [say(each["reason"]) for each in self.problems.values()]
+
+
+def say(reason):
+    return REASONS[reason["key"]].format_map(reason["params"])
+
+
+def case_param(name):
+    seconds = sum(step for step in CASES[name].breaks + CASES[name].fixes if isinstance(step, int))
+    return pytest.param(name, marks=[pytest.mark.slow] if seconds > 40 else [])
+
+
+@pytest.mark.parametrize("name", [case_param(name) for name in CASES])
+def test_a_problem_appears_alone_and_disappears_when_fixed(name):
+    case, viewer = CASES[name], Viewer()
+
+    viewer.play(*case.breaks)
+
+    assert len(viewer.problems) == 1, viewer.sentences()
+    [row] = viewer.problems.values()
+    assert fnmatchcase(say(row["reason"]), case.says), say(row["reason"])
+    assert fnmatchcase("{kind} {key}".format_map(row["object"]), case.object)
+    assert (row["level"], row["at"], row["app"]) == (case.level, case.at, case.app)
+    assert (row["service"], say(row["symptom"])) == (case.service, case.symptom)
+    assert row["fix"] is None or viewer.lab.world.store.get(row["fix"]["kind"], row["fix"]["key"])
+    assert "hunter2" not in json.dumps(row)
+    assert typed(viewer.lab, row["command"]).status == 0, row["command"]
+
+    viewer.play(*case.fixes)
+
+    assert viewer.sentences() == []
+
+
+@pytest.mark.parametrize("name", ["quota", "liveness path", "too large", "policy dns"])
+def test_looking_for_problems_does_not_change_the_lab(name):
+    viewer, unseen = Viewer(), a_lab()
+
+    viewer.play(*CASES[name].breaks)
+    play(unseen, CASES[name].breaks, FrameFolder(unseen).delta)
+
+    assert viewer.problems
+    assert viewer.lab.digest() == unseen.digest()
+
+
+HEALTHY = {
+    "startup": [
+        deployment(readinessProbe=cases.http_probe(80)),
+        "kubectl expose deployment demo --port=80",
+        20,
+    ],
+    "rollout": ["kubectl set image deployment/web web=shop.local/web:1.5", 60],
+    "scaling": [
+        "kubectl scale deployment web --replicas=8",
+        15,
+        "kubectl scale deployment web --replicas=2",
+        10,
+    ],
+    "scaled to zero": [deployment(replicas=0), "kubectl expose deployment demo --port=80", 2],
+    "one killed container": [
+        {"do": "kill-container", "pod": "default/report", "container": ""},
+        15,
+    ],
+    "a new node": [{"do": "add-worker"}, 70],
+    "a power cut that nobody has noticed": [{"do": "power-off", "node": "worker-3"}, 20],
+    "a policy that keeps strangers out": [cases.policy("report"), 2],
+    "a claim without a consumer": [cases.claim(), 2, cases.WITH_CLAIM, 15],
+    "an optional reference": [
+        deployment(envFrom=[{"secretRef": {"name": "x", "optional": True}}]),
+        10,
+    ],
+    "a Job": [manifest("batch/v1", "Job", "demo", spec=cases.job_spec("sleep 2")), 15],
+    "a new autoscaler": [
+        deployment(**cases.requests(cpu="50m")),
+        "kubectl autoscale deployment demo --max=3",
+        60,
+    ],
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", HEALTHY)
+def test_normal_operations_raise_no_problem(name):
+    viewer = Viewer()
+
+    viewer.play(*HEALTHY[name])
+
+    assert [say(row["reason"]) for rows in viewer.seen for row in rows.values()] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", ["crash", "out of memory", "liveness", "liveness path", "init container", "image tag"]
+)
+def test_a_failure_that_repeats_does_not_flicker(name):
+    viewer = Viewer()
+    viewer.play(*CASES[name].breaks)
+    [(id, first)] = viewer.problems.items()
+
+    viewer.play(200)
+
+    assert all(list(rows) == [id] and rows[id]["reason"] == first["reason"] for rows in viewer.seen)
+
+
+def test_a_crash_loop_tells_when_the_next_try_is():
+    viewer = Viewer()
+    viewer.play(deployment(replicas=1, **script("exit 1")), 25)
+    [row] = viewer.problems.values()
+    pod = row["object"]["key"]
+
+    def restarts_at(instant):
+        viewer.lab.advance(instant)
+        return viewer.lab.world.store.get("Pod", pod).status.container_statuses[0].restart_count
+
+    assert restarts_at(row["retry_at"] - 1) + 1 == restarts_at(row["retry_at"] + 2000)
+
+
+@pytest.mark.slow
+def test_a_crash_loop_ends_once_the_container_keeps_running():
+    viewer = Viewer()
+    text = "wget -q -O- http://later || exit 1; sleep 3600"
+    viewer.play(deployment(replicas=1, **script(text)), 20)
+    assert viewer.problems
+
+    viewer.play("kubectl expose deployment pay --name=later --port=80 --target-port=8080", 60)
+
+    assert viewer.sentences() == []
+
+
+def test_a_raised_quota_says_when_the_controller_tries_again():
+    viewer = Viewer()
+    viewer.play(*CASES["quota"].breaks, 20, "kubectl delete quota compute")
+    [row] = viewer.problems.values()
+
+    assert (row["level"], row["reason"]["key"]) == ("warn", "problem-create-retry")
+    viewer.play((row["retry_at"] - viewer.lab.now) // 1000 + 2)
+    assert viewer.sentences() == []
+
+
+INCIDENTS = {
+    "01-selector-typo": "selector",
+    "02-missing-image": "image-registry",
+    "04-killing-probe": "kill-port",
+    "05-wrong-port": "port",
+    "06-too-large": "schedule-cpu",
+    "07-silent-node": "node-silent",
+    "08-crashing-version": "exit-command",
+    "09-dead-name-server": "dns-scaled-down",
+    "10-full-disk": "node-disk",
+    "11-missing-settings": "missing",
+    "12-dead-end": "backend-missing",
+    "13-nobody-decides": "schedule-no-scheduler",
+}
+"""Lost quorum is left out, because the API can't report it."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", INCIDENTS)
+def test_an_incident_yields_its_cause_first_and_its_solution_clears_it(name):
+    incident = yaml.safe_load(
+        (Path(__file__).parents[3] / "incidents" / name / "incident.yaml").read_text()
+    )
+    values = incident["cases"][0] | {
+        key: each[0] for key, each in incident.get("choices", {}).items()
+    }
+    viewer = Viewer()
+
+    def run(lines, wait):
+        text = "".join(f"$ {line}\n" for line in [*lines, f"wait {wait}"])
+        text = re.sub(r"\{([a-z]+)\}", lambda found: values[found[1]], text)
+        Player(parse_script(text), lambda _: None, lambda _: None, lab=viewer.lab).play()
+        viewer.play(1)
+
+    run(incident["breaks"], "2m")
+    keys = [
+        row["reason"]["key"]
+        for row in Viewer(viewer.lab).problems.values()
+        if row["level"] == "bad"
+    ]
+    assert keys[:1] == [f"problem-{INCIDENTS[name]}"], viewer.sentences()
+    assert len(keys) == 1 or name == "10-full-disk", viewer.sentences()
+
+    run(incident["solution"], "7m")
+    assert [row for row in viewer.problems.values() if row["app"] != "default/Pod/report"] == []
+
+
+@pytest.mark.slow
+def test_a_large_lab_reads_only_changed_pods_and_counts_its_dead_nodes(monkeypatch):
+    viewer = Viewer(open_lab(Genesis(7, "large", content_of("large"), CREATED_AT)))
+    assert viewer.problems == {}
+    read, suspicions = set(), pod_index._suspicions
+    monkeypatch.setattr(
+        pod_index, "_suspicions", lambda pod: read.add(pod.metadata.name) or suspicions(pod)
+    )
+
+    play(viewer.lab, ["kubectl scale deployment pay --replicas=102", 10], viewer.look)
+    assert len(read) == 2
+
+    viewer.play(*({"do": "power-off", "node": f"worker-{n}"} for n in range(1, 6)), 60)
+    assert viewer.sentences() == [
+        "5 nodes have the status NotReady: `worker-1, worker-2, worker-3, …`"
+    ]
+
+
+def test_the_list_is_limited_and_errors_come_first():
+    lone = {"selector": {"tier": "x"}, "ports": [{"port": 80}]}
+    services = [manifest("v1", "Service", f"a{n}", spec=lone) for n in range(PROBLEMS_MAX)]
+    viewer = Viewer()
+
+    viewer.play("\n---\n".join(services), *CASES["selector"].breaks)
+
+    assert len(viewer.problems) == PROBLEMS_MAX
+    assert CASES["selector"].says in viewer.sentences()
