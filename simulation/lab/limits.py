@@ -44,3 +44,12 @@ REFUSALS_KEPT_MAX = 200
 
 ACTORS_KEPT_MAX = 1_000
 """Commands whose senders are remembered. It's more than the story has lines."""
+
+URL_CHARACTERS_MAX = 2_000
+"""Length of a URL in "Follow a request". Links on the web are expected to stay below it."""
+
+SENDERS_MAX = 30
+"""Pods that the sender picker lists at once. A search finds the others."""
+
+NETWORK_ITEMS_MAX = 8
+"""Endpoints, pods, paths or peers in one list of a networking panel. More don't fit its column."""

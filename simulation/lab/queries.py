@@ -18,6 +18,9 @@ from simulation.lab.commands import FAULTS
 from simulation.lab.commands.usage import arguments_of
 from simulation.lab.etcd_log import describe_log_index
 from simulation.lab.input_validation import require_serializable
+from simulation.lab.inspect.network.objects import describe_network_object
+from simulation.lab.inspect.network.request import follow_request
+from simulation.lab.inspect.network.senders import find_senders
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
 from simulation.lab.terminal_input import handle_line
@@ -69,6 +72,7 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
             }
             for e in events[-20:]
         ],
+        "network": describe_network_object(lab.world, found),
         "isolated": isolating_policies(lab.world, found) if isinstance(found, Pod) else {},
     }
 
@@ -195,6 +199,8 @@ _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {
     "explain-scheduling": _explain,
     "kubectl": _kubectl,
     "faults": _faults,
+    "request": follow_request,
+    "senders": find_senders,
     "line": _line,
     "session": _session,
 }

@@ -50,19 +50,19 @@ def resolve_target(
     key = key or find_pod_by_ip(cluster, ip)
     pod = cluster.store.get(Pod, key)
     if not isinstance(pod, Pod):
-        return Target(key, _address_state(cluster, machine, ip))
+        return Target(key, _address_state(cluster, machine, ip), port=port, address=ip)
     why = guard.to_pod(pod, port, protocol)
     if why:
-        return Target(key, SILENT, why=why)
+        return Target(key, SILENT, why=why, port=port, address=ip)
     there = pod.spec.node_name
     lag = cluster.links.round_trip_lag(machine, there)
     if not cluster.is_up(there) or not cluster.links.both_ways(machine, there):
-        return Target(key, SILENT)
+        return Target(key, SILENT, port=port, address=ip)
     if lag >= CONNECT_TIMEOUT:
-        return Target(key, SILENT)
+        return Target(key, SILENT, port=port, address=ip)
     if not is_serving(cluster, pod, port):
-        return Target(key, REFUSES)
-    return Target(key, RESPONDS, _capacity(cluster, pod), ROUND_TRIPS * lag, port=port)
+        return Target(key, REFUSES, port=port, address=ip)
+    return Target(key, RESPONDS, _capacity(cluster, pod), ROUND_TRIPS * lag, port=port, address=ip)
 
 
 def find_pod_by_ip(cluster: NetworkCluster, ip: str) -> str:

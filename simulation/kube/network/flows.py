@@ -49,6 +49,7 @@ class Target(Record):
     why: Text = ""
     """Why it is silent, if a NetworkPolicy drops what is sent to it."""
     port: int = 0
+    address: str = ""
 
 
 class Rates(Record):

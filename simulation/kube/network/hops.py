@@ -1,7 +1,11 @@
 """Records for request tracing: the request, its hops and its outcome."""
 
+from msgspec.structs import replace
+
 from simulation.kernel.messages import Text, message, phrase
 from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
+from simulation.kube.network.facts import Fact
 from simulation.kube.network.ingress.certificates import Certificate
 
 UNRESOLVED_HOST = "no-name"
@@ -25,10 +29,17 @@ class Hop(Record):
     at_ms: int
     place: Text
     event: Text
+    facts: tuple[Fact, ...] = ()
+    """What was decided between this hop and the next."""
 
     def line(self) -> str:
         """Return the hop as `request` and `curl -v` print it."""
         return message("trace-hop", at=f"{self.at_ms:>5}", place=self.place, event=self.event)
+
+
+def add_fact(hops: list[Hop], fact: Fact) -> None:
+    """Attach a fact to the latest hop."""
+    hops[-1] = replace(hops[-1], facts=(*hops[-1].facts, fact))
 
 
 class Trace(Record):
@@ -77,6 +88,12 @@ class Request(Record):
     method: str = "GET"
     leaves: int = NOTHING
     """What is kept of it for limits that count requests."""
+    seed: int | None = None
+    """Replaces the time in random choices, so that the request keeps its path while the lab runs."""
+
+    def seed_at(self, now: Instant) -> int:
+        """Return the number that the request's random choices depend on."""
+        return now if self.seed is None else self.seed
 
     @property
     def protocol(self) -> str:

@@ -51,6 +51,12 @@ class PacketFilter:
         )
 
     @property
+    def sender(self) -> str:
+        """The pod's key, the machine's name or the internet."""
+        who = self._who
+        return f"{who.metadata.namespace}/{who.metadata.name}" if isinstance(who, Pod) else who
+
+    @property
     def address(self) -> str:
         """The address from which the packets come."""
         return self._end().address

@@ -6,7 +6,7 @@ connection. A pod can always be reached from its own node and from itself. Polic
 a Service, as they do with kindnet and most other network plugins.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from ipaddress import ip_address, ip_network
 
 from simulation.kernel.messages import Text, phrase
@@ -55,8 +55,29 @@ def check_connection(
     The sender's Egress policies must allow the receiver, and the receiver's Ingress policies must allow the
     sender.
     """
+    for direction, pod, other, chosen in _isolated_ends(policies, sender, receiver):
+        if not any(_allows(each, direction, other, receiver, wanted) for each in chosen):
+            names = ", ".join(f"{each.namespace}/{each.name}" for each in chosen)
+            key = "hop-egress-denied" if direction == EGRESS else "hop-ingress-denied"
+            return phrase(key, policies=names, pod=pod.name)
+    return ""
+
+
+def explain_connection(
+    policies: Iterable[Policy], sender: Peer, receiver: Peer, wanted: DestinationPort
+) -> Iterator[tuple[str, list[Policy], list[Policy]]]:
+    """Yield (direction, isolating policies, those of them that allow the connection) for each isolated end."""
+    for direction, _, other, chosen in _isolated_ends(policies, sender, receiver):
+        allowing = [each for each in chosen if _allows(each, direction, other, receiver, wanted)]
+        yield direction, chosen, allowing
+
+
+def _isolated_ends(
+    policies: Iterable[Policy], sender: Peer, receiver: Peer
+) -> Iterator[tuple[str, Peer, Peer, list[Policy]]]:
+    """Yield (direction, isolated pod, other end, isolating policies), starting with the sender."""
     if (sender.namespace, sender.name) == (receiver.namespace, receiver.name) and sender.name:
-        return ""
+        return
     policies = list(policies)
     sides = ((EGRESS, sender, receiver), (INGRESS, receiver, sender))
     for direction, pod, other in sides:
@@ -64,11 +85,8 @@ def check_connection(
         if not pod.name or is_its_machine:
             continue
         chosen = [each for each in policies if isolates(each, pod, direction)]
-        if chosen and not any(_allows(each, direction, other, receiver, wanted) for each in chosen):
-            names = ", ".join(f"{each.namespace}/{each.name}" for each in chosen)
-            key = "hop-egress-denied" if direction == EGRESS else "hop-ingress-denied"
-            return phrase(key, policies=names, pod=pod.name)
-    return ""
+        if chosen:
+            yield direction, pod, other, chosen
 
 
 def isolates(policy: Policy, pod: Peer, direction: str) -> bool:

@@ -18,6 +18,7 @@ from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.dns import external_sites, resolver
 from simulation.kube.network.dns.pod_config import lookup_host_alias
 from simulation.kube.network.endpoints import find_pod_by_ip, resolve_target
+from simulation.kube.network.facts import Connection, EndpointLookup, NameLookup
 from simulation.kube.network.flows import CLIENT_TIMEOUT, RESPONDS, ROUND_TRIPS, SILENT
 from simulation.kube.network.hops import (
     EMPTY_REPLY,
@@ -28,6 +29,7 @@ from simulation.kube.network.hops import (
     Hop,
     Request,
     Trace,
+    add_fact,
 )
 from simulation.kube.network.nginx.frontend import trace_ingress_request
 from simulation.kube.network.nginx.upstreams import RESPONSE_TIME
@@ -136,18 +138,22 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
         )
     address, spent = request.host, 0
     address = lookup_host_alias(pod, address) or address
+    sender = _Sender(pod.spec.node_name, PacketFilter(cluster, pod), pod.metadata.uid)
     if not _is_address(address):
-        found = resolver.lookup(cluster, pod, request.host)
+        found = resolver.lookup(cluster, pod, request.host, request.seed)
+        add_fact(hops, _name_lookup(sender, found))
         spent = found.took_ms
         server = found.server.rpartition("/")[2] or "dns"
         if not found.addresses:
             status = found.why or f"{found.name}: {', '.join(found.aliases) or found.status}"
             hops.append(Hop(spent, server, status))
             return Trace(0, "", spent, tuple(hops), UNRESOLVED_HOST)
-        address = cluster.dice.pick(found.addresses, "dns answer", found.name, cluster.now)
+        address = cluster.dice.pick(
+            found.addresses, "dns answer", found.name, request.seed_at(cluster.now)
+        )
         hops.append(Hop(spent, server, phrase("hop-resolved", name=found.name, address=address)))
-    sender = _Sender(pod.spec.node_name, PacketFilter(cluster, pod), pod.metadata.uid)
     if address == LOAD_BALANCER_ADDRESS:
+        add_fact(hops, Connection(sender.guard.sender, address, request.port))
         why = sender.guard.to_address(address, INTERNET, request.port)
         if why:
             return _no_answer(hops, pod.metadata.name, why, spent)
@@ -163,6 +169,12 @@ def trace_from_pod(cluster: NetworkCluster, pod: Pod, request: Request) -> Trace
         done = _connected(cluster, sender, there, hops, spent)
         done = attach_response(cluster, done, request.path, request.method)
     return replace(done, address=address)
+
+
+def _name_lookup(sender: _Sender, found: resolver.Lookup) -> NameLookup:
+    server, port = found.server or found.silent, resolver.DNS_PORT
+    query = Connection(sender.guard.sender, found.asked, port, server, protocol=resolver.UDP)
+    return NameLookup(query, found.status, found.name, found.addresses, found.aliases)
 
 
 def trace_via_kubelet(cluster: NetworkCluster, pod: Pod, port: int, path: str, first: Hop) -> Trace:
@@ -196,7 +208,9 @@ def _looped(
     """Ask the pod's own containers; with hostNetwork, all that listens on the machine."""
     key, name = f"{pod.metadata.namespace}/{pod.metadata.name}", pod.metadata.name
     if pod.spec.host_network:
+        add_fact(hops, Connection(key, LOCALHOST, port, node=machine.name))
         return _on_machine(cluster, machine.name, port, hops, 0, is_loopback=True)
+    add_fact(hops, Connection(key, LOCALHOST, port, key))
     if not is_serving(machine, pod.metadata.uid, cluster.now, port):
         hops.append(Hop(0, name, phrase("hop-refused")))
         return Trace(0, "", 0, tuple(hops), REFUSED)
@@ -206,7 +220,7 @@ def _looped(
 
 def _around(outer: Trace, hops: list[Hop], spent: Duration) -> Trace:
     """Join a way out of the cluster and back in."""
-    later = tuple(Hop(hop.at_ms + spent, hop.place, hop.event) for hop in outer.hops)
+    later = tuple(replace(hop, at_ms=hop.at_ms + spent) for hop in outer.hops)
     return replace(outer, duration_ms=outer.duration_ms + spent, hops=(*hops, *later))
 
 
@@ -227,6 +241,7 @@ def _connected(
     by_tcp = (each for each in front.ports if each.protocol == TCP)
     port = next((each for each in by_tcp if each.number == request.port), None)
     if port is None:
+        add_fact(hops, EndpointLookup(service, str(request.port), 0, node))
         return _no_answer(
             hops,
             phrase("place-service", name=service),
@@ -243,6 +258,7 @@ def _elsewhere(
 ) -> Trace:
     """Open a connection to a site of the world outside."""
     name = request.header or request.host
+    add_fact(hops, Connection(sender.guard.sender, request.host, request.port))
     why = sender.guard.to_address(request.host, INTERNET, request.port)
     if why or not cluster.links.both_ways(sender.place, INTERNET):
         return _no_answer(hops, name, why or phrase("hop-no-response"), spent)
@@ -269,6 +285,7 @@ def _at_machine(
     5. Anything else reaches the programs that listen on the machine itself.
     """
     place = f"{machine}:{request.port}"
+    add_fact(hops, Connection(sender.guard.sender, request.host, request.port, node=machine))
     why = sender.guard.to_address(request.host, machine, request.port)
     if why:
         return _no_answer(hops, place, why, spent)
@@ -291,6 +308,7 @@ def _at_machine(
     hops.append(Hop(spent, place, phrase("hop-node-port", service=service)))
     backends = port.inner if sender.place == machine else port.backends
     if port.has_endpoints and not backends:
+        add_fact(hops, EndpointLookup(service, str(port.port), 0, machine))
         text = phrase("hop-no-local-endpoints", service=service)
         return _no_answer(
             hops, phrase("place-process", process="kube-proxy", node=machine), text, spent
@@ -332,14 +350,16 @@ def _proxied(
     keeps: for how long a client stays with one of them by sessionAffinity ClientIP; 0 if it does not.
     """
     place = phrase("place-process", process="kube-proxy", node=node)
+    name, _, port = service.rpartition(":")
+    add_fact(hops, EndpointLookup(name, port, len(backends), node))
     if not backends:
-        text = phrase("hop-no-endpoints", service=service.rpartition(":")[0])
+        text = phrase("hop-no-endpoints", service=name)
         hops.append(Hop(spent, place, text))
         return Trace(0, "", spent + 1, tuple(hops), REFUSED)
     if keeps:
         backend = _kept(cluster, sender, service, backends, keeps)
     else:
-        key = (sender.pod or sender.place, request.host, request.port, cluster.now)
+        key = (sender.pod or sender.place, request.host, request.port, request.seed_at(cluster.now))
         again = (request.connection,) if request.connection else ()
         backend = cluster.dice.pick(backends, "kube-proxy", *key, *again)
     hops.append(
@@ -383,6 +403,7 @@ def _answered(
 ) -> Trace:
     server = _machine_at(cluster, backend.ip)
     if server and not backend.pod:
+        add_fact(hops, Connection(sender.guard.sender, backend.ip, backend.port, node=server))
         why = sender.guard.to_address(backend.ip, server, backend.port)
         if why:
             return _no_answer(hops, server, why, spent)
@@ -391,6 +412,7 @@ def _answered(
         return _on_machine(cluster, server, backend.port, hops, spent)
     key = backend.pod or find_pod_by_ip(cluster, backend.ip)
     name = key.rpartition("/")[2] or backend.ip
+    add_fact(hops, Connection(sender.guard.sender, backend.ip, backend.port, key))
     target = resolve_target(cluster, node, key, backend.ip, backend.port, sender.guard)
     if target.state == SILENT:
         return _no_answer(hops, name, target.why or phrase("hop-no-response"), spent)

@@ -3,8 +3,8 @@
 import { h } from "preact";
 import { t } from "../words.js";
 import { selectionProblems } from "../apps/problems.js";
+import { deferred } from "../inspect/deferred.js";
 import { manifest } from "../inspect/manifest.js";
-import { ingress, service, users } from "../inspect/network.js";
 import { node } from "../inspect/node.js";
 import { object } from "../inspect/object.js";
 import { overview } from "../inspect/overview.js";
@@ -17,17 +17,23 @@ import { isApiObject } from "../state/detail.js";
 import { cable } from "./cable.js";
 import { entry } from "./entry.js";
 
+const network = (name) => deferred(() => import("../inspect/network.js"), name);
+
 /** Each panel returns a list that starts with its header, or null if the object no longer exists. */
 const PANELS = {
   Cable: cable,
   Deployment: deployment,
   Entry: entry,
-  Ingress: ingress,
+  Gateway: network("gateway"),
+  HTTPRoute: network("httpRoute"),
+  Ingress: network("ingress"),
+  NetworkPolicy: deferred(() => import("../inspect/policy.js"), "networkPolicy"),
   Node: node,
   Pod: pod,
   Queue: queue,
-  Service: service,
-  Users: users,
+  Request: deferred(() => import("../inspect/request.js"), "request"),
+  Service: network("service"),
+  Users: network("users"),
 };
 
 /** Draw the selection. `group` is the panel for a zone or pool, which only large labs load. */

@@ -72,9 +72,11 @@ class Lookup(Record):
     """Why nobody answered, if a NetworkPolicy drops the question."""
     asked: str = NAMESERVER
     """The name server that the question was sent to."""
+    silent: str = ""
+    """The last CoreDNS pod that didn't respond, if the lookup timed out."""
 
 
-def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
+def lookup(cluster: NetworkCluster, pod: Pod, name: str, seed: int | None = None) -> Lookup:
     """Resolve a name from inside a pod.
 
     1. Try the name servers in /etc/resolv.conf in order. One that doesn't respond costs one attempt's timeout.
@@ -82,9 +84,11 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
     2. For the cluster's name server, the node's kube-proxy picks a CoreDNS pod for each attempt.
 
     3. Query the server that responds for each name in the search list until one exists.
+
+    seed: replaces the time in the choice of a CoreDNS pod.
     """
     name, resolver, guard = name.lower(), get_pod_dns(pod), PacketFilter(cluster, pod)
-    spent = 0
+    spent, silent = 0, ""
     why: Text = ""
     names = resolver.candidates(name)
     for attempt in range(ATTEMPTS):
@@ -96,28 +100,32 @@ def lookup(cluster: NetworkCluster, pod: Pod, name: str) -> Lookup:
                     return Lookup(status, *found, took_ms=spent + 1, asked=address)
                 spent += ATTEMPT_TIMEOUT
                 continue
-            server = _server(cluster, pod, name, attempt)
+            server = _server(cluster, pod, name, cluster.now if seed is None else seed, attempt)
             if server is None:
                 continue
             node = pod.spec.node_name
             target = resolve_target(cluster, node, server.pod, server.ip, DNS_PORT, guard, UDP)
-            why = target.why
+            why, silent = target.why, server.pod
             if target.state == RESPONDS:
                 status, found = _ask_pod(cluster, server.pod, names, name)
                 return Lookup(status, *found, server.pod, spent + 1)
             spent += ATTEMPT_TIMEOUT if target.state == SILENT else 1
     asked = resolver.servers[0] if resolver.servers else LOOPBACK
-    return Lookup(TIMED_OUT, name, took_ms=max(spent, ATTEMPT_TIMEOUT), why=why, asked=asked)
+    return Lookup(
+        TIMED_OUT, name, took_ms=max(spent, ATTEMPT_TIMEOUT), why=why, asked=asked, silent=silent
+    )
 
 
-def _server(cluster: NetworkCluster, pod: Pod, name: str, attempt: int) -> Backend | None:
+def _server(
+    cluster: NetworkCluster, pod: Pod, name: str, seed: int, attempt: int
+) -> Backend | None:
     """Return the CoreDNS pod that a packet to the nameserver reaches, None if it is rejected."""
     front = get_service_map(cluster, pod.spec.node_name).fronts.get(DNS_SERVICE)
     ports = front.ports if front is not None else ()
     backends = next((port.backends for port in ports if port.number == DNS_PORT), ())
     if not backends:
         return None
-    return cluster.dice.pick(backends, "dns", pod.metadata.uid, name, cluster.now, attempt)
+    return cluster.dice.pick(backends, "dns", pod.metadata.uid, name, seed, attempt)
 
 
 Found = tuple[tuple[str, ...], tuple[str, ...]]

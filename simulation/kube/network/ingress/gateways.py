@@ -29,13 +29,14 @@ class Place(Record):
 
     host: str
     scheme: str
+    gateway: str
 
 
 def build_gateway_rules(view: View) -> list[RouteRule]:
     """Return the locations of all HTTPRoutes that one of the lab's Gateways has accepted."""
     found: list[RouteRule] = []
     for route in _listed(view, "HTTPRoute"):
-        for place in _places(view, route):
+        for place in list_places(view, route):
             for rule in get_maps(get_map(route.rest, "spec"), "rules"):
                 for match in get_maps(rule, "matches") or [{}]:
                     _add(found, _location(route, place, rule, match), match)
@@ -62,7 +63,7 @@ def _listed(view: View, kind: str) -> list[Unsimulated]:
     return [each for each in view.list(kind) if isinstance(each, Unsimulated)]
 
 
-def _places(view: View, route: Unsimulated) -> Iterator[Place]:
+def list_places(view: View, route: Unsimulated) -> Iterator[Place]:
     """Yield the hosts of the listeners that a route is attached to, as far as it wants them."""
     spec, namespace = get_map(route.rest, "spec"), route.metadata.namespace
     wanted = get_strings(spec, "hostnames") or [""]
@@ -78,7 +79,7 @@ def _places(view: View, route: Unsimulated) -> Iterator[Place]:
             for host in wanted:
                 both = _common(get_string(listener, "hostname"), host)
                 if both is not None:
-                    yield Place(both, scheme)
+                    yield Place(both, scheme, key)
 
 
 def _common(one: str, other: str) -> str | None:

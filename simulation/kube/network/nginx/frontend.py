@@ -7,8 +7,9 @@ from msgspec.structs import replace
 from simulation.kernel.messages import Text, phrase
 from simulation.kube.network.cluster import NetworkCluster
 from simulation.kube.network.endpoints import ingress_pods
+from simulation.kube.network.facts import ControllerChoice, RouteMatch
 from simulation.kube.network.flows import CLIENT_TIMEOUT, ROUND_TRIPS
-from simulation.kube.network.hops import HTTPS_PORT, NO_TLS, OUTSIDE, Hop, Request, Trace
+from simulation.kube.network.hops import HTTPS_PORT, NO_TLS, OUTSIDE, Hop, Request, Trace, add_fact
 from simulation.kube.network.ingress.annotations import urls
 from simulation.kube.network.ingress.annotations.basic_auth import httpbin_auth_status
 from simulation.kube.network.ingress.certificates import FAKE_CERTIFICATE, Certificate
@@ -51,7 +52,11 @@ def trace_ingress_request(cluster: NetworkCluster, request: Request, ask: Ask) -
     controller = cluster.dice.pick(controllers, "request", *_key(cluster, request))
     machine, name = controller.spec.node_name, controller.metadata.name
     hops = [Hop(0, OUTSIDE, f"{host}{path}")]
-    if not cluster.is_up(machine) or not cluster.links.both_ways(INTERNET, machine):
+    is_reachable = cluster.is_up(machine) and cluster.links.both_ways(INTERNET, machine)
+    add_fact(
+        hops, ControllerChoice(f"{controller.metadata.namespace}/{name}", machine, is_reachable)
+    )
+    if not is_reachable:
         return Trace(0, "", CLIENT_TIMEOUT, (*hops, Hop(0, machine, phrase("hop-no-response"))))
     spent = 1 + ROUND_TRIPS * cluster.links.round_trip_lag(INTERNET, machine)
     hops.append(Hop(spent, name, phrase("hop-on-node", node=machine)))
@@ -77,6 +82,7 @@ def trace_ingress_request(cluster: NetworkCluster, request: Request, ask: Ask) -
         lambda url: call_external_auth(cluster, controller, url, request.headers, ask),
     )
     judged = handle_request(list(tables.rules), asked, means)
+    add_fact(hops, RouteMatch(host, judged))
     visit = IngressRequest(cluster, controller, tables, asked, judged, _key(cluster, request))
     done = serve_request(visit, hops, spent)
     if certificate is None:
@@ -88,7 +94,13 @@ def trace_ingress_request(cluster: NetworkCluster, request: Request, ask: Ask) -
 def _key(cluster: NetworkCluster, request: Request) -> RequestKey:
     again = (request.connection,) if request.connection else ()
     asked = (request.query,) if request.query else ()
-    return request.header or request.host, request.path, cluster.now, *again, *asked
+    return (
+        request.header or request.host,
+        request.path,
+        request.seed_at(cluster.now),
+        *again,
+        *asked,
+    )
 
 
 def select_certificate(tables: IngressTables, host: str) -> Certificate:

@@ -9,6 +9,7 @@ from simulation.kernel.messages import phrase
 from simulation.kernel.units import Duration
 from simulation.kube.limits import TRIES_MAX
 from simulation.kube.network.cluster import NetworkCluster
+from simulation.kube.network.facts import Connection, EndpointLookup
 from simulation.kube.network.flows import (
     CLIENT_TIMEOUT,
     CONNECT_TIMEOUT,
@@ -17,7 +18,7 @@ from simulation.kube.network.flows import (
     SILENT,
     Target,
 )
-from simulation.kube.network.hops import OUTSIDE, Hop, Trace
+from simulation.kube.network.hops import OUTSIDE, Hop, Trace, add_fact
 from simulation.kube.network.ingress.annotations.options import Options
 from simulation.kube.network.ingress.handler import (
     NO_CONTENT,
@@ -33,6 +34,7 @@ from simulation.kube.network.ingress.handler import (
 from simulation.kube.network.ingress.tables import IngressTables
 from simulation.kube.network.nginx.upstream_targets import resolve_upstream_targets
 from simulation.kube.network.responses import attach_response
+from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 
 RESPONSE_TIME: Duration = 8
@@ -113,7 +115,9 @@ def _asked(
     assert rule is not None, f"{visit.asked.host}{visit.asked.path} is led nowhere"
     options = rule.options
     targets = resolve_upstream_targets(cluster, visit.controller, visit.tables, backend)
-    service = phrase("place-service", name=backend.partition(":")[0])
+    key, _, port = backend.partition(":")
+    add_fact(hops, EndpointLookup(key, port, len(targets), visit.controller.spec.node_name))
+    service = phrase("place-service", name=key)
     count = phrase("hop-one-endpoint" if len(targets) == 1 else "hop-endpoints", n=len(targets))
     hops.append(Hop(spent, service, count))
     if not targets:
@@ -124,7 +128,7 @@ def _asked(
     kept = visit.asked.cookie(cookie) if cookie else ""
     if kept:
         order.sort(key=lambda target: affinity_cookie(target.pod) != kept)
-    tried = _tried(order, options, hops, spent)
+    tried = _tried(key_of(visit.controller), order, options, hops, spent)
     tried = replace(tried, client=visit.controller.status.pod_ip)
     done = attach_response(cluster, tried, path, visit.asked.method)
     headers = {name: text for name, text in done.headers.items() if name != "Server"}
@@ -175,12 +179,15 @@ def max_tries(options: Options) -> int:
     return 1 if options.service_upstream else options.tries or TRIES_MAX
 
 
-def _tried(order: list[Target], options: Options, hops: list[Hop], spent: Duration) -> Trace:
+def _tried(
+    controller: str, order: list[Target], options: Options, hops: list[Hop], spent: Duration
+) -> Trace:
     """Ask endpoints in turn, as nginx does."""
     connect_timeout = options.connect_timeout or CONNECT_TIMEOUT
     read_timeout = options.read_timeout or READ_TIMEOUT
     has_waited = False
     for target in order[: max_tries(options)]:
+        add_fact(hops, Connection(controller, target.address, target.port, target.pod))
         is_late = target.state == RESPONDS and target.late_ms >= read_timeout
         if target.state == RESPONDS and not is_late:
             spent += target.late_ms

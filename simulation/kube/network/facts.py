@@ -1,0 +1,60 @@
+"""Trace facts: what a trace decided between two hops, as data.
+
+The terminal prints only the hops. The inspector reads the facts too, so it never has to route a request itself.
+"""
+
+from simulation.kernel.records import Record
+from simulation.kube.network.ingress.handler import NginxDecision
+from simulation.kube.network.policy_rules import TCP
+
+
+class Connection(Record):
+    """An attempt to connect, which NetworkPolicies may filter. The next hop says how it ended."""
+
+    sender: str
+    """A pod's key, a node's name or the internet."""
+    address: str
+    port: int
+    pod: str = ""
+    node: str = ""
+    """The node whose own address this is."""
+    protocol: str = TCP
+
+
+class NameLookup(Record):
+    """A pod's DNS query and its answer."""
+
+    query: Connection
+    status: str
+    name: str
+    addresses: tuple[str, ...]
+    aliases: tuple[str, ...]
+
+
+class ControllerChoice(Record):
+    """The ingress controller that the load balancer picked."""
+
+    pod: str
+    node: str
+    is_reachable: bool
+
+
+class RouteMatch(Record):
+    """What an ingress controller decided to do with a request."""
+
+    host: str
+    decision: NginxDecision
+
+
+class EndpointLookup(Record):
+    """The endpoints that kube-proxy or an ingress controller has for a Service port."""
+
+    service: str
+    port: str
+    """A number or a name. Empty means the Service's first port."""
+    count: int
+    node: str
+    """Where the proxy runs."""
+
+
+Fact = Connection | NameLookup | ControllerChoice | RouteMatch | EndpointLookup

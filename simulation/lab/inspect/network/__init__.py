@@ -1,0 +1,1 @@
+"""Queries about Services, routes, NetworkPolicies and the path of a request."""

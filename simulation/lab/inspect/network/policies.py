@@ -1,0 +1,68 @@
+"""NetworkPolicies as data that the page can put into sentences."""
+
+from simulation.kernel.budget import charge_each, charge_value
+from simulation.kernel.records import Json
+from simulation.kube.api.printing.common import selector_to_string
+from simulation.kube.network.policy_rules import (
+    INGRESS,
+    TCP,
+    Policy,
+    selector_of,
+    types_of,
+)
+from simulation.kube.objects.config import Unsimulated
+from simulation.kube.rules.pods import is_finished, matches_selector
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE
+from simulation.kube.world import World
+from simulation.lab.limits import NETWORK_ITEMS_MAX
+
+
+def describe_policy(world: World, found: Unsimulated) -> Json:
+    """Return the pods that a policy selects, and what it allows in each direction that it isolates."""
+    namespace, spec = found.metadata.namespace, get_map(found.rest, "spec")
+    policy = Policy(found.metadata.name, namespace, spec)
+    selector = selector_of(spec.get("podSelector"))
+    pods = [
+        key
+        for key, pod in charge_each(world.store.by(PODS_BY_NAMESPACE, namespace), 5)
+        if not is_finished(pod) and matches_selector(selector, pod.metadata.labels)
+    ]
+    return {
+        "selector": selector_to_string(selector),
+        "pods": pods[:NETWORK_ITEMS_MAX],
+        "count": len(pods),
+        "allows": {direction: list_allowed(policy, direction) for direction in types_of(spec)},
+    }
+
+
+def list_allowed(policy: Policy, direction: str) -> list[Json]:
+    """Return one entry for each peer of each rule. A rule without peers allows anyone."""
+    charge_value(policy.spec)
+    rules, peers = ("ingress", "from") if direction == INGRESS else ("egress", "to")
+    return [
+        {**_peer(policy, peer), "ports": [_port(each) for each in get_maps(rule, "ports")]}
+        for rule in policy.spec.get(rules) or ()
+        for peer in get_maps(rule, peers) or [None]
+    ]
+
+
+def _peer(policy: Policy, peer: Json | None) -> Json:
+    if peer is None:
+        return {"type": "anyone"}
+    if block := get_map(peer, "ipBlock"):
+        return {
+            "type": "addresses",
+            "cidr": get_string(block, "cidr"),
+            "except": get_strings(block, "except"),
+        }
+    pods = selector_to_string(selector_of(peer.get("podSelector")))
+    if peer.get("namespaceSelector") is None:
+        return {"type": "namespace", "pods": pods, "namespace": policy.namespace}
+    namespaces = selector_to_string(selector_of(peer["namespaceSelector"]))
+    return {"type": "namespaces", "pods": pods, "namespaces": namespaces}
+
+
+def _port(given: Json) -> str:
+    numbers = "-".join(str(given[name]) for name in ("port", "endPort") if given.get(name))
+    return f"{numbers or '*'}/{given.get('protocol') or TCP}"

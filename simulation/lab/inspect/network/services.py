@@ -1,0 +1,154 @@
+"""Services: their endpoints, why there are none, and a request that tries the Service."""
+
+from difflib import SequenceMatcher
+
+from simulation.kernel.budget import charge, charge_each
+from simulation.kernel.records import Json
+from simulation.kube.api.printing.common import format_label_map
+from simulation.kube.api.printing.pods import pod_status
+from simulation.kube.controllers.endpointslice.controller import find_target_port
+from simulation.kube.network.policy_rules import TCP
+from simulation.kube.objects.kinds import key_of
+from simulation.kube.objects.pod import Pod
+from simulation.kube.objects.service import Service, ServicePort
+from simulation.kube.rules.hostnames import CLUSTER_DOMAIN
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.pods import is_finished, is_ready, is_terminating
+from simulation.kube.store.indexes import PODS_BY_NAMESPACE, SLICES_BY_SERVICE
+from simulation.kube.world import World
+from simulation.lab.inspect.network.routes import list_rules
+from simulation.lab.inspect.network.senders import can_send
+from simulation.lab.limits import NETWORK_ITEMS_MAX
+
+SIMILAR = 0.7
+"""How alike two label values must be for one to pass for a typo of the other, such as crat and cart."""
+
+
+def describe_service(world: World, service: Service) -> Json:
+    """Return a Service's DNS name and endpoints, and a request to follow."""
+    ready: list[Json] = []
+    not_ready: list[Json] = []
+    for _, endpoint_slice in world.store.by(SLICES_BY_SERVICE, key_of(service)):
+        for each in charge_each(endpoint_slice.endpoints, 2):
+            pod = f"{each.target_ref.namespace}/{each.target_ref.name}" if each.target_ref else ""
+            group = not_ready if each.conditions.ready is False else ready
+            group.append({"pod": pod, "address": each.addresses[0]})
+    meta, ports = service.metadata, service.spec.ports
+    lacks_endpoints = not ready and not service.spec.external_name
+    return {
+        "dns": f"{meta.name}.{meta.namespace}.svc.{CLUSTER_DOMAIN}",
+        "ready": _first_endpoints(ready),
+        "not_ready": _first_endpoints(not_ready),
+        "empty": explain_no_endpoints(world, service, next(iter(ports), None))
+        if lacks_endpoints
+        else None,
+        "request": suggest_request(world, service),
+    }
+
+
+def _first_endpoints(endpoints: list[Json]) -> Json:
+    endpoints.sort(key=lambda each: (each["pod"], each["address"]))
+    return {"count": len(endpoints), "first": endpoints[:NETWORK_ITEMS_MAX]}
+
+
+def find_port(service: Service, port: str) -> ServicePort | None:
+    """Return a Service's TCP port by number or name, or its first one if `port` is empty."""
+    ports = (each for each in service.spec.ports if each.protocol == TCP)
+    return next((each for each in ports if port in ("", str(each.port), each.name)), None)
+
+
+def explain_no_endpoints(world: World, service: Service, port: ServicePort | None) -> Json:
+    """Return why a Service port has no ready endpoints, with both sides of the mismatch."""
+    selector = service.spec.selector
+    if not selector:
+        return {"reason": "no-selector"}
+    pods = [each for each in _pods(world, service.metadata.namespace) if not is_finished(each)]
+    selected = [each for each in pods if _selects(service, each)]
+    facts = {"selector": format_label_map(selector)}
+    if not selected:
+        labels = _closest_labels(selector, pods)
+        return facts | {"reason": "other-labels" if labels else "no-pods", "labels": labels}
+    ready = [each for each in selected if is_ready(each) and not is_terminating(each)]
+    if not ready:
+        pod = selected[0]
+        return facts | {"reason": "not-ready", "pod": key_of(pod), "status": pod_status(pod)}
+    if port is not None and not any(find_target_port(port, each) for each in ready):
+        names = [p.name for each in ready[0].spec.containers for p in each.ports if p.name]
+        return {"reason": "no-named-port", "target": port.target_port, "names": names}
+    return {"reason": "not-listed"}
+
+
+def _closest_labels(selector: dict[str, str], pods: list[Pod]) -> str:
+    """Return the labels of the pod that comes closest to a selector, if any pod is close."""
+    candidates = dict.fromkeys(
+        tuple(pod.metadata.labels.get(name, "") for name in selector) for pod in pods
+    )
+    best, best_score = "", 0.0
+    for values in candidates:
+        pairs = list(zip(selector.values(), values, strict=True))
+        charge(sum(20 + len(a) * len(b) for a, b in pairs))
+        scores = [SequenceMatcher(None, a, b).ratio() for a, b in pairs]
+        if max(scores) >= SIMILAR and sum(scores) > best_score:
+            labels = {name: value for name, value in zip(selector, values, strict=True) if value}
+            best, best_score = format_label_map(labels), sum(scores)
+    return best
+
+
+def suggest_request(world: World, service: Service) -> Json:
+    """Return a typical request for a Service: through a rule or node port if it has one, or from a pod."""
+    key = key_of(service)
+    for _, _, rule in list_rules(world):
+        if any(each["key"] == key for each in rule["backends"]):
+            return {"url": rule["url"], "from": ""}
+    port = find_port(service, "")
+    node = next((each for each in world.machines.values() if each.is_on), None)
+    if port is not None and port.node_port and node is not None:
+        return {"url": f"http://{node.address}:{port.node_port}/", "from": ""}
+    namespace = service.metadata.namespace
+    sender = min(
+        (each for each in charge_each(world.store.list(Pod), 3) if can_send(world, each)),
+        key=lambda each: (
+            each.metadata.namespace in SYSTEM_NAMESPACES,
+            _selects(service, each),
+            each.metadata.namespace != namespace,
+        ),
+        default=None,
+    )
+    if sender is None:
+        return {"url": service_url(service, ""), "from": ""}
+    return {"url": service_url(service, sender.metadata.namespace), "from": key_of(sender)}
+
+
+def suggest_url(world: World, sender: Pod | None) -> str:
+    """Return a URL that a sender would plausibly call, or an empty string if the lab has none."""
+    services = [
+        each
+        for each in charge_each(world.store.list(Service), 3)
+        if each.spec.selector and each.metadata.namespace not in SYSTEM_NAMESPACES
+    ]
+    if sender is not None and services:
+        namespace = sender.metadata.namespace
+        best = min(services, key=lambda e: (e.metadata.namespace != namespace, _selects(e, sender)))
+        return service_url(best, namespace)
+    for _, _, rule in list_rules(world):
+        return str(rule["url"])
+    exposed = (each for each in services if any(port.node_port for port in each.spec.ports))
+    return next((suggest_request(world, each)["url"] for each in exposed), "")
+
+
+def service_url(service: Service, namespace: str) -> str:
+    """Return the shortest URL that reaches a Service from a namespace."""
+    meta, port = service.metadata, find_port(service, "")
+    host = meta.name if meta.namespace == namespace else f"{meta.name}.{meta.namespace}"
+    number = port.port if port is not None else 80
+    return {80: f"http://{host}/", 443: f"https://{host}/"}.get(number, f"http://{host}:{number}/")
+
+
+def _pods(world: World, namespace: str) -> list[Pod]:
+    return [pod for _, pod in charge_each(world.store.by(PODS_BY_NAMESPACE, namespace), 5)]
+
+
+def _selects(service: Service, pod: Pod) -> bool:
+    selector, meta = service.spec.selector, pod.metadata
+    is_neighbor = meta.namespace == service.metadata.namespace
+    return bool(selector and is_neighbor and selector.items() <= meta.labels.items())
