@@ -271,3 +271,14 @@ checkpoint."""
 WRONG_VALUES_MAX = 20
 """Invalid values that are dropped one by one when reading a stored object. If there are more, only
 its metadata is read."""
+
+MEMORY_SAMPLES_MAX = 30
+"""Changes in memory usage that a container remembers for its chart. A crash adds two or three."""
+
+EXITS_KEPT_MAX = 8
+"""Exits that a container remembers besides the two in its status. A crash loop needs about seven to
+reach the longest back-off."""
+
+PROBE_STREAKS_MAX = 12
+"""Streaks of equal results that a container remembers for each probe. It's enough for the
+inspector's row of results even if every result differs from the one before."""

@@ -53,3 +53,12 @@ SENDERS_MAX = 30
 
 NETWORK_ITEMS_MAX = 8
 """Endpoints, pods, paths or peers in one list of a networking panel. More don't fit its column."""
+
+PROBE_RESULTS_MAX = 12
+"""Results of one probe that the inspector shows. They fit in one row."""
+
+VARIABLES_SHOWN_MAX = 50
+"""Environment variables that the inspector lists for each source. The rest are only counted."""
+
+VALUE_CHARACTERS_MAX = 200
+"""Length of a variable's value or a probe's command in the inspector. The YAML has the whole text."""

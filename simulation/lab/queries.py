@@ -21,6 +21,7 @@ from simulation.lab.input_validation import require_serializable
 from simulation.lab.inspect.network.objects import describe_network_object
 from simulation.lab.inspect.network.request import follow_request
 from simulation.lab.inspect.network.senders import find_senders
+from simulation.lab.inspect.pod import inspect_pod
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
 from simulation.lab.terminal_input import handle_line
@@ -74,6 +75,7 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
         ],
         "network": describe_network_object(lab.world, found),
         "isolated": isolating_policies(lab.world, found) if isinstance(found, Pod) else {},
+        "inside": inspect_pod(lab.world, found) if isinstance(found, Pod) else None,
     }
 
 

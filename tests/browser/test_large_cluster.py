@@ -53,7 +53,7 @@ def test_the_one_broken_worker_can_be_found_and_inspected(visit: Visit) -> None:
     expect(page.locator("#scene .pod.ghost")).to_have_count(10)
     expect(page.locator("#inspector header")).to_contain_text(BROKEN)
     page.locator("#scene .pod").first.click()
-    expect(page.locator("#inspector .life")).to_be_visible()
+    expect(page.locator("#inspector .pod-box")).to_be_visible()
 
     page.keyboard.press("Escape")
     expect(node).to_be_visible()

@@ -13,6 +13,7 @@ from simulation.kernel.units import SECOND
 from simulation.kube.kubelet import (
     entrypoint,
     environment,
+    history,
     image_pulls,
     pod_resize,
     post_start,
@@ -132,6 +133,7 @@ def on_container_started(
     container = effective_spec(run, each)
     behaviour = infer_process(container, cluster.dice)
     if each.ended is not None:
+        history.record_restart(each)
         each.last, each.ended = each.ended, None
         each.restarts += 1
     clear_start_failure(each)
@@ -152,6 +154,8 @@ def on_container_started(
     each.answer = cluster.run_network_command(run.pod, words) if words else None
     entrypoint.run_entrypoint(cluster, kubelet, run, each, container, behaviour)
     entrypoint.store_post_start_files(cluster, kubelet, run, each)
+    if each.restarts:
+        history.record_memory(cluster, run, each)
     if each.is_server:
         container = effective_spec(run, each)
         behaviour = infer_process(container, cluster.dice)
@@ -231,7 +235,9 @@ def on_memory_allocated(
 ) -> None:
     """Charge a container for all the memory that its program uses. The kernel enforces the limit."""
     program = infer_process(effective_spec(run, each), cluster.dice)
+    history.record_memory(cluster, run, each)
     if runtime.allocate_memory(cluster.machines[kubelet.node], run.uid, each.name, program):
+        history.record_memory(cluster, run, each)
         cluster.on_usage_increased(kubelet.node, run.uid)
 
 
@@ -255,6 +261,7 @@ def on_probe_failed(
         start_event_series(cluster, run, each.name, kind, rhythm, "Unhealthy", said)
     text = f"Container {each.name} failed {kind.lower()} probe, will be restarted"
     record_event(cluster, run, "Normal", "Killing", text)
+    history.record_probe_kill(each, kind)
     own = probe.rest.get("terminationGracePeriodSeconds")
     grace = (
         termination.grace_period_of(run)
@@ -270,9 +277,11 @@ def end_process(
     """End a container's process immediately. The kubelet notices within a second."""
     if each.stage not in ("running", "stopping"):
         return
+    history.record_memory(cluster, run, each)
     runtime.remove_process(cluster.machines[kubelet.node], run.uid, each.name)
+    history.record_memory(cluster, run, each)
     cluster.on_listening_changed(run.key)
-    stop_event_series(cluster, run, each.name)
+    worker.stop_probes(cluster, run, each)
     each.attempt += 1
     each.ended_at, each.ended_code = cluster.now, code
     cluster.on_container_exited(kubelet.node, each.name)

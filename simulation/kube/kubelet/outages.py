@@ -6,7 +6,7 @@ power. `kubelet/containers.py` and `kubelet/kubelet.py` decide what a pod needs 
 """
 
 from simulation.kernel.timeline import Event
-from simulation.kube.kubelet import eviction, pod_resize, recovery, termination
+from simulation.kube.kubelet import eviction, history, pod_resize, recovery, termination
 from simulation.kube.kubelet.active_deadline import schedule_deadline
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.kubelet import create_sandbox, on_connected, on_relist
@@ -16,6 +16,7 @@ from simulation.kube.kubelet.pod_state import (
     PodRun,
     clear_start_failure,
 )
+from simulation.kube.kubelet.prober import worker
 from simulation.kube.kubelet.state import KUBELET
 from simulation.kube.kubelet.static_pods import file_source
 from simulation.kube.kubelet.status import node_status
@@ -47,10 +48,11 @@ def on_power_off(cluster: KubeletCluster, node: str) -> None:
         run.interrupted, run.neglected = True, False
         stop_event_series(cluster, run)
         for each in run.runs():
-            stop_event_series(cluster, run, each.name)
+            worker.stop_probes(cluster, run, each)
             each.attempt += 1
             each.ended_at = -1
             if each.stage in ("running", "stopping"):
+                history.record_power_loss(cluster, run, each)
                 each.ready = False
                 each.ended = ContainerExit(
                     UNKNOWN_EXIT, "Unknown", each.started, cluster.now, container_id(run, each)
@@ -95,7 +97,7 @@ def on_service_stopped(cluster: KubeletCluster, node: str, process: str) -> None
         run.neglected = True
         stop_event_series(cluster, run)
         for each in run.runs():
-            stop_event_series(cluster, run, each.name)
+            worker.stop_probes(cluster, run, each)
         if process == KUBELET:
             run.asked += 1
             run.in_flight = False

@@ -9,7 +9,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simulation.kernel.records import Record, State
-from simulation.kernel.units import MILLISECOND, SECOND, Duration, Instant
+from simulation.kernel.units import MILLISECOND, SECOND, Bytes, Duration, Instant
 from simulation.kube.kubelet.environment import expand_variables
 from simulation.kube.kubelet.resize_state import Resize
 from simulation.kube.limits import PULL_BACKOFF_MAX
@@ -127,6 +127,39 @@ class WaitLoopState(State):
     """What the script has still to do."""
 
 
+class ProbeSchedule(Record):
+    """When the kubelet probes a running container."""
+
+    first: Instant
+    """The instant from which initial delays and periods are counted."""
+    begins: Instant
+    has_started: bool = False
+    """Whether the startup probe is skipped, because it passed before `begins`."""
+
+
+class ProbeStreak(Record):
+    """Consecutive results of one probe that have the same outcome."""
+
+    kind: str
+    outcome: str
+    first: Instant
+    count: int
+
+
+class ContainerHistory(Record):
+    """The part of a container's recent past that can't be computed. See `kubelet/history.py`."""
+
+    schedule: ProbeSchedule | None = None
+    """None while the container isn't being probed."""
+    streaks: tuple[ProbeStreak, ...] = ()
+    """Probe results from before the current schedule."""
+    memory: tuple[tuple[Instant, Bytes], ...] = ()
+    exits: tuple[ContainerExit, ...] = ()
+    """Exits before `ContainerRun.last`."""
+    killed: tuple[Instant, str] | None = None
+    """The start time of the latest instance that failed a probe and was killed, and the probe's kind."""
+
+
 class ContainerRun(State):
     """One container of a pod on this machine."""
 
@@ -171,6 +204,7 @@ class ContainerRun(State):
     """Files that it wrote outside of all volumes, and None for those that it removed."""
     is_server: bool = False
     """Whether its script ends with an unknown program that is assumed to keep running."""
+    history: ContainerHistory | UnsetType = UNSET
 
 
 class PodFailure(Record):

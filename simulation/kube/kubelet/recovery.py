@@ -25,7 +25,7 @@ from simulation.kube.kubelet.programs import wait_loops
 from simulation.kube.kubelet.programs.exits import apply_program_result
 from simulation.kube.kubelet.programs.web_server import is_web_server
 from simulation.kube.kubelet.restarts import schedule_restart, should_restart_container
-from simulation.kube.kubelet.status.status_manager import stop_event_series, sync_pod_status
+from simulation.kube.kubelet.status.status_manager import sync_pod_status
 from simulation.kube.rules.container_process import infer_process
 
 
@@ -71,7 +71,7 @@ def on_files_written(
         by_file = each is writer and any(required_file(probe) in written for probe in known)
         by_page = any(probe.http_get for probe in known) and is_web_server(run, each)
         if each.stage == "running" and each.ended_at < 0 and (by_file or by_page):
-            stop_event_series(cluster, run, each.name)
+            worker.stop_probes(cluster, run, each)
             _rearm(cluster, kubelet, run, each, each.started)
 
 

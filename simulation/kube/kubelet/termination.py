@@ -19,6 +19,7 @@ from simulation.kube.kubelet.pod_state import (
     PodRun,
     effective_spec,
 )
+from simulation.kube.kubelet.prober import worker
 from simulation.kube.kubelet.programs.exits import exit_code_of, time_until_exit
 from simulation.kube.kubelet.status.status_manager import (
     record_event,
@@ -82,7 +83,7 @@ def terminate_container(
     hook = hook_time(container, "preStop")
     if hook_fails(container, "preStop", behaviour):
         record_event(cluster, run, "Warning", "FailedPreStopHook", "PreStopHook failed")
-    stop_event_series(cluster, run, each.name)
+    worker.stop_probes(cluster, run, each)
     each.attempt += 1
     each.stage = "stopping"
     machine = cluster.machines[kubelet.node]

@@ -6,75 +6,126 @@ import { phaseOf, phaseWord } from "../diagram/phases.js";
 import { tile } from "../diagram/pods.js";
 import { laneFinder } from "../diagram/scene.js";
 import { act, outcome } from "../panels/act.js";
-import { explained } from "../panels/terms.js";
+import { learnDetail } from "../state/detail.js";
 import { whyNotScheduled } from "../state/scheduling.js";
-import { kv } from "./parts.js";
+import { isMany } from "../tiles/reading.js";
+import { kv, link, namespaceFlag, splitKey } from "./parts.js";
 import { placement } from "./placement.js";
+import { podBox, startupSteps } from "./podbox.js";
+import { explainPod } from "./podstate.js";
 import { notScheduled } from "./queue.js";
 
-const LIFE = ["Created", "Bound", "Started", "Ready"];
-
-function lifeOf(pod) {
-  if (!pod.node) return 1;
-  if (pod.reality === "running" || pod.ready) return pod.ready ? 4 : 3;
-  return 2;
-}
+/** With more containers than this, the explanation goes above the box so that it stays in view. */
+const CONTAINERS_ABOVE_MAX = 3;
 
 export function pod(store, actions, key, now) {
   const row = store.table("pod")[key];
-  if (!row) return null;
-  const place = `pod ${key}`;
-  const flag = row.ns === "default" ? "" : ` -n ${row.ns}`;
-  const step = lifeOf(row);
-  const words = [t("Created"), t("Scheduled"), t("Started"), t("Ready")];
-  const [, kind, workload] = row.workload.split("/");
-  const isolated = store.detail?.isolated ?? {};
+  refreshOnChange(store, actions, row);
+  const inside = store.isPast ? null : store.detail?.inside;
+  // A large lab's frames leave out healthy pods, so only the query can tell that one is gone.
+  if (!row && (!isMany(store) || store.isPast || store.detailRefused)) return null;
+  const blocked = row && phaseOf(row) === "pend" && whyNotScheduled(store);
+  const explanation = blocked ? notScheduled(blocked) : explainPod(inside, row);
+  const box = inside && podBox(inside, { now, actions, buttons: (container) => containerButtons(store, actions, inside, container) });
   return [
-    h("header", null,
-      h("svg", { width: 40, height: 40, viewBox: "-1 -1 49 49", "aria-hidden": true },
-        tile(null, key, row, { x: 0, y: 0 }, 47, { lane: laneFinder(store)(row) })),
-      h("div", null, h("b", { class: "mono" }, row.name), h("small", null, [...new Set([t("Pod"), phaseWord(phaseOf(row)), row.status])].join(" · ")))),
-    h("ol", { class: "life" }, LIFE.map((name, i) =>
-      h("li", { class: i < step ? "done" : i === step ? "now" : "" }, h("i"), h("span", null, words[i])))),
-    h("div", { class: "acts" },
-      act(store, actions, { place, danger: true, term: "kill-container", label: t("Kill a container"),
-        disabled: row.reality !== "running",
-        command: `kill-container ${row.name}`, body: { do: "kill-container", pod: key, container: "" } }),
-      act(store, actions, { place, danger: true, term: "delete-pod", label: t("Delete pod"),
-        command: `kubectl delete pod ${row.name}${flag}`, body: { do: "delete-pod", pod: key } })),
-    outcome(store, place),
-    explainPod(store, row),
-    placement(store, key, row),
-    kv(
-      [t("Owner"), row.owner
-        ? [h("div", { class: "mono" }, row.owner), kind === "Deployment"
-          && h("button", { class: "link mono", onclick: () => actions.select(kind, `${row.ns}/${workload}`) }, `${kind}/${workload}`)]
-        : t("none, so nothing will replace this pod"), "owner"],
-      [t("Node"), row.node ? h("button", { class: "link mono", onclick: () => actions.select("Node", row.node) }, row.node) : t("none yet"), "node"],
-      [t("Requests"), `${row.cpu}m CPU · ${quantity(row.memory)}`, "requested"],
-      [t("Used"), `${row.used_cpu}m CPU`, "used"],
-      [t("Endpoint of"), row.services.length ? row.services.map((each) => each.split("/")[1]).join(", ") : t("no Service"), "endpoint"],
-      row.ip && [t("IP address"), h("span", { class: "mono" }, row.ip)],
-      isolated.Ingress && [t("Inbound"), allowed(isolated.Ingress)],
-      isolated.Egress && [t("Outbound"), allowed(isolated.Egress)],
-      [t("Restarts"), String(row.restarts), "restarts"],
-      [t("Created"), `${moment(row.created)} · ${t("{span} ago", { span: span(between(row.created, now)) })}`],
-    ),
+    header(store, key, row, inside),
+    inside && startupSteps(inside),
+    inside?.containers.length > CONTAINERS_ABOVE_MAX ? [explanation, box] : [box, explanation],
+    // The buttons wait for the box, which would otherwise push them away from under the pointer.
+    (store.detail || store.isPast || store.detailRefused) && [
+      podButtons(store, actions, key, inside),
+      row && placement(store, key, row),
+      facts(store, actions, row, inside, now),
+    ],
   ];
 }
 
-const allowed = (policies) => t("only traffic allowed by NetworkPolicy {names}", { names: policies.join(", ") });
+let lastSeen = {};
 
-function explainPod(store, row) {
-  const phase = phaseOf(row);
-  const words = {
-    ghost: t("This pod is a ghost. The API still lists it as running, but it’s no longer running on its node."),
-    orphan: t("This pod is running, but its node is cut off and can’t report its status."),
-    gone: row.ghost || row.reality === "stopped" || row.reality === "none"
-      ? t("This pod stays Terminating until the kubelet on {node} confirms that it has stopped.", { node: row.node })
-      : t("This pod was told to stop. It has a grace period of {n} s to shut down.", { n: row.grace ?? 30 }),
-    pend: t("This pod waits in the scheduling queue until a suitable node is available."),
-  };
-  const why = phase === "pend" && whyNotScheduled(store);
-  return why ? notScheduled(why) : words[phase] && h("p", { class: "explain" }, explained(words[phase]));
+/** Query again as soon as the pod's row changes, so that the box doesn't lag behind the header. */
+function refreshOnChange(store, actions, row) {
+  const seen = { selection: store.selection, state: row && [row.uid, row.status, row.ready, row.restarts, row.reality].join() };
+  if (seen.selection === lastSeen.selection && seen.state !== lastSeen.state) learnDetail({ store, ask: actions.ask });
+  lastSeen = seen;
+}
+
+function header(store, key, row, inside) {
+  const serving = inside?.containers.filter(({ role }) => role === "app" || role === "sidecar") ?? [];
+  const count = serving.length > 1 && t("{ready}/{all} containers ready", { ready: serving.filter(({ ready }) => ready).length, all: serving.length });
+  const words = [t("Pod"), row && phaseWord(phaseOf(row)), (row ?? inside)?.status, count];
+  return h("header", null,
+    row && h("svg", { width: 40, height: 40, viewBox: "-1 -1 49 49", class: "pod-tile", "aria-hidden": true },
+      tile(null, key, row, { x: 0, y: 0 }, 47, { lane: laneFinder(store)(row) })),
+    h("div", null, h("b", { class: "mono" }, splitKey(key)[1]), h("small", null, [...new Set(words.filter(Boolean))].join(" · "))));
+}
+
+const runButton = (actions, label, line) =>
+  h("button", { key: label, type: "button", class: "pill", title: line, onclick: () => actions.run(line) }, label);
+
+const isRunning = ({ state }) => state === "running" || state === "stopping";
+
+function containerButtons(store, actions, inside, container) {
+  const [ns, name] = splitKey(inside.key);
+  const hasOthers = inside.containers.length > 1;
+  const target = `${name}${namespaceFlag(ns)}${hasOthers ? ` -c ${container.name}` : ""}`;
+  const mayEnter = store.mayCommand && isRunning(container);
+  return [
+    container.has_run && runButton(actions, t("Logs"), `kubectl logs ${target}`),
+    container.has_previous_logs && runButton(actions, t("Previous logs"), `kubectl logs ${target} --previous`),
+    mayEnter && runButton(actions, t("Shell"), `kubectl exec -it ${target} -- sh`),
+    mayEnter && hasOthers && act(store, actions, {
+      place: `pod ${inside.key}`, danger: true, bare: true, term: "kill-container", label: t("Kill"), aria: t("Kill {name}", { name: container.name }),
+      command: `kill-container ${name} ${container.name}`, body: { do: "kill-container", pod: inside.key, container: container.name },
+    }),
+  ];
+}
+
+function podButtons(store, actions, key, inside) {
+  const [ns, name] = splitKey(key);
+  const place = `pod ${key}`;
+  const hasProcess = inside ? inside.containers.some(isRunning) : store.table("pod")[key]?.reality === "running";
+  return [
+    inside && h("div", { class: "pod-buttons", key: "pod buttons" },
+      runButton(actions, t("Events"), `kubectl events --for pod/${name}${namespaceFlag(ns)}`),
+      hasProcess && h("button", { type: "button", class: "pill", onclick: () => actions.trace({ from: key }) }, t("Send a request from this pod"))),
+    h("div", { class: "acts", key: "pod faults" },
+      act(store, actions, { place, danger: true, term: "kill-container", label: t("Kill a container"), disabled: !hasProcess,
+        command: `kill-container ${name}`, body: { do: "kill-container", pod: key, container: "" } }),
+      act(store, actions, { place, danger: true, term: "delete-pod", label: t("Delete pod"),
+        command: `kubectl delete pod ${name}${namespaceFlag(ns)}`, body: { do: "delete-pod", pod: key } })),
+    outcome(store, place),
+  ];
+}
+
+function facts(store, actions, row, inside, now) {
+  const node = (row ?? inside)?.node;
+  const isolated = (inside && store.detail.isolated) || {};
+  const allowed = (policies) => t("only traffic allowed by NetworkPolicy {names}", { names: policies.join(", ") });
+  const lines = (links) => links.map((each) => h("div", null, each));
+  const owners = (inside?.owners ?? ownersInRow(row)).map(({ kind, key }) => link(actions, kind, key, `${kind}/${splitKey(key)[1]}`));
+  const services = row?.services.map((key) => link(actions, "Service", key));
+  return kv(
+    [t("Owner"), owners.length ? lines(owners) : t("none, so nothing will replace this pod"), "owner"],
+    [t("Node"), node ? link(actions, "Node", node) : t("none yet"), "node"],
+    row && [t("Endpoint of"), services.length ? lines(services) : t("no Service"), "endpoint"],
+    inside?.service_account && ["ServiceAccount", link(actions, "ServiceAccount", `${splitKey(inside.key)[0]}/${inside.service_account}`)],
+    isolated.Ingress && [t("Inbound"), allowed(isolated.Ingress)],
+    isolated.Egress && [t("Outbound"), allowed(isolated.Egress)],
+    // The box has these facts for each container, but there's no box for a moment in the past.
+    ...(row && !inside ? [
+      row.ip && [t("IP address"), h("span", { class: "mono" }, row.ip)],
+      [t("Requests"), `${row.cpu}m CPU · ${quantity(row.memory)}`, "requested"],
+      [t("Used"), `${row.cpu_now}m CPU`, "used"],
+      [t("Restarts"), String(row.restarts), "restarts"],
+    ] : []),
+    row && [t("Created"), `${moment(row.created)} · ${t("{span} ago", { span: span(between(row.created, now)) })}`],
+  );
+}
+
+function ownersInRow(row) {
+  if (!row?.owner) return [];
+  return [...new Set([row.owner, splitKey(row.workload)[1]])].map((owner) => {
+    const [kind, name] = splitKey(owner);
+    return { kind, key: kind === "Node" ? name : `${row.ns}/${name}` };
+  });
 }

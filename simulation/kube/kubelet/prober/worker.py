@@ -9,10 +9,20 @@ from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.container_timers import set_container_timer
-from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun, spec_of
-from simulation.kube.kubelet.prober import probes
+from simulation.kube.kubelet.pod_state import (
+    ContainerRun,
+    KubeletState,
+    PodRun,
+    ProbeSchedule,
+    spec_of,
+)
+from simulation.kube.kubelet.prober import probes, results
 from simulation.kube.kubelet.programs.web_server import serve_from_container
-from simulation.kube.kubelet.status.status_manager import start_event_series, sync_pod_status
+from simulation.kube.kubelet.status.status_manager import (
+    start_event_series,
+    stop_event_series,
+    sync_pod_status,
+)
 from simulation.kube.objects.pod import Container, Probe
 
 FAILS_FROM = 400
@@ -46,11 +56,13 @@ def start_probes(
     """
     now, begins = cluster.now, cluster.now
     first = now if since is None else since
+    has_started = since is not None and not each.is_starting
+    results.record_probing_started(run, each, ProbeSchedule(first, now, has_started))
     for kind, probe in (
         ("Startup", container.startup_probe),
         ("Liveness", container.liveness_probe),
     ):
-        if probe is None or (kind == "Startup" and since is not None and not each.is_starting):
+        if probe is None or (kind == "Startup" and has_started):
             continue
         found = predict_probe(cluster, kubelet, run, each, kind, probe, behaviour)
         fails = probes.failure_threshold_at(probe, first, begins, found.answers)
@@ -75,6 +87,12 @@ def start_probes(
     found = predict_probe(cluster, kubelet, run, each, "Readiness", probe, behaviour)
     _say_when_it_fails(cluster, run, each, "Readiness", probe, (first, begins), found)
     _await_readiness(cluster, kubelet, run, each, probe, (first, begins), found.answers)
+
+
+def stop_probes(cluster: KubeletCluster, run: PodRun, each: ContainerRun) -> None:
+    """Keep a container's probe results so far, and end its repeating warnings."""
+    results.record_probing_stopped(cluster, run, each)
+    stop_event_series(cluster, run, each.name)
 
 
 def predict_probe(

@@ -10,6 +10,7 @@ from typing import Any
 from simulation.formats import quantities
 from simulation.kernel.records import Record
 from simulation.kernel.units import MINUTE, SECOND, Bytes, Duration, Instant
+from simulation.kube.kubelet import history
 from simulation.kube.kubelet.cluster import KubeletCluster
 from simulation.kube.kubelet.pod_state import ContainerRun, KubeletState, PodRun
 from simulation.kube.objects.meta import Resources
@@ -136,7 +137,9 @@ def charge_volume_memory(
     machine = cluster.machines[kubelet.node]
     process = machine.processes.get(process_key(run.uid, each.name))
     if grown and process is not None and memory_volume_free_space(run, machine, volume) is not None:
+        history.record_memory(cluster, run, each)
         process.memory = max(0, process.memory + grown)
+        history.record_memory(cluster, run, each)
         cluster.on_usage_increased(kubelet.node, run.uid)
 
 

@@ -1,0 +1,237 @@
+"""The inside of a pod: its containers, their recent history and its volumes.
+
+It describes reality, as the pod's machine has it. That can be ahead of the pod's status in the API, or
+contradict it. Exit messages are left out, because a program can print a Secret's value there.
+"""
+
+from simulation.kernel.budget import BudgetExceeded, charge_each, use_budget
+from simulation.kernel.records import Json
+from simulation.kernel.units import SECOND, Instant
+from simulation.kube.api.health import API_SERVER
+from simulation.kube.api.printing.pods import pod_status
+from simulation.kube.kubelet import history
+from simulation.kube.kubelet.pod_state import (
+    ContainerExit,
+    ContainerRun,
+    PodRun,
+    actual_resources,
+    is_sidecar,
+)
+from simulation.kube.kubelet.prober.probes import probe_port
+from simulation.kube.kubelet.prober.results import failure_series, probe_streaks, probes_of
+from simulation.kube.kubelet.restarts import should_restart_container
+from simulation.kube.network.metrics.server import Use, present_of
+from simulation.kube.objects.kinds import AnyObject, key_of
+from simulation.kube.objects.pod import Container, ContainerStatus, Pod, Probe
+from simulation.kube.rules.pods import MIRROR_ANNOTATION
+from simulation.kube.world import World
+from simulation.lab.inspect.pod_config import describe_env, describe_mounts, describe_volumes
+from simulation.lab.inspect.pod_progress import describe_progress
+from simulation.lab.limits import PROBE_RESULTS_MAX, VALUE_CHARACTERS_MAX
+
+RETRY_TIMERS = ("kubelet/restart", "kubelet/pull-again", "kubelet/configure-again")
+
+
+def inspect_pod(world: World, pod: Pod) -> Json | None:
+    """Return everything that the page draws inside a pod, or None if that's too much work."""
+    try:
+        with use_budget():
+            return _describe(world, pod)
+    except BudgetExceeded:
+        return None
+
+
+def _describe(world: World, pod: Pod) -> Json:
+    kubelet = world.kubelets.state.kubelets.get(pod.spec.node_name)
+    run = kubelet.pods.get(pod.metadata.uid) if kubelet is not None else None
+    usage = present_of(world, pod)
+    uses = usage.containers if usage is not None else {}
+    retries = _retry_times(world, run) if run is not None else {}
+    statuses = {each.name: each for each in pod.status.every_container}
+    containers = [
+        _container(world, pod, run, each, statuses.get(each.name), uses.get(each.name))
+        | {"role": role, "retry_at": retries.get(each.name)}
+        for role, each in charge_each(_with_roles(pod))
+    ]
+    return {
+        "at": world.now,
+        "key": key_of(pod),
+        "node": pod.spec.node_name,
+        "status": pod_status(pod),
+        "ip": run.ip if run is not None else pod.status.pod_ip,
+        "host_network": pod.spec.host_network,
+        "is_static": MIRROR_ANNOTATION in pod.metadata.annotations,
+        "service_account": pod.spec.service_account_name,
+        "owners": _owners(world, pod),
+        "containers": containers,
+        "volumes": describe_volumes(world, pod),
+        "progress": describe_progress(world, pod, run, containers),
+    }
+
+
+def _with_roles(pod: Pod) -> list[tuple[str, Container]]:
+    """Return a pod's containers in the order in which they start."""
+    return [
+        *(("sidecar" if is_sidecar(each) else "init", each) for each in pod.spec.init_containers),
+        *(("app", each) for each in pod.spec.containers),
+        *(("ephemeral", each) for each in pod.spec.ephemeral),
+    ]
+
+
+def _owners(world: World, pod: Pod) -> list[Json]:
+    """Return a pod's controller, and then that object's controller if it has one."""
+    found: list[Json] = []
+    owned: AnyObject | None = pod
+    while owned is not None and len(found) < 2:
+        owner = next((each for each in owned.metadata.owner_references if each.controller), None)
+        if owner is None:
+            break
+        key = owner.name if owner.kind == "Node" else f"{pod.metadata.namespace}/{owner.name}"
+        found.append({"kind": owner.kind, "key": key})
+        owned = world.store.get(owner.kind, key) if owner.kind in ("ReplicaSet", "Job") else None
+    return found
+
+
+def _retry_times(world: World, run: PodRun) -> dict[str, Instant]:
+    """Return when the kubelet next tries to start each container that has failed."""
+    failed = [each for each in run.runs() if each.failing or each.stage == "exited"]
+    if not failed or not world.kubelets.works(world, run.pod.spec.node_name):
+        return {}
+    current = {(run.uid, each.name, each.attempt) for each in failed}
+    found = {
+        str(event.data[1]): event.due
+        for event in charge_each(world.timeline.events())
+        if event.purpose in RETRY_TIMERS and event.data in current
+    }
+    for each in failed:
+        # A retry that is bound to fail has no timer, only a repeating event.
+        if series := world.events.state.series.get(f"{run.uid}/{each.name}/config"):
+            found[each.name] = series.rhythm.next_after(world.now)
+    return found
+
+
+def _container(
+    world: World,
+    pod: Pod,
+    run: PodRun | None,
+    spec: Container,
+    status: ContainerStatus | None,
+    use: Use | None,
+) -> Json:
+    each = run.container(spec.name) if run is not None else None
+    if each is None:
+        run, each = None, _from_status(spec.name, status)
+    resources = actual_resources(run, spec.name) if run is not None else spec.resources
+    exits = history.exits_of(each)
+    is_running = use is not None
+    return {
+        "name": spec.name,
+        "image": each.image or spec.image,
+        "ports": [port.container_port for port in spec.ports],
+        "state": _state(run, each),
+        "reason": each.failing,
+        "message": each.message,
+        "ready": each.ready and is_running,
+        "awaits_startup_probe": each.is_starting and is_running,
+        "has_run": each.creations > 0,
+        "started": each.started,
+        "restarts": each.restarts,
+        "exits": [_exit(each, one) for one in exits],
+        "has_previous_logs": status is not None and status.last_state.terminated is not None,
+        "cpu": {
+            "used": use.cpu if use is not None else None,
+            "request": resources.requests.cpu,
+            "limit": resources.limits.cpu,
+        },
+        "memory": {
+            "used": use.memory if use is not None else None,
+            "request": resources.requests.memory,
+            "limit": resources.limits.memory,
+            "samples": history.memory_samples(world, run, each) if run is not None else (),
+        },
+        "probes": [
+            _probe(spec, kind, probe) | _probe_results(world, run, each, kind, probe)
+            for kind, probe in probes_of(spec).items()
+        ],
+        "env": describe_env(world, pod, spec, each.given if is_running else {}),
+        "mounts": describe_mounts(world, pod, spec, run if is_running else None, each.started),
+    }
+
+
+def _from_status(name: str, status: ContainerStatus | None) -> ContainerRun:
+    """Return what the API knows about a container that no kubelet has."""
+    if status is None:
+        return ContainerRun(name)
+    each = ContainerRun(name, restarts=status.restart_count)
+    if (ended := status.state.terminated) is not None:
+        each.stage, each.creations = "exited", 1
+        times = (ended.started_at or 0, ended.finished_at or 0)
+        each.ended = ContainerExit(ended.exit_code, ended.reason, *times, "")
+    return each
+
+
+def _state(run: PodRun | None, each: ContainerRun) -> str:
+    """Return waiting, pulling, starting, running, stopping, exited, restarting, blocked, done or failed."""
+    if run is not None and run.interrupted and run.pod.status.phase not in ("Succeeded", "Failed"):
+        is_done = each.ended is not None and each.ended.exit_code == 0
+        return "done" if is_done else "exited" if each.creations else "waiting"
+    if each.ended_at >= 0:
+        # Its process is gone, and the kubelet hasn't noticed yet.
+        return "exited"
+    if each.stage in ("exited", "crash-backoff") and each.ended is not None:
+        code = each.ended.exit_code
+        if run is not None and run.stage == "started" and should_restart_container(run, each, code):
+            return "restarting"
+        return "failed" if code else "done"
+    if each.stage in ("waiting", "pulling", "starting", "running", "stopping"):
+        return each.stage
+    return "blocked"
+
+
+def _exit(each: ContainerRun, ended: ContainerExit) -> Json:
+    return {
+        "code": ended.exit_code,
+        "reason": ended.reason,
+        "started": ended.started,
+        "finished": ended.finished,
+        "probe": history.fatal_probe(each, ended),
+    }
+
+
+def _probe(container: Container, kind: str, probe: Probe) -> Json:
+    port = probe_port(container, probe) or "?"
+    if probe.http_get is not None:
+        action = f"GET :{port}{probe.http_get.path or '/'}"
+    elif "exec" in probe.rest:
+        action = " ".join(map(str, (probe.rest["exec"] or {}).get("command") or ()))
+    else:
+        action = f"{'gRPC' if 'grpc' in probe.rest else 'TCP'} :{port}"
+    return {
+        "kind": kind,
+        "action": action[:VALUE_CHARACTERS_MAX],
+        "period_s": probe.period_seconds,
+        "failure_threshold": probe.failure_threshold,
+    }
+
+
+def _probe_results(
+    world: World, run: PodRun | None, each: ContainerRun, kind: str, probe: Probe
+) -> Json:
+    """Return a probe's latest results, or None if they're unknown, and the message if it's failing."""
+    if run is None:
+        return {"results": [], "failure": ""}
+    if run.is_static and each.name == API_SERVER:
+        # An API server's results depend on etcd, and the lab only works out the fatal one.
+        return {"results": None, "failure": ""}
+    period = max(probe.period_seconds, 1) * SECOND
+    results = [
+        (streak.first + number * period, streak.outcome)
+        for streak in probe_streaks(world, run, each)
+        if streak.kind == kind
+        for number in range(streak.count)[-PROBE_RESULTS_MAX:]
+    ][-PROBE_RESULTS_MAX:]
+    failure = ""
+    for series in failure_series(world, run, each, kind):
+        if series and results and series.rhythm.first <= results[-1][0] < series.rhythm.until:
+            failure = series.row.message
+    return {"results": results, "failure": failure}

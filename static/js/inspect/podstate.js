@@ -1,0 +1,102 @@
+// The sentences that explain a pod's present state. The lab works out the cause, and this module words it.
+
+import { h } from "preact";
+import { quantity, t } from "../words.js";
+import { phaseOf } from "../diagram/phases.js";
+import { explained } from "../panels/terms.js";
+
+/**
+ * Draw the explanation, followed by the kubelet's own message if there is one.
+ * @param {any} inside the query's answer, if there is one
+ * @param {any} [row] the pod's row, if there is one
+ */
+export function explainPod(inside, row) {
+  const known = row && fromRow(row);
+  const [sentence, message] = known ? [known] : inside ? fromCause(inside) : [];
+  return sentence && h("div", { class: `explain pod-state ${inside?.progress.is_stuck ? "bad" : ""}`, key: "state" },
+    h("p", null, explained(sentence)), message && h("p", { class: "mono" }, message));
+}
+
+/** Explain the states in which the API and the pod's machine disagree. */
+function fromRow(row) {
+  return {
+    ghost: t("This pod is a ghost. The API still lists it as running, but it’s no longer running on its node."),
+    orphan: t("This pod is running, but its node is cut off and can’t report its status."),
+    gone: row.node && (row.ghost || row.reality === "stopped" || row.reality === "none"
+      ? t("This pod stays Terminating until the kubelet on {node} confirms that it has stopped.", { node: row.node })
+      : t("This pod was told to stop. It has a grace period of {n} s to shut down.", { n: row.grace ?? 30 })),
+  }[phaseOf(row)];
+}
+
+function fromCause(inside) {
+  const { progress, containers, node } = inside;
+  const container = containers.find(({ name }) => name === progress.container);
+  if (container) return fromContainer(progress.cause, container);
+  const sentence = {
+    unscheduled: t("This pod waits in the scheduling queue until a suitable node is available."),
+    unschedulable: t("The scheduler found no node that fits this pod. None of its containers can start until it has one."),
+    gated: t("The scheduler ignores this pod until someone removes its scheduling gates."),
+    "no-machine": t("This pod is assigned to {node}, but no machine has that name, so nothing can run it.", { node }),
+    "machine-off": t("This pod is assigned to {node}, which isn’t running. Its containers can’t start until the machine is back.", { node }),
+    "kubelet-down": t("The kubelet or the container runtime on {node} is down. Running containers keep going, but nothing probes, starts or restarts them.", { node }),
+    unseen: t("This pod is assigned to {node}, but the kubelet there hasn’t picked it up yet.", { node }),
+    sandbox: t("The kubelet is setting up the pod’s volumes and network."),
+    "mount-failed": t("The kubelet can’t mount a volume, and no container starts until every volume is mounted. It keeps trying."),
+    "ended-by-kubelet": t("The kubelet stopped or rejected this pod, and won’t start it again."),
+    terminating: t("This pod is shutting down."),
+    finishing: t("The pod’s work is over, so the kubelet is stopping its sidecars."),
+    failed: t("This pod has failed, and its containers won’t be restarted."),
+    succeeded: t("This pod finished successfully. It no longer uses CPU or memory, but you can read its logs until it’s deleted."),
+    "readiness-gate": t("All containers are ready, but the pod is still waiting for a readiness gate."),
+    ready: whenReady(inside),
+  }[progress.cause];
+  return [sentence, progress.message];
+}
+
+function whenReady({ containers, node, is_static: isStatic }) {
+  const running = containers.filter(({ state }) => state === "running");
+  const failing = running.flatMap(({ name, probes }) => probes.map((probe) => ({ name, ...probe })))
+    .find(({ kind, results }) => kind === "Liveness" && results?.at(-1)?.[1] === "failed");
+  if (failing) return t("The liveness probe of {name} is failing. The kubelet restarts the container when failures in a row reach {n}.", { name: failing.name, n: failing.failure_threshold });
+  const restarted = running.find(({ exits }) => exits.length);
+  if (restarted) return `${t("The pod is ready again.")} ${whyExited(restarted)}`;
+  if (isStatic) return t("This is a static pod: the kubelet on {node} runs it from a file. Deleting it only removes its copy in the API, which the kubelet recreates.", { node });
+  return running.some(({ probes }) => probes.some(({ kind }) => kind === "Readiness"))
+    ? t("The pod is ready, so Services can send it requests. It stays ready as long as its readiness probe passes.")
+    : t("The pod has no readiness probe, so it counts as ready as soon as its containers are running.");
+}
+
+function fromContainer(cause, container) {
+  const { name, image, message, probes } = container;
+  const failure = (kind) => probes.find((probe) => probe.kind === kind)?.failure;
+  switch (cause) {
+    case "pulling": return [t("The node is downloading the image {image}.", { image })];
+    case "pull-failed": return [t("The node can’t pull the image {image}. The kubelet keeps trying, doubling the delay each time, up to five minutes.", { image }), message];
+    case "never-pull": return [t("The image {image} isn’t on this node, and imagePullPolicy: Never forbids downloading it.", { image })];
+    case "invalid-image": return [t("{image} isn’t a valid image name, so the kubelet can’t pull it.", { image })];
+    case "config-error": return [t("The kubelet can’t create the container {name} with this configuration. It keeps trying.", { name }), message];
+    case "starting": return [t("The kubelet is starting the container {name}.", { name })];
+    case "stopping": return [t("The container {name} is stopping.", { name })];
+    case "init-running": return [t("The init container {name} is running. The containers after it wait until it exits successfully.", { name })];
+    case "awaits-startup": return [t("The container {name} hasn’t passed its startup probe yet. Its other probes wait until it does.", { name }), failure("Startup")];
+    case "awaits-readiness": return [t("The container {name} is running, but the pod isn’t ready until its readiness probe passes.", { name })];
+    case "unready": return [t("The readiness probe of {name} is failing, so Services don’t send requests to this pod. A readiness probe never restarts a container.", { name }), failure("Readiness")];
+    case "restarting": return [`${whyExited(container)} ${t("The kubelet restarts it, doubling the delay each time, up to five minutes.")}`];
+    default: return [`${whyExited(container)} ${t("The pod’s restart policy doesn’t restart it.")}`];
+  }
+}
+
+function whyExited({ name, exits, memory: { limit, samples } }) {
+  const { reason, code, probe, started, finished } = exits.at(-1);
+  if (reason === "OOMKilled") {
+    return limit && samples.some(([at, amount]) => amount >= limit && at >= started && at <= finished)
+      ? t("The kernel killed {name} when it reached its memory limit of {limit}.", { name, limit: quantity(limit) })
+      : t("The kernel killed {name} because there wasn’t enough memory for it.", { name });
+  }
+  if (probe === "Liveness") return t("The kubelet killed {name} because its liveness probe kept failing.", { name });
+  if (probe === "Startup") return t("The kubelet killed {name} because it didn’t pass its startup probe in time.", { name });
+  if (reason === "StartError") return t("The container runtime couldn’t start the process in {name}.", { name });
+  if (reason === "Unknown") return t("The container {name} stopped when its machine went down.", { name });
+  if (code === 137) return t("The container {name} was killed with SIGKILL (exit code 137).", { name });
+  return code ? t("The container {name} exited with code {code}.", { name, code }) : t("The container {name} finished its command and exited with code 0.", { name });
+}

@@ -1,0 +1,44 @@
+"""The inspector's panel for a pod."""
+
+from playwright.sync_api import expect
+
+from tests.browser.visitor import Visit, Visitor
+
+
+def select_web_pod(visitor: Visitor) -> str:
+    tile = visitor.page.locator('#scene [data-kind=Pod][data-key^="default/web-"]').first
+    name = str(tile.get_attribute("data-key")).removeprefix("default/")
+    tile.click()
+    visitor.page.locator("#inspector .pod-box").wait_for()
+    return name
+
+
+def test_a_killed_container_shows_its_restart_and_offers_the_previous_logs(visit: Visit) -> None:
+    learner = visit().open_lab()
+    panel = learner.page.locator("#inspector")
+    name = select_web_pod(learner)
+    previous = panel.get_by_role("button", name="Previous logs")
+    expect(panel.locator(".results .passed").first).to_be_visible()
+    expect(previous).to_have_count(0)
+
+    panel.locator("button[data-do=kill-container]").click()
+    learner.advance(30)
+
+    expect(panel.locator(".pod-state")).to_contain_text("killed with SIGKILL")
+    expect(panel.locator(".pod-container")).to_contain_text("1 · Error, exit 137")
+    expect(panel.locator("button[data-do=delete-pod]")).to_be_in_viewport(ratio=1)
+    assert learner.axe_violations() == []
+    previous.click()
+    learner.wait_for_output(f"kubectl logs {name} --previous")
+
+
+def test_a_viewer_can_read_logs_but_gets_no_shell(visit: Visit) -> None:
+    owner = visit().open_lab()
+    viewer = visit().open_lab(owner.share_link("viewer"))
+    select_web_pod(owner)
+    select_web_pod(viewer)
+
+    expect(owner.page.get_by_role("button", name="Shell")).to_be_visible()
+    expect(viewer.page.get_by_role("button", name="Shell")).to_have_count(0)
+    viewer.page.get_by_role("button", name="Logs", exact=True).click()
+    viewer.wait_for_output("8080")
