@@ -168,14 +168,15 @@ def _port_sources(world: World) -> Iterator[tuple[str, Row]]:
     node = _node_address(world)
     for service in world.store.list(Service):
         key, balancers = key_of(service), service.status.load_balancer.ingress
-        address = balancers[0].ip or balancers[0].hostname if balancers else ""
-        for port, node_port in {each.port: each.node_port for each in service.spec.ports}.items():
-            if address:
-                label = f"{address}:{port}"
-                yield key, _source("LoadBalancer", "Service", key, label, f"http://{label}/")
-            elif node_port:
-                url = f"http://{node}:{node_port}/" if node else ""
-                yield key, _source("NodePort", "Service", key, f":{node_port}", url)
+        ports = sorted({each.port for each in service.spec.ports})
+        if service.spec.type == "LoadBalancer" and not balancers:
+            # The lab has no cloud provider, so this is the usual case.
+            yield key, _source("LoadBalancer", "Service", key, "<pending>", "")
+        for label in (f"{e.ip or e.hostname}:{port}" for e in balancers[:1] for port in ports):
+            yield key, _source("LoadBalancer", "Service", key, label, f"http://{label}/")
+        for port in sorted({each.node_port for each in service.spec.ports if each.node_port}):
+            url = f"http://{node}:{port}/" if node else ""
+            yield key, _source("NodePort", "Service", key, f":{port}", url)
 
 
 def _callers(world: World) -> Iterator[tuple[str, Row]]:
