@@ -206,6 +206,12 @@ def frames() -> Iterable[Row]:
 
 
 @bench
+def subscribed_frames() -> Iterable[Row]:
+    """Measure what the problems list and the Apps view add to a frame."""
+    return tools.bench_frames.subscribed_frames(make_row)
+
+
+@bench
 def click_to_frame() -> Iterable[Row]:
     """Measure how long a click takes to be seen."""
     return bench_server.measure_click_to_frame(make_row)

@@ -4,7 +4,7 @@ import json
 import resource
 import time
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from simulation.kernel.units import SECOND
@@ -12,6 +12,7 @@ from simulation.lab import commands
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 from simulation.scenarios.catalogue import DEFAULT, LARGE, content_of, with_workers
 
 Row = dict[str, Any]
@@ -19,16 +20,21 @@ SLICES = 600
 """A minute of ten frames a second: in it the lost machine is judged, and its pods are marked."""
 BUDGETS = {4: 1.5, 100: 4.0, 1_000: 10.0, 5_000: 50.0}
 """Workers to milliseconds a frame: at ten frames a second a tenth of a core for a thousand machines."""
+SUBSCRIBED = (
+    ("the problems list", 4, ("problems",), 1.5),
+    ("the Apps view", 4, TOPICS, 3.0),
+    ("the Apps view", 1_000, TOPICS, BUDGETS[1_000]),
+)
+"""What a page shows, the lab's workers, the topics, and milliseconds a frame."""
 
 
 def frames(row: Callable[[str, float, str, float | None], Row]) -> list[Row]:
     """Measure the CPU of a frame in which something changed, the first picture, and what it takes to store a lab."""
     found = []
     for workers, budget in BUDGETS.items():
-        is_small = workers == 4
-        content = content_of(DEFAULT) if is_small else with_workers(content_of(LARGE), workers)
+        genesis = _genesis(workers)
         begun = time.process_time()
-        lab = Lab.create(Genesis(7, DEFAULT if is_small else LARGE, content, 1_700_000_000))
+        lab = Lab.create(genesis)
         birth = time.process_time() - begun
         folder = FrameFolder(lab)
         picture = zlib.compress(json.dumps(folder.snapshot()).encode())
@@ -46,6 +52,27 @@ def frames(row: Callable[[str, float, str, float | None], Row]) -> list[Row]:
         found.append(row(f"Checkpoint, {workers:,} workers", stored / 1024**2, "MiB", None))
         found.append(row(f"Memory, {workers:,} workers", memory / 1024, "MB", None))
     return found
+
+
+def subscribed_frames(row: Callable[[str, float, str, float | None], Row]) -> Iterator[Row]:
+    """Measure the same frames with the optional tables, and the frame that first brings their rows."""
+    for view, workers, topics, budget in SUBSCRIBED:
+        lab = Lab.create(_genesis(workers))
+        folder = FrameFolder(lab)
+        folder.snapshot()
+        folder.subscribe(topics)
+        begun = time.process_time()
+        folder.delta()
+        first = time.process_time() - begun
+        name = f"with {view}, {workers:,} workers"
+        yield row(f"One frame {name}", _play(lab, folder) * 1000, "ms of CPU", budget)
+        yield row(f"First frame {name}", first * 1000, "ms of CPU", None)
+
+
+def _genesis(workers: int) -> Genesis:
+    if workers == 4:
+        return Genesis(7, DEFAULT, content_of(DEFAULT), 1_700_000_000)
+    return Genesis(7, LARGE, with_workers(content_of(LARGE), workers), 1_700_000_000)
 
 
 def _play(lab: Lab, folder: FrameFolder) -> float:
