@@ -29,6 +29,7 @@ from simulation.lab.commands.usage import arguments_of, flags_of
 from simulation.lab.lab import Lab
 from simulation.projection.deltas import apply
 from simulation.projection.frame import FrameFolder
+from simulation.projection.topics import TOPICS
 from simulation.scenarios.examples import attach_examples
 from tests.fuzz import fields
 from tests.fuzz.lines import INTERNAL
@@ -150,7 +151,7 @@ class Sitting:
     def __init__(self, seed: int) -> None:
         self.random = Random(seed)
         self.lab = a_lab()
-        self.folder = FrameFolder(self.lab)
+        self.folder = _subscribed(FrameFolder(self.lab))
         self.tables = self.folder.snapshot()
         self.seen: Counter[str] = Counter()
         self.typed: list[str] = []
@@ -332,8 +333,11 @@ class Sitting:
                 self.lab.step_end()
                 delta, _ = self.folder.delta()
             self.tables = apply(self.tables, json.loads(json.dumps(delta)))
-        picture = json.loads(json.dumps(FrameFolder(self.lab, self.folder.history).snapshot()))
+        fresh = _subscribed(FrameFolder(self.lab, self.folder.history))
+        picture = json.loads(json.dumps(fresh.snapshot()))
         assert self.tables.keys() == picture.keys(), "the frames lead to other tables"
+        for name in ("app", "namespace", "problem"):
+            assert self.tables.get(name) == picture.get(name), f"the {name} table is out of date"
         for session in self.lab.sessions.state.sessions.values():
             assert not session.fault, f"{session.argv}: {session.fault}"
         if (last := self.lab.sessions.state.sessions.get(f"c{len(self.typed)}")) is not None:
@@ -361,8 +365,13 @@ class Sitting:
         thawed = Lab.thaw(self.lab.genesis, checkpoint)
         assert thawed.digest() == self.lab.digest(), "the thawed lab is another"
         self.lab = thawed
-        self.folder = FrameFolder(self.lab, self.folder.history)
+        self.folder = _subscribed(FrameFolder(self.lab, self.folder.history))
         self.tables = self.folder.snapshot()
+
+
+def _subscribed(folder: FrameFolder) -> FrameFolder:
+    folder.subscribe(TOPICS)
+    return folder
 
 
 def _named(kind: str, key: str) -> str:
