@@ -264,7 +264,7 @@ function redraw(now) {
   places = null;
   keepFocus(() => switcher.draw(store, () => {
     if (hasMany) places = drawMany(now);
-    else places = isBare ? bare.drawServers(scene, store, now, { ...(tall ? PHONE : DESK), shows: ["users", "disk"], names: ["all"], light: [], actions, selection: store.selection }) : draw(scene, store, now, actions, tall);
+    else places = isBare ? bare.drawServers(scene, store, now, { ...(tall ? PHONE : DESK), shows: ["users", "disk"], names: ["all"], light: [], actions, selection: store.selection }) : draw(scene, store, now, actions, tall, store.mayEver && !isStage);
     if (places) frame(places);
   }, (appsView) => appsView(store, now, { actions: isStage ? null : actions, search: store.search })));
   document.body.classList.toggle("in-apps", switcher.shown === "apps");

@@ -6,6 +6,7 @@ import { t } from "../words.js";
 import { memberWay } from "./layout.js";
 import { cutBetween, cutMark, linkOf } from "./links.js";
 import { chosen, circle, colour, fit, path, pill, rect, text, widthOf } from "./pen.js";
+import { powerButton } from "./power.js";
 
 /** A badge's dot and the room around its word. */
 const BADGE_SIDES = 25;
@@ -52,7 +53,9 @@ export function controlPlane(actions, places, state, now, said = quorumSentence(
     h("g", { key: "cables" }, cables(places, state)),
     h("g", { key: "members" },
       Object.entries(members).map(([name, member]) =>
-        places.members[name] && card(actions, places, state, name, member, now))),
+        places.members[name] && h("g", { key: name },
+          card(actions, places, state, name, member, now),
+          places.hasPower && power(actions, places.members[name], state, name)))),
     h("g", { key: "api" }, api(places, state, q)),
   ];
 }
@@ -92,6 +95,9 @@ function cables(places, state) {
   return lines;
 }
 
+/** A narrow card has no room beside its name, so the button sits on its top edge. */
+const power = (actions, box, state, name) => powerButton(state, actions, name, box.x + box.w - 16, box.y + (box.w < 112 ? 0 : 16));
+
 function card(actions, places, state, name, member, now) {
   const place = places.members[name];
   const machine = state.table("machine")[name] ?? {};
@@ -120,8 +126,8 @@ function card(actions, places, state, name, member, now) {
     text(left, box.y + 38, fit(word, box.x + box.w - left - 6, 11.5, { weight }), {
       size: 11.5, weight, fill: ink, term: `role-${role}`,
     }),
-    leads && !box.compact && crown(box.x + box.w - 27, box.y + 25),
-    machine.cut && cutMark(box.x + box.w - 24, box.y + 20),
+    leads && !box.compact && crown(box.x + box.w - (places.hasPower ? 50 : 27), box.y + 25),
+    machine.cut && cutMark(box.x + 50, box.y),
     !down && machine.stopped?.length > 0 && text(box.x + box.w - 10, box.y + box.h - 9,
       t("{n} stopped", { n: machine.stopped.length }),
       { size: 10, weight: 600, fill: colour("bad"), anchor: "end", term: "process" }),

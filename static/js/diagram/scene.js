@@ -78,9 +78,11 @@ export function laneFinder(state) {
  * Make an SVG element show a state at an instant.
  * @param {SVGGElement} svg
  * @param {boolean} tall whether it has to be narrow
+ * @param {boolean} hasPower whether each node has a power button
  */
-export function draw(svg, state, now, actions, tall) {
+export function draw(svg, state, now, actions, tall, hasPower) {
   const { places, slots } = placesOf(state, tall);
+  places.hasPower = hasPower;
   const rates = ratesOf(state);
   const laneOf = laneFinder(state);
   const pods = state.table("pod");

@@ -7,6 +7,7 @@ import { cutMark } from "./links.js";
 import { noteOf } from "./notes.js";
 import { chosen, circle, colour, fit, path, pill, pillSize, rect, text, wrapped } from "./pen.js";
 import { glyph, tile } from "./pods.js";
+import { powerButton } from "./power.js";
 
 /** Draw all workers that have a place. */
 export function workers(actions, places, state, now, podsOf, laneOf) {
@@ -15,11 +16,11 @@ export function workers(actions, places, state, now, podsOf, laneOf) {
   const machines = state.table("machine");
   return Object.entries(places.workers).map(([name, place]) =>
     worker(actions, name, place, state, {
-      node: nodes[name], machine: machines[name], pods: podsOf(name), now, laneOf, typical,
+      node: nodes[name], machine: machines[name], pods: podsOf(name), now, laneOf, typical, hasPower: places.hasPower,
     }));
 }
 
-function worker(actions, name, place, state, { node, machine, pods, laneOf, typical }) {
+function worker(actions, name, place, state, { node, machine, pods, laneOf, typical, hasPower }) {
   const look = lookOf(node, machine);
   const selected = state.selection?.kind === "Node" && state.selection.key === name;
   const box = { x: place.x, y: place.y, w: place.w, h: place.h };
@@ -31,8 +32,9 @@ function worker(actions, name, place, state, { node, machine, pods, laneOf, typi
         "stroke-width": selected ? 1.7 : look.isBad ? 1.4 : 1,
         "stroke-dasharray": look.isBad || look.isOff ? "6 5" : null }),
       look.isBad && rect(box, { rx: 15, fill: "url(#hatch)" }),
-      head(name, place, node, machine, look)),
-    machine?.cut && cutMark(place.x + 22, place.y),
+      head(name, place, node, machine, look, hasPower)),
+    hasPower && powerButton(state, actions, name, place.x + 19, place.y + 17),
+    machine?.cut && cutMark(place.x + 50, place.y),
     h("g", { class: "slots", "aria-hidden": true }, emptySlots(place, pods, node, look, typical)),
     // In the order in which they are seen: Tab walks through them so.
     pods.filter(([, pod]) => pod.place < place.slots).sort((a, b) => a[1].place - b[1].place).map(([key, pod]) =>
@@ -54,7 +56,7 @@ export function lookOf(node, machine) {
   return { isOff, booting, isBad, word };
 }
 
-function head(name, place, node, machine, look) {
+function head(name, place, node, machine, look, hasPower) {
   const [x, y] = [place.x + 14, place.y + 21];
   const right = place.x + place.w - 13;
   const sign = look.booting
@@ -65,8 +67,8 @@ function head(name, place, node, machine, look) {
         ? { fill: "none", stroke: colour("gone"), "stroke-width": 1.6, "stroke-dasharray": "2 2" }
         : { fill: colour("ok") });
   return [
-    sign,
-    text(x + 15, y, name, { size: 13, weight: 650, fill: look.isOff ? colour("text2") : undefined }),
+    !hasPower && sign,
+    text(x + (hasPower ? 22 : 15), y, name, { size: 13, weight: 650, fill: look.isOff ? colour("text2") : undefined }),
     look.isBad
       ? text(right, y, "NotReady", { size: 12, weight: 650, fill: colour("bad"), anchor: "end", term: "notready" })
       : !node

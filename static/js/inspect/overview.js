@@ -8,17 +8,16 @@ import { whyNotScheduled } from "../state/scheduling.js";
 import { isMany } from "../tiles/reading.js";
 import { power, powerWord } from "./power.js";
 import { scaler } from "./scaler.js";
+import { scalableWorkloads } from "./strip.js";
 
 export function overview(store, actions, now, missing) {
-  const workloads = Object.entries(store.table("workload")).filter(([, w]) => !w.system && w.kind === "Deployment");
   return h("section", { class: "inspector overview", "aria-label": t("Inspector") },
     standing(store, actions, missing),
     isMany(store) ? firstLooks(store, actions) : [h("h2", null, t("Machines")), machines(store, actions)],
     h("h2", null, h("span", { "data-term": "workload" }, t("Workloads"))),
-    h("div", { class: "workloads" }, workloads.map(([key, w]) => h("div", { class: "line", key },
-      h("button", { class: "name mono", onclick: () => actions.select("Deployment", `${w.ns}/${w.name}`) }, w.name),
-      scaler(store, actions, w),
-      outcome(store, `scale ${w.ns}/${w.name}`)))),
+    h("div", { class: "workloads" }, scalableWorkloads(store).map(([key, w]) => h("div", { class: "line", key },
+      h("button", { class: "name mono", onclick: () => actions.select(w.kind, `${w.ns}/${w.name}`) }, w.name),
+      scaler(store, actions, w, { where: "panel" })))),
     h("div", { class: "acts" }, ["add-worker", "add-control-plane"].map((verb) => act(store, actions, {
       place: "add", term: verb, command: verb, body: { do: verb },
       label: verb === "add-worker" ? t("Add a worker") : t("Add a control plane node"),

@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
+import { powerAction } from "../diagram/power.js";
 import { act } from "../panels/act.js";
 
 const POWER_SIGN = h("svg", { width: 14, height: 14, viewBox: "0 0 14 14", "aria-hidden": true },
@@ -14,13 +15,5 @@ export function powerWord(machine) {
 }
 
 export function power(store, actions, name, machine, bare) {
-  const isOff = machine.power === "off";
-  const verb = isOff ? "power-on" : "power-off";
-  return act(store, actions, {
-    place: `power ${name}`, bare, danger: !isOff, disabled: machine.power === "booting", term: verb,
-    icon: bare ? POWER_SIGN : undefined,
-    label: isOff ? t("Power on") : t("Power off"),
-    aria: isOff ? t("Power on {name}", { name }) : t("Power off {name}", { name }),
-    command: `${verb} ${name}`, body: { do: verb, node: name },
-  });
+  return act(store, actions, { ...powerAction(name, machine), bare, icon: bare ? POWER_SIGN : undefined });
 }

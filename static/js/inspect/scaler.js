@@ -2,22 +2,68 @@
 
 import { h } from "preact";
 import { short, t } from "../words.js";
-import { act } from "../panels/act.js";
+import { outcome, whyNot } from "../panels/act.js";
 import { isMany } from "../tiles/reading.js";
 
-export function scaler(store, actions, w) {
-  const key = `${w.ns}/${w.name}`;
-  const place = `scale ${key}`;
-  const flag = w.ns === "default" ? "" : ` -n ${w.ns}`;
-  // Of thousands of pods it matters whether ten are missing.
-  const from = isMany(store) ? 100_000 : 1_000;
-  const one = (replicas, label, aria) => act(store, actions, {
-    place, bare: true, label, aria, disabled: replicas < 0,
-    command: `kubectl scale deployment/${w.name}${flag} --replicas=${replicas}`,
-    body: { do: "scale", kind: "Deployment", key, replicas },
-  });
-  return h("span", { class: "scaler", "data-term": "replicas" },
-    one(w.wanted - 1, "−", t("Scale {name} down", { name: w.name })),
-    h("b", { class: `num ${w.ready < w.wanted ? "bad" : ""}` }, `${short(w.ready, from)} / ${short(w.wanted, from)}`),
-    one(w.wanted + 1, "+", t("Scale {name} up", { name: w.name })));
+export const SCALABLE_KINDS = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
+
+/** The frame with the new count can arrive this long after kubectl has exited. */
+const FRAME_LAG_MS = 1_000;
+
+/**
+ * Draw the buttons, and below them what came of the last click.
+ * @param {{kind: string, ns: string, name: string, wanted: number, ready: number}} row
+ * @param {{hasCount?: boolean, where?: string}} options `where` tells apart two scalers of the same workload
+ */
+export function scaler(store, actions, row, { hasCount = true, where = "" } = {}) {
+  const place = `scale ${where} ${row.ns}/${row.kind}/${row.name}`;
+  const target = requestedReplicas(store, row);
+  const button = (step, sign, label) => h("button", {
+    class: `act ${(target - row.wanted) * step > 0 ? "waiting" : ""}`,
+    disabled: !store.mayCommand,
+    "aria-disabled": target + step < 0 ? "true" : undefined,
+    "aria-label": label,
+    title: whyNot(store),
+    "data-do": "scale",
+    "data-term": "replicas",
+    "data-command": scaleCommand(row, Math.max(0, target + step)),
+    onclick: (event) => {
+      event.stopPropagation();
+      // Another click may have come since this button was drawn.
+      const replicas = requestedReplicas(store, row) + step;
+      if (replicas >= 0) actions.command({ do: "scale", kind: row.kind, key: `${row.ns}/${row.name}`, replicas }, place, label);
+    },
+  }, sign);
+  return h("div", { class: "scaler" },
+    button(-1, "−", t("Scale {name} down", { name: row.name })),
+    hasCount && count(store, row, target),
+    button(1, "+", t("Scale {name} up", { name: row.name })),
+    outcome(store, place) ?? autoscalerWarning(store, row, place));
+}
+
+export const scaleCommand = ({ kind, ns, name }, replicas) =>
+  `kubectl scale ${kind.toLowerCase()}/${name}${ns === "default" ? "" : ` -n ${ns}`} --replicas=${replicas}`;
+
+/** Return the count of the latest scale command that the frames don't show yet, or else the current count. */
+function requestedReplicas(store, { kind, ns, name, wanted }) {
+  const last = [...store.asked.values()].findLast(({ command }) => command.do === "scale" && command.kind === kind && command.key === `${ns}/${name}`);
+  if (!last || store.isPast) return wanted;
+  const isPending = ["asked", "waiting"].includes(last.state) || (last.state === "applied" && Date.now() - last.at < FRAME_LAG_MS);
+  return isPending ? last.command.replicas : wanted;
+}
+
+function count(store, { ready, wanted }, target) {
+  // In a large lab, "4.5K / 4.5K" would hide ten missing pods.
+  const format = (n) => short(n, isMany(store) ? 100_000 : 1_000);
+  if (target !== wanted) return h("b", { class: "num pending" }, `${format(wanted)} → ${format(target)}`);
+  return h("b", { class: `num ${ready < wanted ? "bad" : ""}`, "data-term": "replicas" }, `${format(ready)} / ${format(wanted)}`);
+}
+
+function autoscalerWarning(store, { kind, ns, name }, place) {
+  const asked = store.askedAt(place);
+  const found = asked && Object.values(store.table("autoscaler")).find((each) => each.workload === `${ns}/${kind}/${name}`);
+  return found && h("div", { class: "outcome", onclick: () => store.forget(place) },
+    h("p", { class: "refusal warning", role: "status" }, asked.command.replicas === 0
+      ? t("The {name} autoscaler stops at 0 replicas, until you scale up again.", { name: found.name })
+      : t("The {name} autoscaler controls this count, so it will change it back to match the load.", { name: found.name })));
 }

@@ -17,7 +17,6 @@ export function deployment(store, actions, key, now) {
     h("header", null, h("b", { class: "mono" }, name), h("small", { "data-term": "deployment" }, `${t("Deployment")} · ${t("revision {n}", { n: w.revision })}`)),
     h("div", { class: "line big" }, h("span", { "data-term": "replicas" }, t("Replicas (ready / desired)")), scaler(store, actions, w)),
     h("code", { class: "command" }, `kubectl scale deployment/${name} --replicas=${w.wanted + 1}`),
-    outcome(store, `scale ${key}`),
     kv([t("Image"), h("span", { class: "mono" }, w.images.join(", ")), "image"],
       [t("Up to date"), `${number(w.updated)} / ${number(w.wanted)}`], [t("Available"), `${number(w.available)} / ${number(w.wanted)}`]),
     autoscaler(store, `${ns}/Deployment/${name}`, now),

@@ -16,9 +16,7 @@ export const DOUBLE_CLICK_MS = 700;
  *   disabled?: boolean, aria?: string, bare?: boolean, term?: string, icon?: any, also?: () => void}} act
  */
 export function act(store, actions, act) {
-  const asked = store.askedAt(act.place);
-  const isSame = asked && JSON.stringify(asked.command) === JSON.stringify(act.body);
-  const waiting = isSame && asked.state === "asked";
+  const { asked, waiting, onclick } = press(store, actions, act);
   return h("button", {
     class: `act ${act.danger ? "danger" : ""} ${act.icon ? "icon" : ""} ${waiting ? "waiting" : ""}`,
     disabled: !store.mayCommand,
@@ -29,16 +27,25 @@ export function act(store, actions, act) {
     "data-term": act.term,
     "data-command": act.command,
     "data-do": act.body.do,
-    // The second click of a double click repeats the command. If the lab has responded by then, it hits the
-    // button's opposite instead, such as Power on after Power off.
-    onclick: (event) => {
-      const isSecondClick = isSame || (asked && event.detail > 1 && asked.command.do !== act.body.do);
-      if (waiting || act.disabled || (isSecondClick && Date.now() - asked.at < DOUBLE_CLICK_MS)) return;
-      act.also?.();
-      actions.command(act.body, act.place, act.label);
-    },
+    onclick,
   }, act.icon ?? (waiting && !act.bare ? askedWord(store, asked) : act.label),
   !act.bare && h("code", { "aria-hidden": true }, act.command));
+}
+
+/** Return an action's latest command, whether it's still being sent, and the action's click handler. */
+export function press(store, actions, act) {
+  const asked = store.askedAt(act.place);
+  const isSame = asked && JSON.stringify(asked.command) === JSON.stringify(act.body);
+  const waiting = isSame && asked.state === "asked";
+  // The second click of a double click repeats the command. If the lab has responded by then, it hits the
+  // button's opposite instead, such as Power on after Power off.
+  const onclick = (event) => {
+    const isSecondClick = isSame || (asked && event.detail > 1 && asked.command.do !== act.body.do);
+    if (waiting || act.disabled || (isSecondClick && Date.now() - asked.at < DOUBLE_CLICK_MS)) return;
+    act.also?.();
+    actions.command(act.body, act.place, act.label);
+  };
+  return { asked, waiting, onclick };
 }
 
 /** Say why buttons cannot be pressed; nothing if they can. */

@@ -1,24 +1,17 @@
-// What users ask of a route: dragged, stepped, or on a course of its own.
+// What users ask of a route: dragged, or on a course of its own.
 
 import { h } from "preact";
 import { number, t } from "../words.js";
 import { act, outcome } from "./act.js";
 import { shownAt, slider } from "./slider.js";
 
-const STEP = 50;
 const MOST = 1_000;
 
-/** Draw the rate of a route with what changes it. */
+/** Draw a route's request rate, and the slider that changes it. */
 export function load(store, actions, name, route) {
   const place = `load ${name}`;
-  const rps = route.rps / 1000;
-  const one = (next, label, aria) => act(store, actions, {
-    place, bare: true, label, aria, disabled: next < 0, command: `load ${name} ${next}`,
-    body: { do: "load", route: name, rps: next, ...kept(route) },
-  });
-  return [h("div", { class: "line", key: place }, h("span", { class: "mono name" }, name),
-    h("span", { class: "scaler rate" }, one(Math.max(0, rps - STEP), "−", t("Fewer requests to {name}", { name })),
-      h("b", { class: "num" }, t("{n}/s", { n: number(rps) })), one(rps + STEP, "+", t("More requests to {name}", { name }))),
+  return [h("div", { class: "line", key: place }, h("span", { class: "name" }, t("Requests to {name}", { name })),
+    h("b", { class: "rate num" }, t("{n}/s", { n: number(route.rps / 1000) })),
     outcome(store, place)),
   drag(store, actions, name, route, place)];
 }
