@@ -51,6 +51,7 @@ REFUSALS: dict[str, str] = {
     "container-not-running": "{pod} has no running containers",
     "entry-unknown": "Entry {index} isn’t in the log; choose one from {oldest} to {newest}",
     "machine-shutting-down-already": "{node} is already shutting down",
+    "download-too-large": "The manifests exceed the size limit of {limit_bytes}; download one app at a time",
     "files-too-large": "The files exceed the size limit of {limit_bytes}",
     "machine-already-off": "{node} is already powered off (since {since})",
     "machine-removed": "{node} no longer exists; it was removed at {since}",

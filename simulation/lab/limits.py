@@ -33,6 +33,10 @@ decision."""
 WHY_STEPS_MAX = 40
 """Steps in a "Why?" explanation. A longer chain doesn't help anyone."""
 
+WORKLOAD_HISTORY_MAX = 11
+"""Revisions or Jobs that a workload's panel lists. By default, Kubernetes keeps the current revision
+and ten older ones."""
+
 NUMBER_DIGITS_MAX = 9
 """Digits in a typed percentage, delay or rate."""
 

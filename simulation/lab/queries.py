@@ -18,10 +18,13 @@ from simulation.lab.commands import FAULTS
 from simulation.lab.commands.usage import arguments_of
 from simulation.lab.etcd_log import describe_log_index
 from simulation.lab.input_validation import require_serializable
+from simulation.lab.inspect.download import download_manifests
 from simulation.lab.inspect.network.objects import describe_network_object
 from simulation.lab.inspect.network.request import follow_request
 from simulation.lab.inspect.network.senders import find_senders
+from simulation.lab.inspect.new_app import new_app_choices
 from simulation.lab.inspect.pod import inspect_pod
+from simulation.lab.inspect.workload import workload_history
 from simulation.lab.lab import Lab
 from simulation.lab.limits import WHY_STEPS_MAX
 from simulation.lab.terminal_input import handle_line
@@ -74,6 +77,7 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
             for e in events[-20:]
         ],
         "network": describe_network_object(lab.world, found),
+        "history": workload_history(lab.world, found),
         "isolated": isolating_policies(lab.world, found) if isinstance(found, Pod) else {},
         "inside": inspect_pod(lab.world, found) if isinstance(found, Pod) else None,
     }
@@ -195,6 +199,8 @@ def _session(lab: Lab, question: dict[str, Any]) -> Any:
 
 _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {
     "object": _object,
+    "download": download_manifests,
+    "new-app": new_app_choices,
     "entry": _log_entry,
     "yaml": _yaml,
     "why": _why,

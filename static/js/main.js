@@ -79,6 +79,7 @@ async function followSession(id) {
       body = await lab.ask({ ask: "session", session: id, from: 0 });
       store.follows(id, body);
     }
+    learnDetail(lab);
   } catch (problem) {
     store.settle({ t: "refused", id, reason: problem.reason });
   }
@@ -112,9 +113,10 @@ const actions = {
       if (byKey) $("inspector")?.querySelector(".close")?.focus({ preventScroll: phone.matches });
     };
   },
+  /** Send a button's command. The promise resolves when the command has ended, whether or not it worked. */
   command(body, place, label) {
     const [id, answered] = lab.press(body, place, label);
-    answered.then(() => THROUGH_THE_API.includes(body.do) && followSession(id)).catch(() => {});
+    return answered.then(() => THROUGH_THE_API.includes(body.do) && followSession(id)).catch(() => {});
   },
   pace(wish) {
     store.wish = wish;
@@ -161,6 +163,7 @@ const actions = {
   trace: ({ url = "", from = "", attempt = 0 } = {}, byKey = false) => actions.select("Request", JSON.stringify({ url, from, attempt }), byKey),
   edit: (kind, key) => dock.edit(kind, key),
   run: (line) => dock.run(line),
+  write: (name, text) => dock.write(name, text),
   ask: (question) => lab.ask(question),
 };
 
@@ -206,6 +209,7 @@ new ResizeObserver(([place]) => {
 
 /** The picture stands before what explains its parts has come. */
 const details = later(() => import("./panels/inspector.js"), () => (wanted = true));
+const strip = later(() => import("./inspect/strip.js"), () => (wanted = true));
 const graphs = later(() => import("./panels/charts.js"), () => (wanted = true));
 const past = later(() => import("./panels/timeline.js"), () => (wanted = true));
 /** What shows a lab whose servers have no orchestrator. */
@@ -279,6 +283,7 @@ function redraw(now) {
   keepFocus(() => {
     render(!isBare && switcher.buttons(actions.view), $("views"));
     problemList($("problem-list"), store, actions, now);
+    render(!isBare && strip()?.workloadStrip(store, actions), $("workloads"));
     render(switcher.shown === "apps" && appsTools(store, actions), $("apps-tools"));
     document.body.classList.toggle("inspecting", Boolean(store.selection));
     render(isBare ? [story(store, actions), END] : happens(now), $("lesson"));

@@ -49,7 +49,7 @@ def test_a_bad_rollout_is_undone(visit: Visit) -> None:
     learner.advance_until_output("ErrImagePull|ImagePullBackOff")
     page.keyboard.press("Control+c")
 
-    page.get_by_role("button", name="Undo the last rollout").click()
+    page.get_by_role("button", name="Roll back").click()
     learner.advance(120)
 
     expect(page.locator("#inspector")).not_to_contain_text("oops")

@@ -33,7 +33,7 @@ function worker(actions, name, place, state, { node, machine, pods, laneOf, typi
         "stroke-dasharray": look.isBad || look.isOff ? "6 5" : null }),
       look.isBad && rect(box, { rx: 15, fill: "url(#hatch)" }),
       head(name, place, node, machine, look, hasPower)),
-    hasPower && powerButton(state, actions, name, place.x + 19, place.y + 17),
+    hasPower && powerButton(state, actions, name, place.x + 19, place.y + 16),
     machine?.cut && cutMark(place.x + 50, place.y),
     h("g", { class: "slots", "aria-hidden": true }, emptySlots(place, pods, node, look, typical)),
     // In the order in which they are seen: Tab walks through them so.
@@ -89,7 +89,7 @@ export function bars(place, node, machine) {
   ];
   const right = place.x + place.w - 13;
   const left = place.tall ? place.x + 14 : right - 106;
-  const top = place.y + (place.tall ? 34 : 15);
+  const top = place.y + (place.tall ? 38 : 15);
   const [x, w] = [left + 30, right - left - 66];
   return rows.map(([word, requested, used], i) => {
     const y = top + i * 13;

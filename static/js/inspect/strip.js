@@ -23,8 +23,12 @@ export function workloadStrip(store, actions) {
     shown.map(([key, row]) => chip(store, actions, key, row)),
     h("div", { class: "extras", key: "extras" },
       all.length > shown.length && h("button", { class: "tool", key: "more", onclick: () => actions.view("apps") },
-        t("+{n} more", { n: all.length - shown.length }))));
+        t("+{n} more", { n: all.length - shown.length })),
+      store.mayEver && addAppButton(actions)));
 }
+
+export const addAppButton = (actions) =>
+  h("button", { class: "tool add-app", key: "add app", onclick: (event) => actions.select("NewApp", "form", event.detail === 0) }, t("Add an app"));
 
 function chip(store, actions, id, row) {
   const key = `${row.ns}/${row.name}`;

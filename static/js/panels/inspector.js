@@ -12,7 +12,7 @@ import { events, namespaceFlag, seeWithKubectl, splitKey } from "../inspect/part
 import { pod } from "../inspect/pod.js";
 import { queue } from "../inspect/queue.js";
 import { why } from "../inspect/why.js";
-import { deployment } from "../inspect/workload.js";
+import { workload } from "../inspect/workload.js";
 import { isApiObject } from "../state/detail.js";
 import { cable } from "./cable.js";
 import { entry } from "./entry.js";
@@ -22,17 +22,24 @@ const network = (name) => deferred(() => import("../inspect/network.js"), name);
 /** Each panel returns a list that starts with its header, or null if the object no longer exists. */
 const PANELS = {
   Cable: cable,
-  Deployment: deployment,
+  CronJob: workload,
+  DaemonSet: workload,
+  Deployment: workload,
   Entry: entry,
   Gateway: network("gateway"),
   HTTPRoute: network("httpRoute"),
   Ingress: network("ingress"),
+  Job: workload,
   NetworkPolicy: deferred(() => import("../inspect/policy.js"), "networkPolicy"),
+  NewApp: deferred(() => import("../inspect/new-app.js"), "newApp"),
   Node: node,
   Pod: pod,
   Queue: queue,
+  ReplicaSet: workload,
+  ReplicationController: workload,
   Request: deferred(() => import("../inspect/request.js"), "request"),
   Service: network("service"),
+  StatefulSet: workload,
   Users: network("users"),
 };
 

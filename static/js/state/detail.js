@@ -6,6 +6,7 @@ export const DETAIL_MS = 2_500;
 const WITHOUT_DETAIL = ["Cable", "Container", "Group", "Machine", "Queue", "Users"];
 const QUESTIONS = {
   Entry: (key) => ({ ask: "entry", index: Number(key) }),
+  NewApp: () => ({ ask: "new-app" }),
   Request: (key) => ({ ask: "request", ...JSON.parse(key) }),
 };
 

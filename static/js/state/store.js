@@ -156,6 +156,7 @@ export class Store {
     asked.at = Date.now();
     asked.state = !done ? "waiting" : status ? "failed" : "applied";
     asked.said = lines.filter((line) => line.stream === "stderr").map((line) => line.text).join("\n");
+    asked.printed = lines.filter((line) => line.stream === "stdout").map((line) => line.text).join("\n");
     this.changed();
   }
 

@@ -1,0 +1,208 @@
+"""Download as YAML: one object with what belongs to it, or all of the user's objects, in an order that applies."""
+
+from collections.abc import Iterator
+from typing import Any, TypeVar
+
+from simulation.formats.yaml_emitter import to_yaml
+from simulation.kernel.budget import BudgetExceeded, charge_each, use_budget
+from simulation.kernel.reasons import Refused
+from simulation.kernel.records import Json
+from simulation.kube.api.reads import lookup_by_key
+from simulation.kube.api.serialization.codec import to_json
+from simulation.kube.controllers.statefulset.claims import claim_name
+from simulation.kube.objects.autoscaling import HorizontalPodAutoscaler
+from simulation.kube.objects.kinds import KINDS, AnyObject, key_of, kind_of
+from simulation.kube.objects.meta import as_selector
+from simulation.kube.objects.policy import PodDisruptionBudget
+from simulation.kube.objects.service import Ingress, Service
+from simulation.kube.objects.workload import StatefulSet
+from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.pods import matches_selector
+from simulation.kube.rules.unstructured import get_map, get_maps, get_string
+from simulation.kube.world import World
+from simulation.lab.inspect.portable import pod_template, to_portable
+from simulation.lab.lab import Lab
+from simulation.lab.limits import FILES_BYTES_MAX
+from simulation.lab.setup.bootstrap import storage_classes, system_objects
+
+K = TypeVar("K", bound=AnyObject)
+
+APPLY_FIRST = (
+    *("Namespace", "CustomResourceDefinition", "PriorityClass", "RuntimeClass", "StorageClass"),
+    *("IngressClass", "GatewayClass", "LimitRange", "ServiceAccount", "ClusterRole", "Role"),
+    *("ClusterRoleBinding", "RoleBinding", "Secret", "ConfigMap", "PersistentVolume"),
+    *("PersistentVolumeClaim", "Service", "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"),
+    *("ReplicationController", "CronJob", "Job", "Pod"),
+)
+"""Each kind comes before those that need it. A quota comes later, because it would reject a pod that predates it."""
+CLUSTER_STATE = ("CertificateSigningRequest", "ControllerRevision", "Event", "Lease", "Node")
+BUILT_IN = {
+    *((kind_of(each), key_of(each)) for each in (*storage_classes(), *system_objects(()))),
+    *(("Namespace", name) for name in ("default", *SYSTEM_NAMESPACES)),
+    ("IngressClass", "nginx"),
+    ("Service", "default/kubernetes"),
+}
+REFERENCE_FIELDS = {
+    "configMap": "ConfigMap",
+    "configMapKeyRef": "ConfigMap",
+    "configMapRef": "ConfigMap",
+    "imagePullSecrets": "Secret",
+    "persistentVolumeClaim": "PersistentVolumeClaim",
+    "secret": "Secret",
+    "secretKeyRef": "Secret",
+    "secretRef": "Secret",
+    "tls": "Secret",
+}
+"""Fields that hold a reference, or a list of them, to an object in the same namespace."""
+NAME_FIELDS = {
+    "priorityClassName": "PriorityClass",
+    "runtimeClassName": "RuntimeClass",
+    "serviceAccountName": "ServiceAccount",
+    "storageClassName": "StorageClass",
+    "volumeName": "PersistentVolume",
+}
+"""Fields that hold another object's name."""
+
+
+def download_manifests(lab: Lab, question: Json) -> Json:
+    """Answer the `download` query, which is about the whole lab unless it has a kind and a key."""
+    world = lab.world
+    too_large = Refused("download-too-large", limit_bytes=FILES_BYTES_MAX)
+    try:
+        with use_budget():
+            if "kind" in question:
+                kind, key = str(question["kind"]), str(question["key"])
+                obj = lookup_by_key(world, kind, key)
+                if obj is None:
+                    world.refuse_missing(kind, key)
+                name, objects = obj.metadata.name, _with_dependencies(world, obj)
+            else:
+                name, objects = "clusterlab", _user_objects(world)
+            text = "---\n".join(_document(world, each) for each in sorted(objects, key=_order))
+    except (BudgetExceeded, RecursionError):
+        raise too_large from None
+    if len(text.encode()) > FILES_BYTES_MAX:
+        raise too_large
+    return {"name": f"{name}.yaml", "yaml": text}
+
+
+def _order(obj: AnyObject) -> tuple[int, str, str]:
+    kind = kind_of(obj)
+    return APPLY_FIRST.index(kind) if kind in APPLY_FIRST else len(APPLY_FIRST), kind, key_of(obj)
+
+
+def _document(world: World, obj: AnyObject) -> str:
+    content, notes = to_portable(world, obj)
+    # Sorted keys would put a ConfigMap's data above its kind and name.
+    head = {field: content.pop(field) for field in ("apiVersion", "kind", "metadata")}
+    comments = "".join(f"# {note}\n" for note in dict.fromkeys(notes))
+    return comments + to_yaml(head) + (to_yaml(content) if content else "")
+
+
+def _user_objects(world: World) -> list[AnyObject]:
+    return [
+        obj
+        for kind in KINDS
+        if kind not in CLUSTER_STATE
+        for obj in charge_each(world.store.list(kind), 3)
+        if obj.metadata.namespace not in SYSTEM_NAMESPACES
+        and obj.metadata.deletion_timestamp is None
+        and not _is_generated(obj)
+        and not (kind == "PersistentVolumeClaim" and _is_from_claim_template(world, obj))
+    ]
+
+
+def _is_generated(obj: AnyObject) -> bool:
+    """Return whether every cluster has this object, or creates it from the other manifests."""
+    kind, meta = kind_of(obj), obj.metadata
+    return (
+        any(each.controller and each.kind in KINDS.own for each in meta.owner_references)
+        or (kind, key_of(obj)) in BUILT_IN
+        or (kind, meta.name) == ("ConfigMap", "kube-root-ca.crt")
+        or (kind, meta.name, obj.rest) == ("ServiceAccount", "default", {})
+        or "pv.kubernetes.io/provisioned-by" in meta.annotations
+    )
+
+
+def _is_from_claim_template(world: World, claim: AnyObject) -> bool:
+    meta = claim.metadata
+    ordinal = meta.name.rpartition("-")[2]
+    return ordinal.isdecimal() and any(
+        meta.name == claim_name(owner, template, int(ordinal))
+        for owner in charge_each(world.store.list(StatefulSet))
+        if owner.metadata.namespace == meta.namespace
+        for template in owner.spec.volume_claim_templates
+    )
+
+
+def _with_dependencies(world: World, obj: AnyObject) -> list[AnyObject]:
+    """Return an object, what is attached to it if it's a workload, and everything that those refer to."""
+    found = {(kind_of(each), key_of(each)): each for each in (obj, *_attached(world, obj))}
+    queue = list(found.values())
+    while queue:
+        for kind, key in _references(world, queue.pop()):
+            other = world.store.get(kind, key)
+            if other is not None and (kind, key) not in found and not _is_generated(other):
+                found[kind, key] = other
+                queue.append(other)
+    return list(found.values())
+
+
+def _attached(world: World, obj: AnyObject) -> Iterator[AnyObject]:
+    """Yield a workload's Services, the Ingresses in front of them, its autoscaler and its disruption budgets."""
+    template = pod_template(to_json(obj, world.calendar))
+    if not template:
+        return
+    labels = get_map(get_map(template, "metadata"), "labels")
+
+    def neighbors(kind: type[K]) -> Iterator[K]:
+        every = charge_each(world.store.list(kind), 3)
+        return (each for each in every if each.metadata.namespace == obj.metadata.namespace)
+
+    services = {
+        each.metadata.name: each
+        for each in neighbors(Service)
+        if matches_selector(as_selector(each.spec.selector or None), labels)
+    }
+    yield from services.values()
+    yield from (each for each in neighbors(Ingress) if services.keys() & _backends(each))
+    for autoscaler in neighbors(HorizontalPodAutoscaler):
+        target = autoscaler.spec.scale_target_ref
+        if (target.kind, target.name) == (kind_of(obj), obj.metadata.name):
+            yield autoscaler
+    for budget in neighbors(PodDisruptionBudget):
+        if matches_selector(budget.spec.selector, labels):
+            yield budget
+
+
+def _backends(ingress: Ingress) -> set[str]:
+    paths = [path for rule in ingress.spec.rules if rule.http for path in rule.http.paths]
+    backends = [ingress.spec.default_backend, *(path.backend for path in paths)]
+    return {each.service.name for each in backends if each and each.service}
+
+
+def _references(world: World, obj: AnyObject) -> Iterator[tuple[str, str]]:
+    """Yield the kind and key of each object that a manifest names."""
+    namespace = obj.metadata.namespace
+    yield "Namespace", namespace
+    if kind_of(obj) in KINDS.defined:
+        return
+    content, _ = to_portable(world, obj)
+    for kind, name in _named_in({**content, "metadata": {}, "data": {}, "stringData": {}}):
+        yield kind, f"{namespace}/{name}" if KINDS[kind].namespaced else name
+
+
+def _named_in(value: Any) -> Iterator[tuple[str, str]]:
+    if isinstance(value, list):
+        for item in value:
+            yield from _named_in(item)
+    elif isinstance(value, dict):
+        for field, inner in value.items():
+            if field in NAME_FIELDS:
+                yield NAME_FIELDS[field], get_string(value, field)
+            elif field in REFERENCE_FIELDS:
+                for each in get_maps(value, field) or [get_map(value, field)]:
+                    for name in ("name", "secretName", "claimName"):
+                        yield REFERENCE_FIELDS[field], get_string(each, name)
+            else:
+                yield from _named_in(inner)

@@ -1,0 +1,70 @@
+"""Acting on nodes and workloads: the first screen's controls, the workload panel, Add an app and downloads."""
+
+import pytest
+import yaml
+from playwright.sync_api import expect
+
+from tests.browser.visitor import PHONE, Visit
+
+
+@pytest.mark.parametrize("screen", [{"width": 1100, "height": 700}, PHONE])
+def test_the_first_screen_scales_and_powers_off_with_one_click(visit: Visit, screen: dict) -> None:
+    learner = visit(panels="", **screen).open_lab()
+    page = learner.page
+    web = page.locator(".workload-chip", has_text="web")
+    plus = web.get_by_role("button", name="Scale web up")
+    power = page.get_by_role("button", name="Power off worker-3")
+    expect(plus).to_be_in_viewport(ratio=1)
+    expect(power).to_be_in_viewport(ratio=1)
+    before = plus.bounding_box()
+
+    plus.click(click_count=3)
+    learner.advance_until(web.filter(has_text="/ 9"))
+    power.click()
+
+    expect(page.get_by_role("button", name="Power on worker-3")).to_be_visible()
+    expect(page.locator("#inspector header")).to_have_count(0)
+    assert plus.bounding_box() == before
+
+
+def test_a_viewer_and_the_projector_have_no_power_buttons(visit: Visit) -> None:
+    owner = visit(panels="").open_lab()
+    viewer = visit(panels="").open_lab(owner.share_link("viewer"))
+
+    expect(owner.page.locator("#scene .power")).to_have_count(7)
+    expect(viewer.page.locator("#scene .power")).to_have_count(0)
+    expect(owner.open_projector().page.locator("#scene .power")).to_have_count(0)
+
+
+def test_an_app_is_added_changed_and_downloaded(visit: Visit) -> None:
+    learner = visit(panels="", bypass_csp=True).open_lab()
+    page = learner.page
+    panel = page.locator("#inspector")
+    page.locator("#workloads").get_by_role("button", name="Add an app").click()
+
+    panel.get_by_label("Name", exact=True).fill("web")
+    panel.get_by_role("button", name="Apply").click()
+    expect(panel).to_contain_text("Deployment web already exists")
+    expect(panel.get_by_label("Name", exact=True)).to_be_focused()
+    page.keyboard.press("End")
+    page.keyboard.type("log")
+    panel.get_by_label("Namespace").fill("no")
+    panel.get_by_label("at a URL").check()
+    expect(panel.locator("pre")).to_contain_text("host: weblog.local")
+    assert learner.axe_violations() == []
+    panel.get_by_role("button", name="Apply").click()
+    learner.advance_until(panel.locator("header", has_text="Deployment · no"))
+    expect(page.locator("body.in-apps")).to_be_visible()
+
+    panel.get_by_role("button", name="Change image").click()
+    panel.get_by_label("New image").fill("httpd:2.4")
+    expect(panel.locator("form code")).to_contain_text("weblog=httpd:2.4 -n no")
+    page.keyboard.press("Enter")
+    learner.advance_until(panel.locator(".history li", has_text="httpd:2.4"))
+
+    with page.expect_download() as download:
+        panel.get_by_role("button", name="Download as YAML").click()
+    text = download.value.path().read_text()
+    kinds = [each["kind"] for each in yaml.safe_load_all(text)]
+    assert kinds == ["Namespace", "Service", "Deployment", "Ingress"]
+    assert "image: httpd:2.4" in text
