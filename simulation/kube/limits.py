@@ -189,6 +189,28 @@ AFFINITY_SECONDS_MAX = 86_400
 REQUEUE_BACKOFF_MAX: Duration = 1_000 * SECOND
 """The longest that a controller waits before retrying a key, as in client-go."""
 
+DECISIONS_KEPT_MAX = 100
+"""Scheduling decisions that the inspector can explain. The default lab has room for fewer pods."""
+
+DECISIONS_KEPT_MIN: Duration = MINUTE
+"""How long a scheduling decision is kept before a new one can replace it. During a large burst, most
+decisions are never recorded, so they cost nothing."""
+
+DECISION_SCORES_MAX = 4
+"""Nodes whose scores a scheduling decision keeps: the winner and its closest rivals."""
+
+REJECTION_NODES_MAX = 16
+"""Rejected nodes that are explained one by one. It covers every node that the diagram can draw."""
+
+REJECTION_GROUPS_MAX = 12
+"""Groups of rejected nodes in an explanation. Smaller groups are only counted."""
+
+REJECTION_REASONS_MAX = 4
+"""Reasons given for one rejected node. A pod can require any number of labels."""
+
+REJECTION_TEXT_MAX = 160
+"""Characters of a selector or taint in a rejection. Decisions are stored in checkpoints."""
+
 TEMPLATES_KEPT_MAX = 32
 """Pod templates for which the scheduler caches node equivalence classes. Each takes one number per
 node."""

@@ -95,7 +95,7 @@ def schedule_pod(
     """
     if not snapshot.nodes:
         return Unschedulable(NO_NODES, {}, ())
-    expected = _with_nominated(snapshot, nominated)
+    expected = with_nominated(snapshot, nominated)
     found = find_nodes_that_fit(pod, expected, start)
     if nominated and found.fitting:
         alone = find_nodes_that_fit(pod, snapshot, start)
@@ -116,7 +116,7 @@ def schedule_pod(
     return ScheduleResult(node, scores, found.visited)
 
 
-def _with_nominated(snapshot: Snapshot, nominated: tuple[PodInfo, ...]) -> Snapshot:
+def with_nominated(snapshot: Snapshot, nominated: tuple[PodInfo, ...]) -> Snapshot:
     """Return the cluster as it will be when those for whom room is being made are there."""
     if not nominated:
         return snapshot

@@ -57,6 +57,8 @@ class NodeClass(NamedTuple):
 
     room: int
     """Points for what would be left, and for its balance."""
+    balance: int
+    """The part of `room` that is for its balance."""
     soft_taints: int
     like: int
     """Pods that it is spread away from."""
@@ -120,12 +122,11 @@ class Template:
             self._sizes_at[place] = sizes
         number = UNFIT
         if run_filter_plugins(pod, node, self.filters)[1].ok:
-            room = least_allocated_score(pod, node) + (
-                balanced_allocation_score(pod, node) if self.is_balanced else 0
-            )
+            balance = balanced_allocation_score(pod, node) if self.is_balanced else 0
+            room = least_allocated_score(pod, node) + balance
             soft = _TAINTS.soft_taints(pod, node)
             number = self._number_of(
-                NodeClass(room, soft, like, zone, HOSTNAME in node.labels, sizes)
+                NodeClass(room, balance, soft, like, zone, HOSTNAME in node.labels, sizes)
             )
         self.sort_at[place] = self.sort_at[place + len(self.order.nodes)] = number
 
@@ -155,6 +156,29 @@ class Template:
             number for number, total in zip(numbers, sums, strict=True) if total == most
         )
 
+    def scores(self, start: int, visited: int) -> dict[str, dict[str, int]]:
+        """Return what `prioritize_nodes` would for the feasible nodes in a search window."""
+        window = self.sort_at[start : start + visited]
+        numbers = sorted(set(window) - {UNFIT})
+        sorts = [sort for number in numbers if (sort := self.sorts[number]) is not None]
+        taints = default_normalize_score([sort.soft_taints for sort in sorts], reverse=True)
+        columns = {
+            "TaintToleration": [3 * points for points in taints],
+            "NodeResourcesFit": [sort.room - sort.balance for sort in sorts],
+        }
+        if self.selector is not None:
+            raw = self._spread_scores(sorts, visited - window.count(UNFIT))
+            columns["PodTopologySpread"] = [2 * points for points in normalize_spread_scores(raw)]
+        if self.is_balanced:
+            columns["NodeResourcesBalancedAllocation"] = [sort.balance for sort in sorts]
+        columns["ImageLocality"] = [self._image_points(sort.images) for sort in sorts]
+        rows = {
+            number: {plugin: column[row] for plugin, column in columns.items()}
+            for row, number in enumerate(numbers)
+        }
+        names, ranks = self.order.names, self.order.ranks[start : start + visited]
+        return {names[rank]: rows[n] for rank, n in zip(ranks, window, strict=True) if n != UNFIT}
+
     def _image_points(self, sizes: tuple[Bytes, ...]) -> int:
         present = [pair for pair in zip(sizes, self.holders, strict=True) if pair[0] != ABSENT]
         return image_locality.calculate_image_score(present, len(sizes), len(self.order.nodes))
@@ -182,8 +206,10 @@ class EquivalenceCache:
         self._order = Order(())
         self._templates: dict[tuple[object, ...], Template] = {}
 
-    def choose(self, pod: PodInfo, start: int, dice: Dice, attempt: int) -> ScheduleResult | None:
-        """Return what `schedule` would say; None if it has to be asked."""
+    def choose(
+        self, pod: PodInfo, start: int, dice: Dice, attempt: int, with_scores: bool = False
+    ) -> ScheduleResult | None:
+        """Return what `schedule_pod` would, or None if it has to be called. Scores cost extra."""
         if self._table.with_affinity or pod.has_affinity() or pod.spread or pod.claims:
             return None
         nodes = self._table.snapshot().nodes
@@ -194,7 +220,7 @@ class EquivalenceCache:
             return self._choose_among(pod, only)
         if not nodes or pod.preferred_nodes or pod.host_ports or pod.node_name:
             return None
-        return self._choose(self._template(pod), pod, start, dice, attempt)
+        return self._choose(self._template(pod), pod, start, dice, attempt, with_scores)
 
     def _choose_among(self, pod: PodInfo, only: tuple[str, ...]) -> ScheduleResult | None:
         """Return the one node that a pod may run on, if it fits there: a daemon's pod has no choice."""
@@ -212,7 +238,13 @@ class EquivalenceCache:
         )
 
     def _choose(
-        self, template: Template, pod: PodInfo, start: int, dice: Dice, attempt: int
+        self,
+        template: Template,
+        pod: PodInfo,
+        start: int,
+        dice: Dice,
+        attempt: int,
+        with_scores: bool,
     ) -> ScheduleResult | None:
         order, count = self._order, len(self._order.nodes)
         enough = num_feasible_nodes_to_find(count)
@@ -230,7 +262,8 @@ class EquivalenceCache:
         tied = sorted(compress(ranks, map(best.__contains__, window)))
         # As in the plain cycle, where one that fits alone is taken without a roll.
         chosen = tied[0] if len(tied) == 1 else dice.pick(tied, "scheduler tie", pod.uid, attempt)
-        return ScheduleResult(order.names[chosen], {}, visited)
+        scores = template.scores(start, visited) if with_scores and len(window) > 1 else {}
+        return ScheduleResult(order.names[chosen], scores, visited)
 
     def _template(self, pod: PodInfo) -> Template:
         """Return the template of a pod, brought up to date."""

@@ -26,12 +26,19 @@ from simulation.kube.scheduler.binding import (
 )
 from simulation.kube.scheduler.cache import SchedulerCache
 from simulation.kube.scheduler.conversion import PodInfoCache, build_pod_info, default_selector
-from simulation.kube.scheduler.cycle import ScheduleResult, Unschedulable, schedule_pod
+from simulation.kube.scheduler.cycle import (
+    ScheduleResult,
+    Unschedulable,
+    schedule_pod,
+    with_nominated,
+)
+from simulation.kube.scheduler.decisions import build_decision, has_room, log
 from simulation.kube.scheduler.equivalence import EquivalenceCache
 from simulation.kube.scheduler.explanation import Explanation, explain
 from simulation.kube.scheduler.framework import PodInfo
 from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue, flush_time
 from simulation.kube.scheduler.queueing_hints import ClusterEvent, is_worth_requeuing
+from simulation.kube.scheduler.rejections import Reasons, find_rejections
 from simulation.kube.scheduler.state import AssumedPod, SchedulerState
 from simulation.kube.scheduler.volume_binder import are_bound, bind_pod_volumes, with_claims
 from simulation.kube.store.store import Change
@@ -119,6 +126,18 @@ class Scheduler:
         table.withdraw(info.key)
         return explain(msgspec.structs.replace(info, node_name=""), table.snapshot())
 
+    def rejections(self, cluster: "SchedulerCluster", pod: Pod) -> tuple[int, dict[str, Reasons]]:
+        """Return the number of nodes, and why each one would reject an unscheduled pod right now."""
+        view = self._view(cluster)
+        table = self._table if cluster.watches.connected(PROCESS) else None
+        if table is None:
+            assumed = {key: each.node for key, each in self.state.assumed.items()}
+            table = SchedulerCache.rebuild(view, assumed)
+        info = with_claims(build_pod_info(pod), pod, view)
+        nominated = self._pods_nominated(view, info.priority, info.key)
+        snapshot = with_nominated(table.snapshot(), nominated)
+        return len(snapshot.nodes), find_rejections(info, snapshot.nodes, snapshot)
+
     def _view(self, cluster: "SchedulerCluster") -> View:
         if self.state.holder and cluster.watches.connected(PROCESS):
             return cluster.watches.view(cluster, PROCESS)
@@ -132,12 +151,12 @@ class Scheduler:
         return self._table
 
     def _choose(
-        self, cluster: "SchedulerCluster", pod: PodInfo, start: int, attempt: int
+        self, cluster: "SchedulerCluster", pod: PodInfo, start: int, attempt: int, with_scores: bool
     ) -> ScheduleResult | None:
         table = self._nodes(cluster)
         if self._templates is None:
             self._templates = EquivalenceCache(table)
-        return self._templates.choose(pod, start, cluster.dice, attempt)
+        return self._templates.choose(pod, start, cluster.dice, attempt, with_scores)
 
     def _is_ours(self, pod: Pod) -> bool:
         name = pod.spec.rest.get("schedulerName") or SCHEDULER_NAME
@@ -169,6 +188,8 @@ class Scheduler:
                 state.queue.add(waiting, cluster.now)
             return
         state.queue.remove(change.key)
+        if new is None:
+            state.decisions.pop(change.key, None)
         is_settled = new is None or (isinstance(new, Pod) and bool(new.spec.node_name))
         assumed = state.assumed.pop(change.key, None) if is_settled else None
         if assumed is not None and new is None:
@@ -217,14 +238,21 @@ class Scheduler:
         snapshot = self._nodes(cluster).snapshot()
         start = self.state.start_index % max(len(snapshot.nodes), 1)
         coming = self._nominated(view, waiting)
-        quick = None if coming else self._choose(cluster, info, start, waiting.attempts)
+        decisions = self.state.decisions
+        decisions.pop(waiting.key, None)
+        is_logged = has_room(decisions, cluster.now)
+        quick = None if coming else self._choose(cluster, info, start, waiting.attempts, is_logged)
         outcome = quick or schedule_pod(
             info, snapshot, cluster.dice, start, waiting.attempts, coming
         )
         if snapshot.nodes:
             self.state.start_index = (start + outcome.visited) % len(snapshot.nodes)
         if isinstance(outcome, ScheduleResult):
-            node = self._take_initial_placement(pod) or outcome.node
+            preset = self._take_initial_placement(pod)
+            if is_logged and not preset:
+                seen = with_nominated(snapshot, coming)
+                log(decisions, waiting.key, build_decision(info, seen, start, outcome, cluster.now))
+            node = preset or outcome.node
             self._nodes(cluster).place(info, node)
             self._reserve(cluster, info, node, waiting)
             if not self.state.assumed[waiting.key].claims:
@@ -318,10 +346,13 @@ class Scheduler:
 
     def _nominated(self, view: View, waiting: QueuedPodInfo) -> tuple[PodInfo, ...]:
         """Return the other pods for which room is being made and that matter as much."""
-        found: list[PodInfo] = []
         if not self._turns.is_room_made(self.state.queue):
             return ()
-        for key, node in self.state.queue.nominated(waiting.priority, waiting.key).items():
+        return self._pods_nominated(view, waiting.priority, waiting.key)
+
+    def _pods_nominated(self, view: View, priority: int, besides: str) -> tuple[PodInfo, ...]:
+        found: list[PodInfo] = []
+        for key, node in self.state.queue.nominated(priority, besides).items():
             pod = view.get(Pod, key)
             if pod is not None:
                 found.append(msgspec.structs.replace(build_pod_info(pod), nominated=node))

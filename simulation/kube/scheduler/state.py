@@ -4,6 +4,7 @@ import msgspec
 
 from simulation.kernel.records import State
 from simulation.kernel.units import Instant
+from simulation.kube.scheduler.decisions import Decision
 from simulation.kube.scheduler.queue import QueuedPodInfo, SchedulingQueue
 
 
@@ -30,3 +31,5 @@ class SchedulerState(State):
     wake_at: Instant = -1
     tokens_at: Instant = 0
     """When the client's rate limiter would have been empty (virtual scheduling)."""
+    decisions: dict[str, Decision] = {}
+    """By pod, oldest first. They're the lab's own record, so they outlive the scheduler's process."""

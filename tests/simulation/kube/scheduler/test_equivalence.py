@@ -86,11 +86,11 @@ def test_like_pods_get_the_nodes_that_the_plain_cycle_gives_them(
             # Some are for one node only, as the pods of a DaemonSet.
             pod = a_pod(number, first, f"n{second % len(nodes)}" if second < 4 else "")
             plain = schedule_pod(pod, table.snapshot(), dice, start)
-            quick = templates.choose(pod, start, dice, 0)
+            quick = templates.choose(pod, start, dice, 0, with_scores=True)
 
             if isinstance(plain, ScheduleResult):
                 assert quick is not None
-                assert (quick.node, quick.visited) == (plain.node, plain.visited)
+                assert quick == plain
                 table.place(pod, plain.node)
                 start = (start + plain.visited) % len(nodes)
             else:

@@ -1,0 +1,74 @@
+"""Decision log: what the scheduler saw when it chose a node for each recent pod.
+
+Only the inspector reads it. It never affects scheduling.
+"""
+
+from heapq import nsmallest
+from itertools import islice
+
+from simulation.kernel.records import Record
+from simulation.kernel.units import Instant
+from simulation.kube.limits import (
+    DECISION_SCORES_MAX,
+    DECISIONS_KEPT_MAX,
+    DECISIONS_KEPT_MIN,
+    REJECTION_NODES_MAX,
+)
+from simulation.kube.scheduler.cycle import ScheduleResult
+from simulation.kube.scheduler.framework import PodInfo, Snapshot
+from simulation.kube.scheduler.rejections import Rejection, find_rejections, group_rejections
+
+
+class Decision(Record):
+    """One scheduling cycle that found a node."""
+
+    uid: str
+    at: Instant
+    node: str
+    nodes: int
+    visited: int
+    """Nodes that were filtered. In a large cluster, the search stops when enough of them fit."""
+    fitting: int
+    tied: int
+    """Nodes with the highest score."""
+    scores: dict[str, dict[str, int]]
+    """Weighted scores of the best nodes by plugin, the chosen node first. Empty if only one node fit."""
+    rejections: tuple[Rejection, ...]
+
+
+def has_room(decisions: dict[str, Decision], now: Instant) -> bool:
+    """Return whether the log can take a decision, if necessary in place of an old one."""
+    if len(decisions) < DECISIONS_KEPT_MAX:
+        return True
+    return now - next(iter(decisions.values())).at >= DECISIONS_KEPT_MIN
+
+
+def log(decisions: dict[str, Decision], pod: str, decision: Decision) -> None:
+    """Add a decision, and drop the oldest if the log is full."""
+    decisions[pod] = decision
+    if len(decisions) > DECISIONS_KEPT_MAX:
+        del decisions[next(iter(decisions))]
+
+
+def build_decision(
+    pod: PodInfo, snapshot: Snapshot, start: int, result: ScheduleResult, now: Instant
+) -> Decision:
+    """Summarize a cycle that started at node index `start`, before the pod is added to the snapshot."""
+    totals = {name: sum(points.values()) for name, points in result.scores.items()}
+    best = nsmallest(
+        DECISION_SCORES_MAX, totals, key=lambda name: (name != result.node, -totals[name], name)
+    )
+    totals = totals or {result.node: 0}
+    visited = (snapshot.nodes * 2)[start : start + result.visited]
+    rejected = islice((node for node in visited if node.name not in totals), REJECTION_NODES_MAX)
+    return Decision(
+        uid=pod.uid,
+        at=now,
+        node=result.node,
+        nodes=len(snapshot.nodes),
+        visited=result.visited,
+        fitting=len(totals),
+        tied=list(totals.values()).count(totals[result.node]),
+        scores={name: result.scores[name] for name in best},
+        rejections=group_rejections(find_rejections(pod, rejected, snapshot)),
+    )
