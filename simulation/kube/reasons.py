@@ -119,7 +119,7 @@ CONTROLLERS: dict[str, str] = {
     "daemonset-releases": "The {owner} DaemonSet released the pod {name}, whose labels no longer match",
     "daemonset-removes-failed": "The {daemonset} DaemonSet deleted its failed pod on {node}",
     "deployment-adopts": "The {owner} Deployment adopted {name}, a ReplicaSet with matching labels and no controller",
-    "deployment-counted": "The {deployment} Deployment has {ready} of {wanted} pods ready",
+    "deployment-counted": "The {deployment} Deployment recounted its pods",
     "deployment-releases": "The {owner} Deployment released the ReplicaSet {name}, whose labels no longer match",
     "deployment-scaled": "The {deployment} Deployment scaled {replicaset} from {from} to {to}",
     "endpoints-dropped": "The {service} Service was deleted, along with its endpoints",
@@ -136,8 +136,8 @@ CONTROLLERS: dict[str, str] = {
     "job-lets-go": "{pod} is no longer tracked by a Job, so it can be deleted",
     "job-prepared": "The {job} Job was saved before ClusterLab could run Jobs, and it can now create pods",
     "job-releases": "The {owner} Job released the pod {name}, whose labels no longer match",
-    "lab-born": "It already existed when the lab started",
-    "listed": "It already existed when the controller started",
+    "lab-born": "It was part of the lab’s starting setup",
+    "listed": "A controller started and checked all existing objects",
     "kubernetes-service-listed": "The kubernetes Service now points to the current control plane nodes",
     "kubernetes-service-restored": "The API servers recreated the kubernetes Service, which points to them",
     "namespace-furnished": "The {namespace} namespace got its default service account and the cluster’s CA certificate",
@@ -177,7 +177,7 @@ CONTROLLERS: dict[str, str] = {
     "replicationcontroller-releases": "The {owner} ReplicationController released the pod {name}, whose labels no longer match",
     "revision-forgotten": "{owner} deleted an old revision to stay within its revisionHistoryLimit",
     "revision-noted": "{owner} saved its new template as revision {revision}",
-    "rollout-begins": "The template changed, so {deployment} started a rollout with {replicaset}",
+    "rollout-begins": "The {deployment} Deployment created the ReplicaSet {replicaset} for its new pod template",
     "rollout-finished": "The {deployment} rollout is complete, and every pod is running the latest template",
     "rollout-history-cleaned": "{deployment} deleted old revisions to stay within its revisionHistoryLimit",
     "rollout-returns": "{deployment} is rolling back to an earlier template",
@@ -261,7 +261,7 @@ USERS: dict[str, str] = {
     "evicted-by-drain": "kubectl drain evicted {pod} from {node}",
     "users-fail": "Requests to {services} are failing",
     "users-recover": "Requests to {services} are no longer failing",
-    "written-as-asked": "kubectl made the requested change to {kind} {name}",
+    "written-as-asked": "kubectl sent a {verb} request for the {kind} {name}",
 }
 
 REASONS: dict[str, str] = {

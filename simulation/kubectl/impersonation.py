@@ -34,6 +34,11 @@ def impersonated_user(call: ParsedCommand) -> Requester | None:
                 "impersonating a user"
             )
         return None
+    return user_named(name, groups)
+
+
+def user_named(name: str, groups: tuple[str, ...]) -> Requester:
+    """Return a user with the given groups and those that the API server adds."""
     if name == ANONYMOUS:
         return Requester(name, groups or ("system:unauthenticated",))
     if name.startswith(SERVICE_ACCOUNT_PREFIX) and not groups:

@@ -37,6 +37,21 @@ WORKLOAD_HISTORY_MAX = 11
 """Revisions or Jobs that a workload's panel lists. By default, Kubernetes keeps the current revision
 and ten older ones."""
 
+OWNER_DEPTH_MAX = 4
+"""Owners that "Why?" follows up from a pod. Built-in workloads need two, and owners can form a cycle."""
+
+GRANTS_SHOWN_MAX = 30
+"""Bindings in a user's list of permissions. kubectl auth can-i shows the rest."""
+
+RULES_SHOWN_MAX = 40
+"""Rules shown for one role. The built-in admin role has 25."""
+
+RULE_ITEMS_SHOWN_MAX = 30
+"""Resources, names or verbs shown for one rule. The longest built-in rule has 12."""
+
+SUBJECTS_SHOWN_MAX = 50
+"""Subjects or bindings that a panel links to."""
+
 NUMBER_DIGITS_MAX = 9
 """Digits in a typed percentage, delay or rate."""
 

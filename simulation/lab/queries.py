@@ -18,11 +18,15 @@ from simulation.lab.commands import FAULTS
 from simulation.lab.commands.usage import arguments_of
 from simulation.lab.etcd_log import describe_log_index
 from simulation.lab.input_validation import require_serializable
+from simulation.lab.inspect.causes import creation_entry, entries_about, explaining_entry
 from simulation.lab.inspect.download import download_manifests
+from simulation.lab.inspect.facts import facts_about, redact
 from simulation.lab.inspect.network.objects import describe_network_object
 from simulation.lab.inspect.network.request import follow_request
 from simulation.lab.inspect.network.senders import find_senders
 from simulation.lab.inspect.new_app import new_app_choices
+from simulation.lab.inspect.permissions import explain_permissions
+from simulation.lab.inspect.placement import explain_placement
 from simulation.lab.inspect.pod import inspect_pod
 from simulation.lab.inspect.workload import workload_history
 from simulation.lab.lab import Lab
@@ -61,8 +65,10 @@ def _object(lab: Lab, question: dict[str, Any]) -> Any:
     events = lab.world.events.about(kind, meta.namespace, meta.name, lab.world.now)
     # What a pod was warned of before it became ready is over.
     well_since = ready_since(found) if isinstance(found, Pod) else None
+    content = to_json(found, lab.world.calendar)
     return {
-        "object": to_json(found, lab.world.calendar),
+        "object": redact(content) if question.get("redact") else content,
+        "facts": facts_about(lab.world, found, content),
         "events": [
             {
                 "type": e.type,
@@ -105,8 +111,24 @@ def _yaml(lab: Lab, question: dict[str, Any]) -> Any:
 
 
 def _why(lab: Lab, question: dict[str, Any]) -> Any:
+    if "kind" in question:
+        return _why_object(lab, _found(lab, question))
     chain = lab.world.ledger.chain(int(question.get("entry", question["id"])))
     return {"chain": [_entry(lab, each) for each in chain[:WHY_STEPS_MAX]]}
+
+
+def _why_object(lab: Lab, obj: AnyObject) -> Any:
+    entry, subject = explaining_entry(lab.world, obj)
+    chain = lab.world.ledger.chain(entry.id) if entry else []
+    # A long chain loses its middle, because the root cause matters most.
+    del chain[WHY_STEPS_MAX - 1 : -1]
+    creation = creation_entry(entries_about(lab.world, subject), subject)
+    return {
+        "chain": [_entry(lab, each) for each in chain],
+        "creation": creation.id if creation else None,
+        "created": obj.metadata.creation_timestamp or 0,
+        "is_cut": bool(chain and chain[-1].causes),
+    }
 
 
 def _entry(lab: Lab, entry: Entry) -> dict[str, Any]:
@@ -205,6 +227,8 @@ _QUESTIONS: dict[str, Callable[[Lab, dict[str, Any]], Any]] = {
     "yaml": _yaml,
     "why": _why,
     "explain-scheduling": _explain,
+    "placement": explain_placement,
+    "permissions": explain_permissions,
     "kubectl": _kubectl,
     "faults": _faults,
     "request": follow_request,

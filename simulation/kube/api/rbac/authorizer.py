@@ -76,16 +76,29 @@ def rules_for(
     missing: list[str] = []
     roles = list_cluster_rbac(cluster, ROLE)
     for binding in _bindings(cluster, who, namespace):
-        wanted = binding.rest.get("roleRef") or {}
-        kind, name = str(wanted.get("kind")), str(wanted.get("name"))
-        role = roles.get(name)
-        if kind == "Role":
-            role = cluster.store.get(kind, f"{binding.metadata.namespace}/{name}")
+        role = bound_role(cluster, binding, roles)
         if role is None:
+            kind, key = role_reference(binding)
+            name = key.removeprefix(f"{binding.metadata.namespace}/")
             missing.append(f'{kind.lower()}.{RBAC_GROUP} "{name}" not found')
         else:
             rules += role.rest.get("rules") or ()
     return rules, missing
+
+
+def role_reference(binding: AnyObject) -> tuple[str, str]:
+    """Return the kind and key of the role that a binding refers to."""
+    wanted = binding.rest.get("roleRef") or {}
+    kind, name = str(wanted.get("kind")), str(wanted.get("name"))
+    return kind, f"{binding.metadata.namespace}/{name}" if kind == "Role" else name
+
+
+def bound_role(
+    cluster: CoreCluster, binding: AnyObject, cluster_roles: dict[str, AnyObject]
+) -> AnyObject | None:
+    """Return the role that a binding refers to, or None if it doesn't exist."""
+    kind, key = role_reference(binding)
+    return cluster.store.get(kind, key) if kind == "Role" else cluster_roles.get(key)
 
 
 def _bindings(cluster: CoreCluster, who: Requester, namespace: str) -> Iterator[AnyObject]:
@@ -98,13 +111,14 @@ def _bindings(cluster: CoreCluster, who: Requester, namespace: str) -> Iterator[
     ]
     for binding in every:
         if any(
-            _means(subject, who, binding.metadata.namespace)
+            matches_subject(subject, who, binding.metadata.namespace)
             for subject in binding.rest.get("subjects") or ()
         ):
             yield binding
 
 
-def _means(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
+def matches_subject(subject: dict[str, Any], who: Requester, namespace: str) -> bool:
+    """Return whether a subject of a binding in a namespace refers to a user."""
     name = subject.get("name")
     if subject.get("kind") == "Group":
         return name in who.groups

@@ -1,0 +1,133 @@
+"""Cause lookup: finds the ledger entry that explains why an object exists or is in its current state.
+
+This module only picks where to start. The explanation itself is that entry's chain of recorded causes.
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
+from simulation.kube.objects.node import Node
+from simulation.kube.objects.pod import Pod
+from simulation.kube.rules.pods import get_condition, is_finished, ready_since
+from simulation.kube.store.ledger import Entry
+from simulation.kube.world import World
+from simulation.lab.limits import OWNER_DEPTH_MAX
+from simulation.lab.setup.initial_world import OPENS_AT
+
+BOOKKEEPING = frozenset(
+    {
+        "autoscaler-looked",
+        "cronjob-noted",
+        "daemonset-counted",
+        "deployment-counted",
+        "ingress-addressed",
+        "job-counted",
+        "job-lets-go",
+        "kubelet-reports",
+        "node-tainted-no-execute",
+        "node-untainted",
+        "pod-scheduled",
+        "replicaset-counted",
+        "replicationcontroller-counted",
+        "rollout-revision",
+        "statefulset-counted",
+    }
+)
+"""Writes that only follow up on an earlier change, which makes a better answer."""
+
+
+def _is_down(node: Node) -> bool:
+    ready = get_condition(node, "Ready")
+    return ready is None or ready.status != "True"
+
+
+def _is_unready(pod: Pod) -> bool:
+    return ready_since(pod) is None and not is_finished(pod)
+
+
+def _is_pulling(pod: Pod) -> bool:
+    statuses = (*pod.status.init_container_statuses, *pod.status.container_statuses)
+    return _is_unready(pod) and any(not each.image_id for each in statuses)
+
+
+def _is_on_lost_node(world: World, pod: Pod) -> bool:
+    node = world.store.get(Node, pod.spec.node_name)
+    return node is None or _is_down(node)
+
+
+TROUBLES: dict[str, Callable[[World, Any], bool]] = {
+    "container-crashes": lambda world, pod: _is_unready(pod),
+    "image-pull-failed": lambda world, pod: _is_pulling(pod),
+    "node-not-ready": lambda world, node: _is_down(node),
+    "node-reports-trouble": lambda world, node: _is_down(node),
+    "node-tainted": lambda world, node: node.spec.unschedulable and not _is_down(node),
+    "pod-not-ready-with-node": _is_on_lost_node,
+    "pod-unschedulable": lambda world, pod: not pod.spec.node_name,
+}
+"""Entries that report a problem, each with a check that the object still has it."""
+
+
+def entries_about(world: World, obj: AnyObject) -> list[Entry]:
+    """Return an object's ledger entries, oldest first, without those of earlier objects with its name."""
+    subjects = {f"{kind_of(obj)}/{key_of(obj)}"}
+    if isinstance(obj, Node):
+        subjects.add(f"Machine/{key_of(obj)}")
+    created = obj.metadata.creation_timestamp or 0
+    entries = world.ledger.entries.values()
+    return [each for each in entries if each.subject in subjects and each.at >= created]
+
+
+def creation_entry(entries: list[Entry], obj: AnyObject) -> Entry | None:
+    """Return the entry that created an object, if the ledger still has it."""
+    return entries[0] if entries and entries[0].at == obj.metadata.creation_timestamp else None
+
+
+def explaining_entry(world: World, obj: AnyObject) -> tuple[Entry | None, AnyObject]:
+    """Return the entry that best explains an object, and the object that the entry is about.
+
+    A problem that still lasts comes first, whether it's the object's own or one of its pods'. Otherwise, it's
+    the latest real change, and then the creation.
+    """
+    entries = entries_about(world, obj)
+    if obj.metadata.deletion_timestamp is None:
+        for entry in reversed(entries):
+            if entry.reason.key in TROUBLES and TROUBLES[entry.reason.key](world, obj):
+                return entry, obj
+        if found := _pod_trouble(world, obj):
+            return found
+    for entry in reversed(entries):
+        key = entry.reason.key
+        if entry.at >= OPENS_AT and key not in BOOKKEEPING and key not in TROUBLES:
+            return entry, obj
+    return creation_entry(entries, obj), obj
+
+
+def _pod_trouble(world: World, owner: AnyObject) -> tuple[Entry, Pod] | None:
+    for entry in reversed(world.ledger.entries.values()):
+        kind, _, key = entry.subject.partition("/")
+        pod = world.store.get(Pod, key) if kind == "Pod" and entry.reason.key in TROUBLES else None
+        if (
+            pod is not None
+            and pod.metadata.deletion_timestamp is None
+            and entry.at >= (pod.metadata.creation_timestamp or 0)
+            and _is_owned_by(world, pod, owner)
+            and TROUBLES[entry.reason.key](world, pod)
+        ):
+            return entry, pod
+    return None
+
+
+def _is_owned_by(world: World, obj: AnyObject, owner: AnyObject) -> bool:
+    meta = obj.metadata
+    for _ in range(OWNER_DEPTH_MAX):
+        reference = next((each for each in meta.owner_references if each.controller), None)
+        if reference is None or reference.kind == "Node":
+            break
+        if reference.uid == owner.metadata.uid:
+            return True
+        parent = world.store.get(reference.kind, f"{meta.namespace}/{reference.name}")
+        if parent is None:
+            break
+        meta = parent.metadata
+    return False
