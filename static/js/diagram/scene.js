@@ -8,6 +8,7 @@ import { faultyCables, faultyLines } from "./links.js";
 import { controlPlane } from "./members.js";
 import { colour, fit, pill, text } from "./pen.js";
 import { legend, queue } from "./pods.js";
+import { restrictions } from "./restrictions.js";
 import { lines, ratesOf, sources } from "./traffic.js";
 import { lookOf, notes, workers } from "./workers.js";
 
@@ -111,6 +112,7 @@ export function draw(svg, state, now, actions, tall, hasPower) {
     h("g", { key: "sources" }, sources(actions, places, state, rates)),
     h("g", { key: "faulty cables" }, faultyCables(actions, places, state)),
     h("g", { key: "notes" }, notes(places, state, now)),
+    restrictions(places, state, now),
     legend(places.legend, Object.keys(slots).map((key) => pods[key])),
     state.binding && pill("bind", places.bind.x, places.bind.y, fit(state.binding.text, places.bind.w - 22, 11), {
       size: 11, stroke: colour("raft"), fill: colour("raft") }),

@@ -6,7 +6,7 @@ import { networkOf } from "../diagram/links.js";
 import { quorumSentence, roleWord } from "../diagram/members.js";
 import { silence } from "../diagram/notes.js";
 import { lookOf } from "../diagram/workers.js";
-import { act, outcome } from "../panels/act.js";
+import { act, outcome, whyNot } from "../panels/act.js";
 import { cables } from "../panels/cable.js";
 import { log } from "../panels/entry.js";
 import { explained } from "../panels/terms.js";
@@ -38,6 +38,7 @@ export function node(store, actions, name, now) {
         command: `${cut ? "heal" : "cut"} ${name}`, body: { do: cut ? "heal" : "cut", a: name, b: "" },
       })),
     outcome(store, `power ${name}`), outcome(store, place),
+    row && maintenance(store, actions, name, row),
     machine && cables(store, actions, name),
     machine && member && memberActs(store, actions, name, member),
     machine && processes(store, actions, name, machine, cp),
@@ -55,12 +56,55 @@ export function node(store, actions, name, now) {
       row && [t("Requested"), `${row.requested_cpu}m / ${row.allocatable_cpu}m CPU · ${quantity(row.requested_memory)}`, "requested"],
       // A large lab tells it of the machine that is looked into, a moment later.
       machine && [t("Used"), machine.used_cpu === undefined ? "…" : `${machine.used_cpu}m / ${machine.cpu}m CPU · ${quantity(machine.used_memory)}`, "used"],
-      row?.taints.length > 0 && [t("Taints"), h("ul", { class: "mono taints" }, row.taints.map((each) => h("li", null, breakable(each)))), "taint"],
+      row && [t("Scheduling"), row.unschedulable ? t("Cordoned: it accepts no new pods") : t("Not cordoned"), "cordon"],
       row && [t("Version"), row.version],
     ),
+    row && taintsAndLabels(store, row),
     pods.length > 0 && h("div", { class: "tiles" }, tiles(store, actions, pods)),
     !cp && machine && returned(machine, row, pods) && h("p", { class: "explain" },
       explained(t("This node is empty. Kubernetes never moves running pods, so only new pods can be scheduled here."))),
+  ];
+}
+
+function maintenance(store, actions, name, row) {
+  const place = `cordon ${name}`;
+  const button = (verb, label, disabled) => act(store, actions, {
+    place, label, disabled, term: "cordon", command: `kubectl ${verb} ${name}`, body: { do: "kubectl", argv: ["kubectl", verb, name] },
+  });
+  const drain = `kubectl drain ${name} --ignore-daemonsets`;
+  return [
+    h("div", { class: "acts maintenance" },
+      button("cordon", t("Cordon"), row.unschedulable),
+      button("uncordon", t("Uncordon"), !row.unschedulable),
+      // A drain can wait forever on a disruption budget. The terminal shows its progress and has Ctrl-C.
+      h("button", { type: "button", class: "act", disabled: !store.mayCommand, title: whyNot(store) ?? t("Cordon the node and evict its pods"), onclick: () => actions.run(drain) },
+        t("Drain"), h("code", { "aria-hidden": true }, drain))),
+    outcome(store, place),
+  ];
+}
+
+/** Every node has these labels, so they start collapsed. */
+const STANDARD_LABEL = /^((beta|topology|node)\.)?kubernetes\.io\//;
+
+function taintsAndLabels(store, row) {
+  const node = store.isPast ? null : store.detail?.object;
+  // Frames carry only a taint's key and effect.
+  const taints = node ? (node.spec?.taints ?? []).map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`) : row.taints;
+  const effects = {
+    NoExecute: t("Pods that don’t tolerate it are evicted, and can’t be scheduled here."),
+    NoSchedule: t("New pods must tolerate it to be scheduled here. Running pods stay."),
+    PreferNoSchedule: t("The scheduler avoids this node for pods that don’t tolerate it."),
+  };
+  const labels = Object.entries(node?.metadata.labels ?? {}).map((pair) => pair.join("=")).sort();
+  const standard = labels.filter((label) => STANDARD_LABEL.test(label));
+  const list = (items) => h("ul", { class: "mono" }, items.map((item) => h("li", null, breakable(item))));
+  return [
+    h("div", { class: "object-facts", key: "taints" }, h("h2", { "data-term": "taint" }, t("Taints")), taints.length
+      ? h("ul", null, taints.map((taint) => h("li", null, h("span", { class: "mono" }, breakable(taint)), h("small", null, effects[taint.split(":").at(-1)]))))
+      : h("p", null, t("This node has no taints."))),
+    node && h("div", { class: "object-facts", key: "labels" }, h("h2", { "data-term": "label" }, t("Labels")),
+      labels.length > standard.length && list(labels.filter((label) => !standard.includes(label))),
+      standard.length > 0 && h("details", { class: "pairs" }, h("summary", null, t("Standard labels ({n})", { n: standard.length })), list(standard))),
   ];
 }
 

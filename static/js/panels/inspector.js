@@ -9,6 +9,7 @@ import { node } from "../inspect/node.js";
 import { object } from "../inspect/object.js";
 import { overview } from "../inspect/overview.js";
 import { events, namespaceFlag, seeWithKubectl, splitKey } from "../inspect/parts.js";
+import { subject } from "../inspect/permissions.js";
 import { pod } from "../inspect/pod.js";
 import { queue } from "../inspect/queue.js";
 import { why } from "../inspect/why.js";
@@ -40,6 +41,8 @@ const PANELS = {
   Request: deferred(() => import("../inspect/request.js"), "request"),
   Service: network("service"),
   StatefulSet: workload,
+  User: subject,
+  UserGroup: subject,
   Users: network("users"),
 };
 

@@ -96,17 +96,22 @@ function chain(entries) {
   if (!entries) return h("p", { class: "chain quiet" }, t("Loading…"));
   // The log of causes is shorter than the story of a busy lab.
   if (!entries.length) return h("p", { class: "chain quiet" }, t("This event is too old. Its causes are no longer in the lab’s history."));
-  const who = by(entries.at(-1));
+  const who = whoDidIt(entries.at(-1));
   if (entries.length < 2) return h("p", { class: "chain quiet" }, who && [who, " "], t("This is the root cause. Nothing in the cluster triggered it."));
-  return h("ol", { class: "chain" },
-    entries.slice(1).map((entry, i) => h("li", { key: `why ${entry.id}` },
-      toldAt(entry) !== null && [h("time", { class: "num" }, clock(toldAt(entry))), " "],
-      h("em", null, i === entries.length - 2 ? t("root cause:") : t("because")),
-      " ", explained(because(entry.reason, true)), i === entries.length - 2 && who && [" ", h("b", { class: "who" }, who)])));
+  return causeList(entries);
+}
+
+/** Draw the causes of a chain's first entry, and optionally that entry. A chain that's cut has lost its root. */
+export function causeList(entries, isCut = false, withEffect = false) {
+  const root = isCut ? null : entries.at(-1);
+  return h("ol", { class: "chain" }, entries.map((entry, i) => (i > 0 || withEffect) && h("li", { key: `why ${entry.id}` },
+    toldAt(entry) !== null && [h("time", { class: "num" }, clock(toldAt(entry))), " "],
+    i > 0 && [h("em", null, entry === root ? t("root cause:") : t("because")), " "],
+    explained(because(entry.reason, i > 0)), entry === root && whoDidIt(entry) && [" ", h("b", { class: "who" }, whoDidIt(entry))])));
 }
 
 /** Say who did what all began with; a lab knows links, and no names. */
-function by(entry) {
+export function whoDidIt(entry) {
   return {
     you: t("You did this."),
     "your-link": t("You or someone using the same link did this."),

@@ -1,64 +1,81 @@
-// Why a pod has no node, or why it has this one: what is missing on each node, and behind each what every
-// filter and every score of the scheduler says. Asked of the lab anew while it is looked at.
+// Why each node rejects a pod. The lab works out the reasons, and this module puts them into words.
 
 import { h } from "preact";
-import { because, number, quantity, t } from "../words.js";
-import { explained } from "./terms.js";
+import { because, many, number, quantity, t } from "../words.js";
+import { withCode } from "../apps/problems.js";
 
-/** Draw what was told of a pod; that this is drawn is why it is asked for. What is past was judged then. */
-export function verdicts(store, key) {
+/** A group with more nodes than this shows a count instead of their names. */
+const NAMES_MAX = 4;
+
+/** Draw the answer to a pod's placement query. The page repeats the query for as long as this is drawn. */
+export function withPlacement(store, key, draw) {
   if (store.isPast) return null;
   store.judged = key;
-  const { told, refused } = store.verdicts?.key === key ? store.verdicts : {};
-  if (refused) return h("p", { class: "quiet", key: "verdicts" }, because(refused));
-  if (!told) return h("p", { class: "quiet", key: "verdicts" }, t("Loading…"));
-  return h("div", { class: "verdicts", key: "verdicts" },
-    h("p", null, explained(lead(told))),
-    h("ul", null, [...told.nodes].sort((a, b) => isKeptAway(a) - isKeptAway(b)).map((each) => h("li", { key: each.node }, h("details", null,
-      h("summary", null, h("b", { class: "mono" }, each.node), " ", h("span", { class: each.fits ? "" : "bad" }, said(store, each))),
-      plugins(each))))));
+  const { told: answer, refused } = store.verdicts?.key === key ? store.verdicts : {};
+  return h("div", { class: "placement", key: "placement" },
+    answer ? draw(answer) : h("p", { class: "quiet" }, refused ? because(refused) : t("Loading…")));
 }
 
-/** Nodes that take no such pod whatever room they have are the least of an answer. */
-const isKeptAway = ({ verdicts: all }) => Number(all.TaintToleration.length > 0);
+/** Draw why a pod has no node. */
+export const verdicts = (store, key) => withPlacement(store, key, (answer) =>
+  [h("p", null, withCode(pendingSummary(answer))), answer.state === "pending" && !answer.fitting && rejections(answer)]);
 
-function lead(told) {
-  if (!told.placed) return told.nodes.some((each) => each.fits) ? t("A node has room now. The scheduler will retry automatically.") : t("Why this pod doesn’t fit on each node:");
-  const now = t("This pod is on {node}. Here’s how the nodes would rank if it were scheduled now, best first.", { node: told.placed });
-  return told.then ? `${t("While the pod was Pending, the scheduler reported: {text}", { text: told.then })} ${now}` : now;
+function pendingSummary({ state, node, nodes, fitting, nominated, scheduler }) {
+  if (state === "gated") return t("The scheduler ignores this pod until its `schedulingGates` are removed.");
+  if (state === "other-scheduler") return t("This pod is waiting for a scheduler named `{scheduler}`, so the default scheduler ignores it.", { scheduler });
+  if (state !== "pending") return t("The scheduler has since chosen {node} for this pod.", { node });
+  if (fitting) return many("{n} node can take this pod now. It’s waiting for the scheduler’s next attempt.", "{n} nodes can take this pod now. It’s waiting for the scheduler’s next attempt.", fitting);
+  if (nominated) return t("The scheduler is evicting lower-priority pods from {node} to make room for this pod.", { node: nominated });
+  return many("The only node rejects this pod:", "All {n} nodes reject this pod:", nodes);
 }
 
-/** Say in one line why a node is out, or how many points it has. */
-function said(store, { node, fits, lacks, total, verdicts: all }) {
-  if (fits) return t("fits, score {n}", { n: number(total) });
-  const found = Object.entries(all).filter(([, reasons]) => reasons.length);
-  return found.map(([filter, reasons]) => missing(store, node, filter, lacks) ?? reasons.join(", ")).join(" · ");
+const isControlPlane = ({ reasons }) => reasons.some(({ params }) => params.taint?.startsWith("node-role.kubernetes.io/control-plane:"));
+
+/** Draw the rejected nodes, grouped by their reasons. The control plane comes last, because it's rarely the one to fix. */
+export function rejections({ rejections: groups, visited, fitting }) {
+  const others = visited - fitting - groups.reduce((sum, group) => sum + group.count, 0);
+  return h("ul", { class: "rejections" },
+    groups.toSorted((a, b) => isControlPlane(a) - isControlPlane(b)).map(({ nodes, count, reasons }) => h("li", { key: nodes[0] },
+      count > NAMES_MAX ? h("b", null, t("{n} nodes, such as {node}", { n: number(count), node: nodes[0] })) : h("b", { class: "mono" }, nodes.join(", ")),
+      reasons.map((reason) => h("span", null, withCode(wordsFor(reason)[0]))))),
+    others > 0 && h("li", { class: "quiet" }, many("{n} more node isn’t listed.", "{n} more nodes aren’t listed.", others)));
 }
 
-function missing(store, node, filter, lacks) {
-  if (filter === "NodeResourcesFit") return lacks.map(short).join(" · ");
-  const taints = store.table("node")[node]?.taints.map((taint) => taint.split(/[=:]/)[0]).join(", ");
+/** Return a reason as a sentence for the panel, and as a few words for the diagram. */
+export function wordsFor({ key, params: p }) {
+  if (key === "resource") return shortage(p);
+  if (key === "label") {
+    return [
+      p.has ? t("The pod needs the label `{wanted}`, but the node has `{has}`.", p) : t("The pod needs the label `{wanted}`, which the node lacks.", p),
+      t("Needs label {wanted}", p),
+    ];
+  }
   return {
-    InterPodAffinity: t("doesn’t meet pod affinity or anti-affinity rules"),
-    NodeAffinity: t("doesn’t have the labels that the pod requires"),
-    NodeName: t("isn’t the node that the pod specifies"),
-    NodePorts: t("already has the requested host port in use"),
-    NodeUnschedulable: t("is cordoned and accepts no new pods"),
-    PodTopologySpread: t("would break the pod’s topology spread constraints"),
-    TaintToleration: taints && t("has a taint that the pod doesn’t tolerate: {taints}", { taints }),
-  }[filter];
+    affinity: [t("The pod must run near a pod with `{selector}`, and there’s none in the same `{topology}`.", p), t("No {selector} pod nearby", p)],
+    "anti-affinity": [t("The pod must avoid pods with `{selector}`, and there’s one in the same `{topology}`.", p), t("Must avoid {selector}", p)],
+    cordoned: [t("The node is cordoned, so it accepts no new pods."), t("Cordoned")],
+    "no-volume": [t("No volume for the claim `{claim}` is available on this node.", p), t("No volume for {claim}", p)],
+    "node-affinity": [t("The node matches none of the pod’s required node affinity terms."), t("Node affinity doesn’t match")],
+    "not-named": [t("The pod’s node affinity allows only `{names}`.", p), t("Only {names} allowed", p)],
+    pod: [t("The scheduler rejects the pod before checking any node: `{message}`", p), ""],
+    pods: [t("The node has reached its limit of {limit} pods.", p), t("Too many pods")],
+    port: [t("The pod needs host port `{port}`, which another pod is using.", p), t("Port {port} in use", p)],
+    repelled: [t("The anti-affinity rule of a nearby pod keeps this pod away."), t("Another pod’s anti-affinity")],
+    spread: [t("Pods would be spread too unevenly across `{topology}` (maxSkew is {skew}).", p), t("Uneven spread")],
+    taint: [t("The node has the taint `{taint}`, which the pod doesn’t tolerate.", p), t("Taint: {key}", { key: shortTaint(p.taint ?? "") })],
+    "volume-elsewhere": [t("The volume of the claim `{claim}` can’t be used from this node.", p), t("Volume is elsewhere")],
+  }[key] ?? [p.message, p.message];
 }
 
-function short({ resource, asked, free }) {
-  if (resource === "pods") return t("has reached its pod limit");
-  const [needed, left] = [asked, free].map((amount) => (resource === "cpu" ? `${number(amount)}m` : resource === "memory" ? quantity(amount) : number(amount)));
-  const what = { cpu: "CPU", memory: t("memory") }[resource] ?? resource;
-  return t("{what}: {needed} needed, {left} free", { what, needed, left });
-}
+/** Return a taint without its key's prefix and its effect. */
+export const shortTaint = (taint) => taint.replace(/^[^=:]*\//, "").replace(/:\w+$/, "");
 
-/** What each plugin says, by its name in the scheduler. */
-function plugins({ verdicts: filters, scores }) {
-  return h("dl", { class: "kv" },
-    Object.entries(filters).map(([name, reasons]) => [h("dt", { key: name }, name), h("dd", { class: reasons.length ? "bad" : "" }, reasons.join(", ") || t("passed"))]),
-    Object.entries(scores).map(([name, points]) => [h("dt", { key: `score ${name}` }, name), h("dd", { class: "num" }, t("{n} points", { n: number(points) }))]));
+function shortage({ resource, needed, has, most }) {
+  const isBytes = /^(memory|ephemeral-storage|hugepages-.*)$/.test(resource);
+  const amount = (value) => (resource === "cpu" ? String(value / 1000) : isBytes ? quantity(value) : number(value));
+  const p = { what: { cpu: "CPU", memory: t("memory") }[resource] ?? resource, needed: amount(needed), free: amount(has ?? most) };
+  return [
+    has === undefined ? t("The pod requests {needed} {what}, but these nodes have at most {free} free.", p) : t("The pod requests {needed} {what}, but the node has {free} free.", p),
+    t("Needs {needed} {what}, {free} free", p),
+  ];
 }

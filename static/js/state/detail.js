@@ -8,6 +8,8 @@ const QUESTIONS = {
   Entry: (key) => ({ ask: "entry", index: Number(key) }),
   NewApp: () => ({ ask: "new-app" }),
   Request: (key) => ({ ask: "request", ...JSON.parse(key) }),
+  User: (user) => ({ ask: "permissions", user }),
+  UserGroup: (group) => ({ ask: "permissions", group }),
 };
 
 /** Return whether a selection's kind is a Kubernetes kind, unlike a cable or an etcd log entry. */
@@ -22,7 +24,7 @@ export async function learnDetail(lab) {
   const chosen = store.selection;
   if (!chosen || WITHOUT_DETAIL.includes(chosen.kind)) return;
   if (store.connection !== "open" || store.isPast) return;
-  const question = QUESTIONS[chosen.kind]?.(chosen.key) ?? { ask: "object", ...chosen };
+  const question = QUESTIONS[chosen.kind]?.(chosen.key) ?? { ask: "object", redact: true, ...chosen };
   try {
     const detail = await lab.ask(question);
     if (store.selection !== chosen) return;
@@ -45,7 +47,7 @@ export async function learnVerdicts(lab) {
   if (!pod || store.connection !== "open" || (key === pod && performance.now() - at < DETAIL_MS)) return;
   const before = key === pod ? store.verdicts : {};
   store.verdicts = { ...before, key: pod, at: performance.now() };
-  const answer = await lab.ask({ ask: "explain-scheduling", pod }).then((told) => ({ told }), ({ reason }) => ({ refused: reason }));
+  const answer = await lab.ask({ ask: "placement", pod }).then((told) => ({ told }), ({ reason }) => ({ refused: reason }));
   if (store.verdicts.key !== pod) return;
   store.verdicts = { key: pod, at: performance.now(), ...answer };
   store.changed();
