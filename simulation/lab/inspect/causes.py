@@ -25,6 +25,7 @@ BOOKKEEPING = frozenset(
         "job-counted",
         "job-lets-go",
         "kubelet-reports",
+        "node-found-silent",
         "node-tainted-no-execute",
         "node-untainted",
         "pod-scheduled",
@@ -59,6 +60,7 @@ def _is_on_lost_node(world: World, pod: Pod) -> bool:
 TROUBLES: dict[str, Callable[[World, Any], bool]] = {
     "container-crashes": lambda world, pod: _is_unready(pod),
     "image-pull-failed": lambda world, pod: _is_pulling(pod),
+    "lease-not-renewed": lambda world, node: not world.heartbeats.renewing(node.metadata.name),
     "node-not-ready": lambda world, node: _is_down(node),
     "node-reports-trouble": lambda world, node: _is_down(node),
     "node-tainted": lambda world, node: node.spec.unschedulable and not _is_down(node),

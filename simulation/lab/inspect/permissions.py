@@ -1,6 +1,6 @@
 """Permissions query: what a user, group or ServiceAccount may do, and which bindings allow it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import islice
 from typing import Any
 
@@ -72,7 +72,7 @@ def summarize_rules(role: AnyObject | None, has_urls: bool = True) -> Json:
         charge(RULE_ITEMS_SHOWN_MAX)
         lists = (rule.get("verbs"), rule.get("resourceNames"), _resources(rule, has_urls))
         verbs, names, resources = (
-            tuple(islice(each or (), RULE_ITEMS_SHOWN_MAX)) for each in lists
+            tuple(islice(_strings(each), RULE_ITEMS_SHOWN_MAX)) for each in lists
         )
         is_cut = is_cut or RULE_ITEMS_SHOWN_MAX in map(len, (verbs, names, resources))
         if resources:
@@ -86,11 +86,16 @@ def summarize_rules(role: AnyObject | None, has_urls: bool = True) -> Json:
     }
 
 
+def _strings(values: Iterable[object] | None) -> Iterator[str]:
+    """Yield the strings in a rule's list. A null in a manifest is stored as something else, and matches nothing."""
+    return (each for each in charge_each(values or ()) if isinstance(each, str))
+
+
 def _resources(rule: PolicyRule, has_urls: bool) -> Iterator[str]:
     """Yield a rule's resources as kubectl prints them, such as "deployments.apps/scale", and its URLs."""
-    for resource in rule.get("resources") or ():
+    for resource in _strings(rule.get("resources")):
         plural, slash, subresource = resource.partition("/")
-        for group in rule.get("apiGroups") or ():
+        for group in _strings(rule.get("apiGroups")):
             yield f"{plural}{'.' if group else ''}{group}{slash}{subresource}"
     if has_urls:
         yield from rule.get("nonResourceURLs") or ()

@@ -6,10 +6,8 @@ import { selectionProblems } from "../apps/problems.js";
 import { deferred } from "../inspect/deferred.js";
 import { manifest } from "../inspect/manifest.js";
 import { node } from "../inspect/node.js";
-import { object } from "../inspect/object.js";
 import { overview } from "../inspect/overview.js";
 import { events, namespaceFlag, seeWithKubectl, splitKey } from "../inspect/parts.js";
-import { subject } from "../inspect/permissions.js";
 import { pod } from "../inspect/pod.js";
 import { queue } from "../inspect/queue.js";
 import { why } from "../inspect/why.js";
@@ -19,6 +17,8 @@ import { cable } from "./cable.js";
 import { entry } from "./entry.js";
 
 const network = (name) => deferred(() => import("../inspect/network.js"), name);
+const object = deferred(() => import("../inspect/object.js"), "object");
+const subject = deferred(() => import("../inspect/permissions.js"), "subject");
 
 /** Each panel returns a list that starts with its header, or null if the object no longer exists. */
 const PANELS = {

@@ -96,6 +96,13 @@ def test_a_problem_is_the_answer_only_while_it_lasts(lab):
     assert reasons(why(lab, "Pod", "default/picky")) == ["written-as-asked", "asked"]
 
 
+def test_a_node_that_reconnects_is_no_longer_explained_by_its_silence(lab):
+    do(lab, 70, do="cut", a="worker-3", b="")
+    do(lab, 60, do="heal", a="worker-3", b="")
+
+    assert reasons(why(lab, "Node", "worker-3"))[0] == "node-ready-again"
+
+
 def test_a_workload_is_explained_by_its_failing_pod(lab):
     kubectl(lab, "set image deployment/pay *=pay:nope", seconds=10)
 
@@ -323,6 +330,13 @@ def test_a_huge_role_is_cut_short(lab):
 
     assert answer["is_cut"]
     assert len(json.dumps(answer)) < 2_000
+
+
+def test_nulls_in_a_role_are_left_out(lab):
+    rule = {"apiGroups": [None, ""], "resources": [None, "pods"], "verbs": ["get"]}
+    apply(lab, "Role", "odd", "rbac.authorization.k8s.io/v1", rules=[rule])
+
+    assert facts(lab, "Role", "default/odd")["rules"][0]["resources"] == ["pods"]
 
 
 def test_the_inspector_gets_the_sizes_of_a_secret_but_not_its_values(lab):
