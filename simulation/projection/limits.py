@@ -29,9 +29,16 @@ the same reason."""
 PROBLEMS_MAX = 60
 """Problems that a lab lists, errors first. Nobody reads a longer list, and fixing some reveals the rest."""
 
-PROBLEM_SUSPECTS_MAX = 200
-"""Groups of similar pods that one search for problems diagnoses. It keeps a frame short when hundreds of
-bare pods fail at once."""
+PROBLEM_CANDIDATES_MAX = 200
+"""Things of one sort that a search for problems examines, such as groups of failing pods, unbound claims or
+connections. It keeps a frame short when a manifest breaks hundreds of them at once."""
+
+PROBLEM_SAMPLES_MAX = 10
+"""Workloads behind one Service, and missing references of one pod, that a search for problems examines."""
+
+PROBLEM_NODE_CHECKS_MAX = 10_000
+"""Pairs of a Pending pod and a node that a search for problems examines, at about 2 µs each. The remaining
+pods get the scheduler's own message."""
 
 PROBLEM_NAMES_MAX = 3
 """Names that a problem's sentence lists. More unhealthy nodes than this are reported as one problem."""

@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator
 
 from simulation.kernel.units import Instant
-from simulation.kube.api.admission import lab_quota
 from simulation.kube.api.registry.create import dry_run_create
 from simulation.kube.controllers.framework.controller_ref import new_controller_ref
 from simulation.kube.controllers.framework.job_status import finished_condition
@@ -17,6 +16,7 @@ from simulation.kube.objects.replication_controller import ReplicationController
 from simulation.kube.objects.workload import DaemonSet, Job, ReplicaSet, StatefulSet
 from simulation.kube.store.writes import Refused
 from simulation.kube.world import World
+from simulation.projection.limits import PROBLEMS_MAX
 from simulation.projection.problems.problem import (
     WARN,
     Problem,
@@ -52,8 +52,9 @@ def list_retries(world: World) -> list[tuple[str, str, Instant | None, bool]]:
     found = []
     for kind in OWNER_KINDS:
         queue = world.manager.state.queues.get(kind.lower())
-        for key in sorted(queue.failures) if queue is not None else ():
-            assert queue is not None
+        if queue is None:
+            continue
+        for key in sorted(queue.failures):
             due = queue.queued[key].due if key in queue.queued else None
             found.append((kind, key, due, key in queue.refused))
     return found
@@ -61,7 +62,7 @@ def list_retries(world: World) -> list[tuple[str, str, Instant | None, bool]]:
 
 def find_admission_problems(scan: Scan) -> Iterator[Problem]:
     """Yield a problem for each workload that can't create its pods."""
-    for kind, key, due, was_rejected in list_retries(scan.world):
+    for kind, key, due, was_rejected in list_retries(scan.world)[:PROBLEMS_MAX]:
         owner = scan.store.get(kind, key)
         if not isinstance(owner, Owner) or not _lacks_pods(scan, owner):
             continue
@@ -70,7 +71,7 @@ def find_admission_problems(scan: Scan) -> Iterator[Problem]:
         error = next((each.message for each in results if isinstance(each, Refused)), "")
         app = scan.app_of(owner)
         if error:
-            yield _explain(owner, app, error)
+            yield _explain(scan, owner, app, error)
         elif was_rejected and due is not None:
             shown, reason = status_symptom("FailedCreate"), sentence("create-retry")
             id, ref = f"create/{app}", app_ref(app)
@@ -109,16 +110,17 @@ def _next_objects(scan: Scan, owner: Owner) -> Iterator[AnyObject]:
     yield Pod(meta, spec=template.spec)
 
 
-def _explain(owner: Owner, app: str, error: str) -> Problem:
+def _explain(scan: Scan, owner: Owner, app: str, error: str) -> Problem:
     id, namespace, workload = f"create/{app}", owner.metadata.namespace, app_ref(app)
     if found := NO_ACCOUNT.search(error):
         kind, name = "ServiceAccount", found["name"]
         reason = sentence("missing", kind=kind, name=name, namespace=namespace)
         return missing_object(kind, f"{namespace}/{name}", app, reason)
     exceeded = EXCEEDED.search(error)
-    if exceeded and exceeded["quota"] not in (lab_quota.QUOTA_NAME, "lab"):
+    quota = ("ResourceQuota", f"{namespace}/{exceeded['quota']}" if exceeded else "")
+    # The lab's own quotas aren't stored, so they can't be edited.
+    if exceeded and scan.store.get(*quota) is not None:
         key = "quota" if error.startswith("pods") else "quota-claim"
-        quota = ("ResourceQuota", f"{namespace}/{exceeded['quota']}")
         reason = sentence(key, **exceeded.groupdict())
         return Problem(id, "namespace", quota, symptom("quota"), reason, app=app, fix=quota)
     if exceeded:

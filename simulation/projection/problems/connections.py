@@ -4,6 +4,7 @@ Only traffic that someone wants counts: an Ingress or route, a node port, or a p
 """
 
 from collections.abc import Iterator
+from itertools import islice
 
 from msgspec.structs import replace
 
@@ -37,6 +38,7 @@ from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.rules.pods import is_active, is_ready
 from simulation.kube.store.indexes import EXPOSED, SERVICES_BY_EXPOSURE, owner_uid
 from simulation.machines.links import INTERNET
+from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.problem import (
     Problem,
     app_ref,
@@ -67,26 +69,23 @@ class Connection(Record):
 def find_connection_problems(scan: Scan, routing: Routing) -> Iterator[Problem]:
     """Yield the problems of traffic that's wanted but doesn't arrive."""
     policies = policies_of(scan.world)
-    for connection in _list_inbound(scan, routing) if policies else ():
+    for connection in (
+        islice(_list_inbound(scan, routing), PROBLEM_CANDIDATES_MAX) if policies else ()
+    ):
         yield from _check_policies(scan, policies, connection)
-    seen = set()
+    callers: dict[object, tuple[Client, Pod]] = {}
     for _, client in sorted(scan.world.traffic.state.clients.items()):
         pod = scan.store.get(Pod, client.pod)
-        if (
-            pod is not None
-            and is_active(pod)
-            and (owner_uid(pod) or client.pod, client.asks) not in seen
-        ):
-            seen.add((owner_uid(pod) or client.pod, client.asks))
-            yield from _check_client(scan, policies, client, pod)
+        if pod is not None and is_active(pod):
+            callers.setdefault((owner_uid(pod) or client.pod, client.asks), (client, pod))
+    for client, pod in islice(callers.values(), PROBLEM_CANDIDATES_MAX):
+        yield from _check_client(scan, policies, client, pod)
 
 
 def _list_inbound(scan: Scan, routing: Routing) -> Iterator[Connection]:
     """Yield the connections from the ingress controller and from node ports."""
     world = scan.world
-    for controller in [e for e in scan.select(INGRESS_NAMESPACE, INGRESS_LABELS) if is_ready(e)][
-        :1
-    ]:
+    for controller in filter(is_ready, scan.select(INGRESS_NAMESPACE, INGRESS_LABELS)):
         start = end_of(world, controller)
         for key, ports in routing.ports.items():
             for pod, port in _list_targets(scan, scan.store.get(Service, key), ports):

@@ -72,7 +72,8 @@ def check_image(
 ) -> Problem | None:
     """Explain why a container's image can't be pulled."""
     waiting = status.state.waiting
-    assert waiting is not None, f"{container.name} isn't waiting"
+    if waiting is None:
+        return None
     key = next((key for text, key in PULL_ERRORS.items() if text in waiting.message), "image-tag")
     reference = parse_reference(container.image)
     reason = sentence(

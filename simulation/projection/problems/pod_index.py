@@ -13,7 +13,7 @@ from simulation.kube.store.indexes import owner_uid
 from simulation.kube.store.pod_counts import Labels, labels_of
 from simulation.kube.store.store import Store
 from simulation.projection.dirty_set import DirtySet
-from simulation.projection.limits import CRASH_SHOWN_MAX
+from simulation.projection.limits import CRASH_SHOWN_MAX, PROBLEM_SAMPLES_MAX
 
 IMAGE_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
 CRASH_MARGIN = 10 * SECOND
@@ -69,6 +69,7 @@ class PodIndex:
         self.suspects: dict[Suspect, Group] = {}
         self.cohorts: dict[Cohort, Group] = {}
         self._by_label: dict[tuple[str, str, str], set[Cohort]] = {}
+        self._selected: dict[tuple[str, Labels], list[str]] = {}
         self._filed: dict[str, tuple[Cohort | None, dict[Suspect, Instant]]] = {}
 
     def update(self, store: Store, news: DirtySet) -> None:
@@ -89,6 +90,7 @@ class PodIndex:
                 self.suspects.setdefault(suspect, Group()).add(key, until)
 
     def _move(self, key: str, old: Cohort | None, new: Cohort | None) -> None:
+        self._selected.clear()
         if old is not None:
             del self.cohorts[old].members[key]
             if not self.cohorts[old].members:
@@ -105,13 +107,17 @@ class PodIndex:
             self.cohorts[new].add(key, FOREVER)
 
     def select(self, namespace: str, selector: dict[str, str]) -> list[str]:
-        """Return one ready and one unready pod of each owner, of those that have all the labels."""
-        sets = [self._by_label.get((namespace, *label), set()) for label in selector.items()]
-        found: dict[tuple[str, bool], str] = {}
-        for cohort in set.intersection(*sets):
-            key, owner = self.cohorts[cohort].first(0), (cohort.owner, cohort.is_ready)
-            found[owner] = min(key, found.get(owner, key))
-        return sorted(found.values())
+        """Return a ready and an unready pod of each owner that has these labels, the ready ones first."""
+        query = (namespace, tuple(selector.items()))
+        if query not in self._selected:
+            sets = [self._by_label.get((namespace, *label), set()) for label in query[1]]
+            found: dict[tuple[bool, str], str] = {}
+            for cohort in set.intersection(*sets):
+                key, owner = self.cohorts[cohort].first(0), (not cohort.is_ready, cohort.owner)
+                found[owner] = min(key, found.get(owner, key))
+            ranked = sorted((is_unready, key) for (is_unready, _), key in found.items())
+            self._selected[query] = [key for _, key in ranked[:PROBLEM_SAMPLES_MAX]]
+        return self._selected[query]
 
     def list_suspects(self, now: Instant) -> list[tuple[str, Suspect, Instant]]:
         """Return the first pod of each group of suspects, and when it leaves the group."""

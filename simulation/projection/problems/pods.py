@@ -7,7 +7,7 @@ from simulation.kube.kubelet.volumes.host_path import check_host_paths
 from simulation.kube.objects.node import Node
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules.pods import get_condition
-from simulation.projection.limits import PROBLEM_SUSPECTS_MAX
+from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems import containers
 from simulation.projection.problems.pod_index import Suspect
 from simulation.projection.problems.problem import (
@@ -34,7 +34,7 @@ CONTAINER_CHECKS = {
 
 def find_pod_problems(scan: Scan, capacity: NodeCapacity) -> Iterator[Problem]:
     """Yield the problems of pods."""
-    for key, suspect, until in scan.pods.list_suspects(scan.world.now)[:PROBLEM_SUSPECTS_MAX]:
+    for key, suspect, until in scan.pods.list_suspects(scan.world.now)[:PROBLEM_CANDIDATES_MAX]:
         scan.has_passed(until)
         yield from filter(None, _diagnose(scan, capacity, scan.pod(key), suspect))
 
@@ -60,9 +60,10 @@ def _diagnose(
         yield _check_host_paths(scan, pod)
     else:
         name = suspect.container
-        container = next(each for each in pod.spec.every_container if each.name == name)
         status = next(each for each in pod.status.every_container if each.name == name)
-        yield CONTAINER_CHECKS[suspect.state](scan, pod, container, status)
+        for container in pod.spec.every_container:
+            if container.name == name:
+                yield CONTAINER_CHECKS[suspect.state](scan, pod, container, status)
 
 
 def _problem(scan: Scan, pod: Pod, status: str, reason: Reason, level: str = BAD) -> Problem:
@@ -112,6 +113,7 @@ def explain_failed_pod(pod: Pod) -> Reason | None:
     """Return why the first container that failed in a pod exited."""
     specs = {each.name: each for each in pod.spec.every_container}
     for each in pod.status.every_container:
-        if each.state.terminated is not None and each.state.terminated.exit_code:
-            return containers.explain_exit(pod, specs[each.name], each.state.terminated)
+        ended = each.state.terminated
+        if ended is not None and ended.exit_code and each.name in specs:
+            return containers.explain_exit(pod, specs[each.name], ended)
     return None

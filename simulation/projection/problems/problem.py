@@ -3,13 +3,18 @@
 import shlex
 from collections.abc import Iterable
 from difflib import SequenceMatcher
+from itertools import islice
 
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Record
 from simulation.kernel.units import Instant
 from simulation.kube.objects.kinds import AnyObject, key_of, kind_of
 from simulation.projection.deltas import Row
-from simulation.projection.limits import PROBLEM_NAMES_MAX, PROBLEM_PARAMETER_CHARACTERS_MAX
+from simulation.projection.limits import (
+    PROBLEM_CANDIDATES_MAX,
+    PROBLEM_NAMES_MAX,
+    PROBLEM_PARAMETER_CHARACTERS_MAX,
+)
 
 BAD, WARN = "bad", "warn"
 
@@ -107,7 +112,7 @@ def join_similar(wanted: str, names: Iterable[str]) -> str:
         matcher.set_seq1(name.lower())
         return -matcher.quick_ratio(), name
 
-    ranked = sorted(names, key=distance)
+    ranked = sorted(islice(names, PROBLEM_CANDIDATES_MAX), key=distance)
     return join_names(ranked)
 
 

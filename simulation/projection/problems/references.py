@@ -1,6 +1,7 @@
 """Reference problems: ConfigMaps, Secrets, keys and claims that pods need but can't get."""
 
 from collections.abc import Iterator
+from itertools import islice
 
 from simulation.kernel.reasons import Reason
 from simulation.kube.controllers.volume import provisioner
@@ -10,6 +11,7 @@ from simulation.kube.objects.kinds import AnyObject, key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.rules import volumes
 from simulation.kube.store.view import View
+from simulation.projection.limits import PROBLEM_CANDIDATES_MAX, PROBLEM_SAMPLES_MAX
 from simulation.projection.problems.problem import (
     BAD,
     WARN,
@@ -52,7 +54,7 @@ def missing_object(kind: str, key: str, app: str, reason: Reason, level: str = B
 def check_references(scan: Scan, pod: Pod, app: str, level: str) -> Iterator[Problem]:
     """Yield the ConfigMaps, Secrets and keys that a pod needs but that don't exist."""
     namespace = pod.metadata.namespace
-    for kind, name, key in find_missing_config(scan.view, pod):
+    for kind, name, key in islice(find_missing_config(scan.view, pod), PROBLEM_SAMPLES_MAX):
         where = f"{namespace}/{name}"
         found = scan.store.get(kind, where)
         if not isinstance(found, ConfigMap | Secret):
@@ -87,7 +89,10 @@ def check_claims(scan: Scan, pod: Pod) -> Iterator[Problem]:
 
 def find_unused_claim_problems(scan: Scan) -> Iterator[Problem]:
     """Yield the claims that can't be bound, and that no pod is waiting for."""
-    claims = scan.store.list(PersistentVolumeClaim)
+    every = scan.store.list(PersistentVolumeClaim)
+    claims = [each for each in every if each.status.get("phase") != "Bound"][
+        :PROBLEM_CANDIDATES_MAX
+    ]
     problems = [problem for each in claims for problem in _check_claim(scan.view, each, "")]
     pods = [scan.pod(group.first(0)) for group in scan.pods.cohorts.values()] if problems else []
     used = {f"{pod.metadata.namespace}/{name}" for pod in pods for name in volumes.claim_names(pod)}

@@ -16,6 +16,7 @@ from simulation.kube.objects.service import Ingress, IngressClass, Service, Serv
 from simulation.kube.rules import gateways, ingress_class
 from simulation.kube.rules.unstructured import get_map, get_maps, get_string, get_strings
 from simulation.kube.store.view import View
+from simulation.projection.limits import PROBLEM_CANDIDATES_MAX
 from simulation.projection.problems.problem import (
     WARN,
     Problem,
@@ -82,6 +83,8 @@ def _follow(view: View, routing: Routing, source: Ref, rule: str, backend: str) 
     namespace, _, name = key.partition("/")
     service = view.get(Service, key)
     if service is None:
+        if len(routing.problems) >= PROBLEM_CANDIDATES_MAX:
+            return
         others = (
             each.metadata for each in view.list(Service) if key_of(each) != "default/kubernetes"
         )

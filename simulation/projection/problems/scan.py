@@ -20,6 +20,8 @@ class Scan:
     def __init__(self, world: World, pods: PodIndex) -> None:
         self.world, self.store, self.pods = world, world.store, pods
         self.view = View(world.store)
+        self.node_checks = 0
+        """Pairs of a pod and a node examined so far."""
         self.refresh_at: Instant = FOREVER
         """When the result may change even though nothing happens in the lab."""
 

@@ -26,6 +26,7 @@ from simulation.kube.scheduler.plugins.taint_toleration import HARD_EFFECTS
 from simulation.kube.store.indexes import PODS_BY_NODE
 from simulation.kube.store.store import Store
 from simulation.projection.dirty_set import DirtySet
+from simulation.projection.limits import PROBLEM_NODE_CHECKS_MAX
 from simulation.projection.problems.problem import (
     BAD,
     WARN,
@@ -99,7 +100,11 @@ def check_scheduling(scan: Scan, capacity: NodeCapacity, pod: Pod) -> Problem | 
             command=kubectl("kube-system", "get", "pods", "-l", "component=kube-scheduler"),
         )
     elif scheduled and scheduled.reason == "Unschedulable" and not pod.status.nominated_node_name:
-        reason = _explain(capacity.list_nodes(scan.store), pod, scheduled.message)
+        reason = sentence("schedule-other", message=scheduled.message.partition(". ")[0])
+        if scan.node_checks < PROBLEM_NODE_CHECKS_MAX:
+            nodes = capacity.list_nodes(scan.store)
+            scan.node_checks += len(nodes)
+            reason = _explain(nodes, pod, scheduled.message)
     if reason is None:
         return None
     shown, ref = status_symptom("Pending"), ref_of(pod)

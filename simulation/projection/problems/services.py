@@ -10,9 +10,11 @@ from simulation.kube.network.services import TCP
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import NODE_PORT_SERVICE_TYPES, Service, ServicePort
+from simulation.kube.rules.container_process import infer_process
 from simulation.kube.rules.pods import is_ready
 from simulation.kube.world import World
 from simulation.machines.machine import process_key
+from simulation.projection.limits import CRASH_SHOWN_MAX
 from simulation.projection.problems.problem import (
     BAD,
     WARN,
@@ -140,6 +142,10 @@ def _listening_ports(scan: Scan, pod: Pod) -> list[int] | None:
         key = process_key(pod.metadata.uid, container.name)
         process = machine.processes.get(key) if machine is not None else None
         if process is None or process.ports is None:
+            return None
+        lasts = None if process.ports else infer_process(container, scan.world.dice).exits_after
+        if lasts is not None and lasts < CRASH_SHOWN_MAX:
+            # The crash loop is the problem, and the pod is only ready between its crashes.
             return None
         ports += process.ports
     return ports

@@ -149,6 +149,28 @@ def test_a_failure_that_repeats_does_not_flicker(name):
     assert all(list(rows) == [id] and rows[id]["reason"] == first["reason"] for rows in viewer.seen)
 
 
+def test_a_crash_loop_behind_a_service_is_the_only_error():
+    viewer = Viewer()
+
+    viewer.play(
+        deployment(**script("sleep 3; exit 1")),
+        "kubectl expose deployment demo --port=80 --type=NodePort",
+        40,
+    )
+
+    errors = {id for rows in viewer.seen for id, row in rows.items() if row["level"] == "bad"}
+    assert errors == {"crash/app/default/Deployment/demo"} == viewer.problems.keys()
+
+
+def test_every_sentence_is_in_the_catalog_and_formats_its_code():
+    source = "".join(path.read_text() for path in Path(pod_index.__file__).parent.glob("*.py"))
+    named = set(re.findall(r'sentence\(\s*"([a-z-]+)"[,)]', source))
+
+    assert len(named) > 50
+    assert {f"problem-{key}" for key in named} <= REASONS.keys()
+    assert all(REASONS[f"problem-{key}"].count("`") % 2 == 0 for key in named)
+
+
 def test_a_crash_loop_tells_when_the_next_try_is():
     viewer = Viewer()
     viewer.play(deployment(replicas=1, **script("exit 1")), 25)
