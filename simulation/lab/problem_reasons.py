@@ -87,6 +87,7 @@ PROBLEMS: dict[str, str] = {
     "problem-claim-refused": "The claim can’t get a volume: `{message}`.",
     # Admission
     "problem-quota": "A new pod needs {asked} of `{resource}`, but quota `{quota}` allows {limit}, with {used} already in use.",
+    "problem-quota-pods": "The workload needs another pod, but quota `{quota}` allows {limit}, and the namespace already has {used}.",
     "problem-quota-claim": "A new claim needs {asked} of `{resource}`, but quota `{quota}` allows {limit}, with {used} already in use.",
     "problem-quota-lab": "This lab’s limit of {limit} pods has been reached. Scale down to make room.",
     "problem-quota-unspecified": "Quota `{quota}` requires every container to set `{fields}`, but these pods don’t.",
@@ -136,7 +137,9 @@ PROBLEMS: dict[str, str] = {
     "problem-exit-variable": "Container `{container}` exits because its image needs the environment variable `{variable}`, which isn’t set.",
     "problem-exit-zero": "Container `{container}` finishes with code 0 and is restarted each time. Give it a command that keeps running, or use a Job.",
     "problem-exit-killed": "Container `{container}` was killed (exit code 137).",
-    "problem-oom-limit": "Container `{container}` was killed because it needs more memory than its limit of {limit}.",
+    "problem-oom-limit": "Container `{container}` ran out of memory and was killed. Its memory limit is {limit}.",
+    "problem-oom-pod": "Container `{container}` ran out of memory and was killed. The pod’s containers share a limit of {limit}.",
+    "problem-exit-hook": "The `postStart` hook of container `{container}` fails, so the kubelet kills the container.",
     "problem-oom-node": "Container `{container}` has no memory limit, and was killed when `{node}` ran out of memory.",
     "problem-init-waiting": "Init container `{container}` is still waiting for `{command}` to succeed. The app can’t start until then.",
     # Probes

@@ -121,6 +121,8 @@ def _explain(scan: Scan, owner: Owner, app: str, error: str) -> Problem:
     # The lab's own quotas aren't stored, so they can't be edited.
     if exceeded and scan.store.get(*quota) is not None:
         key = "quota" if error.startswith("pods") else "quota-claim"
+        if exceeded["resource"] in ("pods", "count/pods"):
+            key = "quota-pods"
         reason = sentence(key, **exceeded.groupdict())
         return Problem(id, "namespace", quota, symptom("quota"), reason, app=app, fix=quota)
     if exceeded:

@@ -8,7 +8,6 @@ from itertools import islice
 
 from msgspec.structs import replace
 
-from simulation.kernel.messages import Message
 from simulation.kernel.reasons import Reason
 from simulation.kernel.records import Json, Record
 from simulation.kube.api.printing.common import selector_to_string
@@ -25,11 +24,12 @@ from simulation.kube.network.policy_rules import (
     Peer,
     Policy,
     check_connection,
-    isolates,
+    explain_connection,
     selector_of,
 )
 from simulation.kube.network.routes import INGRESS_NAMESPACE
 from simulation.kube.network.state import Client
+from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.kinds import key_of
 from simulation.kube.objects.pod import Pod
 from simulation.kube.objects.service import Service, ServicePort
@@ -69,10 +69,9 @@ class Connection(Record):
 def find_connection_problems(scan: Scan, routing: Routing) -> Iterator[Problem]:
     """Yield the problems of traffic that's wanted but doesn't arrive."""
     policies = policies_of(scan.world)
-    for connection in (
-        islice(_list_inbound(scan, routing), PROBLEM_CANDIDATES_MAX) if policies else ()
-    ):
-        yield from _check_policies(scan, policies, connection)
+    if policies:
+        for connection in islice(_list_inbound(scan, routing), PROBLEM_CANDIDATES_MAX):
+            yield from _check_policies(scan, policies, connection)
     callers: dict[object, tuple[Client, Pod]] = {}
     for _, client in sorted(scan.world.traffic.state.clients.items()):
         pod = scan.store.get(Pod, client.pod)
@@ -151,9 +150,10 @@ def _find_service(scan: Scan, client: Client, pod: Pod) -> Service | None:
 
 
 def _explain_name(scan: Scan, host: str) -> Reason:
-    name = host.partition(".")[0]
+    name, _, domain = host.partition(".")
+    is_internal = not domain or scan.store.get(Namespace, domain.partition(".")[0]) is not None
     for service in scan.store.list(Service):
-        if service.metadata.name == name:
+        if is_internal and service.metadata.name == name:
             namespace = service.metadata.namespace
             return sentence(
                 "caller-namespace", host=host, namespace=namespace, name=f"{name}.{namespace}"
@@ -173,13 +173,11 @@ def _check_policies(
     scan: Scan, policies: list[Policy], connection: Connection
 ) -> Iterator[Problem]:
     start, end = connection.start, end_of(scan.world, connection.receiver)
-    verdict = check_connection(policies, start, end, connection.port)
-    if not isinstance(verdict, Message):
+    ends = explain_connection(policies, start, end, connection.port)
+    blocked = [(direction, isolating) for direction, isolating, allowing in ends if not allowing]
+    if not blocked:
         return
-    direction = EGRESS if verdict.key == "hop-egress-denied" else INGRESS
-    isolating = [
-        e for e in policies if isolates(e, start if direction == EGRESS else end, direction)
-    ]
+    direction, isolating = blocked[0]
     # Next to a policy that denies everything, the one with rules is the one to fix.
     chosen = [each for each in isolating if each.spec.get(FIELDS[direction][0])] or isolating
     guarded = connection.sender if direction == EGRESS else connection.receiver
@@ -195,11 +193,8 @@ def _explain_policies(
 ) -> Reason:
     """Return what the policies allow, next to the part of the connection that doesn't fit."""
     field, side = FIELDS[direction]
-    start, port, names = (
-        connection.start,
-        connection.port,
-        join_names(each.name for each in policies),
-    )
+    start, port = connection.start, connection.port
+    names = join_names(each.name for each in policies)
     rules = [rule or {} for each in policies for rule in each.spec.get(field) or ()]
     if direction == EGRESS and port == DestinationPort(DNS_PORT, UDP):
         return sentence("policy-dns", policy=names)

@@ -5,14 +5,16 @@ import shlex
 
 from simulation.containers.images.profiles import parse_reference
 from simulation.containers.runtime import SIGKILL_EXIT_CODE
+from simulation.formats.quantities import format_binary_si
 from simulation.kernel.reasons import Reason
 from simulation.kernel.units import Instant
 from simulation.kube.kubelet.pod_state import CRASH_BACKOFF, ContainerRun, crash_delay, is_sidecar
+from simulation.kube.kubelet.post_start import post_start_fails
 from simulation.kube.kubelet.security_context import verify_run_as_non_root
 from simulation.kube.kubelet.status.pod_status import START_ERROR
 from simulation.kube.objects.pod import Container, ContainerStateTerminated, ContainerStatus, Pod
 from simulation.kube.rules.container_process import infer_process, required_variables
-from simulation.kube.rules.resource_list import format_amount, to_amounts
+from simulation.kube.rules.pod_resources import pod_level_resources
 from simulation.projection.problems.probes import explain_probe_kill, explain_readiness
 from simulation.projection.problems.problem import (
     BAD,
@@ -143,6 +145,8 @@ def check_crash(
         reason, level = explain_exit(pod, container, last), BAD if is_looping else WARN
         return _problem(scan, pod, cause, status_symptom(OOM_KILLED), reason, level, retry_at)
     killed = explain_probe_kill(scan, pod, container, last)
+    if post_start_fails(container, infer_process(container, scan.world.dice)):
+        killed = sentence("exit-hook", container=container.name)
     if killed is not None:
         return _problem(scan, pod, cause, symptom("restarting"), killed, BAD, retry_at)
     # A fault or a reboot ended it, so nothing suggests that the next run ends too.
@@ -161,10 +165,7 @@ def explain_exit(pod: Pod, container: Container, last: ContainerStateTerminated)
     name, code = container.name, last.exit_code
     words = container.command + container.args
     if last.reason == OOM_KILLED:
-        limit = to_amounts(container.resources.limits).get("memory")
-        if limit is None:
-            return sentence("oom-node", container=name, node=pod.spec.node_name)
-        return sentence("oom-limit", container=name, limit=format_amount("memory", limit))
+        return _explain_oom(pod, container)
     if last.reason == START_ERROR:
         mount = MOUNT_ERROR.search(last.message)
         if mount is not None:
@@ -182,6 +183,15 @@ def explain_exit(pod: Pod, container: Container, last: ContainerStateTerminated)
     if words:
         return sentence("exit-command", container=name, command=shlex.join(words), code=code)
     return sentence("exit-code", container=name, code=code)
+
+
+def _explain_oom(pod: Pod, container: Container) -> Reason:
+    own, shared = container.resources.limits.memory, pod_level_resources(pod)[1].get("memory")
+    limit = own or shared
+    if not limit:
+        return sentence("oom-node", container=container.name, node=pod.spec.node_name)
+    key = "oom-limit" if own else "oom-pod"
+    return sentence(key, container=container.name, limit=format_binary_si(limit))
 
 
 def _is_init_step(pod: Pod, container: Container) -> bool:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from simulation.kernel.units import Instant
 from simulation.kube.network.ingress.tables import RULING
+from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.service import Service
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
 from simulation.kube.store.store import Change, Store
@@ -67,7 +68,8 @@ class ProblemTable:
             listed = list_workloads(world.store)
             self._workloads = LabelIndex(listed)
             self._template_problems = list(workloads.find_template_problems(scan, listed))
-        rows = {each.id: _with_app(scan, each).as_row() for each in _select(self._search(scan))}
+        found = _select(each for each in self._search(scan) if _is_relevant(world.store, each))
+        rows = {each.id: _with_app(scan, each).as_row() for each in found}
         self._inputs, self.refresh_at = inputs, scan.refresh_at
         if rows != self._rows:
             self._rows = rows
@@ -123,13 +125,20 @@ def _changes_workloads(store: Store, change: Change) -> bool:
     return any(each is not None and controller_of(store, each) is None for each in (old, new))
 
 
+def _is_relevant(store: Store, problem: Problem) -> bool:
+    """Return False for a namespace that's being deleted, and for warnings about the cluster's own workloads."""
+    name = problem.object[1].rpartition("/")[0]
+    namespace = store.get(Namespace, name)
+    if namespace is not None and namespace.metadata.deletion_timestamp is not None:
+        return False
+    return problem.level == BAD or name not in SYSTEM_NAMESPACES
+
+
 def _select(problems: Iterable[Problem]) -> list[Problem]:
     """Return one problem for each ID, up to the limit. Errors come before warnings."""
     found: dict[str, Problem] = {}
     for each in sorted(problems, key=lambda each: each.level != BAD):
-        # The cluster's own workloads only matter when they fail.
-        if each.level == BAD or each.app.partition("/")[0] not in SYSTEM_NAMESPACES:
-            found.setdefault(each.id, each)
+        found.setdefault(each.id, each)
     return list(found.values())[:PROBLEMS_MAX]
 
 

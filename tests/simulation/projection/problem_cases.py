@@ -289,6 +289,11 @@ CASES = {
         "workload", "Deployment default/caller", CALLER, "Name not found",
         "These pods call `payment`, but no Service has that name.",
     ),
+    "caller namespace": Case(
+        [caller("http://pay.kube-system"), 10], [caller("http://pay.default"), 10],
+        "workload", "Deployment default/caller", CALLER, "Name not found",
+        "These pods call `pay.kube-system`, but that Service is in the `default` namespace. Use `pay.default`.",
+    ),
     "caller port": Case(
         [caller("http://pay:8080"), 10], [caller("http://pay"), 10],
         "workload", "Deployment default/caller", CALLER, "Connections time out",
@@ -353,6 +358,11 @@ CASES = {
         "namespace", "ResourceQuota default/compute", PAY, "Quota exceeded",
         "A new pod needs 250m of `requests.cpu`, but quota `compute` allows 4500m, with 4350m already in use.",
     ),
+    "pod quota": Case(
+        ["kubectl create quota team --hard=pods=13", deployment(), 2], ["kubectl delete quota team", 10],
+        "namespace", "ResourceQuota default/team", DEMO, "Quota exceeded",
+        "The workload needs another pod, but quota `team` allows 13, and the namespace already has 13.",
+    ),
     "claim quota": Case(
         ["kubectl create quota disks --hard=requests.storage=1Gi",
          manifest("apps/v1", "StatefulSet", "db", spec={
@@ -413,7 +423,7 @@ CASES = {
     "out of memory": pod_case(
         deployment(image="polinux/stress", command=["stress", "--vm", "1", "--vm-bytes", "250M"],
                    resources={"limits": {"memory": "100Mi"}}), 25, "OOMKilled",
-        "Container `app` was killed because it needs more memory than its limit of 100Mi.",
+        "Container `app` ran out of memory and was killed. Its memory limit is 100Mi.",
     ),
     "init container": pod_case(
         deployment(pod={"initContainers": [{"name": "setup", **script("exit 2")}]}), 15, "Init:CrashLoopBackOff",
@@ -431,6 +441,16 @@ CASES = {
     "liveness path": pod_case(
         deployment(livenessProbe=http_probe(80, "/healthz")), 25, "Keeps restarting",
         "The `livenessProbe` gets HTTP 404 from `/healthz` on port 80, so the kubelet keeps restarting the container.",
+    ),
+    "slow start": pod_case(
+        deployment(image="shop.local/pay:1.4",
+                   startupProbe={**http_probe(8080), "periodSeconds": 1, "failureThreshold": 3}),
+        45, "Keeps restarting",
+        "The app needs * s to start, but its `startupProbe` gives up after 2 s, so the kubelet keeps restarting it.",
+    ),
+    "post-start hook": pod_case(
+        deployment(lifecycle={"postStart": {"exec": {"command": ["false"]}}}), 15, "Keeps restarting",
+        "The `postStart` hook of container `app` fails, so the kubelet kills the container.",
     ),
     "readiness": pod_case(
         deployment(readinessProbe=http_probe(8080, "/ready")), 15, "Not ready",

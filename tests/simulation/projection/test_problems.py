@@ -162,6 +162,21 @@ def test_a_crash_loop_behind_a_service_is_the_only_error():
     assert errors == {"crash/app/default/Deployment/demo"} == viewer.problems.keys()
 
 
+def test_a_namespace_has_no_problems_while_it_is_being_deleted():
+    viewer = Viewer()
+    viewer.play(
+        "kubectl create namespace old",
+        "kubectl -n old create ingress old --rule=old.local/=gone:80",
+        1,
+    )
+    assert viewer.problems
+
+    viewer.play("kubectl delete namespace old --wait=false")
+
+    assert viewer.lab.world.store.get("Ingress", "old/old")
+    assert viewer.sentences() == []
+
+
 def test_every_sentence_is_in_the_catalog_and_formats_its_code():
     source = "".join(path.read_text() for path in Path(pod_index.__file__).parent.glob("*.py"))
     named = set(re.findall(r'sentence\(\s*"([a-z-]+)"[,)]', source))
@@ -268,6 +283,18 @@ def test_a_large_lab_reads_only_changed_pods_and_counts_its_dead_nodes(monkeypat
     viewer.play(*({"do": "power-off", "node": f"worker-{n}"} for n in range(1, 6)), 60)
     assert viewer.sentences() == [
         "5 nodes have the status NotReady: `worker-1, worker-2, worker-3, …`"
+    ]
+
+
+def test_pending_pods_beyond_the_limit_get_the_schedulers_own_message(monkeypatch):
+    monkeypatch.setattr("simulation.projection.problems.scheduling.PROBLEM_NODE_CHECKS_MAX", 1)
+    viewer = Viewer()
+
+    viewer.play(*(deployment(name, **cases.requests(cpu="3")) for name in "ab"), 2)
+
+    assert viewer.sentences() == [
+        CASES["too large"].says,
+        "No node fits the pod: `0/7 nodes are available: 3 node(s) had untolerated taint(s), 4 Insufficient cpu`.",
     ]
 
 
