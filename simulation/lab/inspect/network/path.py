@@ -217,7 +217,7 @@ class _Path:
         for each in self.world.store.list(Service) if service is None else ():
             there = each.metadata.namespace
             if each.metadata.name == name and there != namespace:
-                facts = {"host": host, "namespace": there, "name": f"{name}.{there}"}
+                facts: Json = {"host": host, "namespace": there, "name": f"{name}.{there}"}
                 self.fail("dns", "other-namespace", sender_namespace=namespace, **facts)
         self.fail("dns", "unknown", host=host, names=names)
 

@@ -43,12 +43,12 @@ def list_allowed(policy: Policy, direction: str) -> list[Json]:
     return [
         {**_peer(policy, peer), "ports": [_port(each) for each in get_maps(rule, "ports")]}
         for rule in policy.spec.get(rules) or ()
-        for peer in get_maps(rule, peers) or [None]
+        for peer in get_maps(rule, peers) or [{}]
     ]
 
 
-def _peer(policy: Policy, peer: Json | None) -> Json:
-    if peer is None:
+def _peer(policy: Policy, peer: Json) -> Json:
+    if not peer:
         return {"type": "anyone"}
     if block := get_map(peer, "ipBlock"):
         return {
