@@ -67,7 +67,7 @@ const SENTENCES = {
       : t("The `{path}` rule routes this request to the `{service}` Service.")),
     default: () => t("No rule matches, so the request goes to the default backend, the `{service}` Service."),
     canary: () => t("This request is one of those that go to the canary."),
-    redirected: () => "{message}.",
+    redirected: ({ kind }) => (kind === "Ingress" ? "{message}." : t("The matching rule redirects the request.")),
     rejected: () => "{message}.",
     "no-backend": () => t("The `{path}` rule matches, but it has no backend for this request."),
     "no-path": () => t("No rule matches the path `{path}`. This host only has rules for {paths}."),
@@ -91,7 +91,9 @@ const SENTENCES = {
     headless: () => t("It’s headless, so DNS returns a pod’s own IP address."),
     alias: () => t("It’s a DNS alias for `{alias}`."),
     "broken-alias": () => t("It’s an alias for `{alias}`, which leads nowhere."),
-    missing: () => t("The rule names this Service, but it doesn’t exist."),
+    missing: ({ names }) => (names.length
+      ? t("The rule names this Service, but it doesn’t exist. Its namespace has {names}.")
+      : t("The rule names this Service, but its namespace has no Services.")),
     "no-port": () => t("The request is for port `{port}`, but the Service only has {ports}."),
     "not-local": () => t("Its traffic policy is `Local`, and none of its ready pods runs on `{node}`."),
   },
@@ -150,9 +152,9 @@ function explanation(actions, hop, translate) {
     paragraph(template),
     hop.reason === "blocked" && [
       hop.allowed.length ? [paragraph(t("It only allows:")), allowedList(hop.allowed)] : paragraph(t("It has no rules, so it allows nothing.")),
-      hop.peer.pod && paragraph(hop.peer.labels
-        ? t("That pod is in the `{namespace}` namespace and has the labels {labels}.")
-        : t("That pod is in the `{namespace}` namespace and has no labels.")),
+      hop.peer.pod && hop.allowed.length > 0 && paragraph(hop.direction === "Ingress"
+        ? t("The sender is in the `{namespace}` namespace, with {labels}.")
+        : t("The destination is in the `{namespace}` namespace, with {labels}.")),
       hop.others.length > 0 && paragraph(t("The other policies that apply don’t allow it either: {others}.")),
     ],
     hop.rewritten && paragraph(t("It rewrites the path to `{rewritten}`.")),
@@ -172,9 +174,11 @@ function paramsOf(actions, hop, translate) {
   if (hop.message) params.message = hop.message.text ? translate(hop.message.text, [hop.message]) : hop.message;
   if (hop.controller) params.controller = h("button", { class: "link", onclick: () => actions.select("Pod", hop.controller) }, t("ingress controller"));
   if (hop.others) params.others = commas(hop.others.map((key) => link(actions, "NetworkPolicy", key)));
-  if (hop.peer) Object.assign(params, { peer: peerName(hop.peer), namespace: splitKey(hop.peer.pod)[0], labels: codeList(hop.peer.labels.split(",")) });
+  if (hop.peer) Object.assign(params, { peer: peerName(hop.peer), namespace: splitKey(hop.peer.pod)[0], labels: labelList(hop.peer.labels) });
   return params;
 }
+
+const labelList = (labels) => (labels ? codeList(labels.split(",")) : t("no labels"));
 
 function peerName(peer) {
   if (peer.is_controller) return t("the ingress controller");

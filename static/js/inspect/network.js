@@ -4,7 +4,7 @@ import { h } from "preact";
 import { many, number, t } from "../words.js";
 import { courses, load } from "../panels/load.js";
 import { explained } from "../panels/terms.js";
-import { kv, link, splitKey } from "./parts.js";
+import { breakable, kv, link, splitKey } from "./parts.js";
 import { codeList, commas, sentence } from "./sentence.js";
 
 /** Why a Service has no ready endpoints, by the engine's reason. */
@@ -12,7 +12,9 @@ export const NO_ENDPOINTS = {
   "no-selector": () => t("It has no selector, so Kubernetes doesn’t add any endpoints to it."),
   "no-pods": () => t("It selects `{selector}`, but no pod in its namespace has these labels."),
   "other-labels": () => t("It selects `{selector}`, which matches no pods. The closest pods have `{labels}`."),
-  "not-ready": () => t("It selects pods, but none of them is ready. `{pod}` is `{status}`."),
+  "not-ready": ({ status }) => (status === "Running"
+    ? t("None of the pods that it selects is ready. `{pod}` is running, so check its readiness probe.")
+    : t("None of the pods that it selects is ready. `{pod}` has the status `{status}`.")),
   "no-named-port": ({ names }) => (names.length
     ? t("Its target port is named `{target}`, but the pods only have ports named {names}.")
     : t("Its target port is named `{target}`, but the pods have no named ports.")),
@@ -65,12 +67,12 @@ export function service(store, actions, key) {
   return [
     header,
     h("p", { class: "explain" }, explained(t("A Service is a stable name for a list of ready pods. It isn’t a server that requests pass through: each request goes straight to a pod on the list."))),
-    h("div", { class: "acts" },
+    h("div", { class: "request-acts" },
       followButton(store, actions, facts?.request),
       h("button", { class: `act ${isHighlighted ? "on" : ""}`, "aria-pressed": String(isHighlighted), onclick: () => actions.follow(isHighlighted ? "" : key) },
         t("Highlight in Nodes view"))),
     kv([t("Type"), [h("b", null, type), h("small", { class: "net-note" }, TYPES[type]?.())]],
-      facts && [t("DNS name"), h("code", null, facts.dns)],
+      facts && [t("DNS name"), h("code", null, breakable(facts.dns))],
       object?.spec.externalName && [t("Alias for"), h("code", null, object.spec.externalName)],
       row.cluster_ip && type !== "Headless" && [t("Cluster IP"), h("code", null, row.cluster_ip), "cluster-ip"],
       ports.length > 0 && [t("Ports"), [h("ul", null, ports), object && h("small", { class: "net-note" }, t("Service port → pod’s target port"))]],
@@ -81,8 +83,8 @@ export function service(store, actions, key) {
 }
 
 const servicePort = ({ name, port, targetPort, nodePort, protocol }) => h("li", null,
-  h("code", null, `${port} → ${targetPort ?? port}`), " ",
-  [name, protocol !== "TCP" && protocol, nodePort && t("node port {port}", { port: nodePort })].filter(Boolean).join(" · "));
+  h("code", null, `${port} → ${targetPort ?? port}`),
+  [name, protocol !== "TCP" && protocol, nodePort && t("node port {port}", { port: nodePort })].filter(Boolean).map((detail) => ` · ${detail}`));
 
 function endpoints(actions, row, facts) {
   const listed = (row.endpoints ?? []).map((pod) => ({ pod }));
@@ -102,7 +104,7 @@ export function users(store, actions) {
   return [
     h("header", null, h("b", null, t("Internet")), h("small", { "data-term": "internet" }, t("Customers"))),
     h("p", { class: "explain" }, explained(t("Customers are outside the cluster. Their requests reach a load balancer, which passes them to an ingress controller."))),
-    h("div", { class: "acts" }, followButton(store, actions, {})),
+    h("div", { class: "request-acts" }, followButton(store, actions, {})),
     traffic(store, actions),
   ];
 }
@@ -136,7 +138,7 @@ function ruleList(actions, rules) {
         h("p", null, h(isDefault ? "b" : "code", null, label), " ", !isDefault && h("small", null, rule.path_type)),
         rule.headers?.length > 0 && h("p", null, sentence(t("With the header {headers}"), { headers: codeList(rule.headers) })),
         rule.backends.map((backend) => h("p", null, "→ ", link(actions, "Service", backend.key), backend.port && h("code", null, `:${backend.port}`),
-          typeof backend.percent === "number" && ` ${backend.percent}%`,
+          typeof backend.percent === "number" && ` · ${backend.percent}%`,
           !backend.exists && [" ", h("span", { class: "net-warning" }, t("This Service doesn’t exist."))]))),
       h("button", { class: "act", disabled: !rule.url, "aria-label": t("Follow a request to {rule}", { rule: label }), onclick: () => actions.trace({ url: rule.url }) }, t("Follow")));
   })));

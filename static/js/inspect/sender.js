@@ -10,6 +10,7 @@ const TYPING_PAUSE_MS = 150;
 export class SenderPicker extends Component {
   state = { isOpen: false, found: null, hasFailed: false };
   text = "";
+  setRoot = (root) => (this.root = root);
 
   componentWillUnmount() {
     clearTimeout(this.timer);
@@ -22,13 +23,13 @@ export class SenderPicker extends Component {
   }
 
   open() {
-    this.setState({ isOpen: true, found: null, hasFailed: false }, () => this.base.querySelector("input").focus());
+    this.setState({ isOpen: true, found: null, hasFailed: false }, () => this.root.querySelector("input").focus());
     this.search("");
   }
 
   close() {
     this.setState({ isOpen: false });
-    this.base.querySelector("button").focus();
+    this.root.querySelector("button").focus();
   }
 
   choose(from) {
@@ -45,7 +46,7 @@ export class SenderPicker extends Component {
     if (!this.state.isOpen) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step) {
-      const stops = [...this.base.querySelectorAll("input, li button")];
+      const stops = [...this.root.querySelectorAll("input, li button")];
       stops[stops.indexOf(event.target) + step]?.focus();
       event.preventDefault();
     } else if (event.key === "Escape") {
@@ -58,7 +59,7 @@ export class SenderPicker extends Component {
   render({ from, disabled }, { isOpen, found, hasFailed }) {
     const option = (key, ...label) => h("li", { key },
       h("button", { type: "button", "aria-current": key === from ? "true" : undefined, onclick: () => this.choose(key) }, label));
-    return h("div", { class: "sender", onkeydown: this.onKeyDown },
+    return h("div", { class: "sender", ref: this.setRoot, onkeydown: this.onKeyDown },
       h("button", { type: "button", disabled, "aria-expanded": String(isOpen), onclick: () => (isOpen ? this.close() : this.open()) },
         h("span", null, from ? t("From: pod {name}", { name: from.replace(/^default\//, "") }) : t("From: outside the cluster")), h("i", { "aria-hidden": true }, "▾")),
       isOpen && [

@@ -194,7 +194,9 @@ class _Path:
             self.fail("dns", reason, culprit=dns, host=host, server=found.query.address)
         if not found.addresses:
             self._explain_unknown_name(found)
-        self.add("dns", "resolved", name=found.name, address=self.trace.address)
+        self.add(
+            "dns", "resolved", name=found.name, address=self.trace.address or found.addresses[0]
+        )
         service = self._service_named(found.name)
         if service is not None and found.aliases:
             self.add("service", "alias", ("Service", key_of(service)), alias=found.aliases[0])
@@ -308,8 +310,9 @@ class _Path:
         about = self.service = ("Service", found.service)
         service = self.world.store.get(Service, found.service)
         port = find_port(service, found.port) if service is not None else None
-        if found.count:
-            self.connection = None
+        if found.count and service is not None and service.spec.external_name:
+            self.add("service", "alias", about, alias=service.spec.external_name)
+        elif found.count:
             proxy = "" if self.controller else found.node
             # kube-proxy falls back to terminating endpoints when none is ready.
             is_draining = (
@@ -318,7 +321,10 @@ class _Path:
             reason = "terminating" if is_draining else "endpoints"
             self.add("service", reason, about, count=found.count, proxy=proxy)
         elif service is None:
-            self.fail("service", "missing", about, self.route)
+            prefix = f"{found.service.partition('/')[0]}/"
+            keys = (key for key in self.world.store.keys(Service) if key.startswith(prefix))
+            names = _some([key.removeprefix(prefix) for key in keys])
+            self.fail("service", "missing", about, self.route, names=names)
         elif service.spec.external_name:
             self.fail("service", "broken-alias", about, alias=service.spec.external_name)
         elif port is None:

@@ -145,7 +145,8 @@ def test_following_a_request_changes_nothing():
         ),
         (
             "kubectl delete service pay",
-            PAY, "", "dns balancer route service! pod?", {"reason": "missing"}, 503, "ingress shop",
+            PAY, "", "dns balancer route service! pod?",
+            {"reason": "missing", "names": ["cart", "kubernetes", "web"]}, 503, "ingress shop",
         ),
         (
             patch("ingress", "shop", "/spec/ingressClassName", "traefik"),
@@ -256,6 +257,29 @@ def test_a_dead_node_is_at_fault_while_its_pod_is_still_an_endpoint():
     retried = [follow(lab, "shop.local", attempt=n) for n in range(20)]
     assert {each["hops"][-1]["retries"] for each in retried} == {0, 1}
     assert follow(lab, "pay", REPORT)["error"]["reason"] == "sender-not-running"
+
+
+def test_a_pod_that_may_not_leave_the_cluster_is_blocked_after_the_lookup():
+    lab = a_lab()
+    add_policy(
+        lab,
+        "dns-only",
+        policyTypes=["Egress"],
+        egress=[{"ports": [{"port": 53, "protocol": "UDP"}]}],
+    )
+    answer = follow(lab, PAY, REPORT)
+    assert path_of(answer) == "dns policy! network?"
+    assert answer["hops"][0]["address"] == failure(answer)["peer"]["address"] == "203.0.113.10"
+
+
+def test_an_ingress_can_route_to_an_alias():
+    lab = lab_after(
+        "kubectl create service externalname shop --external-name=web.default.svc.cluster.local",
+        "kubectl create ingress alias --rule=alias.local/*=shop:80",
+    )
+    for answer in (follow(lab, "alias.local"), follow(lab, "shop", REPORT)):
+        assert "alias" in [hop["reason"] for hop in answer["hops"]]
+        assert answer["hops"][-1]["key"].startswith("default/web-")
 
 
 def test_kube_proxy_falls_back_to_a_terminating_pod():
