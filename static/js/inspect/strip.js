@@ -3,6 +3,7 @@
 import { h } from "preact";
 import { t } from "../words.js";
 import { namesOf } from "../diagram/scene.js";
+import { isMany } from "../tiles/reading.js";
 import { SCALABLE_KINDS, scaler } from "./scaler.js";
 
 const wide = matchMedia("(min-width: 1400px)");
@@ -18,7 +19,8 @@ export function scalableWorkloads(store) {
 
 export function workloadStrip(store, actions) {
   const all = scalableWorkloads(store);
-  const shown = all.slice(0, wide.matches ? 4 : 3);
+  // The counts of a large lab need wider chips.
+  const shown = all.slice(0, (wide.matches ? 4 : 3) - (isMany(store) ? 1 : 0));
   return h("div", { class: "workload-strip", role: "group", "aria-label": t("Workloads") },
     shown.map(([key, row]) => chip(store, actions, key, row)),
     h("div", { class: "extras", key: "extras" },

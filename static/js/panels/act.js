@@ -29,8 +29,11 @@ export function act(store, actions, act) {
     "data-do": act.body.do,
     onclick,
   }, act.icon ?? (waiting && !act.bare ? askedWord(store, asked) : act.label),
-  !act.bare && h("code", { "aria-hidden": true }, act.command));
+  !act.bare && h("code", { "aria-hidden": true }, wholeWords(act.command)));
 }
+
+/** Let a command wrap between its words, not after the dashes of a flag. */
+export const wholeWords = (command) => command.split(" ").map((word, i) => [i > 0 && " ", h("span", { class: "command-word" }, word)]);
 
 /** Return an action's latest command, whether it's still being sent, and the action's click handler. */
 export function press(store, actions, act) {
