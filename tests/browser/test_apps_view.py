@@ -1,0 +1,150 @@
+"""The Apps view draws each workload with its traffic and settings, and each broken link where it breaks."""
+
+import json
+
+import pytest
+from playwright.sync_api import Locator, expect
+
+from tests.browser.visitor import PHONE, Visit, Visitor
+from tests.simulation.projection.problem_cases import CASES, deployment, manifest
+
+BROKEN_LINKS = {
+    "selector": ".front .wire.to-pods.broken",
+    "target port": ".front .wire.to-pods.broken",
+    "ingress backend": ".feed .wire.broken",
+    "config map": ".use .wire.broken",
+    "key": ".use .wire.broken",
+    "storage class": ".use .wire.broken",
+    "policy": ".barrier.blocking",
+    "quota": ".band-head .chip.bad",
+}
+"""Each case, and the mark that shows where its link breaks."""
+WATCH_FLIGHTS = """() => {
+  const flown = new Set();
+  const { animate } = Element.prototype;
+  Element.prototype.animate = function (frames, timing) {
+    if (frames.translate && frames.translate[0] !== frames.translate[1]) flown.add(this.dataset.key);
+    return animate.call(this, frames, timing);
+  };
+  return flown;
+}"""
+OVERFLOWS = """() => [...document.querySelectorAll(".apps :is(.band, .box, .workload)")]
+  .filter((box) => box.scrollWidth > box.clientWidth + 1 || box.getBoundingClientRect().right > innerWidth)
+  .map((box) => box.textContent.slice(0, 40))"""
+
+
+def play(visitor: Visitor, steps: list) -> None:
+    for step in steps:
+        if isinstance(step, int):
+            visitor.advance(step)
+        elif step.startswith("kubectl"):
+            visitor.kubectl(step.removeprefix("kubectl"))
+        else:
+            visitor.kubectl("apply -f app.yaml", step)
+
+
+def show_apps(visitor: Visitor) -> Locator:
+    visitor.page.locator("[data-shows=apps]").click()
+    apps = visitor.page.locator(".apps")
+    apps.wait_for()
+    return apps
+
+
+@pytest.mark.parametrize("name", BROKEN_LINKS)
+def test_a_broken_link_is_drawn_until_it_is_fixed(visit: Visit, name: str) -> None:
+    case, visitor = CASES[name], visit(panels="").open_lab()
+    apps, count = show_apps(visitor), visitor.page.locator("#problem-list summary")
+    mark, explanation = apps.locator(BROKEN_LINKS[name]), apps.locator(".explanation")
+
+    play(visitor, case.breaks)
+
+    expect(explanation).to_contain_text(case.says.replace("`", "").partition("*")[0])
+    expect(mark).to_be_visible()
+    expect(count).to_have_text("1 problem")
+
+    play(visitor, case.fixes)
+
+    expect(count).to_be_hidden()
+    expect(explanation).to_have_count(0)
+    expect(mark).to_have_count(0)
+
+
+def test_the_problem_list_leads_from_the_nodes_view_to_the_problem_by_keyboard(
+    visit: Visit,
+) -> None:
+    visitor = visit(height=600, panels="", bypass_csp=True).open_lab()
+    page = visitor.page
+    play(visitor, CASES["config map"].breaks)
+
+    page.locator("#problem-list summary").press("Enter")
+    expect(page.locator("#problem-list li")).to_contain_text("ConfigMap settings")
+    assert visitor.axe_violations() == []
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+
+    card = page.locator('.apps .marked[data-key="default/settings"]')
+    expect(card).to_be_in_viewport()
+    expect(page.locator("#inspector .diagnosis")).to_contain_text("doesn’t exist")
+    card.press("ArrowLeft")
+    expect(page.locator('[data-app="default/Deployment/demo"] .workload :focus')).to_be_visible()
+
+
+def test_the_same_pods_fly_between_the_views_and_the_choice_survives_a_reload(visit: Visit) -> None:
+    visitor = visit(animated=True, panels="").open_lab()
+    page = visitor.page
+    pods = page.locator("#scene [data-kind=Pod]").evaluate_all("all => all.map(pod => pod.dataset.key)")
+    flown = page.evaluate_handle(WATCH_FLIGHTS)
+
+    apps = show_apps(visitor)
+
+    assert sorted(flown.evaluate("keys => [...keys]")) == sorted(pods)
+    expect(visitor.node("worker-1")).to_be_hidden()
+    page.reload()
+    expect(apps.locator("[data-kind=Pod]")).to_have_count(len(pods))
+
+
+def test_scaling_shows_more_pods_and_looking_back_shows_the_old_ones(visit: Visit) -> None:
+    visitor = visit(panels="timeline").open_lab()
+    pay = show_apps(visitor).locator('[data-app="default/Deployment/pay"]')
+    play(visitor, [*CASES["selector"].breaks, 10])
+
+    pay.get_by_role("button", name="Scale pay up").click()
+    visitor.advance_until(pay.get_by_text("2/2 pods ready"))
+    play(visitor, CASES["selector"].fixes)
+    expect(visitor.page.locator("#problem-list")).to_be_hidden()
+    visitor.page.locator("#timeline [role=slider]").press("Home")
+
+    expect(pay.locator("[data-kind=Pod]")).to_have_count(1)
+    expect(pay.get_by_role("button", name="Scale pay up")).to_be_disabled()
+
+
+def many_apps() -> str:
+    """Return 60 workloads with long names, 12 of them behind a Service."""
+    names = [f"{'international-order-fulfillment' * 2:.54}-{n}" for n in range(60)]
+    used = {"envFrom": [{"configMapRef": {"name": "x" * 120}}]}
+    ports = [{"port": 80}]
+    items = [
+        manifest("v1", "ConfigMap", "x" * 120),
+        *(deployment(name, 14 if name == names[0] else 0, **used) for name in names),
+        *(manifest("v1", "Service", n, spec={"selector": {"app": n}, "ports": ports}) for n in names[:12]),
+    ]
+    return json.dumps({"apiVersion": "v1", "kind": "List", "items": list(map(json.loads, items))})
+
+
+@pytest.mark.parametrize(
+    ("lang", "scheme", "screen"), [("ko", "dark", PHONE), ("en", "light", {"width": 1100})]
+)
+def test_sixty_workloads_with_long_names_fit_and_can_be_searched(
+    visit: Visit, lang: str, scheme: str, screen: dict
+) -> None:
+    visitor = visit(lang, scheme=scheme, panels="", bypass_csp=True, **screen).open_lab()
+    play(visitor, [many_apps(), *CASES["selector"].breaks, *CASES["policy"].breaks, 20])
+
+    apps = show_apps(visitor)
+
+    expect(apps.locator(".app")).to_have_count(64)
+    expect(apps.locator(".square")).to_have_count(14)
+    assert visitor.page.evaluate(OVERFLOWS) == []
+    visitor.page.get_by_role("searchbox").fill("shop.local")
+    expect(apps.locator(".app")).to_have_count(3)
+    assert visitor.axe_violations() == []
