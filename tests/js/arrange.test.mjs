@@ -40,5 +40,5 @@ test("a problem without a workload is drawn in the row that shows its object", (
 
 test("a source's traffic adds up its routes and calling pods, and skips those that are gone", () => {
   const lab = { route: { a: { rps: 10_000, failed: { policy: 2_000, refused: 1_000 } } }, client: { b: { rps: 500, failed: {} } } };
-  assert.deepEqual(trafficOf(lab, { routes: ["a", "gone"], clients: ["b"] }), { rps: 10.5, failing: 3 });
+  assert.deepEqual(trafficOf(lab, { routes: ["a", "gone"], clients: ["b"] }), { rps: 10.5, failing: 3, cause: "policy" });
 });

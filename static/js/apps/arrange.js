@@ -51,9 +51,10 @@ export function arrange(tables, { only = [], search = "" } = {}) {
     .sort((a, b) => (b.name === "default") - (a.name === "default") || a.created - b.created || byName(a.name, b.name));
 }
 
-/** Return the requests per second that a source sends, and how many of them fail. */
+/** Return the requests per second that a source sends, how many of them fail, and the most common cause. */
 export function trafficOf(tables, source) {
   const flows = [...source.routes.map((key) => tables.route?.[key]), ...source.clients.map((key) => tables.client?.[key])].filter(Boolean);
   const sum = (rates) => rates.reduce((total, rate) => total + rate, 0) / 1000;
-  return { rps: sum(flows.map((flow) => flow.rps)), failing: sum(flows.flatMap((flow) => Object.values(flow.failed))) };
+  const failures = flows.flatMap((flow) => Object.entries(flow.failed)).sort((a, b) => b[1] - a[1]);
+  return { rps: sum(flows.map((flow) => flow.rps)), failing: sum(failures.map(([, rate]) => rate)), cause: failures[0]?.[0] };
 }

@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { many, number, t } from "../words.js";
+import { causeWord } from "../state/causes.js";
 import { isSame, trafficOf } from "./arrange.js";
 import { isMarked, kindLabel, pickable, symptom, wire, worst, wrappable } from "./cards.js";
 
@@ -42,13 +43,16 @@ function sourceCard(view, { service }, source, problems) {
       kindLabel(source.kind, source.kind === "Caller" ? t("Called by") : source.kind),
       h("b", null, wrappable(source.label)),
       source.weight !== null && h("span", null, t("{n}% of requests", { n: source.weight })),
-      rate(store, source) || (problem && view.explains && symptom(problem)) || (source.kind === "NodePort" && h("span", null, t("On every node")))),
+      rate(store, source, view.explains && !problems.length) || (problem && view.explains && symptom(problem)) || (source.kind === "NodePort" && h("span", null, t("On every node")))),
     wire(problem?.level === "bad" && view.explains));
 }
 
-function rate(store, source) {
-  const { rps, failing } = trafficOf(store.tables, source);
-  if (failing >= RATE_MIN) return h("span", { class: "state bad num" }, t("{n}/s failing", { n: number(failing) }));
+/** Requests can fail before the cluster sees a problem, such as right after a machine loses power. Then the card names the cause. */
+function rate(store, source, namesCause) {
+  const { rps, failing, cause } = trafficOf(store.tables, source);
+  if (failing >= RATE_MIN) {
+    return [h("span", { class: "state bad num" }, t("{n}/s failing", { n: number(failing) })), namesCause && h("span", null, causeWord(cause))];
+  }
   // A weighted source carries only its share of the route's rate.
   return rps >= RATE_MIN && source.weight === null && h("span", { class: "num" }, t("{n} requests/s", { n: number(rps) }));
 }
