@@ -104,6 +104,7 @@ const actions = {
     if (!kind && store.selection?.kind === "Pod" && isMany(store) && switcher.shown === "nodes" && store.opened.name) [kind, key] = ["Node", store.opened.name];
     if (byKey) chosenFrom = document.activeElement;
     if (!kind && $("inspector")?.contains(document.activeElement)) goBack();
+    if (store.selection?.kind !== kind || (store.selection?.key !== key && kind !== "Request")) $("inspector")?.parentElement.scrollTo(0, 0);
     store.select(kind, key);
     learnDetail(lab);
     // On a phone what can be done comes over the picture.

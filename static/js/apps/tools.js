@@ -2,6 +2,7 @@
 
 import { h } from "preact";
 import { t } from "../words.js";
+import { download } from "../inspect/manifest.js";
 
 /** With fewer rows than this, scrolling is faster than searching. */
 const SEARCH_FROM_ROWS = 10;
@@ -12,6 +13,7 @@ export function appsTools(store, actions) {
   return [
     button(t("Add an app"), () => actions.select("NewApp", "form"), !store.mayCommand),
     button(t("Follow a request"), () => actions.trace(), store.isPast),
+    button(t("Download as YAML"), () => download(actions), store.isPast),
     (rows >= SEARCH_FROM_ROWS || store.search) && h("input", {
       type: "search", key: "search", "aria-label": t("Find an app"), placeholder: t("Find an app"), value: store.search,
       oninput: ({ target }) => actions.search(target.value),

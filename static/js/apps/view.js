@@ -34,6 +34,8 @@ export function appsView(store, now, { actions, columns = COLUMNS, only, search,
     h("div", { class: "heads", "aria-hidden": true },
       h("span", { class: "over-sources" }, t("Traffic from")), h("span", { class: "over-services" }, t("Service")),
       h("span", { class: "over-workloads" }, t("Workload and pods")), h("span", { class: "over-uses" }, t("Uses"))),
+    explains && store.table("office").etcd?.writes === false && h("p", { class: "frozen", key: "frozen", "data-term": "quorum" },
+      t("The control plane has no quorum. Running pods keep serving, but nothing can be changed or replaced.")),
     bands.filter((each) => !each.system).map((each) => band(view, each)),
     system.length > 0 && systemBands(view, system, Boolean(search || only?.length)),
     !bands.length && h("p", { class: "empty" }, t("No apps match your search.")));

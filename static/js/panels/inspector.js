@@ -61,12 +61,14 @@ export function inspector(store, actions, now, group) {
 function withCommonSections(store, actions, now, [header, ...body]) {
   const { kind, key } = store.selection;
   const [ns, name] = splitKey(key);
-  const top = [header, h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now)), body];
+  const diagnoses = h("div", { class: "diagnoses", key: "diagnoses" }, selectionProblems(store, actions, now));
   // The object doesn't exist, such as a ConfigMap that a pod refers to.
-  if (store.detailRefused) return top;
+  if (store.detailRefused) return [header, [[diagnoses], body]];
+  const reasons = [diagnoses, why(store, actions)];
   return [
-    ...top,
-    why(store, actions),
+    header,
+    // A node's buttons come first, so that they stay in place while it fails and recovers.
+    kind === "Node" ? [body, reasons] : [reasons, body],
     manifest(store, actions),
     seeWithKubectl(actions, `kubectl describe ${kind.toLowerCase()} ${name}${namespaceFlag(ns)}`),
     events(store),
