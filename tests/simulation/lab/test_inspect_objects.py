@@ -333,10 +333,10 @@ def test_a_huge_role_is_cut_short(lab):
 
 
 def test_nulls_in_a_role_are_left_out(lab):
-    rule = {"apiGroups": [None, ""], "resources": [None, "pods"], "verbs": ["get"]}
+    rule = {"apiGroups": [None], "resources": [None], "verbs": ["get"]}
     apply(lab, "Role", "odd", "rbac.authorization.k8s.io/v1", rules=[rule])
 
-    assert facts(lab, "Role", "default/odd")["rules"][0]["resources"] == ["pods"]
+    assert facts(lab, "Role", "default/odd")["rules"] == []
 
 
 def test_the_inspector_gets_the_sizes_of_a_secret_but_not_its_values(lab):
