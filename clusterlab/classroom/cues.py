@@ -1,5 +1,7 @@
 """Data model of a parsed cue sheet. The parser is in sheets.py."""
 
+from typing import Any
+
 import msgspec
 
 from clusterlab.lessons.scenes import Scene
@@ -57,6 +59,10 @@ class Cue(msgspec.Struct):
     """The step of the lesson that it comes to."""
     light: list[str] = []
     """What is lit in the picture, as the lesson has it."""
+    phase: str = ""
+    """The phase of that step whose text it shows, if any."""
+    view: dict[str, Any] = {}
+    """The fields of the lesson format's View that this cue changes."""
     parts: list[CuePart] = []
     terminal: str = ""
     """A command to run in the terminal. The projector shows its output."""
@@ -73,7 +79,7 @@ class Cue(msgspec.Struct):
     @property
     def is_empty(self) -> bool:
         """Tell whether nothing happens in it, and nothing is shown."""
-        return self.kind == "say" and not self.show and not self.together
+        return self.kind == "say" and not (self.show or self.together or self.view)
 
     @property
     def kind(self) -> str:

@@ -34,7 +34,7 @@ from clusterlab.lessons import scenes
 from clusterlab.lessons.problems import suggest_name
 from clusterlab.lessons.registry import LANGUAGES, Lesson, all_lessons
 from clusterlab.lessons.scenes import END, LATE, REAL_TIME_PACE, Scene
-from clusterlab.lessons.structure import FIRST, NEW, Step
+from clusterlab.lessons.structure import APPS, COLUMNS, EXPLANATIONS, FIRST, NEW, VIEWS, Step
 from clusterlab.lessons.texts import Section
 from clusterlab.runtime import pacer
 from simulation.lab.commands import FAULTS
@@ -190,7 +190,8 @@ class SheetParser:
     def _quote(self, cue: Cue, line: Line) -> None:
         """What a lesson says at a place is shown."""
         step, phase = self._place(line, line.rest)
-        cue.step, cue.light = step.id, getattr(getattr(step, phase), "light", [])
+        cue.step, cue.phase = step.id, phase
+        cue.light = getattr(getattr(step, phase), "light", [])
         for language in LANGUAGES:
             section = self._section(step, phase, language)
             cue.show = {**cue.show, language: section.text or section.items}
@@ -222,6 +223,20 @@ class SheetParser:
                 line.number, f'The lesson has no step "{id}". {suggest_name(id, ids)}'
             )
         return step
+
+    # --- the picture
+
+    def _view(self, cue: Cue, line: Line) -> None:
+        value: str | tuple[str, ...]
+        names = tuple(line.rest.replace(",", " ").split())
+        if line.word == "rows":
+            value = () if names == ("all",) else names
+        elif line.word == "columns":
+            value = _columns(line, names)
+        else:
+            value = _choice(line, line.rest, VIEWS if line.word == "view" else EXPLANATIONS)
+        # Only the Apps view has rows, columns and explanations.
+        cue.view = {"view": APPS, **cue.view, line.word: value}
 
     # --- questions
 
@@ -419,6 +434,10 @@ _WORDS: dict[str, Callable[[SheetParser, Cue, Line], None]] = {
     "own": SheetParser._own,
     "together": SheetParser._together,
     "start-over": SheetParser._start_over,
+    "view": SheetParser._view,
+    "rows": SheetParser._view,
+    "columns": SheetParser._view,
+    "explanations": SheetParser._view,
 }
 _NEEDS_NOTHING = ("own", "together", "start-over")
 _SHOWN = ("note", "show", "ask", "answer")
@@ -454,6 +473,22 @@ def _first_word(word: str) -> str:
     if close := get_close_matches(word.lower(), [*own, *acts], n=1):
         return f'Did you mean "{close[0]}"?'
     return f"Cue commands: {', '.join(own)}. Lab commands: {', '.join(acts)}."
+
+
+def _choice(line: Line, name: str, known: tuple[str, ...]) -> str:
+    if name not in known:
+        text = f'"{name}" is not a valid value for {line.word}. {suggest_name(name, known)}'
+        raise ScriptError(line.number, text)
+    return name
+
+
+def _columns(line: Line, names: tuple[str, ...]) -> tuple[str, ...]:
+    if names in (("all",), ("none",)):
+        return COLUMNS if names == ("all",) else ()
+    columns = tuple(_choice(line, name, COLUMNS) for name in names)
+    if "sources" in columns and "services" not in columns:
+        raise ScriptError(line.number, "Sources lead to Services. Add services to columns.")
+    return columns
 
 
 def _typed(step: Step) -> list[str]:

@@ -7,7 +7,7 @@ different ones.
 
 from typing import Any
 
-from clusterlab.classroom import cue_actions, polls, self_paced, stops
+from clusterlab.classroom import cue_actions, cue_views, polls, self_paced, stops
 from clusterlab.classroom.cues import Cue, LocalizedText, Sheet
 from clusterlab.classroom.models import Classroom, Member, Question
 from clusterlab.classroom.permissions import INSTRUCTOR, ROLES
@@ -52,7 +52,9 @@ def build_states(room: Classroom, sheet: Sheet) -> dict[str, Fields]:
         "values": room.values,
         "cue": _cue(room, sheet)
         | {"beside": bool(question and question.key in (cue.recall, _key_of(cue)))},
-        "picture": _picture(room, sheet),
+        "picture": _picture(
+            room, sheet, current is not None and current.stage not in Question.TOLD
+        ),
     }
     asked = _question(question, people) if question else None
     return {
@@ -89,11 +91,12 @@ def _cue(room: Classroom, sheet: Sheet) -> Fields:
     }
 
 
-def _picture(room: Classroom, sheet: Sheet) -> Fields:
+def _picture(room: Classroom, sheet: Sheet, is_asking: bool) -> Fields:
     """Return what the picture has, and what is lit: a lesson shows what it has taught so far."""
     lesson, cue = all_lessons().get(sheet.lesson), sheet.cues[room.cue]
+    view = cue_views.describe_view(sheet, room.cue, is_asking)
     if lesson is None:
-        return {"shows": SHOWN_FREELY, "names": [], "light": []}
+        return {"shows": SHOWN_FREELY, "names": [], "light": [], **view}
     structure = lesson.structure
     step = structure.step(self_paced.step_at_cue(sheet, room.cue)) or structure.steps[0]
     known = step.run.stops if step.run and room.stop else []
@@ -101,7 +104,7 @@ def _picture(room: Classroom, sheet: Sheet) -> Fields:
     spoken_of = [] if room.asked else cue.light
     light = next((stop.light for stop in known if stop.id == room.stop), spoken_of)
     shows = structure.shows if step.shows is None else step.shows
-    return {"shows": shows, "names": step.names, "light": light}
+    return {"shows": shows, "names": step.names, "light": light, **view}
 
 
 def _stop(room: Classroom, sheet: Sheet) -> LocalizedText | None:
@@ -185,6 +188,8 @@ def _brief(number: int, sheet: Sheet) -> Fields:
     cue = sheet.cues[number]
     about = _asked(cue, sheet) or cue.note or cue.after or cue.show
     lines = [line for part in cue.parts for line in part.scene.lines]
+    if cue.view and cue.kind == "say":
+        lines = [f"view {cue.view['view']}"]
     return {"cue": number, "minute": cue.minute, "kind": cue.kind, "about": about, "lines": lines}
 
 

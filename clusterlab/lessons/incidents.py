@@ -23,6 +23,7 @@ from clusterlab.lessons import text_validation
 from clusterlab.lessons.loader import INCIDENT, INCIDENT_PREFIX, LANGUAGES, Lesson, LessonText
 from clusterlab.lessons.problems import InvalidLesson, Problem
 from clusterlab.lessons.structure import (
+    NEVER,
     Condition,
     Narration,
     Recall,
@@ -197,7 +198,7 @@ def _structure(incident: Incident) -> Structure:
         half=LEFT_ALONE,
     )
     steps = [
-        Step(id=CALL, recall=Recall(), run=call),
+        Step(id=CALL, explanations=NEVER, recall=Recall(), run=call),
         Step(id=REPAIR, do=repair, after=Narration()),
         Step(id=LEARNED, say=Narration(), after=Narration(), rule=TextPhase()),
     ]

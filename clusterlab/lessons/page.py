@@ -6,6 +6,8 @@ the conditions that the lab checks, and the feedback for each answer.
 
 from typing import Any
 
+import msgspec
+
 from clusterlab.lessons import missed_questions, progress, registry, run_labs
 from clusterlab.lessons.documentation import build_links
 from clusterlab.lessons.loader import INCIDENT
@@ -40,6 +42,8 @@ def serialize_lesson(lesson: Lesson, language: str) -> dict[str, Any]:
                 "shows": structure.shows if step.shows is None else step.shows,
                 "names": step.names,
                 "scales": structure.scales if step.scales is None else step.scales,
+                **msgspec.structs.asdict(structure.view_of(step)),
+                "settled": [phase for phase in step.phases() if step.is_settled(phase)],
                 **{
                     phase: _phase(lesson, step, phase, words.steps[step.id].parts.get(phase))
                     for phase in step.phases()

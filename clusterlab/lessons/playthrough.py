@@ -13,7 +13,7 @@ import msgspec
 
 from clusterlab.lessons import scenes
 from clusterlab.lessons.loader import Lesson, lesson_scenario
-from clusterlab.lessons.problems import Problem
+from clusterlab.lessons.problems import Problem, suggest_name
 from clusterlab.lessons.scenes import END, GOAL, LATE, RETRY, Scene
 from clusterlab.lessons.structure import FIRST, NEW, Step, Task
 from clusterlab.lessons.texts import walk_texts
@@ -22,6 +22,7 @@ from simulation.kernel.units import MINUTE, SECOND, Duration
 from simulation.lab.conditions.observer import Observer, Watch
 from simulation.lab.genesis import Genesis
 from simulation.lab.lab import Lab
+from simulation.projection.workloads import list_workloads
 from simulation.scenarios.player import CREATED_AT, Player
 from simulation.scenarios.script import ScriptError, parse_script
 
@@ -75,6 +76,8 @@ class Playthrough:
         """Step to what was proved of it, for a teacher."""
         self.decided: set[str] = set()
         """Steps whose prediction the lab has answered."""
+        self.workloads: set[str] = set()
+        """The workloads that existed when a step with `rows` ended."""
 
     def play(self) -> None:
         """Play all steps with their solutions."""
@@ -90,11 +93,14 @@ class Playthrough:
                 self._task(stage, step, step.do)
             if step.run is not None:
                 self._run(stage, step)
+            if self.lesson.structure.view_of(step).rows:
+                self.workloads |= {each.name for each in list_workloads(stage.lab.world.store)}
         for step in self.lesson.structure.steps:
             if step.predict is not None and step.id not in self.decided:
                 text = "The lab never decides this prediction. Check that the deciding step ends."
                 self._wrong(text, *self._path(step, "predict"))
         self._check_values()
+        self._check_rows()
 
     def _opened(self, step: Step) -> MarkedLab:
         setup = step.lab or self.lesson.structure.lab
@@ -269,6 +275,15 @@ class Playthrough:
             text = f"{{{name}}} has no value yet. Define it under values in an earlier step."
             self._wrong(text, *self._path(step, "do", "terminal"))
         return str(found)
+
+    def _check_rows(self) -> None:
+        """Check that every name under `rows` was a workload at some point."""
+        structure = self.lesson.structure
+        lists = {self._path(step, "rows"): step.rows or [] for step in structure.steps}
+        for path, names in {("rows",): structure.rows, **lists}.items():
+            for name in sorted(set(names) - self.workloads):
+                hint = suggest_name(name, sorted(self.workloads))
+                self._wrong(f'The lab has no workload named "{name}". {hint}', *path)
 
     def _check_values(self) -> None:
         """Check that every placeholder in the text got a value during the playthrough."""

@@ -45,6 +45,13 @@ SHOWS = (
 )
 """What the picture can have beside workers and pods. Of servers without Kubernetes: `users`, or `layers`
 in place of what their memory holds."""
+NODES, APPS = "nodes", "apps"
+VIEWS = (NODES, APPS)
+COLUMNS = ("sources", "services", "uses")
+"""What the Apps view can show beside the workloads."""
+AUTO, ALWAYS, NEVER = "auto", "always", "never"
+EXPLANATIONS = (AUTO, ALWAYS, NEVER)
+"""When the Apps view explains problems. `auto` waits until the step has nothing left to ask, or for a hint."""
 CONTROLS = {
     "power": (1,),
     "cut": (1,),
@@ -79,6 +86,16 @@ class LabSetup(Record):
     """How many control plane nodes; 0: as many as the scenario has."""
     workers: int = 0
     """About how many workers, with pods and users in proportion; 0: as many as the scenario has."""
+
+
+class View(Record):
+    """The view that a step or a cue shows. All fields but the first apply to the Apps view."""
+
+    view: str = NODES
+    rows: tuple[str, ...] = ()
+    """The names of the workloads to show. Empty shows all."""
+    columns: tuple[str, ...] = COLUMNS
+    explanations: str = AUTO
 
 
 class Narration(Record):
@@ -190,6 +207,11 @@ class Step(Record):
     """Nodes whose pods show their names."""
     scales: str | None = None
     """A Deployment: what is asked of it, what its pods use and its autoscaler's sum are the picture."""
+    view: str | None = None
+    """This key and the next three override the lesson's. View describes them."""
+    rows: list[str] | None = None
+    columns: list[str] | None = None
+    explanations: str | None = None
     say: Narration | None = None
     recall: Recall | None = None
     predict: Prediction | None = None
@@ -206,6 +228,11 @@ class Step(Record):
         """Return the phases that this step has, in their order."""
         return [phase for phase in PHASES if getattr(self, phase) is not None]
 
+    def is_settled(self, phase: str) -> bool:
+        """Return whether a phase comes after the step's prediction, task and observation."""
+        has_answers = bool(self.predict or self.do or self.see)
+        return not has_answers or PHASES.index(phase) > PHASES.index("see")
+
 
 class Structure(Record):
     """A whole lesson.yaml."""
@@ -218,6 +245,11 @@ class Structure(Record):
     lab: LabSetup = LabSetup()
     shows: list[str] = []
     scales: str = ""
+    view: str = NODES
+    """This key and the next three are the default for every step. View describes them."""
+    rows: list[str] = []
+    columns: list[str] | None = None
+    explanations: str = AUTO
     earned: list[str] = []
     """Glossary terms that count as learned after this lesson, besides those under `#### terms`."""
     links: list[str] = []
@@ -226,3 +258,18 @@ class Structure(Record):
     def step(self, id: str) -> Step | None:
         """Return a step by its id."""
         return next((step for step in self.steps if step.id == id), None)
+
+    def view_of(self, step: Step) -> View:
+        """Return a step's view, with the lesson's defaults filled in."""
+        columns = self.columns if step.columns is None else step.columns
+        return View(
+            view=step.view or self.view,
+            rows=tuple(self.rows if step.rows is None else step.rows),
+            columns=COLUMNS if columns is None else tuple(columns),
+            explanations=step.explanations or self.explanations,
+        )
+
+    @property
+    def uses_apps_view(self) -> bool:
+        """Return whether any step shows the Apps view."""
+        return any(self.view_of(step).view == APPS for step in self.steps)

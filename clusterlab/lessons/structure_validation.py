@@ -13,10 +13,14 @@ from clusterlab.lessons.lab_setup import LOCAL_FILE_PREFIX
 from clusterlab.lessons.problems import Problem, suggest_name
 from clusterlab.lessons.scenes import RESERVED_STOPS
 from clusterlab.lessons.structure import (
+    APPS,
+    COLUMNS,
     CONTROLS,
+    EXPLANATIONS,
     FIRST,
     NEW,
     SHOWS,
+    VIEWS,
     LabSetup,
     RunPhase,
     Step,
@@ -52,6 +56,7 @@ def validate_structure(written: YamlReader, structure: Structure, files: dict[st
     _known(written, structure.earned, list(TERMS), "earned")
     _known(written, structure.links, PAGES, "links")
     _known(written, structure.shows, SHOWS, "shows")
+    _view(written, structure, structure.uses_apps_view)
     _scene(written, structure.lab, files, "lab")
     _ids(written, structure)
     for place, step in enumerate(structure.steps):
@@ -74,6 +79,23 @@ def _known(
                 *path,
                 place,
             )
+
+
+def _view(written: YamlReader, owner: Structure | Step, is_apps: bool, *path: str | int) -> None:
+    """Check the keys with which a lesson or a step chooses its view."""
+    for key, known in (("view", VIEWS), ("explanations", EXPLANATIONS)):
+        value = getattr(owner, key)
+        if value is not None and value not in known:
+            text = f'"{value}" is not a valid value for {key}. {suggest_name(value, known)}'
+            written.wrong(text, *path, key)
+    _known(written, owner.columns or (), COLUMNS, *path, "columns")
+    if owner.columns and "sources" in owner.columns and "services" not in owner.columns:
+        written.wrong("Sources lead to Services. Add services to columns.", *path, "columns")
+    if is_apps or owner.view not in (None, *VIEWS):
+        return
+    for key in ("rows", "columns", "explanations"):
+        if (*path, key) in written.lines:
+            written.wrong(f'{key} only works in the Apps view. Add "view: {APPS}".', *path, key)
 
 
 def _missing_file(name: str) -> str:
@@ -148,6 +170,7 @@ def _step(written: YamlReader, structure: Structure, place: int, files: dict[str
         if step.start != NEW:
             written.wrong('This step has its own lab, so it needs "start: new".', *path, "lab")
     _known(written, step.shows or (), SHOWS, *path, "shows")
+    _view(written, step, structure.view_of(step).view == APPS, *path)
     asked = [each.id for each in structure.steps if each.predict]
     _known(written, step.debrief or (), asked, *path, "debrief")
 

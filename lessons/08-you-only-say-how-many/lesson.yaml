@@ -17,7 +17,9 @@ steps:
     recall: {right: b}
 
   - id: fewer
-    names: [cart]
+    view: apps
+    rows: [cart]
+    columns: []
     predict:
       right: c
       outcomes:
@@ -45,10 +47,12 @@ steps:
       values:
         where: 'pods("cart").filter(p, p.age < 60)[0].node'
     see: {right: b}
-    after: {light: [control-plane]}
+    after: {light: [deployment/cart]}
 
   - id: number
-    names: [cart]
+    view: apps
+    rows: [cart]
+    columns: []
     do:
       control: scale cart down
       goal: 'deployment("cart").replicas == 3'
@@ -66,10 +70,12 @@ steps:
       until: 'pods("cart").size() == 3'
       limit: 2m
       speed: 1
-    after: {light: [service/cart]}
+    after: {light: [deployment/cart]}
 
   - id: template
-    shows: [users, services, control-plane, versions]
+    view: apps
+    rows: [cart]
+    columns: [sources, services]
     say: {light: [pod/cart]}
     predict:
       right: d
@@ -107,7 +113,11 @@ steps:
     after: {}
 
   - id: typo
-    shows: [users, services, control-plane, versions]
+    view: apps
+    rows: [web]
+    columns: [sources, services]
+    # Finding the typo is the task in the step mend.
+    explanations: never
     predict:
       right: c
       outcomes:
@@ -125,12 +135,17 @@ steps:
     after: {}
 
   - id: told
-    shows: [users, services, control-plane, versions]
+    view: apps
+    rows: [web]
+    columns: [sources, services]
+    explanations: never
     debrief: [fewer, template, typo]
     rule: {}
 
   - id: mend
-    shows: [users, services, control-plane, versions]
+    view: apps
+    rows: [web]
+    columns: [sources, services]
     do:
       control: editor web.yaml
       goal: 'pods("web").size() == 6 && pods("web").all(p, p.ready)'
@@ -179,7 +194,9 @@ steps:
     after: {light: [pod/pay]}
 
   - id: record
-    shows: [users, services, control-plane, versions]
+    view: apps
+    rows: [cart]
+    columns: []
     predict:
       right: b
       outcomes:

@@ -16,6 +16,9 @@ steps:
     recall: {right: b}
 
   - id: rule
+    view: apps
+    rows: [web, page]
+    columns: [sources, services]
     predict:
       right: b
       outcomes:
@@ -38,6 +41,9 @@ steps:
     after: {light: [ingress, service/page]}
 
   - id: ask
+    view: apps
+    rows: [web, page]
+    columns: [sources, services]
     do: {terminal: 'curl http://shop.local/sale'}
     see: {right: c}
     after: {light: [ingress]}
@@ -59,6 +65,9 @@ steps:
 
   - id: names
     start: door
+    view: apps
+    rows: [web, cart]
+    columns: [sources, services]
     predict:
       right: b
       outcomes:
@@ -78,6 +87,9 @@ steps:
 
   - id: own
     start: door
+    view: apps
+    rows: [web, page]
+    columns: [sources, services]
     do:
       control: editor own.yaml
       goal: 'curl("", "http://raffle.local/")[0].startsWith("page-")'

@@ -42,7 +42,7 @@ def test_the_whole_ingress_lesson_can_be_played(visit: Visit) -> None:
     learner.answer("predict", "b")
     learner.fast_forward("names")
     learner.wait_for_phase("after")
-    expect(scene).to_contain_text("195/s failing")
+    expect(page.locator(".apps")).to_contain_text("195/s failing")
     learner.press_continue()
     learner.wait_for_phase("debrief")
     expect(column.locator(".verdicts li")).to_have_count(3)

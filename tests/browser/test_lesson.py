@@ -59,7 +59,7 @@ def test_a_whole_lesson_can_be_played_by_keyboard(visit: Visit) -> None:
     learner.press_continue("rule")
 
     learner.wait_for_phase("do")
-    learner.tab_to('[data-kind=Service][data-key="default/pay"]')
+    learner.tab_to('[data-kind=Pod][data-key^="default/pay-"]')
     learner.press("Enter")
     learner.tab_to("#control [data-do=scale]:not(.less)")
     learner.press("Enter")

@@ -13,6 +13,8 @@ const WIDTH = 1_920;
 const HEIGHT = 1_080;
 /** From so many seconds a second on the wall says that time is sped up. */
 const FAST = 1.5;
+/** At 21.5 px, the Apps view's smallest text has 18 px. */
+const APPS_FONT_PX = { min: 21.5, max: 36 };
 
 /** Draw what a lesson or a cue sheet says, with the values of the class's own lab. */
 export function spoken(state, words, which = "first") {
@@ -29,7 +31,7 @@ export class Board {
     this.element = element;
     this.room = room;
     this.join = join;
-    this.picture = new Picture(element.querySelector(".board-picture"), changed);
+    this.picture = new Picture(element.querySelector(".board-picture"), changed, APPS_FONT_PX);
     this.typed = new Typed(changed);
     new ResizeObserver(([{ contentRect }]) => this.fit(contentRect)).observe(element.parentElement);
   }

@@ -11,6 +11,8 @@ const LESS = "−";
  * @property {string} label where the thing itself is beside it
  * @property {string} long with the thing's name
  * @property {any} body the command
+ * @property {string} [line] a line to run in the terminal, instead of a command
+ * @property {boolean} [isHeading] only names the acts that follow
  * @property {string} [sign] its sign
  * @property {boolean} [isLess] the other way: it stands beside the one that is lit
  */
@@ -21,7 +23,7 @@ const CONTROLS = {
   cut: (store, name) => ({ kind: "Node", key: name, acts: [cable(store, name)] }),
   scale: (store, words) => {
     const [name, way] = words.split(" ");
-    return { kind: "Service", key: `default/${name}`, acts: scale(store, `default/${name}`, way === "down") };
+    return { kind: "Deployment", key: `default/${name}`, acts: scale(store, `default/Deployment/${name}`, way === "down") };
   },
   "delete-pod": (store, name) => ofPod(store, name, remove),
   "kill-container": (store, name) => ofPod(store, name, kill),
@@ -55,11 +57,37 @@ export function strayed(store, control) {
 
 /** Return all that can be done to a thing, where the choice is free. */
 export function actsOf(store, kind, key) {
+  const hasKubectl = store.settings.kind !== "servers" && kind !== "Cluster";
+  return [...changesTo(store, kind, key), ...(hasKubectl ? [describe(kind, key)] : [])];
+}
+
+function changesTo(store, kind, key) {
   if (kind === "Node" || kind === "Machine") return store.table("machine")[key] ? [power(store, key), cable(store, key)] : [];
   if (kind === "Container") return store.table("container")[key] ? [crash(store, key)] : [];
-  if (kind === "Pod") return store.table("pod")[key] ? [remove(store, key), kill(store, key)] : [];
+  if (kind === "Pod") return store.table("pod")[key] ? [remove(store, key), kill(store, key), ...scaleOwner(store, key)] : [];
   if (kind === "Cluster") return [...switchedOff(store), add("add-control-plane"), add("add-worker")];
-  return kind === "Service" ? [...scale(store, key), ...load(store, routeOf(store, key))] : [];
+  if (kind === "Service") return traffic(store, key);
+  return scale(store, key.replace("/", `/${kind}/`));
+}
+
+/** A pod can refer to a missing object by any name, so the name may need quotes. */
+function describe(kind, key) {
+  const [, ns, name] = key.match(/^(?:([^/]*)\/)?(.*)$/s);
+  const word = /^[\w.-]+$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
+  const line = `kubectl describe ${kind.toLowerCase()} ${word}${ns && ns !== "default" ? ` -n ${ns}` : ""}`;
+  return { body: null, line, label: "kubectl describe", long: line };
+}
+
+/** The Nodes view draws no workloads, so a pod's menu scales the workload that owns it. */
+function scaleOwner(store, key) {
+  const { workload } = store.table("pod")[key];
+  const acts = scale(store, workload);
+  return acts.length ? [{ body: null, isHeading: true, label: workload.split("/").slice(1).join(" "), long: "" }, ...acts] : [];
+}
+
+/** In a menu, traffic has words instead of − and +, which mean replicas there. */
+function traffic(store, service) {
+  return load(store, routeOf(store, service)).filter((act) => act.body).map((act) => ({ ...act, label: act.long }));
 }
 
 /** The control plane's machines are not in every picture: those that are off can be switched on where it stands. */
@@ -121,12 +149,12 @@ function kill(store, pod, container = "") {
   return { body: { do: "kill-container", pod, container }, label: container ? t("Kill {name}", { name: container }) : t("Kill container"), long: t("Kill the container in {name}", { name }) };
 }
 
-/** One pod less, one more: the Deployment behind a service. The one that a step is about is lit. */
-function scale(store, key, isDown = false) {
-  const row = store.table("workload")[key.replace("/", "/Deployment/")];
-  if (!row) return [];
+/** Remove or add one of a workload's pods. The direction that a step is about is highlighted. */
+function scale(store, workload, isDown = false) {
+  const row = store.table("workload")[workload];
+  if (!["Deployment", "StatefulSet"].includes(row?.kind)) return [];
   const one = (replicas, label, long) => ({
-    body: { do: "scale", kind: "Deployment", key, replicas }, label, long, isDisabled: replicas < 0, isLess: (label === LESS) !== isDown });
+    body: { do: "scale", kind: row.kind, key: `${row.ns}/${row.name}`, replicas }, label, long, isDisabled: replicas < 0, isLess: (label === LESS) !== isDown });
   return [
     one(row.wanted - 1, LESS, t("Remove one {name} pod", { name: row.name })),
     { label: many("{n} pod", "{n} pods", row.wanted), body: null, long: "" },

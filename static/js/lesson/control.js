@@ -12,6 +12,7 @@ const SIGNS = {
   cable: "M2 8h4M10 8h4M7 11l2-6",
 };
 const PLACE = "control";
+const GAP_PX = 6;
 
 /** What was just done is not offered the other way round: the lesson is about to go on. */
 const SEEN_MS = 2_500;
@@ -24,11 +25,17 @@ function lit({ lab: { store }, run }) {
   return isDone ? null : found;
 }
 
+/** Return the name by which `light` refers to the thing that the step's control acts on, or null. */
+export function controlledThing(page) {
+  const found = page.isDoing && lit(page);
+  return found && found.kind !== "Node" && found.kind !== "Users" ? `${found.kind.toLowerCase()}/${found.key.split("/").at(-1)}` : null;
+}
+
 /** Draw the controls over the picture. */
 export function control(page) {
   const { lab: { store }, places, run, free } = page;
   if (places?.slider) return customers(page);
-  if (!places || !page.isDoing) return null;
+  if (!(places || page.apps) || !page.isDoing) return null;
   // A menu would lie over what is to be tapped next on a phone: there it stands below the words.
   if (free) return page.isPhone ? null : handle(page, selected(page), "");
   const isNearly = Object.keys(page.watch?.now ?? {}).length > 0;
@@ -58,13 +65,49 @@ function customers(page) {
 
 /** Draw the acts of a thing where it stands. */
 function handle(page, found, look) {
-  const { places } = page;
-  const at = found && boxOf(places, found.kind, found.key);
+  const { places, apps } = page;
+  const at = found && (apps ? boxInApps(page, found) : boxOf(places, found.kind, found.key));
   if (!at) return null;
   const isMenu = !look;
-  if (page.isPhone && !isMenu) return tappable(page, at, found);
-  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, style: positioned(places, at, found.kind, isMenu) },
+  if (page.isPhone && !isMenu) return !apps && tappable(page, at, found);
+  const style = apps ? positionedInApps(apps, at, found.kind, isMenu) : positioned(places, at, found.kind, isMenu);
+  return h("div", { class: `handle ${isMenu ? "menu" : ""} ${found.kind}`, key: `${found.kind} ${found.key}`, style, ref: (element) => keepInside(element) },
     found.acts.map((act) => button(page, act, look)), look !== "less" && refusal(page.lab.store));
+}
+
+/** Move a control that would stick out of the picture, or under the terminal, back inside. */
+function keepInside(element) {
+  if (!element) return;
+  element.style.translate = "";
+  const [box, place] = [element, element.offsetParent].map((each) => each?.getBoundingClientRect());
+  if (!place) return;
+  const bottom = place.bottom - document.getElementById("dock").offsetHeight;
+  const shift = (from, to, min, max) => Math.max(min + GAP_PX - from, Math.min(0, max - GAP_PX - to));
+  element.style.translate = `${shift(box.left, box.right, place.left, place.right)}px ${shift(box.top, box.bottom, place.top, bottom)}px`;
+}
+
+/** Return the box of a thing in the Apps view, in pixels, or null if it isn't drawn or is scrolled out of sight. */
+function boxInApps({ apps, picked }, { kind, key }) {
+  const all = [...apps.querySelectorAll(`[data-kind="${CSS.escape(kind)}"][data-key="${CSS.escape(key)}"]`)];
+  const element = all.includes(picked) ? picked : all[0];
+  if (!element) return null;
+  // A pod's box includes the name of its node.
+  const [box, outer] = [element.closest(".placed") ?? element, apps].map((each) => each.getBoundingClientRect());
+  if (box.bottom < outer.top || box.top > outer.bottom) return null;
+  const card = element.closest(".workload")?.getBoundingClientRect() ?? box;
+  return { x: box.left - outer.left, y: box.top - outer.top, w: box.width, h: box.height, cardRight: card.right - outer.left };
+}
+
+/** A step's scale buttons sit at the end of the workload's title. Everything else opens below its thing. */
+function positionedInApps(apps, { x, y, w, h: tall, cardRight }, kind, isMenu) {
+  if (kind === "Deployment" && !isMenu) return `right:${apps.offsetWidth - cardRight + 2 * GAP_PX}px;top:${y + tall}px;transform:translateY(-100%)`;
+  return `left:${x + w / 2}px;top:${y + tall + GAP_PX}px;transform:translateX(-50%)`;
+}
+
+/** Return whether the step's control has no place in the picture, so that it has to appear below the text. */
+export function isControlBelowText(page) {
+  const found = page.apps && !page.free && lit(page);
+  return Boolean(found) && !boxInApps(page, found);
 }
 
 /** On a phone the button is under the thumb; the thing itself can be tapped as well. */
@@ -91,7 +134,10 @@ export function underThumb(page) {
     found.acts.map((act) => button(page, act, free ? "less" : "main", !free && found.acts.length === 1)), refusal(page.lab.store)];
 }
 
-function button({ lab }, act, look, isLong = false) {
+function button(page, act, look, isLong = false) {
+  const { lab } = page;
+  if (act.isHeading) return h("b", { class: "owner" }, act.label);
+  if (act.line) return h("button", { type: "button", class: `describe ${look}`, title: act.line, onclick: () => page.runInTerminal(act.line) }, h("code", null, act.label));
   if (!act.body) return h("output", { class: "num" }, act.label);
   const asked = lab.store.askedAt(PLACE);
   const isAsked = asked?.state === "asked" && JSON.stringify(asked.command) === JSON.stringify(act.body);
@@ -115,7 +161,8 @@ export function boxOf(places, kind, key) {
   if (kind === "Node") return places.workers[key] ?? places.machines[key] ?? places.members[key] ?? null;
   if (kind === "Machine") return places.workers[key] ?? null;
   if (kind === "Container") return places.workers[key.split("/")[0]]?.things?.[key] ?? null;
-  if (kind === "Service") return places.services[key] ?? null;
+  // The Nodes view draws no Deployments, so a step's scale buttons sit at the Service with the same name.
+  if (kind === "Service" || kind === "Deployment") return places.services[key] ?? null;
   if (kind === "Cluster") return places.control && { ...places.control, h: 40 };
   if (kind === "Users") return places.users && { x: places.users.x - 45, y: places.users.y - 36, w: 90, h: 130 };
   const slot = places.slots[key];

@@ -72,6 +72,13 @@ export class Dock {
     this.page.changed();
   }
 
+  /** Open the terminal and run a line in it. */
+  async enter(line) {
+    this.show("terminal");
+    (await this.openTerminal())?.enter(line);
+    if (matchMedia("(hover: hover)").matches) this.focus();
+  }
+
   /** A line that is to be changed until it does what is wanted: one that failed stands there again. */
   async changed(line, hasFailed) {
     const terminal = await this.openTerminal();

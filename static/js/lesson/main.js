@@ -10,14 +10,16 @@ import { DEFINITIONS } from "../diagram/scene.js";
 import { onInk } from "../ink.js";
 import { later } from "../later.js";
 import { Lab } from "../net/lab.js";
+import { storage } from "../storage.js";
 import { isMany } from "../tiles/reading.js";
 import { because, t } from "../words.js";
 import { column } from "./column.js";
-import { control, underThumb } from "./control.js";
+import { control, controlledThing } from "./control.js";
 import { Dock, wantedBy } from "./dock.js";
 import { evidence } from "./evidence.js";
 import { foot } from "./foot.js";
 import { head } from "./head.js";
+import { ViewPicker } from "./picture.js";
 import { Run } from "./run.js";
 import { UNKNOWN } from "./sentences.js";
 import { strip } from "./strip.js";
@@ -39,12 +41,23 @@ const changed = () => (wanted = true);
 
 const run = new Run(read("lesson"), read("run"), { changed, token: document.querySelector("[name=csrfmiddlewaretoken]").value });
 
+const views = new ViewPicker($("place"), changed);
+/** In an incident, the learner chooses the view. */
+const hasSwitch = run.lesson.source === "incident";
+const VIEW_KEY = `clusterlab.view.${run.lesson.name}`;
+let chosenView = hasSwitch ? storage.getItem(VIEW_KEY) : null;
+
 /** What the modules of this page share: the run, its lab, and what the learner is about to say. */
 const page = {
   run,
   lab: null,
   watch: null,
   places: null,
+  /** The element that holds the Apps view while that view is shown. */
+  apps: null,
+  /** The element that was selected last. An Ingress or a Service can appear more than once. */
+  picked: null,
+  hasSwitch,
   /** The answer that is chosen and not given yet. */
   chosen: "",
   /** How many answers were wrong: each brings its question anew. */
@@ -116,6 +129,10 @@ const page = {
     this[what] = !this[what];
     changed();
   },
+  runInTerminal(line) {
+    this.lab.store.select(null);
+    this.dock.enter(line);
+  },
   pause(paused) {
     this.lab.order({ pace: { paused } }).catch(changed);
   },
@@ -179,6 +196,8 @@ function draw(real) {
   const now = store.now();
   const isNew = page.moment !== shown;
   if (isNew) begin(real);
+  // The text has a button for whatever the picture can't show, so the picture comes first.
+  if (store.loaded && size.width) picture(store, now);
   if (page.isDoing && !page.hint && real - page.begunAt > OFFERED_MS) page.isHintOffered = true;
   document.body.classList.toggle("loading", !store.loaded);
   document.body.classList.toggle("past", store.isPast);
@@ -193,7 +212,6 @@ function draw(real) {
   document.body.classList.toggle("put-aside", page.isAside);
   document.body.classList.toggle("menu-open", page.isMenuOpen);
   banner();
-  if (store.loaded && size.width) picture(store, now);
   if (isNew) focusSentence();
   else if (!held.isConnected && document.activeElement === document.body) handOn();
   moreBelow();
@@ -212,18 +230,33 @@ let front = "";
 function picture(store, now) {
   const hasMany = isMany(store);
   document.body.classList.toggle("many", hasMany);
-  if (hasMany) {
-    drawMany(store, now);
-    return;
-  }
+  const light = store.isPast && !run.told.wrong ? [] : run.light;
+  // The Apps view highlights exactly what a control acts on.
+  const controlled = store.isPast ? null : controlledThing(page);
+  page.places = null;
+  views.draw(page.lab, {
+    ...run.step, view: chosenView ?? run.step.view, explains: run.explains, light: controlled ? [controlled] : light, actions: page.free ? actions : null,
+  }, () => (hasMany ? drawMany(store, now) : drawNodes(store, now, light)));
+  page.apps = views.showsApps ? views.switcher.host : null;
+  if (hasSwitch) render(views.switcher.buttons(chooseView), $("views"));
+  around();
+}
+
+function chooseView(view) {
+  chosenView = view;
+  storage.setItem(VIEW_KEY, view);
+  page.lab.store.select(null);
+  changed();
+}
+
+function drawNodes(store, now, light) {
   const { shows, names, scales } = run.step;
   const draws = drawing(run.step, store.settings.kind === "servers");
   if (!draws) return;
   front = writtenIn(run.step.do?.control) || front;
   page.places = draws(svg.querySelector("#scene"), store, now, {
-    ...size, height: phone.matches ? Infinity : size.height, shows, names, scales, light: store.isPast && !run.told.wrong ? [] : run.light, actions: page.free ? actions : null, selection: store.selection, spare: spareOf(run.step.do?.control), front });
+    ...size, height: phone.matches ? Infinity : size.height, shows, names, scales, light, actions: page.free ? actions : null, selection: store.selection, spare: spareOf(run.step.do?.control), front });
   frame(page.places);
-  around();
 }
 
 function frame({ width, height }) {
@@ -250,10 +283,8 @@ function drawMany(store, now) {
     tiles = new Tiles($("place"), store, actions);
   }
   // Nothing is lit among so many, and no button stands at one of them.
-  page.places = null;
   const inside = tiles.draw(svg.querySelector("#scene"), now);
   if (inside) frame(inside);
-  around();
 }
 
 /** A place is free from the step's beginning until its machine is there. */
@@ -272,6 +303,11 @@ const actions = {
     chosenFrom = byKey ? document.activeElement : null;
     page.lab.store.select(kind, key);
     if (byKey && kind) requestAnimationFrame(() => requestAnimationFrame(() => $("control").querySelector("button")?.focus()));
+  },
+  toggleSystem() {
+    const { store } = page.lab;
+    store.showSystem = !store.showSystem;
+    changed();
   },
 };
 
@@ -361,7 +397,13 @@ document.addEventListener("keydown", (event) => {
   input.focus();
 });
 /** A click beside the things puts the menu away, also where the picture ends. */
-$("place").addEventListener("click", (event) => event.target.closest("#control, #dock, .tiles-picture") || page.lab.store.select(null));
+$("place").addEventListener("click", (event) => {
+  const picked = event.target.closest(".apps .pick");
+  if (picked) page.picked = picked;
+  else if (!event.target.closest("#control, #dock, .tiles-picture")) page.lab.store.select(null);
+});
+/** Controls float over the Apps view, so they have to follow it. */
+views.switcher.host.addEventListener("scroll", changed, { passive: true });
 /** A menu closes with whatever is chosen, in it or beside it. */
 document.addEventListener("click", (event) => {
   if (page.isMenuOpen && !event.target.closest(".dots")) page.turn("isMenuOpen");

@@ -80,6 +80,13 @@ export class Run {
     return verb in LIT ? [LIT[verb] + (thing ?? "")] : this.phase.light ?? [];
   }
 
+  /** Whether the Apps view may explain problems. By default it waits until that gives nothing away, or for a hint. */
+  get explains() {
+    const { explanations, settled } = this.step;
+    if (explanations !== "auto") return explanations === "always";
+    return this.told.done || settled.includes(this.told.phase) || this.told.hints[this.place] > 0;
+  }
+
   /** Whether the lab stands still because the learner has to think. */
   get isQuestion() {
     return ["recall", "predict", "see"].includes(this.told.phase);

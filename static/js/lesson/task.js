@@ -3,7 +3,7 @@
 import { h } from "preact";
 import { t } from "../words.js";
 import { onward, paragraphs } from "./parts.js";
-import { underThumb } from "./control.js";
+import { isControlBelowText, underThumb } from "./control.js";
 import { runButton } from "./dock.js";
 import { pressed, written } from "./texts.js";
 
@@ -18,7 +18,7 @@ export function task(page) {
     meanwhile(page),
     page.free && h("p", { class: "more" }, t("Select anything in the diagram to see what you can do with it.")),
     h("div", { class: "nearly", role: "status" }, run.told.retry ? retry(page) : near(page)),
-    h("div", { class: "thumb" }, underThumb(page) || runButton(page)),
+    h("div", { class: `thumb ${isControlBelowText(page) ? "needed" : ""}` }, underThumb(page) || runButton(page)),
     hints(page),
   ];
 }
@@ -58,7 +58,8 @@ function hints(page) {
   return h("div", { class: "clues" },
     h("div", { class: "clue", role: "status" },
       h("b", null, t("Hint {n} of {of}", { n: hint, of: all.length })),
-      h("p", null, written(all[hint - 1]))),
+      h("p", null, written(all[hint - 1])),
+      page.hasSwitch && !page.apps && h("p", { class: "more" }, t("The Apps view now explains any problems that it finds."))),
     isLast
       ? h("button", { type: "button", class: "quiet doit", onclick: () => page.act("hint", { n: all.length }) }, h("span", null, pressed(all.at(-1))))
       : h("button", { type: "button", class: "quiet", onclick: () => page.showHint(hint + 1) }, t("Next hint")));

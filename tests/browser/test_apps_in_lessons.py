@@ -1,0 +1,85 @@
+"""The Apps view in lessons, incidents and classes."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.learner import Learner
+from tests.browser.test_classroom import Classroom
+from tests.browser.visitor import PHONE, Visit
+from tests.clusterlab.running import Site
+
+SMALLEST_TEXT_PX = """apps => Math.min(...[...apps.querySelectorAll("*")]
+  .filter((each) => [...each.childNodes].some((node) => node.data?.trim()))
+  .map((each) => parseFloat(getComputedStyle(each).fontSize) * (each.getScreenCTM?.().a ?? 1)))"""
+
+
+@pytest.mark.parametrize(
+    ("screen", "controls"), [({}, "#control"), (PHONE, ".thumb")], ids=["desktop", "phone"]
+)
+def test_a_lesson_step_shows_a_deployment_with_a_working_control(
+    visit: Visit, screen: dict, controls: str
+) -> None:
+    learner = Learner(visit(bypass_csp=True, **screen), "you-only-say-how-many")
+    page = learner.page
+    learner.press_continue("say")
+    expect(page.locator("#scene .pod").first).to_be_visible()
+    assert (
+        page.evaluate(
+            "performance.getEntriesByType('resource').map(each => each.name).join()"
+        ).count("apps/view")
+        == 0
+    )
+    learner.answer("recall", "b")
+    learner.press_continue()
+    learner.answer("predict", "c")
+
+    expect(page.get_by_role("group", name="Deployment cart")).to_be_visible()
+    expect(page.locator(".apps .app")).to_have_count(1)
+    expect(page.locator(".apps .tile.lit")).to_have_count(1)
+    doomed = page.locator(".apps .tile.lit").get_attribute("data-key")
+    assert learner.visitor.axe_violations() == []
+    page.locator(f"{controls} [data-do=delete-pod]").click()
+    learner.fast_forward("fewer")
+
+    learner.wait_for_phase("see")
+    expect(page.locator(f'.apps [data-key="{doomed}"]')).to_have_count(0)
+    expect(page.locator(".apps .tile")).to_have_count(4)
+
+
+def test_an_incident_is_explained_only_after_a_hint(visit: Visit) -> None:
+    learner = Learner(visit(bypass_csp=True), "incident-1-7")
+    page, apps = learner.page, learner.page.locator(".apps")
+    learner.wait_for_phase("do")
+    page.get_by_role("button", name="Apps", exact=True).click()
+    broken = apps.locator(".service", has_text="No endpoints")
+
+    expect(broken).to_be_visible()
+    expect(apps.locator(".explanation, .wire.broken, .box.bad")).to_have_count(0)
+    assert "app=" not in apps.inner_html()
+    broken.click()
+    assert learner.visitor.axe_violations() == []
+    page.get_by_role("button", name="kubectl describe").click()
+    expect(page.locator("#terminal")).to_contain_text("Selector:")
+
+    page.get_by_role("button", name="Hint", exact=True).click()
+    expect(apps.locator(".explanation")).to_contain_text("app=")
+    learner.wait_for_server()
+    page.reload()
+    expect(apps.locator(".explanation")).to_contain_text("app=")
+
+
+def test_a_cue_switches_every_screen_to_the_apps_view(visit: Visit, site: Site) -> None:
+    room = Classroom(visit, site, sheet="cue\ncue\nview apps\nshow Four apps.\ncue\nrows pay\n")
+    projector = room.project("en")
+    phone = room.join("gold tern", "en", **PHONE).page
+    room.next("Start class")
+    expect(projector.locator("#scene .pod").first).to_be_visible()
+
+    room.next("Continue")
+
+    for page in (projector, room.page, phone):
+        expect(page.locator(".apps .app")).to_have_count(4)
+    assert projector.locator(".apps").evaluate(SMALLEST_TEXT_PX) >= 18
+    assert projector.locator(".apps-place").evaluate("e => e.scrollHeight <= e.clientHeight")
+    room.next("Continue")
+    expect(projector.locator(".apps .app")).to_have_count(1)
