@@ -374,7 +374,7 @@ def test_on_a_phone_the_actions_for_a_node_appear_in_the_column_instead_of_a_she
     )
 
     expect(page.locator("#column .thumb")).to_contain_text("worker-3")
-    expect(page.locator("#column .thumb button")).to_have_count(2)
+    expect(page.locator("#column .thumb button")).to_have_count(3)
     expect(page.locator("#control .handle")).to_have_count(0)
     # Tapping the background clears the selection.
     place = page.locator("#place").bounding_box()
