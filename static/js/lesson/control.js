@@ -100,7 +100,7 @@ function boxInApps({ apps, picked }, { kind, key }) {
 
 /** A step's scale buttons sit at the end of the workload's title. Everything else opens below its thing. */
 function positionedInApps(apps, { x, y, w, h: tall, cardRight }, kind, isMenu) {
-  if (kind === "Deployment" && !isMenu) return `right:${apps.offsetWidth - cardRight + 2 * GAP_PX}px;top:${y + tall}px;transform:translateY(-100%)`;
+  if (kind === "Deployment" && !isMenu) return `right:${apps.offsetWidth - cardRight + 2 * GAP_PX}px;top:${y + tall / 2 + GAP_PX}px;transform:translateY(-50%)`;
   return `left:${x + w / 2}px;top:${y + tall + GAP_PX}px;transform:translateX(-50%)`;
 }
 
