@@ -20,6 +20,7 @@ from simulation.kube.objects.workload import (
     ReplicaSet,
     StatefulSet,
 )
+from simulation.kube.rules.names import HASH_LABEL
 from simulation.kube.store.indexes import JOBS_BY_OWNER, PODS_BY_OWNER, REPLICA_SETS_BY_OWNER
 from simulation.kube.store.store import Store
 
@@ -142,9 +143,11 @@ class LabelIndex:
 
     def __init__(self, workloads: Iterable[Workload]) -> None:
         self._by_namespace: dict[str, list[Workload]] = {}
+        self._by_name: dict[tuple[str, str], list[Workload]] = {}
         self._by_label: dict[tuple[str, str, str], dict[str, Workload]] = {}
         for workload in workloads:
             self._by_namespace.setdefault(workload.namespace, []).append(workload)
+            self._by_name.setdefault((workload.namespace, workload.name), []).append(workload)
             for labels in workload.label_sets:
                 for label in labels.items():
                     entry = self._by_label.setdefault((workload.namespace, *label), {})
@@ -169,13 +172,7 @@ class LabelIndex:
         All labels but one have to match. If several workloads are equally close, none is returned.
         """
         found: dict[str, Workload] = {}
-        similar = [
-            workload
-            for text in (name, *selector.values())
-            for variant in _variants(text)
-            for workload in self._by_variant.get((namespace, variant), ())
-        ]
-        for workload in dict.fromkeys(similar):
+        for workload in self._candidates(namespace, name, selector):
             labels = workload.template.metadata.labels
             missing = [key for key, value in selector.items() if labels.get(key) != value]
             if len(missing) == 1 and workload.name == name:
@@ -184,15 +181,31 @@ class LabelIndex:
                 found[workload.key] = workload
         return next(iter(found.values())) if len(found) == 1 else None
 
+    def _candidates(self, namespace: str, name: str, selector: Labels) -> list[Workload]:
+        """Return the workloads that may be a close match, so that a search doesn't compare them all."""
+        found = [
+            e
+            for text in (name, *selector.values())
+            for e in self._by_name.get((namespace, text), ())
+        ]
+        for key in _NAME_LABELS:
+            if key in selector:
+                found += self.select(namespace, {key: selector[key]})
+        # Any other match resembles every value in the selector, including the rarest.
+        similar = [
+            [self._by_variant.get((namespace, variant), []) for variant in _variants(value)]
+            for value in selector.values()
+        ]
+        for workloads in min(similar, key=lambda each: sum(map(len, each)), default=[]):
+            found += workloads
+        return list(dict.fromkeys(found))
+
     @cached_property
     def _by_variant(self) -> dict[tuple[str, str], list[Workload]]:
-        """Workloads by the variants of their names and label values, so that no search compares them all."""
         found: dict[tuple[str, str], list[Workload]] = {}
-        for namespace, workloads in self._by_namespace.items():
-            for each in workloads:
-                texts = {each.name, *each.template.metadata.labels.values()}
-                for variant in {variant for text in texts for variant in _variants(text)}:
-                    found.setdefault((namespace, variant), []).append(each)
+        for (namespace, key, value), workloads in self._by_label.items():
+            for variant in _variants(value) if key != HASH_LABEL else ():
+                found.setdefault((namespace, variant), []).extend(workloads.values())
         return found
 
 
