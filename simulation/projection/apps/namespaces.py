@@ -1,9 +1,10 @@
 """Rows of the `namespace` table."""
 
+from simulation.formats.quantities import parse_quantity
 from simulation.kube.objects.config import Namespace
 from simulation.kube.objects.policy import ResourceQuota
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
-from simulation.kube.rules.resource_list import parse_amounts
+from simulation.kube.rules.unstructured import get_map
 from simulation.kube.store.store import Store
 from simulation.projection.apps.pods import PodGroup
 from simulation.projection.deltas import Row
@@ -31,16 +32,23 @@ def namespace_row(
 
 
 def _quota_entries(quota: ResourceQuota) -> list[Row]:
-    hard = quota.status.get("hard") or quota.spec.get("hard") or {}
-    used = {name: (quota.status.get("used") or {}).get(name, "0") for name in hard}
-    hard_amounts, used_amounts = parse_amounts(hard), parse_amounts(used)
+    hard = get_map(quota.status, "hard") or get_map(quota.spec, "hard")
+    used = get_map(quota.status, "used")
     return [
         {
             "name": quota.metadata.name,
             "resource": name,
-            "used": str(used[name]),
+            "used": str(used.get(name, 0)),
             "hard": str(hard[name]),
-            "full": used_amounts[name] >= hard_amounts[name],
+            "full": _is_full(str(used.get(name, 0)), str(hard[name])),
         }
         for name in sorted(hard)
     ]
+
+
+def _is_full(used: str, hard: str) -> bool:
+    try:
+        return parse_quantity(used) >= parse_quantity(hard)
+    except ValueError:
+        # The API server stores a quota's status without validating it.
+        return False

@@ -14,6 +14,7 @@ from simulation.kube.objects.policy import PodDisruptionBudget
 from simulation.kube.objects.workload import CronJob, Deployment, Job, ReplicaSet, StatefulSet
 from simulation.kube.rules import volumes
 from simulation.kube.rules.names import SYSTEM_NAMESPACES
+from simulation.kube.rules.unstructured import get_map
 from simulation.kube.world import World
 from simulation.projection.apps import status
 from simulation.projection.apps.pods import PodGroup, PodIndex, PodSummary
@@ -222,7 +223,7 @@ def _revision(obj: WorkloadObject) -> int:
 def _claim_fields(claim: AnyObject | None) -> Row:
     if not isinstance(claim, PersistentVolumeClaim):
         return {"size": "", "phase": ""}
-    size = (claim.status.get("capacity") or {}).get("storage") or volumes.requested_storage(claim)
+    size = get_map(claim.status, "capacity").get("storage") or volumes.requested_storage(claim)
     is_terminating = claim.metadata.deletion_timestamp is not None
     phase = "Terminating" if is_terminating else claim.status.get("phase") or "Pending"
     return {"size": str(size), "phase": str(phase)}

@@ -290,6 +290,24 @@ def test_a_namespace_shows_its_quotas(blog):
     ]
 
 
+@pytest.mark.parametrize(
+    ("target", "status"),
+    [
+        ("pvc data-db-0", {"capacity": "x"}),
+        ("quota objects", {"hard": "x"}),
+        ("quota objects", {"used": [1]}),
+        ("quota objects", {"used": {"pods": "x"}}),
+    ],
+)
+def test_a_malformed_status_breaks_no_frame(blog, target, status):
+    blog.folder.subscribe(topics.TOPICS)
+
+    blog.patch(f"-n blog {target} --subresource=status", {"status": status}, wait=0)
+
+    assert blog.rows["blog/StatefulSet/db"]["groups"][0]["pods"][0]["claims"][0]["size"] == "1Gi"
+    assert not blog.tables["namespace"]["blog"]["quotas"][0]["full"]
+
+
 def test_variables_and_sub_paths_stay_stale_until_a_restart(blog):
     assert blog.stale() == {}
     blog.patch("-n blog configmap variables", {"data": {"THEME": None}})
