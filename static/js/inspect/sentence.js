@@ -1,7 +1,11 @@
 // Sentences that contain code and links.
 
 import { h } from "preact";
+import { isName } from "../words.js";
 import { explained } from "../panels/terms.js";
+
+/** A short name such as worker-1 doesn't break at its hyphen. */
+const code = (text) => h("code", null, isName(text) ? h("span", { class: "name" }, text) : text);
 
 /**
  * Draw a translated template. Backticks mark code, and `{name}` is replaced by a parameter, which may be an element.
@@ -9,11 +13,11 @@ import { explained } from "../panels/terms.js";
  */
 export function sentence(template, params = {}) {
   const fill = (text, plain) => text.split(/\{(\w+)\}/).map((part, i) => (i % 2 ? params[part] : plain(part)));
-  return template.split("`").map((text, i) => (i % 2 ? h("code", null, fill(text, String)) : fill(text, explained)));
+  return template.split("`").map((text, i) => (i % 2 ? code(fill(text, String).join("")) : fill(text, explained)));
 }
 
 /** Draw elements with commas between them. */
 export const commas = (items) => items.map((item, i) => [i > 0 && ", ", item]);
 
 /** Draw values as a list of code. */
-export const codeList = (values) => commas(values.map((value) => h("code", null, value)));
+export const codeList = (values) => commas(values.map(code));
