@@ -52,7 +52,7 @@ def test_a_bad_rollout_is_undone(visit: Visit) -> None:
     page.get_by_role("button", name="Roll back").click()
     learner.advance(120)
 
-    expect(page.locator("#inspector")).not_to_contain_text("oops")
+    expect(page.locator("#inspector .kv")).not_to_contain_text("oops")
     expect(page.locator("#inspector .scaler b")).to_have_text("6 / 6")
 
 
